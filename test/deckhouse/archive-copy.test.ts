@@ -14,7 +14,7 @@ const PROPS: DeckhouseArchiveCopyProps = {
 };
 
 describe('DeckhouseArchiveCopy', () => {
-  it('looks at the archive, and copies it', () => {
+  it('checks the archive, and copies it', () => {
     const chart = new Chart(new App(), 'etcd', { namespace: 'kube-system' });
     new DeckhouseArchiveCopy(chart, 'copy', { ...PROPS, hostPath: '/var/backups/etcd' });
     const [job] = Testing.synth(chart);
@@ -37,18 +37,18 @@ describe('DeckhouseArchiveCopy', () => {
     [{ schedule: 'daily' }, 'KV1306 schedule'],
     [{ hostPath: 'var' }, 'KV1206 hostPath'],
     [{ keep: 3 }, 'KV1201 keep'],
-  ])('is refused with %j', (props, code) => {
+  ])('is rejected with %j', (props, code) => {
     const chart = new Chart(new App(), 'etcd');
     const given = { ...PROPS, ...props } as DeckhouseArchiveCopyProps;
     expect(refusals(() => new DeckhouseArchiveCopy(chart, 'copy', given))).toEqual([code]);
     expect(chart.node.children).toEqual([]);
   });
 
-  it('belongs to the module of Deckhouse alone', () => {
+  it('is not exported by the etcd module', () => {
     expect(Object.keys(etcd).filter((name) => name.includes('Deckhouse'))).toEqual([]);
   });
 
-  it('warns of a copy that nothing encrypts', () => {
+  it('warns about an unencrypted copy', () => {
     const offCluster = new RcloneRemote({ image: 'a:1', secretName: 'r', destination: 'site:etcd' });
     const chart = new Chart(new App(), 'etcd');
     new DeckhouseArchiveCopy(chart, 'copy', { ...PROPS, offCluster });
@@ -63,7 +63,7 @@ describe('DeckhouseArchiveCopy', () => {
 test.each([
   [48, 0],
   [49, 1],
-])('copies by rclone under a name of %d characters: %d warnings', (length, count) => {
+])('rclone copies with a name of %d characters: %d warnings', (length, count) => {
   const chart = new Chart(new App(), 'etcd', { namespace: 'kube-system' });
   const offCluster = new RcloneRemote({
     image: 'docker.io/rclone/rclone:1.70.0',

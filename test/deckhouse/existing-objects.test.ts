@@ -15,7 +15,7 @@ it('a scope has one list of declarations', () => {
   expect(ExistingObjects.of(chart)).toBe(ExistingObjects.of(chart));
 });
 
-it('declarations of the root and of everything below the cluster count, those of another chart do not', () => {
+it('declarations on the root and inside the cluster count, those of another chart do not', () => {
   const { app, chart } = program();
   const other = new Chart(app, 'd');
   for (const cluster of [chart, other]) markCluster(cluster);

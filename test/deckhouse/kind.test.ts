@@ -9,31 +9,31 @@ import { errorsOf, refusals } from '../support/errors';
 import { program } from './objects';
 
 describe('props', () => {
-  it.each([undefined, null, {}])('%p are no props, and no fault', (props) => {
+  it.each([undefined, null, {}])('%p count as no props, without an error', (props) => {
     expect(copyProps('c/x', props as never)).toEqual({});
   });
 
-  it.each(['x', 1, [], new Date(0), () => 1])('%p are refused at the path of the construct', (props) => {
+  it.each(['x', 1, [], new Date(0), () => 1])("%p are rejected at the construct's path", (props) => {
     const [error] = errorsOf(() => copyProps('c/x', props as never));
     expect([error?.code, error?.path, error?.allowed]).toEqual(['KV1203', 'c/x', 'an object']);
   });
 });
 
-describe('a document of dhctl', () => {
+describe('a dhctl document', () => {
   const make = (props: unknown) => new StaticClusterConfiguration(program().chart, 'x', props as never);
 
   it('has no metadata', () => {
     expect(refusals(() => make({ metadata: { name: 'x' } }))).toEqual(['KV1201 metadata']);
   });
 
-  it('is read once, and refused when it cannot be', () => {
+  it('is read once, and rejected if unreadable', () => {
     const networks: unknown[] = [];
     networks.push(networks);
     expect(refusals(() => make({ internalNetworkCIDRs: networks }))).toEqual(['KV1203 internalNetworkCIDRs[0]']);
   });
 });
 
-it('settings that are no list are left to the table', () => {
+it('a setting that is not a list is reported by the schema', () => {
   const distribution = new Deckhouse({
     release: DeckhouseRelease.V1_77,
     controlPlaneManager: { apiserver: { certSANs: 7 as never } },

@@ -62,14 +62,14 @@ test.each([
   expect(names).toEqual(expect.arrayContaining(wanted.split(' ').map((name) => `${name}.yaml`)));
 });
 
-test('until the change is accepted, the others are about the cluster as it is', () => {
+test('until the change is accepted, the other runbooks describe the current cluster', () => {
   const { kvorumOutdir } = change(onHosts(), onHosts({ masters: 1 }));
   expect(readFileSync(join(kvorumOutdir, 'prod/runbooks/status.sh'), 'utf8')).toContain(
     "masters='master-0 master-1 master-2'",
   );
 });
 
-test('in a cloud there are those that dhctl has a part in, with the names that it gives', () => {
+test("a cloud cluster has the dhctl-based runbooks, with dhctl's master names", () => {
   const app = change(inCloud(), inCloud({ masters: 1 }));
   expect(scriptsOf(app)).toEqual([...ALWAYS, ...OF_SEVERAL, 'rebuild-masters.sh', CHANGE].sort());
   expect(readFileSync(join(app.kvorumOutdir, 'prod/runbooks/status.sh'), 'utf8')).toContain(

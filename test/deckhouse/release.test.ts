@@ -44,13 +44,13 @@ describe('of', () => {
     Symbol('1.76'),
     10n,
     () => '1.76',
-  ])('%p is none', (text) => {
+  ])('%p is not a release', (text) => {
     expect(refusals(() => DeckhouseRelease.of(text as never))).toEqual(['KV3001']);
   });
 });
 
 describe('order', () => {
-  it('goes by number, not by text', () => {
+  it('is numeric, not alphabetical', () => {
     expect(VERSIONS).toEqual(VERSIONS.map((_, i) => `1.${66 + i}`));
     const { V1_66, V1_70, V1_78 } = DeckhouseRelease;
     expect(
@@ -65,11 +65,11 @@ describe('order', () => {
     ]).toEqual([true, true, true, false, false]);
   });
 
-  it.each(['2.70', '', '70', 'v', '1.x'])('%p is no release to compare with', (text) => {
+  it.each(['2.70', '', '70', 'v', '1.x'])('%p cannot be compared with a release', (text) => {
     expect(refusals(() => DeckhouseRelease.V1_76.isAtLeast(text))).toEqual(['KV3001']);
   });
 
-  it('every constant is the release of its name', () => {
+  it('every constant matches the release in its name', () => {
     for (const release of DeckhouseRelease.all()) {
       expect(DeckhouseRelease[`V${release.version.replace('.', '_')}` as 'V1_76'].compare(release)).toBe(0);
       expect([String(release), release.name]).toEqual([release.version, `Deckhouse ${release.version}`]);
@@ -107,7 +107,7 @@ describe('what a release reads', () => {
 });
 
 describe('the release of a scope', () => {
-  it('is that of the nearest scope that set one, and can be set again', () => {
+  it('comes from the nearest scope that set one, and can be set again', () => {
     const app = Testing.app();
     const chart = new Chart(app, 'c');
     const inner = new Construct(chart, 'inner');
@@ -120,7 +120,7 @@ describe('the release of a scope', () => {
     expect(found(app)).toEqual([]);
   });
 
-  it('is the default when nobody set one, with one warning at the first scope without one', () => {
+  it('falls back to the default, with one warning at the first scope without a release', () => {
     const app = Testing.app();
     const [one, two] = [new Chart(app, 'c'), new Chart(app, 'd')];
     expect([group(one, 'a', STATIC), group(one, 'b', STATIC), group(two, 'a', STATIC)].map((g) => g.release)).toEqual([
@@ -135,14 +135,14 @@ describe('the release of a scope', () => {
     expect(found(app)).toEqual(['KV1004 d', 'KV3002 c']);
   });
 
-  it.each([[0], [1]])('can be left unnamed by an acknowledgement at the scope or above: %p', (level) => {
+  it.each([[0], [1]])('may stay unset with an acknowledgement at the scope or above: %p', (level) => {
     const app = Testing.app();
     const chart = new Chart(app, 'c');
     group(chart, 'a', STATIC);
     expect(acknowledged([chart, app][level]!, 'KV3002')).toEqual([]);
   });
 
-  it('is no release itself', () => {
+  it('does not make the scope itself a release', () => {
     const chart = new Chart(Testing.app(), 'c');
     DeckhouseRelease.V1_76.setFor(chart);
     expect(DeckhouseRelease.isDeckhouseRelease(chart)).toBe(false);
@@ -165,7 +165,7 @@ describe('plain JavaScript', () => {
     ['find', () => DeckhouseRelease.find(nothing), 'KV1007'],
     ['compare', () => DeckhouseRelease.V1_76.compare(nothing), 'KV3001'],
     ['ExistingObjects.of', () => ExistingObjects.of(nothing), 'KV1007'],
-  ])('%s refuses nothing', (_what, action, code) => {
+  ])('%s rejects a missing argument', (_what, action, code) => {
     expect(refusals(action)).toEqual([code]);
   });
 });

@@ -10,7 +10,7 @@ const make = (extenders: unknown, release = '1.76', more: object = {}): Schedule
   new SchedulerExtenders(program(release).chart, 'x', { extenders, ...more } as SchedulerExtendersProps);
 
 describe('SchedulerExtenders', () => {
-  it('defaultChild is the object, with everything written down', () => {
+  it('defaultChild is the object, with every field written out', () => {
     const extenders = make([extender]);
     expect(extenders.node.defaultChild).toBe(extenders.resource);
     expect(extenders.resource.toJson()).toMatchObject({
@@ -32,7 +32,7 @@ describe('SchedulerExtenders', () => {
     });
   });
 
-  it('raises nothing by itself, and warns when the cluster would stop with the extender', () => {
+  it('has no findings by default, and warns if an extender failure would stall the cluster', () => {
     const { app, chart } = program('1.76');
     new SchedulerExtenders(chart, 'good', { extenders: [extender] });
     expect(found(app)).toEqual([]);
@@ -40,7 +40,7 @@ describe('SchedulerExtenders', () => {
     expect(found(app)).toEqual(['KV3802 c/bad/Resource webhooks[0].failurePolicy']);
   });
 
-  it('names no calls before 1.75', () => {
+  it('writes no verbs before 1.75', () => {
     const [webhook] = (make([extender], '1.74').resource.toJson() as { webhooks: object[] }).webhooks;
     expect(Object.keys(webhook ?? {}).sort()).toEqual(['clientConfig', 'failurePolicy', 'timeoutSeconds', 'weight']);
   });
@@ -58,12 +58,12 @@ describe('SchedulerExtenders', () => {
       '1.74',
     ],
     ['preemption before 1.75', [{ ...extender, preemptVerb: 'p' }], ['KV1207 extenders[0].preemptVerb'], '1.74'],
-  ])('refuses %s', (_what, extenders, expected, release = '1.76') => {
+  ])('rejects %s', (_what, extenders, expected, release = '1.76') => {
     expect(refusals(() => make(extenders, release))).toEqual(expected);
   });
 });
 
-it('SchedulerProfile knows which release has it', () => {
+it('SchedulerProfile records which release supports it', () => {
   expect(SchedulerProfile.all().map((p) => p.schedulerName)).toEqual(['default-scheduler', 'high-node-utilization']);
   const { DEFAULT, HIGH_NODE_UTILIZATION } = SchedulerProfile;
   const known = (release: DeckhouseRelease): boolean[] =>

@@ -25,7 +25,7 @@ test('reads the file that the API servers write', () => {
   expect(specsOf({})).toEqual([]);
 });
 
-test('or the audit events in their output', () => {
+test("can read the audit events from the API servers' output instead", () => {
   expect(specsOf({ output: 'Stdout', reader: { destinations: ['siem'] } })).toMatchObject([
     { type: 'KubernetesPods', logFilter: [{ field: 'auditID', operator: 'Exists' }] },
   ]);

@@ -49,7 +49,7 @@ const both =
     programs.forEach((program) => program(chart));
 
 describe('ControlPlaneManager with audit', () => {
-  it('writes the Secret and switches it on', () => {
+  it('writes the Secret and enables the policy', () => {
     const objects = manifests((chart) => new ControlPlaneManager(chart, 'cpm', { audit: POLICY }));
     expect(objects).toMatchObject([
       {
@@ -77,7 +77,7 @@ describe('ControlPlaneManager with audit', () => {
     expect(settingsOf((chart) => new ControlPlaneManager(chart, 'cpm', { audit }))).toEqual(expected);
   });
 
-  it('follows basicAuditPolicyEnabled of the settings', () => {
+  it('follows the basicAuditPolicyEnabled setting', () => {
     const settings = { apiserver: { basicAuditPolicyEnabled: false } };
     expect(settingsOf((chart) => new ControlPlaneManager(chart, 'cpm', { audit: POLICY, settings }))).toEqual({
       auditPolicyEnabled: true,
@@ -85,7 +85,7 @@ describe('ControlPlaneManager with audit', () => {
     });
   });
 
-  it('refuses settings that say something else, and what is no policy', () => {
+  it('rejects conflicting settings, and a value that is not a policy', () => {
     const make = (audit: unknown, apiserver: object = {}) =>
       refusals(() => new ControlPlaneManager(chartFor(), 'cpm', { audit: audit as never, settings: { apiserver } }));
     expect(make(POLICY, { auditPolicyEnabled: false, auditLog: { output: 'File' } })).toEqual([
@@ -103,7 +103,7 @@ describe('ControlPlaneManager with audit', () => {
 });
 
 describe('AuditPolicySecret', () => {
-  it('reports what is wrong with the policy at the construct, with the place in its file', () => {
+  it('reports policy problems at the construct, with their location in the file', () => {
     const text = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules:\n- level: Request\n';
     const policy = AuditPolicy.fromYaml(text, { file: 'audit.yaml' });
     expect(outcome('KV4', (chart) => new ControlPlaneManager(chart, 'cpm', { audit: policy }))).toEqual([
@@ -114,7 +114,7 @@ describe('AuditPolicySecret', () => {
     ]);
   });
 
-  it('refuses what is no policy', () => {
+  it('rejects a value that is not a policy', () => {
     expect(refusals(() => new AuditPolicySecret(chartFor(), 'a', { policy: GOOD as never }))).toEqual([
       'KV1203 policy',
     ]);
@@ -126,14 +126,14 @@ describe('what Deckhouse does to a policy', () => {
   const audit = (policy: AuditPolicy, options: AuditLogOptions = {}, release?: string) =>
     outcome('KV39', (chart) => new ControlPlaneManager(chart, 'cpm', { audit: { policy, ...options } }), release);
 
-  it('drops omitManagedFields of the policy', () => {
+  it("drops the policy's omitManagedFields", () => {
     expect(audit(AuditPolicy.of(POLICY.rules, { omitManagedFields: true }))).toEqual([
       'KV3902 omitManagedFields: Deckhouse drops omitManagedFields of the policy',
     ]);
     expect(audit(AuditPolicy.of(POLICY.rules, { omitManagedFields: false }))).toEqual([]);
   });
 
-  it('cuts the built-in rules by omitStages of the policy', () => {
+  it("applies the policy's omitStages to the built-in rules", () => {
     const policy = AuditPolicy.of(POLICY.rules, { omitStages: ['ResponseComplete'] });
     expect(audit(policy)).toEqual([
       'KV3903 omitStages[0]: the built-in rules no longer log how a request ended (ResponseComplete)',
@@ -142,7 +142,7 @@ describe('what Deckhouse does to a policy', () => {
     expect(audit(AuditPolicy.of(POLICY.rules, { omitStages: ['RequestReceived'] }))).toEqual([]);
   });
 
-  it('takes rules that a built-in one has already, by release', () => {
+  it('shadows rules that a built-in rule already matches, depending on the release', () => {
     const log = AuditPolicy.of([AuditRule.request({ resources: [{ resources: ['pods/log'] }] })]);
     expect(audit(log, {}, '1.77')).toEqual([
       'KV3904 rules[0]: a built-in rule of Deckhouse 1.77 matches all its requests: logs of Pods, metadata',
@@ -169,8 +169,8 @@ describe('what Deckhouse does to a policy', () => {
   );
 });
 
-describe('a policy and its switch', () => {
-  it('a switch without a Secret is an error', () => {
+describe('a policy and the setting that enables it', () => {
+  it('the setting without a Secret is an error', () => {
     expect(outcome('KV39', enabled())).toEqual([
       'KV3906 spec.settings.apiserver.auditPolicyEnabled: the program does not create the Secret kube-system/audit-policy (true)',
     ]);
@@ -181,7 +181,7 @@ describe('a policy and its switch', () => {
     expect(outcome('KV39', both(enabled(), secret(GOOD, undefined, 'audit')))).toHaveLength(1);
   });
 
-  it('a Secret without a switch is an error', () => {
+  it('a Secret without the setting is an error', () => {
     const message = 'KV3907: no settings of control-plane-manager have auditPolicyEnabled: true';
     expect(outcome('KV39', both(secret(GOOD), enabled(false)))).toEqual([message]);
     expect(outcome('KV39', (chart) => new AuditPolicySecret(chart, 'audit', { policy: POLICY }))).toEqual([message]);
@@ -196,14 +196,14 @@ describe('a policy and its switch', () => {
   });
 });
 
-describe('a Secret that somebody wrote', () => {
+describe('a hand-written Secret', () => {
   const said = (text: string, key?: string) => outcome('KV39', both(enabled(), secret(text, key)));
 
-  it('has the key that Deckhouse reads', () => {
+  it('must have the key that Deckhouse reads', () => {
     expect(said(GOOD, 'policy.yaml')).toEqual(['KV3908: the key audit-policy.yaml is missing, or cannot be read']);
   });
 
-  it('holds a policy with which the API server starts', () => {
+  it('must hold a policy that the API server can start with', () => {
     expect(said(GOOD.replace('Metadata', 'metadata'))).toEqual([
       'KV3909 stringData."audit-policy.yaml": the level does not exist (line 6, column 12, rules[0].level; KV4005) ("metadata")',
     ]);

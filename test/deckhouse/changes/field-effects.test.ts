@@ -204,7 +204,7 @@ it('another audit policy restarts the API servers', () => {
   ]);
 });
 
-it('a webhook of the scheduler restarts it, also when it is written by hand', () => {
+it('a scheduler webhook restarts the scheduler, even if it is hand-written', () => {
   const kind = 'KubeSchedulerWebhookConfiguration';
   const webhook = beside(
     (cluster) =>
@@ -222,14 +222,14 @@ describe('a static worker in another group', () => {
     return onHosts({ workers: [first!, worker] });
   };
 
-  it('is refused, with the way', () => {
+  it('is refused, with instructions', () => {
     const { code, text } = changed(inGroup('front'), adopted(inGroup('worker'), folder()));
     expect(code).toBe(1);
     expect(text).toMatch(/KV8511 .*StaticInstance worker-1 group worker -> front/);
     expect(text).toContain('run remove-nodes, and then add it to the other group');
   });
 
-  it('is taken once it has left', () => {
+  it('is accepted once it has left', () => {
     const lock = adopted(inGroup('worker'), folder());
     const { app } = changed(onHosts(), lock);
     kvorum('accept', '--by-hand', 'a test', '--lock', lock, '--output', app.kvorumOutdir);
@@ -263,7 +263,7 @@ describe('a static worker in another group', () => {
   });
 });
 
-it('a value that a lock has among its fields, and the program in its contents, has not changed', () => {
+it('a value is unchanged if the lock has it in fields and the program in contents', () => {
   const object = 'YandexInstanceClass/worker';
   const base = { platform: 'Deckhouse', masters: 3, hosts: {}, held: {} };
   const before: ClusterRecord = {

@@ -45,7 +45,7 @@ it.each([
   expect(runbook('upgrade-deckhouse.sh')).not.toContain('kubernetes-after');
 });
 
-it('runbooks say which release they were written for, if the cluster is newer', () => {
+it('runbooks name the release they were written for, if the cluster is newer', () => {
   const { runbook } = planOf(program('1.78'), program('1.79'));
   for (const name of ['upgrade-deckhouse.sh', 'upgrade-deckhouse.md'])
     expect(runbook(name)).toContain('Written for Deckhouse 1.78');
@@ -69,7 +69,7 @@ it('a 1.78 program keeps version 2 of global until it has moved its networks', (
   expect([versionOf({}), versionOf({ controlPlaneManager: { network: {} } })]).toEqual(['2', '3']);
 });
 
-it('another network is refused there, too', () => {
+it('a network change is refused there, too', () => {
   const other = program('1.78', { controlPlaneManager: { network: { podSubnetCIDR: '10.50.0.0/16' } } });
   expect(planOf(program('1.78'), other).text).toMatch(/podSubnetCIDR.*10\.111\.0\.0\/16.*10\.50\.0\.0\/16/);
 });

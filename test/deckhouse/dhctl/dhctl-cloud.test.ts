@@ -31,7 +31,7 @@ function documentsOf(app: ClusterApp): any[] {
   return loadAll(outputOf(app, 'prod/dhctl/config.yml'));
 }
 
-it('writes the configuration as it is, with the number of masters and the provider', () => {
+it('writes the configuration unchanged, with the number of masters and the provider', () => {
   const [cluster, cloud] = documentsOf(appOf({ ...aws, tags: { team: 'ops' } }));
   expect(cluster).toMatchObject({ clusterType: 'Cloud', cloud: { provider: 'AWS', prefix: 'prod' } });
   expect(cloud).toMatchObject({
@@ -61,7 +61,7 @@ it('gives the group named arbiter its label, and needs it with 2+arbiter only', 
   ]);
 });
 
-it('rejects an unknown kind, and another number of masters', () => {
+it('rejects an unknown kind, and a different number of masters', () => {
   expect(refusals(() => new DhctlCloud({ configuration: { kind: 'AwsClusterConfiguration' } }))).toEqual([
     'KV1204 configuration.kind',
   ]);
@@ -101,7 +101,7 @@ describe('the plan', () => {
     expect(outputOf(app, 'prod/runbooks/scale-masters.sh')).toContain('prod-master-4');
   });
 
-  it('refuses another node network', () => {
+  it('refuses a change of the node network', () => {
     expect(planOf({ ...aws, vpcNetworkCIDR: '172.17.0.0/16' })).toMatchObject({
       code: 1,
       text: expect.stringContaining('vpcNetworkCIDR'),

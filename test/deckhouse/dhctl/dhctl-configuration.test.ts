@@ -36,7 +36,7 @@ function textOf(file: OutputFile | undefined): string {
 const documentsOf = (file: OutputFile | undefined): string[] => textOf(file).split(/^---\s*/m);
 
 describe('DhctlConfiguration', () => {
-  it('writes the documents in one order, whatever the order of the props, with lines of --- between them', () => {
+  it('writes the documents in a fixed order, separated by ---', () => {
     const { configFile } = make({
       init: { deckhouse: {} },
       static: { internalNetworkCIDRs: ['10.0.0.0/24'] },
@@ -53,7 +53,7 @@ describe('DhctlConfiguration', () => {
       expect(document.startsWith('apiVersion: deckhouse.io/v1\nkind: ')).toBe(true);
   });
 
-  it('puts how hosts are reached into a file of its own: dhctl would take it for an object of the cluster', () => {
+  it('writes the SSH settings to a separate file, because dhctl would treat them as a cluster object', () => {
     const { configFile, connectionFile } = make({
       path: 'a/b/config.yml',
       sshConfig: { sshUser: 'ubuntu', sshAgentPrivateKeys: [{ key: SecretValue.unsafePlainText(PEM) }] },
@@ -73,12 +73,12 @@ describe('DhctlConfiguration', () => {
     expect(make({}).connectionFile).toBeUndefined();
   });
 
-  it('goes below the id of the chart, and only its owner may read it', () => {
+  it('is written below the chart id, readable only by its owner', () => {
     const { configFile } = make({});
     expect([configFile.path, configFile.mode]).toEqual(['c/dhctl/config.yml', 0o600]);
   });
 
-  it('writes keys as blocks of lines', () => {
+  it('writes keys as block scalars', () => {
     const { connectionFile } = make({
       sshConfig: { sshUser: 'u', sshAgentPrivateKeys: [{ key: SecretValue.unsafePlainText(PEM) }] },
     });
@@ -113,7 +113,7 @@ describe('DhctlConfiguration', () => {
     '-',
     '.inf',
     '',
-  ])('keeps the text %j a text for readers of YAML 1.1 and 1.2 alike', (value) => {
+  ])('keeps %j a string in both YAML 1.1 and 1.2', (value) => {
     const { configFile } = make({ yandex: { ...YANDEX, labels: { key: value } } });
     const text = documentsOf(configFile)[1] ?? '';
     expect(load(text)).toMatchObject({ labels: { key: value } });
@@ -127,7 +127,7 @@ describe('DhctlConfiguration', () => {
     expect(textOf(configFile)).toContain('podSubnetNodeCIDRPrefix: "24"\nkubernetesVersion: "1.33"\n');
   });
 
-  it('writes values that occur twice twice: dhctl knows no references', () => {
+  it('writes repeated values in full, because dhctl does not support aliases', () => {
     const zones = ['ru-central1-a'] as const;
     const { configFile } = make({
       yandex: { ...YANDEX, zones, masterNodeGroup: { ...YANDEX.masterNodeGroup, zones } },
@@ -157,7 +157,7 @@ describe('DhctlConfiguration', () => {
     for (const name of names) delete process.env[name];
   });
 
-  it('names the faults of all documents in one error', () => {
+  it('reports the problems of all documents in one error', () => {
     const props = {
       cluster: { ...CLUSTER, podSubnetCIDR: 'a' },
       init: { deckhouse: { imagesRepo: 'a b' } },
@@ -180,7 +180,7 @@ describe('DhctlConfiguration', () => {
     ['a path that is no text', { cluster: CLUSTER, path: 7 }, ['KV1203 path']],
     ['one host', { cluster: CLUSTER, sshHosts: '10.0.0.1' }, ['KV1203 sshHosts']],
     ['a release that is none', { cluster: CLUSTER, release: '1.76' }, ['KV1203 release']],
-  ])('refuses %s', (_what, props, expected) => {
+  ])('rejects %s', (_what, props, expected) => {
     expect(refusals(() => new DhctlConfiguration(chartFor(), 'dhctl', props as never))).toEqual(expected);
   });
 });

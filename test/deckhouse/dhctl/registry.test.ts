@@ -62,7 +62,7 @@ it.each<[DeckhouseRegistry, string[]]>([
   expect(found(appOf('1.76', { deckhouse: { registry } }))).toEqual(expected);
 });
 
-it('Proxy is not for a cloud, and no setting is for an unmanaged runtime', () => {
+it('rejects Proxy in a cloud, and any setting with an unmanaged runtime', () => {
   expect(found(appOf('1.76', { deckhouse: { registry: PROXY } }, true))).toEqual(['KV3718 mode']);
   expect(found(appOf('1.76', { deckhouse: { registry: DIRECT }, install: { defaultCRI: 'NotManaged' } }))).toEqual([
     'KV3718 defaultCRI',

@@ -37,7 +37,7 @@ function modulesOf(of: MultiMasterCluster): Readonly<Record<string, unknown>> {
   return Object.fromEntries(modules.map(({ metadata, spec }) => [metadata?.name, spec]));
 }
 
-describe('the configuration of dhctl', () => {
+describe('the dhctl configuration', () => {
   it('has the CNI and every ModuleConfig of the cluster, as they are in the manifests', () => {
     const prod = cluster({
       cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
@@ -64,7 +64,7 @@ describe('the configuration of dhctl', () => {
     expect(Object.fromEntries(applied.map(({ metadata, spec }) => [metadata.name, spec]))).toEqual(modules);
   });
 
-  it('leaves out what dhctl refuses: a module that is neither on nor off', () => {
+  it('omits a module that is neither enabled nor disabled, which dhctl rejects', () => {
     const prod = cluster();
     new ModuleConfig(prod, 'loki', {
       metadata: { name: 'loki' },
@@ -73,7 +73,7 @@ describe('the configuration of dhctl', () => {
     expect(Object.keys(modulesOf(prod))).not.toContain('loki');
   });
 
-  it('has hand-written ModuleConfigs, and none of another API group', () => {
+  it('includes hand-written ModuleConfigs, but not those of another API group', () => {
     const prod = cluster();
     const write = (id: string, apiVersion: string) =>
       new ApiObject(prod, id, { apiVersion, kind: 'ModuleConfig', metadata: { name: id }, spec: { enabled: true } });
@@ -95,7 +95,7 @@ describe('the configuration of dhctl', () => {
     expect(test.deckhouse.modules.map(({ resource }) => resource.name)).toEqual(['cni-flannel']);
   });
 
-  it('holds the secrets of modules as secrets', () => {
+  it('keeps module secrets as secrets', () => {
     const prod = cluster({
       certManager: { email: 'ops@example.com', cloudflareAPIToken: SecretValue.fromEnv('CLOUDFLARE_TOKEN') },
       deckhouse: { registry: { mode: 'Direct', direct: { license: SecretValue.unsafePlainText('the-license') } } },
@@ -127,7 +127,7 @@ describe('the modules of a cluster', () => {
     ]);
   });
 
-  it('are refused with the property that was written', () => {
+  it('are rejected with the property name that the user wrote', () => {
     const props = {
       cni: Cni.cilium({ tunelMode: 'VXLAN' } as never),
       deckhouse: { releaseChannel: 'stable' as never },
@@ -140,7 +140,7 @@ describe('the modules of a cluster', () => {
     ]);
   });
 
-  it.each(['cilium', {}, null, () => Cni.cilium()])('%p is no CNI', (cni) => {
+  it.each(['cilium', {}, null, () => Cni.cilium()])('%p is not a CNI', (cni) => {
     expect(refusals(() => new CniModule(chartFor(), 'cni', { cni: cni as never }))).toEqual(['KV1203 cni']);
   });
 
@@ -157,7 +157,7 @@ describe('the modules of a cluster', () => {
     expect(file?.text).not.toContain('the-token');
   });
 
-  it('can be made alone', () => {
+  it('can be created without a cluster', () => {
     const chart = chartFor('1.76');
     new CniModule(chart, 'cni', { cni: Cni.simpleBridge() });
     const { resource } = new CertManager(chart, 'certs', { settings: { email: 'ops@example.com' } });

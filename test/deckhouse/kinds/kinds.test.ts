@@ -25,17 +25,17 @@ const exported = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
 
 const names = (tables: readonly KindTable[]): string[] => tables.map(({ kind }) => kind).sort();
 
-it('every table of kinds/ is in the list of kinds, once', () => {
+it('every schema in kinds/ is in the list of kinds exactly once', () => {
   expect(names(exported).length).toBeGreaterThan(10);
   expect(names(KINDS)).toEqual(names(exported));
   expect(new Set(names(KINDS)).size).toBe(KINDS.length);
 });
 
-it.each(names(exported))('%s has a class of its name, which the module exports', (kind) => {
+it.each(names(exported))('%s has an exported class of the same name', (kind) => {
   expect(deckhouse).toHaveProperty(kind, expect.any(Function));
 });
 
-it.each(names(exported))('a hand-written %s of another API group is not one of Deckhouse', (kind) => {
+it.each(names(exported))('a hand-written %s of another API group is not a Deckhouse object', (kind) => {
   const { chart } = program();
   const hand = (id: string, apiVersion: string): ApiObject =>
     new ApiObject(chart, id, { apiVersion, kind, metadata: { name: 'x' } });

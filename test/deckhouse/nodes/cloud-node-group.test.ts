@@ -18,7 +18,7 @@ describe('a CloudEphemeral group', () => {
   const spec = (props: CloudEphemeralNodeGroupProps): NodeGroupSpec =>
     new CloudEphemeralNodeGroup(program().chart, 'worker', props).resource.toJson().spec as NodeGroupSpec;
 
-  it('takes the construct of its class', () => {
+  it('accepts an instance class construct', () => {
     const { app, chart } = program();
     const instanceClass = new YandexInstanceClass(chart, 'class', {
       metadata: { name: 'big' },
@@ -36,7 +36,7 @@ describe('a CloudEphemeral group', () => {
     expect(found(app)).toEqual([]);
   });
 
-  it('passes every option on, and nothing that was not given', () => {
+  it('passes on every given option, and adds none', () => {
     const options = {
       zones: ['a'],
       priority: 1,
@@ -75,7 +75,7 @@ describe('a CloudEphemeral group', () => {
     ],
     ['more than the most', { ...MINIMUM, minPerZone: 4 }, ['KV3303 spec.cloudInstances.maxPerZone']],
     ['a count', { ...MINIMUM, count: 3 }, ['KV1201 count']],
-  ])('refuses %s', (_, props, expected) => {
+  ])('rejects %s', (_, props, expected) => {
     expect(refusals(() => spec(props as never))).toEqual(expected);
   });
 });
@@ -84,12 +84,12 @@ describe('a CloudPermanent group', () => {
   const spec = (props?: object): NodeGroupSpec =>
     new CloudPermanentNodeGroup(program().chart, 'front', props).resource.toJson().spec as NodeGroupSpec;
 
-  it('is disrupted by hand, as dhctl itself writes it', () => {
+  it('has manual disruption approval, as dhctl writes it', () => {
     expect(spec()).toEqual({ nodeType: 'CloudPermanent', disruptions: { approvalMode: 'Manual' } });
     expect(spec({ disruptions: { approvalMode: 'Automatic' } }).disruptions).toEqual({ approvalMode: 'Automatic' });
   });
 
-  it('refuses what is no group of dhctl', () => {
+  it('rejects anything that is not a dhctl group', () => {
     expect(refusals(() => spec({ count: 1 }))).toEqual(['KV1201 count']);
     expect(refusals(() => spec([] as never))).toEqual(['KV1203']);
   });

@@ -26,17 +26,17 @@ const dhctlHost = (of: MultiMasterCluster): string =>
   )?.[1] ?? '';
 
 describe('the master that dhctl sets up', () => {
-  it('is the first one, where the program says of none whether it is a node', () => {
+  it('is the first one if no host is marked as a node', () => {
     const prod = cluster();
     expect([dhctlHost(prod), staticNodes(prod)]).toEqual(['10.0.0.10', ['master-1', 'master-2']]);
   });
 
-  it('is the first master of the program', () => {
+  it("is the program's firstMaster", () => {
     const prod = cluster({ firstMaster: 'master-2' });
     expect([dhctlHost(prod), staticNodes(prod)]).toEqual(['10.0.0.12', ['master-0', 'master-1']]);
   });
 
-  it('is one that is a node, where the program says so', () => {
+  it('is one that the program marks as a node', () => {
     const said = masters.map((master, i) => ({ ...master, ...(i === 1 ? { bootstrapped: true } : {}) }));
     const prod = cluster({ infrastructure: new ExistingHosts({ masters: said, ssh }) });
     expect([dhctlHost(prod), staticNodes(prod)]).toEqual(['10.0.0.11', ['master-0', 'master-2']]);
@@ -84,13 +84,13 @@ describe('the steps', () => {
     expect(steps.map(({ after }) => after)).toEqual([[], ['bootstrap'], ['apply']]);
   });
 
-  it('leave the command to a person where dhctl has no connection', () => {
+  it('leave the command to the operator if dhctl has no connection', () => {
     const { steps } = cluster({ infrastructure: new ExistingHosts({ masters }) });
     expect(summary(steps).map(([id]) => id)).toEqual(['bootstrap', 'apply']);
     expect([steps[0]?.run, steps[0]?.files]).toEqual([undefined, [{ file: 'files/prod/dhctl/config.yml' }]]);
   });
 
-  it('wait for all masters where dhctl makes them', () => {
+  it('wait for all masters if dhctl creates them', () => {
     const infrastructure = new DhctlYandexCloud({
       cloudID: 'b1g2c3d4e5f6g7h8i9j0',
       folderID: 'b1g2c3d4e5f6g7h8i9j0',
@@ -106,7 +106,7 @@ describe('the steps', () => {
     ]);
   });
 
-  it('of a cluster that exists are its objects alone, with all charts beside it', () => {
+  it('for an existing cluster only apply its objects, including all related charts', () => {
     const app = ClusterApp.forTesting();
     const prod = new MultiMasterCluster(app, 'prod', { replicas: 1 });
     prod.secretsChart();

@@ -18,15 +18,15 @@ function appWith(props: DeckhouseProps, worker: Partial<ExistingWorker> = {}): C
   return app;
 }
 
-describe('SSHCredentials that the cluster has already', () => {
-  it('are named by StaticInstances, and are not written', () => {
+describe('SSHCredentials that already exist in the cluster', () => {
+  it('are referenced by StaticInstances, and are not written', () => {
     const app = appWith({ existingCredentials: 'caps' });
     expect(app.synthYaml()).toContain('  credentialsRef:\n    kind: SSHCredentials\n    name: caps\n');
     expect(app.synthYaml()).not.toMatch(/^kind: SSHCredentials/m);
     expect(foundOf(app, 'KV3009')).toEqual([]);
   });
 
-  it('give way to the access of a host', () => {
+  it("are overridden by a host's own SSH access", () => {
     const ssh = { user: 'ubuntu', privateKey: SecretValue.fromEnv('KEY') };
     expect(appWith({ existingCredentials: 'caps' }, { ssh }).synthYaml()).toContain('    name: worker-0.static-nodes');
   });

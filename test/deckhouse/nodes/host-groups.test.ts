@@ -67,13 +67,13 @@ const FRONT_SPEC = {
 };
 
 describe('a group of hosts has the options of a node group', () => {
-  it('where the hosts are described', () => {
+  it('in the description of the hosts', () => {
     const prod = cluster({ groups: { front: FRONT } });
     expect(manifestOf(manifestsOf(prod), 'NodeGroup', 'front').spec).toEqual(FRONT_SPEC);
     expect(found(prod.node.root)).toEqual([]);
   });
 
-  it('by addNodeGroup, which gives back the group that hosts name', () => {
+  it('through addNodeGroup, which returns the group that hosts refer to', () => {
     const prod = cluster();
     const [group] = prod.deckhouse.nodeGroups.filter(({ groupName }) => groupName === 'front');
     expect(prod.deckhouse.addNodeGroup('front', FRONT)).toBe(group);
@@ -82,7 +82,7 @@ describe('a group of hosts has the options of a node group', () => {
     expect(found(prod.node.root)).toEqual([]);
   });
 
-  it('and so have the masters and the arbiter, beside what makes them masters and arbiter', () => {
+  it('and so do the masters and the arbiter, in addition to their role settings', () => {
     const labels = { 'example.com/rack': 'a' };
     const prod = withArbiter({ labels });
     const labelsOf = (name: string): unknown =>
@@ -93,7 +93,7 @@ describe('a group of hosts has the options of a node group', () => {
     ]);
   });
 
-  it('the taint of a group is tolerated by the platform', () => {
+  it("a group's taint is tolerated by Deckhouse", () => {
     const prod = cluster({ groups: { front: { taints: [{ key: 'example.com/front', effect: 'NoExecute' }] } } });
     const { settings } = manifestOf(manifestsOf(prod), 'ModuleConfig', 'global').spec;
     expect(settings.modules.placement.customTolerationKeys).toEqual(['example.com/front']);
@@ -132,7 +132,7 @@ describe('a group of hosts has the options of a node group', () => {
       () => cluster({ groups: { front: { disruptions: { approvalMode: 'RollingUpdate' } } } }),
       ['KV3307 spec.disruptions.approvalMode'],
     ],
-  ])('%s is refused', (_, program, expected) => {
+  ])('%s is rejected', (_, program, expected) => {
     expect(refusals(program)).toEqual(expected);
   });
 
@@ -146,18 +146,18 @@ describe('a group of hosts has the options of a node group', () => {
       { kubelet: { maxPods: '5' as never } },
       'KV1203 prod/front/Resource spec.kubelet.maxPods',
     ],
-  ])('addNodeGroup refuses a group of hosts %s', (_, described, options, expected) => {
+  ])('addNodeGroup rejects a group of hosts %s', (_, described, options, expected) => {
     const prod = cluster(described === undefined ? {} : { groups: { front: described } });
     expect(refusalsWithPath(() => prod.deckhouse.addNodeGroup('front', options))).toEqual([expected]);
   });
 
-  it('addNodeGroup describes a group once', () => {
+  it('addNodeGroup describes a group only once', () => {
     const { deckhouse } = cluster();
     deckhouse.addNodeGroup('front', FRONT);
     expect(refusals(() => deckhouse.addNodeGroup('front', FRONT))).toEqual(['KV3006 name']);
   });
 
-  it('labels of a single host are refused with the place where they belong', () => {
+  it('labels on a single host are rejected, with a hint where they belong', () => {
     const [error] = errorsOf(() => cluster({ workers: [{ ...workers[0]!, labels: { a: 'b' } }] }));
     expect(error?.message).toContain('groups: { front: { labels: { ... } } }');
   });
@@ -184,7 +184,7 @@ describe('random options', () => {
   };
   const front = (prod: MultiMasterCluster): Manifest => manifestOf(manifestsOf(prod), 'NodeGroup', 'front');
 
-  it('make the same group of hosts, wherever they are given, as a group alone', () => {
+  it('produce the same host group as a standalone group, wherever they are given', () => {
     let accepted = 0;
     fc.assert(
       fc.property(traits, (given) => {
@@ -208,7 +208,7 @@ describe('random options', () => {
   });
 });
 
-describe('access over SSH', () => {
+describe('SSH access', () => {
   const usersOf = (of: MultiMasterCluster): object =>
     Object.fromEntries(
       objectsOf(of)
@@ -224,17 +224,17 @@ describe('access over SSH', () => {
   const connectionOf = (of: MultiMasterCluster): string | undefined =>
     (of.node.root as ClusterApp).render().find(({ path }) => path.endsWith('connection.yml'))?.text;
 
-  it('is one for the installer, and another one for the cluster', () => {
+  it('can differ between the installer and the cluster', () => {
     const prod = cluster({ installerSsh: access('admin', 2200) });
     expect(connectionOf(prod)).toMatch(/sshUser: admin\n[^]*sshPort: 2200\n/);
     expect(usersOf(prod)).toEqual({ 'static-nodes': ['caps', undefined] });
   });
 
-  it('is the same for both where the program names one', () => {
+  it('is the same for both if the program gives only one', () => {
     expect(connectionOf(cluster())).toContain('sshUser: caps\n');
   });
 
-  it('may be for the installer alone', () => {
+  it('may be for the installer only', () => {
     const prod = new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
       replicas: 3,
       distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium() }),
@@ -247,7 +247,7 @@ describe('access over SSH', () => {
   it.each([
     ['1.76', /sudoPassword: <secret:env:SUDO\|line>/],
     ['1.75', /^(?![^]*sudoPassword)/],
-  ])('tells dhctl the password for sudo where its file has a place for it: %s', (version, expected) => {
+  ])('passes the sudo password to dhctl if its file supports that: %s', (version, expected) => {
     const release = DeckhouseRelease.of(version);
     const prod = cluster(
       { installerSsh: { ...access('admin'), sudoPassword: SecretValue.fromEnv('SUDO') } },
@@ -256,7 +256,7 @@ describe('access over SSH', () => {
     expect(connectionOf(prod)).toMatch(expected);
   });
 
-  it('by a password alone is for the installer from 1.76 on', () => {
+  it('with only a password works for the installer from 1.76', () => {
     const installerSsh = { user: 'admin', sudoPassword: SecretValue.fromEnv('SUDO') };
     expect(connectionOf(cluster({ installerSsh }))).toContain('sshUser: admin\n');
     expect(connectionOf(cluster({ installerSsh }, { release: DeckhouseRelease.V1_75 }))).toBeUndefined();
@@ -281,7 +281,7 @@ describe('access over SSH', () => {
     });
   });
 
-  it('of the installer is that of the master that it sets up', () => {
+  it('for the installer is taken from the master that it sets up', () => {
     const [first, ...others] = masters;
     expect(connectionOf(cluster({ masters: [{ ...first!, ssh: access('first') }, ...others] }))).toContain(
       'sshUser: first\n',
@@ -292,13 +292,13 @@ describe('access over SSH', () => {
     ['the installer', { installerSsh: { user: 'ops' } }, 'KV2006 infrastructure.installerSsh'],
     ['a group', { groups: { front: { ssh: { user: 'ops' } } } }, 'KV2006 infrastructure.groups.front.ssh'],
     ['a host', { workers: [{ ...workers[0]!, ssh: { user: 'ops' } }] }, 'KV2006 infrastructure.workers[0].ssh'],
-  ])('without credentials is refused for %s', (_, hosts, expected) => {
+  ])('without credentials is rejected for %s', (_, hosts, expected) => {
     expect(refusals(() => cluster(hosts))).toEqual([expected]);
   });
 });
 
 describe('a running cluster is taken over', () => {
-  it('with its selector label and the name of its credentials', () => {
+  it('with its selector label and credentials name', () => {
     const prod = cluster({}, { selectorLabel: 'role', credentialsName: 'caps' });
     const objects = objectsOf(prod);
     expect(manifestOf(objects, 'SSHCredentials').metadata.name).toBe('caps');
@@ -313,7 +313,7 @@ describe('a running cluster is taken over', () => {
     expect(found(prod.node.root)).toEqual([]);
   });
 
-  it('with a selector of its own for a group', () => {
+  it('with a custom selector for a group', () => {
     const selector = (role: string) => ({ labelSelector: { matchLabels: { role } } });
     const prod = cluster({ groups: { front: selector('system') } }, { masters: selector('cp') });
     const labelsOf = (name: string): unknown => manifestOf(manifestsOf(prod), 'StaticInstance', name).metadata.labels;
@@ -335,7 +335,7 @@ describe('a running cluster is taken over', () => {
   it.each<[string, DeckhouseProps, readonly string[]]>([
     ['selectorLabel', { selectorLabel: 'no label' }, ['KV1206 selectorLabel']],
     ['credentialsName', { credentialsName: 'No Name' }, ['KV1206 credentialsName']],
-  ])('an impossible %s is refused', (_, deckhouse, expected) => {
+  ])('an invalid %s is rejected', (_, deckhouse, expected) => {
     expect(refusals(() => cluster({}, deckhouse))).toEqual(expected);
   });
 });

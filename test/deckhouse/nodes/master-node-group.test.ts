@@ -16,7 +16,7 @@ function spec(props?: MasterNodeGroupProps, release?: string): NodeGroupSpec {
   return new MasterNodeGroup(program(release).chart, 'masters', props).resource.toJson().spec as NodeGroupSpec;
 }
 
-it('is the NodeGroup `master`, complete, whatever the id of the construct is', () => {
+it('is the complete NodeGroup `master`, whatever the construct id', () => {
   const { app, chart } = program();
   const masters = new MasterNodeGroup(chart, 'masters');
   expect(masters.node.defaultChild).toBe(masters.resource);
@@ -50,7 +50,7 @@ it('selects its instances by label once there is a count', () => {
   expect(spec({ bootstrapped: 3 }).staticInstances).toBeUndefined();
 });
 
-it('keeps its labels and its taint beside those of the program', () => {
+it("keeps its labels and taint in addition to the program's", () => {
   const taint = { key: 'dedicated', effect: 'NoExecute' } as const;
   expect(
     spec({ labels: { a: 'b', 'node-role.kubernetes.io/master': 'x' }, taints: [taint], annotations: { c: 'd' } })
@@ -62,7 +62,7 @@ it('keeps its labels and its taint beside those of the program', () => {
   });
 });
 
-it('is open to ordinary Pods only when it is asked for, with a warning', () => {
+it('allows ordinary Pods only on request, with a warning', () => {
   const { app, chart } = program();
   const masters = new MasterNodeGroup(chart, 'master', { schedulable: true });
   expect(masters.resource.toJson().spec.nodeTemplate.taints).toEqual([]);
@@ -70,7 +70,7 @@ it('is open to ordinary Pods only when it is asked for, with a warning', () => {
   expect(spec({ schedulable: false }).nodeTemplate?.taints).toEqual([TAINT]);
 });
 
-it('passes on what it has no opinion on', () => {
+it('passes other options through unchanged', () => {
   const traits: MasterNodeGroupProps = {
     nodeType: 'CloudPermanent',
     cri: { type: 'ContainerdV2' },
@@ -85,13 +85,13 @@ it('passes on what it has no opinion on', () => {
   expect(spec({ disruptions: { approvalMode: 'Manual' } }).disruptions).toEqual({ approvalMode: 'Manual' });
 });
 
-it('is written for the release that it is given', () => {
+it('is written for the given release', () => {
   expect(refusals(() => spec({ cri: { type: 'ContainerdV2' }, release: DeckhouseRelease.V1_66 }))).toEqual([
     'KV1207 spec.cri.type',
   ]);
 });
 
-it('tells of other approval modes, which it does not refuse', () => {
+it('reports other approval modes, but does not reject them', () => {
   const { app, chart } = program();
   new MasterNodeGroup(chart, 'm', { disruptions: { approvalMode: 'Automatic' } });
   expect(found(app)).toEqual(['KV3311 c/m/Resource spec.disruptions.approvalMode']);
@@ -111,11 +111,11 @@ it.each<[string, unknown, string[]]>([
   ['a null among the taints', { taints: [null] }, ['KV1203 spec.nodeTemplate.taints[1]']],
   ['machines that the cloud orders', { nodeType: 'CloudEphemeral' }, ['KV3301 spec.cloudInstances']],
   ['a count in a cloud', { nodeType: 'CloudPermanent', count: 2 }, ['KV3302 spec.staticInstances']],
-])('refuses %s', (_, props, expected) => {
+])('rejects %s', (_, props, expected) => {
   expect(refusals(() => spec(props as never))).toEqual(expected);
 });
 
-it('takes null for what is not given', () => {
+it('treats null as not given', () => {
   expect(spec(null as never)).toEqual(spec());
   expect(
     spec({

@@ -14,7 +14,7 @@ describe.each([
   const spec = (props?: StaticNodeGroupProps): NodeGroupSpec =>
     new Group(program().chart, 'worker', props).resource.toJson().spec as NodeGroupSpec;
 
-  it('is named after its id, and holds nothing that was not asked for', () => {
+  it('is named after its id, and contains only what was given', () => {
     const { app, chart } = program();
     const worker = new Group(chart, 'worker');
     expect([worker.groupName, worker.resource.name, worker.resource.node.path]).toEqual([
@@ -63,11 +63,11 @@ describe.each([
     ['a text as selector', { labelSelector: 'a=b' }, ['KV1203 spec.staticInstances.labelSelector']],
     ['a text as labels', { labels: 'ab' }, ['KV1203 spec.nodeTemplate.labels']],
     ['rolling updates', { disruptions: { approvalMode: 'RollingUpdate' } }, ['KV3307 spec.disruptions.approvalMode']],
-  ])('refuses %s', (_, props, expected) => {
+  ])('rejects %s', (_, props, expected) => {
     expect(refusals(() => spec(props as never))).toEqual(expected);
   });
 
-  it('takes null for what is not given', () => {
+  it('treats null as not given', () => {
     expect(spec({ count: null, name: null, taints: null } as never)).toEqual({ nodeType });
   });
 });

@@ -37,7 +37,7 @@ describe('NodeSshAccess', () => {
     });
   });
 
-  it('takes keys of OpenSSH', () => {
+  it('accepts OpenSSH keys', () => {
     const key = openSshKey('none');
     const access = new NodeSshAccess(chartFor(), 'ssh', { user: 'u', privateKey: SecretValue.unsafePlainText(key) });
     expect(written(access)).toEqual({ user: 'u', privateSSHKey: base64(key) });
@@ -49,7 +49,7 @@ describe('NodeSshAccess', () => {
     ['a key that is encoded already', base64(PEM)],
     ['the mask of 1.77', '<omitted>'],
     ['a public key', '-----BEGIN PUBLIC KEY-----\nMCow\n-----END PUBLIC KEY-----\n'],
-  ])('refuses %s when it is resolved', (_what, text) => {
+  ])('rejects %s when it is resolved', (_what, text) => {
     const access = new NodeSshAccess(chartFor(), 'ssh', { user: 'u', privateKey: SecretValue.unsafePlainText(text) });
     expect(refusals(() => written(access))).toEqual(['KV1103']);
   });
@@ -63,7 +63,7 @@ describe('NodeSshAccess', () => {
     ['a key that is a number', { user: 'u', privateKey: 1 }, 'KV1203 privateKey'],
     ['a name in capitals', { user: 'u', privateKey: KEY, name: 'SSH' }, 'KV1206 name'],
     ['nothing', undefined, 'KV1202 user'],
-  ])('refuses %s', (_what, props, expected, release = '1.76') => {
+  ])('rejects %s', (_what, props, expected, release = '1.76') => {
     expect(refusals(() => new NodeSshAccess(chartFor(release), 'ssh', props as never))).toContain(expected);
   });
 
@@ -72,13 +72,13 @@ describe('NodeSshAccess', () => {
     ['a late secret', { user: 'ops', privateKey: Lazy.any({ produce: () => 'x' }) }, ['KV1203 privateKey']],
     ['a late password', { user: 'ops', sudoPassword: Lazy.any({ produce: () => 'x' }) }, ['KV1203 sudoPassword']],
     ['a text as props', 'ops' as never, ['KV1203']],
-  ])('refuses %s', (_what, props, expected) => {
+  ])('rejects %s', (_what, props, expected) => {
     const { chart } = program('1.71');
     expect(refusals(() => new NodeSshAccess(chart, 'ssh', props as never))).toEqual(expected);
     expect(chart.node.children).toEqual([]);
   });
 
-  it('refuses a scope that is none', () => {
+  it('rejects an invalid scope', () => {
     expect(refusals(() => new NodeSshAccess(undefined as never, 'ssh', { user: 'ops' }))).toEqual(['KV1007']);
     expect(refusals(() => new StaticNode(undefined as never, 'n', {} as never))).toEqual(['KV1007']);
   });
@@ -106,7 +106,7 @@ describe('StaticNode', () => {
     expect(node.node.defaultChild).toBe(node.resource);
   });
 
-  it('finds credentials that the program makes, and those that it says exist', () => {
+  it('finds credentials that the program creates or declares as existing', () => {
     const chart = chartFor();
     const own = new NodeSshAccess(chart, 'own', { user: 'u', privateKey: KEY });
     new StaticNode(chart, 'a', { address: '10.0.0.1', credentials: own });
@@ -118,7 +118,7 @@ describe('StaticNode', () => {
     expect(found(chart.node.root)).toEqual(['KV3508 c/c/Resource spec.credentialsRef.name']);
   });
 
-  it('takes over a node that is in the cluster already, from 1.74', () => {
+  it('adopts a node that is already in the cluster, from 1.74', () => {
     const props = (chart: ReturnType<typeof chartFor>) =>
       ({ address: '10.0.0.1', adopt: true, credentials: NodeSshAccess.fromName(chart, 'ssh') }) as const;
     const chart = chartFor('1.74');
@@ -139,7 +139,7 @@ describe('StaticNode', () => {
       { address: 'node', credentials: { credentialsRef: { kind: 'SSHCredentials', name: 'a' } } },
       'KV1206 spec.address',
     ],
-  ])('refuses %s', (_what, props, expected) => {
+  ])('rejects %s', (_what, props, expected) => {
     expect(refusals(() => new StaticNode(chartFor(), 'node', props as never))).toEqual([expected]);
   });
 });

@@ -8,7 +8,7 @@ const make = (spec: unknown, release = '1.76'): ClusterAuthorizationRule =>
   new ClusterAuthorizationRule(chartFor(release), 'admins', { metadata: { name: 'admins' }, spec: spec as never });
 
 describe('ClusterAuthorizationRule', () => {
-  it.each(['1.66', '1.78'])('for %s is written as it is given', (release) => {
+  it.each(['1.66', '1.78'])('for %s is written as given', (release) => {
     const spec = {
       subjects: [...subjects, { kind: 'ServiceAccount', name: 'ci', namespace: 'build' }],
       accessLevel: 'Editor',
@@ -48,7 +48,7 @@ describe('ClusterAuthorizationRule', () => {
     ],
     ['an unknown field', { subjects, namespaces: [] }, 'KV1201 spec.namespaces'],
     ['no spec', undefined, 'KV1202 spec'],
-  ])('refuses %s', (_what, spec, expected) => {
+  ])('rejects %s', (_what, spec, expected) => {
     expect(refusals(() => make(spec))).toEqual([expected]);
   });
 });

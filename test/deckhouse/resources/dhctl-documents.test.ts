@@ -51,7 +51,7 @@ const yandex = (fields: object) => ({ ...YANDEX, ...fields });
 const master = (fields: object) =>
   yandex({ masterNodeGroup: { replicas: 3, instanceClass: { ...MACHINE, ...fields } } });
 
-describe('documents of dhctl', () => {
+describe('dhctl documents', () => {
   it.each<[string, Kind, object]>([
     [
       '1.66',
@@ -363,11 +363,11 @@ describe('documents of dhctl', () => {
       'KV1206 sshBastionUser',
     ],
     ['SSHHost', 'a text in place of an object', '10.0.0.1', 'KV1203'],
-  ])('%s: refuses %s', (kind, _what, props, expected, release = '1.76') => {
+  ])('%s: rejects %s', (kind, _what, props, expected, release = '1.76') => {
     expect(refusals(() => make(kind, props, release))).toContain(expected);
   });
 
-  it('know the Kubernetes versions of each release', () => {
+  it('support the Kubernetes versions of each release', () => {
     for (const release of DeckhouseRelease.all()) {
       const taken = Array.from({ length: 12 }, (_, i) => `1.${26 + i}`).filter(
         (kubernetesVersion) =>
@@ -377,7 +377,7 @@ describe('documents of dhctl', () => {
     }
   });
 
-  it('are written in the order of their table, whatever the order of the program', () => {
+  it('are written in schema order, whatever the order in the program', () => {
     const document = make('ClusterConfiguration', {
       ...CLUSTER,
       kubernetesVersion: '1.33',
@@ -396,7 +396,7 @@ describe('documents of dhctl', () => {
     );
   });
 
-  it('take lazy values, and judge them at synth', () => {
+  it('accept lazy values, and validate them at synth', () => {
     const chart = chartFor();
     new StaticClusterConfiguration(chart, 'late', {
       internalNetworkCIDRs: Lazy.any({ produce: () => ['junk'] }) as never,

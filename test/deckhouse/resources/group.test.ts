@@ -8,7 +8,7 @@ const make = (given: object, release = '1.76'): Group =>
   new Group(chartFor(release), 'admins', { metadata: { name: 'admins' }, spec: SPEC, ...given });
 
 describe('Group', () => {
-  it.each(['1.66', '1.78'])('for %s is written as it is given', (release) => {
+  it.each(['1.66', '1.78'])('for %s is written as given', (release) => {
     expect(make({}, release).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1alpha1',
       kind: 'Group',
@@ -33,7 +33,7 @@ describe('Group', () => {
     ['no spec', { spec: undefined }, 'KV1202 spec'],
     ['a namespace', { metadata: { name: 'admins', namespace: 'default' } }, 'KV1201 metadata.namespace'],
     ['a name in capitals', { metadata: { name: 'Admins' } }, 'KV1206 metadata.name'],
-  ])('refuses %s', (_what, given, expected) => {
+  ])('rejects %s', (_what, given, expected) => {
     expect(refusals(() => make(given))).toEqual([expected]);
   });
 });

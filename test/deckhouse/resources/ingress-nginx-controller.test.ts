@@ -8,7 +8,7 @@ const make = (spec: unknown, release = '1.76'): IngressNginxController =>
   new IngressNginxController(chartFor(release), 'nginx', { metadata: { name: 'nginx' }, spec: spec as never });
 
 describe('IngressNginxController', () => {
-  it.each(['1.66', '1.78'])('for %s is written as it is given', (release) => {
+  it.each(['1.66', '1.78'])('for %s is written as given', (release) => {
     const spec = {
       ...HOST_PORT,
       nodeSelector: { 'node.deckhouse.io/group': 'frontend' },
@@ -26,7 +26,7 @@ describe('IngressNginxController', () => {
     { inlet: 'LoadBalancer' },
     { inlet: 'HostWithFailover', enableHTTP3: true },
     { inlet: 'HostPortWithSSLPassthrough', hostPortWithSSLPassthrough: { httpsPort: 443 } },
-  ])('takes %j', (spec) => {
+  ])('accepts %j', (spec) => {
     expect(refusals(() => make(spec))).toEqual([]);
   });
 
@@ -73,7 +73,7 @@ describe('IngressNginxController', () => {
       'KV1206 spec.acceptRequestsFrom[0]',
     ],
     ['an unknown field', { ...HOST_PORT, replicas: 2 }, 'KV1201 spec.replicas'],
-  ])('refuses %s', (_what, spec, expected, release = '1.76') => {
+  ])('rejects %s', (_what, spec, expected, release = '1.76') => {
     expect(refusals(() => make(spec, release))).toEqual([expected]);
   });
 });

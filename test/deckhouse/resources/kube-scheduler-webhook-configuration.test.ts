@@ -33,7 +33,7 @@ describe('KubeSchedulerWebhookConfiguration', () => {
         },
       ],
     ],
-  ])('for %s takes %j at its root', (release, webhooks) => {
+  ])('for %s accepts %j at its root', (release, webhooks) => {
     expect(make(webhooks, release).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1alpha1',
       kind: 'KubeSchedulerWebhookConfiguration',
@@ -75,7 +75,7 @@ describe('KubeSchedulerWebhookConfiguration', () => {
       'KV1206 webhooks[0].clientConfig.caBundle',
     ],
     ['no bundle', [{ ...WEBHOOK, clientConfig: { service: SERVICE } }], 'KV1202 webhooks[0].clientConfig.caBundle'],
-  ])('refuses %s', (_what, webhooks, expected, release = '1.76') => {
+  ])('rejects %s', (_what, webhooks, expected, release = '1.76') => {
     expect(refusals(() => make(webhooks, release))).toContain(expected);
   });
 

@@ -10,7 +10,7 @@ const make = (given: object, release = '1.76'): LocalPathProvisioner =>
   });
 
 describe('LocalPathProvisioner', () => {
-  it.each(['1.66', '1.78'])('for %s is written as it is given', (release) => {
+  it.each(['1.66', '1.78'])('for %s is written as given', (release) => {
     const spec = { path: '/opt/volumes', nodeGroups: ['worker'], reclaimPolicy: 'Delete' };
     expect(make({ spec }, release).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1alpha1',
@@ -32,7 +32,7 @@ describe('LocalPathProvisioner', () => {
     ['another policy', { spec: { path: '/opt', reclaimPolicy: 'Recycle' } }, 'KV1204 spec.reclaimPolicy'],
     ['an unknown field', { spec: { path: '/opt', size: '1Gi' } }, 'KV1201 spec.size'],
     ['no spec', { spec: undefined }, 'KV1202 spec'],
-  ])('refuses %s', (_what, given, expected) => {
+  ])('rejects %s', (_what, given, expected) => {
     expect(refusals(() => make(given))).toEqual([expected]);
   });
 });

@@ -36,7 +36,7 @@ describe('ModuleConfig', () => {
     ['1.76', CPM, { version: 2 }],
     ['1.76', CPM, { settings: {} }],
     ['1.76', CPM, {}],
-  ])('for %s takes %s with %j', (release, name, spec) => {
+  ])('for %s accepts %s with %j', (release, name, spec) => {
     expect(make(name, spec, release).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1alpha1',
       kind: 'ModuleConfig',
@@ -123,16 +123,16 @@ describe('ModuleConfig', () => {
     ['an unknown field', 'prometheus', { enable: true }, 'KV1201 spec.enable'],
     ['a list of settings', 'prometheus', { version: 1, settings: [] }, 'KV1203 spec.settings'],
     ['what JSON cannot hold', 'prometheus', { version: 1, settings: { a: new Date(0) } }, 'KV1203 spec.settings.a'],
-  ])('refuses %s', (_what, name, spec, expected, release = '1.76') => {
+  ])('rejects %s', (_what, name, spec, expected, release = '1.76') => {
     expect(refusals(() => make(name, spec, release))).toContain(expected);
   });
 
-  it('says what an older or newer version has in place of a setting', () => {
+  it('names the equivalent of a setting in an older or newer version', () => {
     const fixes = errorsOf(() => make(CPM, { version: 2, settings: PUBLISH })).map((e) => e.fix);
     expect(fixes).toEqual(['before settings version 3 it is apiserver.loadBalancer, which has no enabled']);
   });
 
-  it('judges late settings and patches at synth', () => {
+  it('validates lazy settings and patches at synth', () => {
     const chart = chartFor();
     const late = { version: 2, settings: Lazy.any({ produce: () => ({ apiServer: {} }) }) as never };
     new ModuleConfig(chart, 'late', { metadata: { name: CPM }, spec: late });
@@ -143,7 +143,7 @@ describe('ModuleConfig', () => {
     expect(found(chart.node.root)).toEqual(['KV1201 c/late spec.settings.apiServer', 'KV1207 c/patched spec.version']);
   });
 
-  it('takes the newest version of every release', () => {
+  it('accepts the newest version of every release', () => {
     for (const release of DeckhouseRelease.all()) {
       for (const name of [CPM, 'global', 'node-manager'] as const) {
         const version = release.settingsVersion(name);

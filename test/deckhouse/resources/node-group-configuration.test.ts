@@ -13,7 +13,7 @@ describe('NodeGroupConfiguration', () => {
     ['1.66', { ...SPEC, bundles: ['centos-7', 'alteros'] }],
     ['1.67', { ...SPEC, bundles: ['*'] }],
     ['1.78', { ...SPEC, bundles: ['astra', 'redos', 'altlinux'], weight: -1 }],
-  ])('for %s takes %j as it is', (release, spec) => {
+  ])('for %s accepts %j unchanged', (release, spec) => {
     expect(make(spec, release).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1alpha1',
       kind: 'NodeGroupConfiguration',
@@ -36,7 +36,7 @@ describe('NodeGroupConfiguration', () => {
     ['a weight as text', { ...SPEC, weight: '100' }, 'KV1203 spec.weight'],
     ['half a weight', { ...SPEC, weight: 0.5 }, 'KV1203 spec.weight'],
     ['an unknown field', { ...SPEC, nodeGroup: 'a' }, 'KV1201 spec.nodeGroup'],
-  ])('refuses %s', (_what, spec, expected, release = '1.76') => {
+  ])('rejects %s', (_what, spec, expected, release = '1.76') => {
     expect(refusals(() => make(spec, release))).toContain(expected);
   });
 });

@@ -73,12 +73,12 @@ describe('the object', () => {
     });
   });
 
-  it('is an object of cdk8s itself, under the id that it was given', () => {
+  it('is itself a cdk8s object, with the given id', () => {
     const g = makeSpec(STATIC);
     expect([g.node.path, g.name, g.node.children.length]).toEqual(['c/g', 'g', 0]);
   });
 
-  it('takes selectors, counts, rolling updates and the other ways of GPU sharing', () => {
+  it('accepts selectors, counts, rolling updates and the other GPU sharing modes', () => {
     const { app, chart } = program();
     const matchExpressions = [
       { key: 'rack', operator: 'In', values: ['a1', 'b'] },
@@ -99,7 +99,7 @@ describe('the object', () => {
     ]);
   });
 
-  it('says its own API version and kind, and no others', () => {
+  it('always has its own API version and kind', () => {
     expect(
       refusals(() =>
         make({ apiVersion: 'deckhouse.io/v1alpha1', kind: 'Group', metadata: { name: 'g' }, spec: STATIC }),
@@ -110,7 +110,7 @@ describe('the object', () => {
     );
   });
 
-  it('has no namespace, whatever that of the chart is', () => {
+  it('has no namespace, even if the chart has one', () => {
     const chart = new Chart(Testing.app(), 'c', { namespace: 'd8-system', labels: { team: 'a' } });
     const g = new NodeGroup(chart, 'g', {
       metadata: { name: 'g', labels: { a: 'b' } },
@@ -121,7 +121,7 @@ describe('the object', () => {
     expect(found(chart.node.root)).toEqual([]);
   });
 
-  it('does not follow later changes of what it was given', () => {
+  it('is not affected by later changes to its props', () => {
     const spec = { nodeType: 'Static', nodeTemplate: { labels: { a: 'b' } } };
     const g = makeSpec(spec);
     spec.nodeTemplate.labels.a = 'c';
@@ -160,7 +160,7 @@ describe('releases', () => {
     ],
     ['1.76', 'fencing.watchdog', { ...STATIC, fencing: { mode: 'Watchdog', watchdog: {} } }],
     ['1.77', 'kubelet.seccompDefault', { ...STATIC, kubelet: { seccompDefault: true } }],
-  ])('from %s on it knows %s, and an older one is told so', (since, property, spec) => {
+  ])('from %s it accepts %s, and reports it for an older release', (since, property, spec) => {
     const releases = DeckhouseRelease.all().map((r) => r.version);
     const first = releases.indexOf(since);
     const older = releases[first - 1] ?? '';
@@ -170,12 +170,12 @@ describe('releases', () => {
     for (const release of releases.slice(first)) expect(makeSpec(spec, release).toJson().spec).toEqual(spec);
   });
 
-  it('takes the minimum on every release', () => {
+  it('accepts a minimal spec on every release', () => {
     for (const { version } of DeckhouseRelease.all())
       expect(makeSpec(STATIC, version).apiVersion).toBe('deckhouse.io/v1');
   });
 
-  it('is judged for the release of the props before that of the scope', () => {
+  it("the release in the props overrides the scope's", () => {
     const { chart } = program('1.77');
     const props = {
       metadata: { name: 'g' },
@@ -186,7 +186,7 @@ describe('releases', () => {
   });
 });
 
-describe('what the table refuses', () => {
+describe('what the schema rejects', () => {
   const selector = (values: unknown, operator = 'In') => ({
     ...STATIC,
     staticInstances: { labelSelector: { matchExpressions: [{ key: 'a', operator, values }] } },
@@ -339,7 +339,7 @@ describe('what the table refuses', () => {
     expect(refusals(() => makeSpec(spec))).toEqual(expected);
   });
 
-  it('a secret, which nobody could keep in a node group, without its value', () => {
+  it('a secret, which a node group cannot protect, without showing its value', () => {
     const secret = SecretValue.unsafePlainText('hunter2');
     const [error] = errorsOf(() => makeSpec({ ...STATIC, cri: { type: secret } }));
     expect([error?.code, error?.property]).toEqual(['KV1204', 'spec.cri.type']);
@@ -375,7 +375,7 @@ describe('metadata', () => {
     expect(refusals(() => make({ metadata, spec: STATIC }))).toEqual(expected);
   });
 
-  it('is named before the faults of the spec, all at once, at the path of the object', () => {
+  it("is reported before the spec's problems, in one error at the object's path", () => {
     const errors = errorsOf(() => make({ metadata: { name: 'A' }, spec: { nodeType: 'X' } }));
     expect(errors.map((e) => `${e.path} ${e.property}`)).toEqual(['c/g metadata.name', 'c/g spec.nodeType']);
   });
@@ -453,12 +453,12 @@ describe('from plain JavaScript', () => {
     ['a release of another type', { ...spec(STATIC), release: '1.76' }, ['KV1203 release']],
     ['a chart as release', { ...spec(STATIC), release: program().chart }, ['KV1203 release']],
     ['an unknown property', { ...spec(STATIC), nodeType: 'Static' }, ['KV1201 nodeType']],
-  ])('%s ends in a coded error', (_, props, expected) => {
+  ])('%s throws an error with a code', (_, props, expected) => {
     const got = refusals(() => make(props));
     expect(got.map((line, i) => (expected[i] === 'KV1203' ? line.slice(0, 6) : line))).toEqual(expected);
   });
 
-  it('a huge text is refused, and not repeated', () => {
+  it('a huge string is rejected, and not echoed', () => {
     const huge = 'x'.repeat(1_000_000);
     const errors = errorsOf(() =>
       make({ metadata: { name: huge, labels: { [huge]: huge } }, spec: { ...STATIC, [huge]: 1 } }),
@@ -467,7 +467,7 @@ describe('from plain JavaScript', () => {
     for (const { message } of errors) expect(message.length).toBeLessThan(2000);
   });
 
-  it('an object without a prototype is as good as any other', () => {
+  it('an object without a prototype is accepted', () => {
     const bare = Object.assign(Object.create(null) as object, {
       nodeType: 'Static',
       nodeTemplate: Object.assign(Object.create(null) as object, { labels: {} }),
@@ -475,7 +475,7 @@ describe('from plain JavaScript', () => {
     expect(makeSpec(bare).toJson().spec).toEqual({ nodeType: 'Static', nodeTemplate: { labels: {} } });
   });
 
-  it('an object outside a chart is refused', () => {
+  it('an object outside a chart is rejected', () => {
     expect(refusals(() => new NodeGroup(Testing.app(), 'g', { metadata: { name: 'g' }, spec: STATIC }))).toEqual([
       'KV3004',
     ]);
@@ -485,7 +485,7 @@ describe('from plain JavaScript', () => {
 describe('lazy values and patches', () => {
   const late = (value: unknown): unknown => Lazy.any({ produce: () => value });
 
-  it('passes lazy values over until synth', () => {
+  it('skips lazy values until synth', () => {
     const { app, chart } = program();
     new NodeGroup(chart, 'good', { metadata: { name: 'g' }, spec: late(STATIC) as never });
     new NodeGroup(chart, 'bad', { metadata: { name: 'h' }, spec: { nodeType: late('Sttic') as never } });
@@ -515,13 +515,13 @@ describe('lazy values and patches', () => {
     ['the API version', JsonPatch.replace('/apiVersion', 'deckhouse.io/v1alpha1'), ['KV3003 c/g apiVersion']],
     ['null, which counts as absent', JsonPatch.add('/spec/cri', null), []],
     ['a sound value', JsonPatch.add('/spec/nodeTemplate', { labels: { a: 'b' } }), []],
-  ])('a patch of %s is judged at synth', (_, patch, expected) => {
+  ])('a patch of %s is validated at synth', (_, patch, expected) => {
     const { app, chart } = program('1.76');
     group(chart, 'g', STATIC).addJsonPatch(patch);
     expect(found(app)).toEqual(expected);
   });
 
-  it('a label that is added later is judged as well', () => {
+  it('a label that is added later is validated, too', () => {
     const { app, chart } = program();
     group(chart, 'g', STATIC).metadata.addLabel('a', 'not a label!');
     expect(found(app)).toEqual(['KV1206 c/g metadata.labels.a']);

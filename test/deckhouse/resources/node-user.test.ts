@@ -20,13 +20,13 @@ describe('NodeUser', () => {
     });
   });
 
-  it('keeps the hash of the password as a secret', () => {
+  it('keeps the password hash as a secret', () => {
     const user = make({ spec: { ...SPEC, passwordHash: HASH } }, '1.66');
     const { passwordHash } = (user as unknown as { props: { spec: { passwordHash: unknown } } }).props.spec;
     expect(SecretValue.isSecretValue(passwordHash)).toBe(true);
   });
 
-  it('takes options before a key, as authorized_keys has them', () => {
+  it('accepts options before a key, as in authorized_keys', () => {
     const sshPublicKeys = [`cert-authority,principals="ops" ${PUBLIC_KEY}`];
     expect(refusals(() => make({ spec: { uid: 1100, sshPublicKeys } }))).toEqual([]);
   });
@@ -47,7 +47,7 @@ describe('NodeUser', () => {
     ['no password before 1.71', {}, 'KV1202 spec.passwordHash', '1.70'],
     ['an unknown field', { spec: { ...SPEC, shell: '/bin/bash' } }, 'KV1201 spec.shell'],
     ['a text for isSudoer', { spec: { ...SPEC, isSudoer: 'yes' } }, 'KV1203 spec.isSudoer'],
-  ])('refuses %s', (_what, given, expected, release = '1.76') => {
+  ])('rejects %s', (_what, given, expected, release = '1.76') => {
     expect(refusals(() => make(given, release))).toEqual([expected]);
   });
 });

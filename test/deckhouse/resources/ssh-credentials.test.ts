@@ -26,7 +26,7 @@ describe('SSHCredentials', () => {
       { user: 'u', privateSSHKey: base64(openSshKey('none')), sshPort: 2222, sshExtraArgs: '-v' },
       'deckhouse.io/v1alpha2',
     ],
-  ])('for %s takes %j as %s', (release, spec, apiVersion) => {
+  ])('for %s accepts %j as %s', (release, spec, apiVersion) => {
     const credentials = make(spec, release);
     expect(credentials.apiVersion).toBe(apiVersion);
     expect(written(credentials)).toEqual(spec);
@@ -84,17 +84,17 @@ describe('SSHCredentials', () => {
     ['a port in quotes', { user: 'u', privateSSHKey: KEY, sshPort: '22' }, 'KV1203 spec.sshPort'],
     ['a number for a key', { user: 'u', privateSSHKey: 1 }, 'KV1203 spec.privateSSHKey'],
     ['an unknown field', { user: 'u', privateSSHKey: KEY, password: 'x' }, 'KV1201 spec.password'],
-  ])('refuses %s', (_what, spec, expected, release = '1.76') => {
+  ])('rejects %s', (_what, spec, expected, release = '1.76') => {
     expect(refusals(() => make(spec, release))).toContain(expected);
   });
 
-  it('says what is wrong with a key, and not the key', () => {
+  it('reports an invalid key without showing it', () => {
     const [error] = errorsOf(() => make({ user: 'u', privateSSHKey: base64(base64(PEM)) }));
     expect(error?.allowed).toBe('a private key in PEM form, encoded in base64 once (this one is encoded twice)');
     expect(error?.message).not.toContain(KEY.slice(0, 20));
   });
 
-  it('checks a key from elsewhere when it is resolved', () => {
+  it('checks an external key when it is resolved', () => {
     process.env.KVORUM_TEST_KEY = PEM;
     const credentials = make({ user: 'u', privateSSHKey: SecretValue.fromEnv('KVORUM_TEST_KEY') });
     const thrown = errorsOf(() => written(credentials));

@@ -59,7 +59,7 @@ describe('StaticInstance', () => {
       '1.70',
     ],
     ['no props', undefined, ''],
-  ])('refuses %s', (_what, given, expected, release = '1.76') => {
+  ])('rejects %s', (_what, given, expected, release = '1.76') => {
     if (expected === '')
       expect(refusals(() => new StaticInstance(chartFor(), 'node', undefined as never))).toEqual([
         'KV1202 metadata',
@@ -68,7 +68,7 @@ describe('StaticInstance', () => {
     else expect(refusals(() => make(given, release))).toContain(expected);
   });
 
-  it('names all faults of a call in one error', () => {
+  it('reports all problems of a call in one error', () => {
     expect(refusals(() => make({ metadata: { name: 'A' }, spec: { address: '1' } }))).toEqual([
       'KV1206 metadata.name',
       'KV1206 spec.address',

@@ -19,7 +19,7 @@ describe('User', () => {
     expect([spec.password._resolve(), spec.ttl]).toEqual([HASH, '24h']);
   });
 
-  it('takes the hash in base64, as htpasswd | base64 makes it', () => {
+  it('accepts the hash in base64, as produced by htpasswd | base64', () => {
     expect(refusals(() => make({ spec: { ...SPEC, password: base64(`${HASH}\n`) } }))).toEqual([]);
   });
 
@@ -36,11 +36,11 @@ describe('User', () => {
     ['an unknown field', { spec: { ...SPEC, name: 'oncall' } }, 'KV1201 spec.name'],
     ['no spec', { spec: undefined }, 'KV1202 spec'],
     ['a name in capitals', { metadata: { name: 'OnCall' } }, 'KV1206 metadata.name'],
-  ])('refuses %s', (_what, given, expected, release = '1.76') => {
+  ])('rejects %s', (_what, given, expected, release = '1.76') => {
     expect(refusals(() => make(given, release))).toEqual([expected]);
   });
 
-  it('takes capital letters before 1.73', () => {
+  it('accepts capital letters before 1.73', () => {
     expect(refusals(() => make({ spec: { ...SPEC, email: 'OnCall@example.com' } }, '1.72'))).toEqual([]);
   });
 

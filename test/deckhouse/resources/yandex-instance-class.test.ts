@@ -23,7 +23,7 @@ const FULL = {
 };
 
 describe('YandexInstanceClass', () => {
-  it.each([[{ cores: 2, memory: 4096 }], [FULL]])('takes %j as it is', (spec) => {
+  it.each([[{ cores: 2, memory: 4096 }], [FULL]])('accepts %j unchanged', (spec) => {
     expect(make(spec).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1',
       kind: 'YandexInstanceClass',
@@ -49,11 +49,11 @@ describe('YandexInstanceClass', () => {
     ['a label that is no text', { ...FULL, additionalLabels: { a: 1 } }, 'KV1203 spec.additionalLabels.a'],
     ['one subnet', { ...FULL, additionalSubnets: 'b0c' }, 'KV1203 spec.additionalSubnets'],
     ['a misspelt field', { ...FULL, imageId: 'x' }, 'KV1201 spec.imageId'],
-  ])('refuses %s', (_what, spec, expected) => {
+  ])('rejects %s', (_what, spec, expected) => {
     expect(refusals(() => make(spec))).toContain(expected);
   });
 
-  it('refuses a disk that the cloud does not make', () => {
+  it('rejects a disk that the cloud does not offer', () => {
     expect(refusals(() => make({ ...FULL, diskSizeGB: 100 }))).toEqual(['KV3605 spec.diskSizeGB']);
   });
 });

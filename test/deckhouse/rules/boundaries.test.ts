@@ -234,10 +234,10 @@ describe.each<[code: string, what: string, fires: Program, silent: Program, rele
   ['KV3825', 'ends that close something', script('{{ end }}'), script('{{ with .x }}{{ end }}')],
   ['KV3825', 'braces in a text', script('{{ `{{`'), script('{{ `{{` }} {{ "}}" }} {{/* }} */}}')],
 ])('%s: %s', (code, _what, fires, silent, release = '1.76') => {
-  it('fires on one side', () => {
+  it('fires on one side of the boundary', () => {
     expect(outcome(code, fires, release)).toHaveLength(1);
   });
-  it('and not on the other', () => {
+  it('does not fire on the other side', () => {
     expect(outcome(code, silent, release)).toEqual([]);
   });
 });
@@ -246,16 +246,16 @@ function SAME_TIME(): object {
   return { etcd: { backup: { cronSchedule: '0 1 * * *' } } };
 }
 
-describe('fields of an extender', () => {
+describe('extender fields', () => {
   const codes = (fields: object, release?: string): readonly string[] => outcome('KV', webhook(fields), release);
   const service = (port: number): object => ({
     clientConfig: { service: { name: 's', namespace: 'n', port, path: '/p' }, caBundle: CA },
   });
 
-  it.each([0, 65536])('port %d is none', (port) => {
+  it.each([0, 65536])('port %d is invalid', (port) => {
     expect(codes(service(port)).map((text) => text.slice(0, 6))).toEqual(['KV1205']);
   });
-  it.each([1, 65535])('port %d is one', (port) => {
+  it.each([1, 65535])('port %d is valid', (port) => {
     expect(codes(service(port))).toEqual([]);
   });
   it('a timeout is 1 to 60 s', () => {
@@ -263,7 +263,7 @@ describe('fields of an extender', () => {
     expect(codes({ timeoutSeconds: 60 })).toEqual([]);
     expect(codes({ timeoutSeconds: 61 })).toHaveLength(1);
   });
-  it('verbs are known from 1.75, and only then can all be empty', () => {
+  it('verbs are supported from 1.75, and only then can all be empty', () => {
     expect(codes({ filterVerb: '' }, '1.74').map((text) => text.slice(0, 6))).toEqual(['KV1207']);
     expect(codes({ filterVerb: '' }, '1.75')).toEqual([]);
   });

@@ -69,7 +69,7 @@ const all =
 
 const SMALL = { podSubnetCIDR: '10.111.0.0/22' };
 
-describe('rules of the cluster files', () => {
+describe('cluster file rules', () => {
   it.each<[string, Program, string]>([
     ['KV3701', cluster(CLOUD), 'KV3701 cloud.provider: there is no YandexClusterConfiguration'],
     [
@@ -190,7 +190,7 @@ describe('rules of the cluster files', () => {
     expect(outcome('KV37', program)).toEqual([]);
   });
 
-  it('reads nothing out of hand-written documents, whatever they hold', () => {
+  it('ignores hand-written documents, whatever they contain', () => {
     const kinds = [
       'ClusterConfiguration',
       'InitConfiguration',

@@ -23,7 +23,7 @@ function forGroup(chart: Chart, name: string): void {
 const ZONES = ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'];
 
 describe('plain charts that hold the same object', () => {
-  it('are clusters of their own', () => {
+  it('are separate clusters', () => {
     const { app, chart } = program();
     const other = new Chart(app, 'd');
     ExistingObjects.of(chart).addModuleConfig('cni-cilium');
@@ -33,7 +33,7 @@ describe('plain charts that hold the same object', () => {
     expect(found(app)).toEqual([]);
   });
 
-  it('are judged each for itself', () => {
+  it('are validated separately', () => {
     const { app, chart } = program();
     const other = new Chart(app, 'd');
     clusterDocument(chart, { clusterType: 'Static', cloud: undefined });
@@ -65,7 +65,7 @@ describe('plain charts that hold the same object', () => {
     expect(settings.map((s) => s.modules.placement.customTolerationKeys)).toEqual([['one'], ['two']]);
   });
 
-  it('are one cluster with other objects in each', () => {
+  it('are one cluster if their objects differ', () => {
     const { app, chart } = program();
     group(chart, 'a', STATIC);
     forGroup(new Chart(app, 'd'), 'a');
@@ -73,7 +73,7 @@ describe('plain charts that hold the same object', () => {
   });
 });
 
-describe('a chart beside several clusters', () => {
+describe('a chart next to several clusters', () => {
   const build = () => {
     const { app, chart } = program();
     const other = new Chart(app, 'd');
@@ -82,20 +82,20 @@ describe('a chart beside several clusters', () => {
     return { app, chart, other, beside: new Chart(app, 'beside') };
   };
 
-  it('may refer to what any of them has', () => {
+  it('may refer to objects in any of them', () => {
     const { app, beside } = build();
     forGroup(beside, 'a');
     expect(found(app)).toEqual([]);
   });
 
-  it('and a cluster may not refer to what another one has', () => {
+  it("but a cluster may not refer to another cluster's objects", () => {
     const { app, other } = build();
     forGroup(other, 'a');
     expect(foundOf(app, 'KV3821').map(line)).toEqual(['KV3821 d/step-a spec.nodeGroups[0]: the group does not exist']);
   });
 });
 
-it('declarations on what several clusters are in hold for all of them', () => {
+it('declarations on a scope apply to all clusters in it', () => {
   const { app } = program();
   const stage = new Construct(app, 'stage');
   for (const id of ['one', 'two']) {
@@ -108,7 +108,7 @@ it('declarations on what several clusters are in hold for all of them', () => {
   expect(foundOf(app, 'KV3821')).toEqual([]);
 });
 
-it('an object with a fault of its own is there all the same', () => {
+it('an invalid object still counts as existing', () => {
   const { app, chart } = program();
   forGroup(chart, 'a');
   group(chart, 'a', STATIC).addJsonPatch({
@@ -129,7 +129,7 @@ describe("dhctl's own groups", () => {
     return { app, chart };
   };
 
-  it('count as groups, without a NodeGroup beside them', () => {
+  it('count as groups without a separate NodeGroup', () => {
     const { app, chart } = cloud([{ name: 'front' }]);
     forGroup(chart, 'front');
     expect(found(app)).toEqual([]);
@@ -158,13 +158,13 @@ describe("dhctl's own groups", () => {
   });
 });
 
-describe('a hand-written object that does not go with one of the library', () => {
+describe('a hand-written object that conflicts with a library object', () => {
   const settings = (fields: object) => ({
     apiVersion: 'deckhouse.io/v1alpha1',
     spec: { version: 2, settings: fields },
   });
 
-  it('is told of at that one: high availability', () => {
+  it('is reported at the library object: high availability', () => {
     const { app, chart } = program();
     clusterDocument(chart);
     yandexDocument(chart, { zones: ZONES });

@@ -32,7 +32,7 @@ describe('a static cluster has a CNI', () => {
     ['1.78', cluster(), '1.78', 'KV3721'],
     ['1.77, where it is switched off', all(cluster(), moduleConfig('cni-cilium', false)), '1.77', 'KV3721'],
     ['1.77, with another module', all(cluster(), moduleConfig('cilium-hubble')), '1.77', 'KV3721'],
-  ])('else it is reported for %s', (_what, program, release, code) => {
+  ])('a missing one is reported for %s', (_what, program, release, code) => {
     expect(outcome('KV372', program, release)).toEqual([`${code} ${SAYS}`]);
   });
 
@@ -62,7 +62,7 @@ describe('a static cluster has a CNI', () => {
     ],
     ['no ClusterConfiguration', moduleConfig('global')],
     ['a cloud, where dhctl chooses', cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS', prefix: 'prod' } })],
-  ])('and nothing is said with %s', (_what, program) => {
+  ])('nothing is reported with %s', (_what, program) => {
     for (const release of ['1.76', '1.77']) expect(outcome('KV372', program, release)).toEqual([]);
   });
 });

@@ -33,7 +33,7 @@ function said(deckhouse: DeckhouseProps, workers: readonly ExistingWorker[] = []
 const worker = (address: string): readonly ExistingWorker[] => [{ name: 'w', address }];
 
 describe('internal networks', () => {
-  it.each([true, false])('hold every host, whoever sets it up (over SSH: %p)', (ssh) => {
+  it.each([true, false])('must contain every host, however it is set up (over SSH: %p)', (ssh) => {
     expect(said({ internalNetworkCIDRs: ['192.168.199.0/24'] }, [], ssh)).toEqual([
       'KV3511 prod infrastructure: m0 10.0.0.10, m1 10.0.0.11, m2 10.0.0.12',
     ]);
@@ -52,18 +52,18 @@ describe('internal networks', () => {
     ['10.0.0.1', false],
     ['10.0.0.254', false],
     ['10.0.0.255', true],
-  ])('have a first and a last address that no host has: %s', (address, isRefused) => {
+  ])('reserve their first and last address: %s', (address, isRefused) => {
     const expected = isRefused ? [`KV3512 prod infrastructure: w ${address}`] : [];
     expect(said({ internalNetworkCIDRs: ['10.0.0.0/24'] }, worker(address))).toEqual(expected);
   });
 
-  it('of two addresses have no others', () => {
+  it('reserve no address in a /31', () => {
     const internalNetworkCIDRs = ['10.0.0.0/24', '172.16.0.8/31'];
     expect(said({ internalNetworkCIDRs }, worker('172.16.0.8'))).toEqual([]);
   });
 });
 
-describe('the networks of Pods and Services', () => {
+describe('the Pod and Service networks', () => {
   it.each<[string, DeckhouseProps, string, boolean]>([
     ['the default one of Pods', {}, '10.111.7.1', true],
     ['the default one of Services', {}, '10.222.1.1', true],
@@ -71,19 +71,19 @@ describe('the networks of Pods and Services', () => {
     ['a given one of Pods', { install: { podSubnetCIDR: '10.0.4.0/22' } }, '10.0.5.1', true],
     ['a given one of Services', { install: { serviceSubnetCIDR: '10.0.4.0/22' } }, '10.0.5.1', true],
     ['what was the default', { install: { podSubnetCIDR: '10.50.0.0/16' } }, '10.111.7.1', false],
-  ])('hold no host: %s', (_, deckhouse, address, isRefused) => {
+  ])('must not contain a host: %s', (_, deckhouse, address, isRefused) => {
     expect(said(deckhouse, worker(address))).toEqual(isRefused ? [`KV3510 prod infrastructure: w ${address}`] : []);
   });
 });
 
 it.each(['127.0.0.1', '169.254.1.1', '0.0.0.0', '224.0.0.5', '240.0.0.1', '255.255.255.255'])(
-  'no host has the address %s',
+  'no host may have the address %s',
   (address) => {
     expect(said({}, worker(address))).toEqual([`KV2004 prod infrastructure.workers[0].address: "${address}"`]);
   },
 );
 
-describe('a StaticInstance without a cluster around it', () => {
+describe('a StaticInstance outside a cluster', () => {
   const instance = (address: string) => (chart: Parameters<Parameters<typeof outcome>[1]>[0]) => {
     ExistingObjects.of(chart).addSshCredentials('ssh');
     new ClusterConfiguration(chart, 'cluster', {
@@ -110,14 +110,14 @@ describe('a StaticInstance without a cluster around it', () => {
     ['192.168.0.9', ['KV3511 spec.address: hosts have addresses in none of the internal networks (w 192.168.0.9)']],
     ['10.0.255.255', ['KV3512 spec.address: hosts have the first or the last address of 10.0.0.0/16 (w 10.0.255.255)']],
     ['10.0.0.9', []],
-  ])('is judged by the networks of the program: %s', (address, expected) => {
+  ])("is checked against the program's networks: %s", (address, expected) => {
     expect(outcome('KV351', instance(address))).toEqual(expected);
   });
 
   it.each([
     ['127.0.0.1', true],
     ['128.0.0.1', false],
-  ])('and by its address alone: %s', (address, isRefused) => {
+  ])('is checked by its address alone: %s', (address, isRefused) => {
     expect(outcome('KV3513', instance(address)).length).toBe(isRefused ? 1 : 0);
   });
 });

@@ -29,7 +29,7 @@ const selectors: fc.Arbitrary<LabelSelector> = fc.record(
   { requiredKeys: [] },
 );
 
-test('an index finds what holding a selector against all objects finds', () => {
+test('the index finds the same as matching a selector against all objects', () => {
   let some = 0;
   fc.assert(
     fc.property(fc.array(labels, { maxLength: 12 }), selectors, (all, given) => {

@@ -19,7 +19,7 @@ const both =
 const codes = (program: Program): readonly string[] =>
   outcome('KV34', program).map((text) => text.slice(0, text.indexOf(':')));
 
-describe('switching off', () => {
+describe('disabling a module', () => {
   it.each<[string, Program, readonly string[]]>([
     ['node-manager is refused', moduleConfig('node-manager', { enabled: false }), ['KV3414 spec.enabled']],
     [
@@ -47,7 +47,7 @@ describe('switching off', () => {
     expect(codes(program)).toEqual(expected);
   });
 
-  it('the loss of nodes can be acknowledged once the platform has its confirmation', () => {
+  it('the loss of nodes can be acknowledged once the confirmation for Deckhouse is set', () => {
     const chart = chartFor();
     moduleConfig('node-manager', { enabled: false }, ALLOWED)(chart);
     Findings.of(chart).acknowledge('KV3415', 'the cluster has no cloud');
@@ -55,7 +55,7 @@ describe('switching off', () => {
   });
 });
 
-describe('the name of a module', () => {
+describe('a module name', () => {
   it.each([
     ['node-manger', 'node-manager'],
     ['controlplane-manager', 'control-plane-manager'],
@@ -68,11 +68,11 @@ describe('the name of a module', () => {
     expect(outcome('KV3417', moduleConfig(name, { enabled: true }))).toEqual(expected);
   });
 
-  it('is not guessed for a module with a source of its own', () => {
+  it('is not guessed for a module with its own source', () => {
     expect(codes(moduleConfig('consol', { enabled: true, source: 'ours' }))).toEqual([]);
   });
 
-  it('is known once', () => {
+  it('is listed only once', () => {
     expect(MODULE_NAMES).toEqual([...new Set(MODULE_NAMES)].sort());
   });
 });
@@ -80,7 +80,7 @@ describe('the name of a module', () => {
 describe('the CNI', () => {
   const on = { enabled: true };
 
-  it('is one', () => {
+  it('must be the only one enabled', () => {
     expect(outcome('KV3426', both(moduleConfig('cni-cilium', on), moduleConfig('cni-flannel', on)))).toEqual([
       'KV3426 spec.enabled: cni-cilium is enabled as well (cni-flannel)',
     ]);

@@ -39,7 +39,7 @@ const all =
 const GIB = 1024 ** 3;
 const AT = 'spec.settings';
 
-describe('rules of module settings', () => {
+describe('module settings rules', () => {
   it.each<[string, Program, string, string?]>([
     ['KV3401', cpm({ apiserver: {} }, 1), 'KV3401 spec.version: Deckhouse 1.76 reads version 2 (1)'],
     [

@@ -16,14 +16,14 @@ const secret = (name: string, namespace?: string): HandWritten => ({
   metadata: { name, ...(namespace && { namespace }) },
 });
 
-describe('KV3391: what controllers of the platform write', () => {
+describe('KV3391: objects that Deckhouse controllers own', () => {
   it.each<[string, HandWritten]>([
     ['Instance', { apiVersion: 'deckhouse.io/v1alpha1' }],
     ['ControlPlaneNode', { apiVersion: 'control-plane.deckhouse.io/v1alpha1' }],
     ['ControlPlaneOperation', { apiVersion: 'control-plane.deckhouse.io/v1alpha1' }],
     ['Secret', secret('d8-secret-encryption-key', 'kube-system')],
     ['Secret', secret('d8-secret-encryption-key')],
-  ])('is not written here: %s', (kind, fields) => {
+  ])('are reported: %s', (kind, fields) => {
     expect(said(kind, fields)).toEqual([`KV3391 d/hand-${kind}-x: the object is owned by a Deckhouse controller`]);
   });
 
@@ -34,7 +34,7 @@ describe('KV3391: what controllers of the platform write', () => {
     ['Secret', secret('audit-policy', 'kube-system')],
     ['ConfigMap', secret('d8-secret-encryption-key', 'kube-system')],
     ['constructor', { apiVersion: 'example.com/v1' }],
-  ])('is not meant: %s %j', (kind, fields) => {
+  ])('do not include %s %j', (kind, fields) => {
     expect(said(kind, fields)).toEqual([]);
   });
 

@@ -22,7 +22,7 @@ const group =
 const codes = (program: Program, release: string, prefix = 'KV'): readonly string[] =>
   outcome(prefix, program, release).map((line) => line.slice(0, 6));
 
-describe('the networks of 1.78', () => {
+describe('the networks in 1.78', () => {
   it.each<[string, Program, string[]]>([
     ['in control-plane-manager', cluster({}, NETWORKS), []],
     ['in ClusterConfiguration', cluster(NETWORKS), ['KV3732']],
@@ -84,7 +84,7 @@ describe('a release that is newer than the library', () => {
     ['a setting', moduleConfig('node-manager', 3, { future: true })],
     ['a settings version', moduleConfig('node-manager', 4, { future: true })],
     ['a Kubernetes version', moduleConfig('control-plane-manager', 3, { kubernetesVersion: '1.38' })],
-  ])('takes %s with a warning, which 1.78 rejects', (_name, program) => {
+  ])('accepts %s with a warning, although 1.78 rejects it', (_name, program) => {
     expect(codes(program, '1.79').toSorted()).toEqual(['KV1214', 'KV3731']);
     expect(codes(program, '1.78')).toEqual([expect.stringMatching(/^KV120[147]$/)]);
   });

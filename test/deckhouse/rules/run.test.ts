@@ -21,7 +21,7 @@ function giveUp(): never {
   throw new TypeError('boom');
 }
 
-describe('a rule that gives up', () => {
+describe('a rule that throws', () => {
   const advice: ObjectRule = { finding: { ...CORE.badIp, level: 'warning' }, kinds: ['NodeGroup'], check: giveUp };
   const tree: TreeRule = { finding: CORE.badIp, check: giveUp };
   const master = [
@@ -31,7 +31,7 @@ describe('a rule that gives up', () => {
     'KV3316 c/master spec.nodeTemplate.labels',
   ];
 
-  it('over one object hides none of the others', () => {
+  it('on one object does not hide the other findings', () => {
     const { app, chart } = program();
     group(chart, 'master', STATIC);
     withRule(OBJECT_RULES, advice, () => {
@@ -39,7 +39,7 @@ describe('a rule that gives up', () => {
     });
   });
 
-  it('over the tree hides none of the others, and is named', () => {
+  it('on the tree does not hide the other findings, and is named', () => {
     const { app, chart } = program();
     group(chart, 'master', { ...STATIC, staticInstances: { count: 9 } });
     withRule(TREE_RULES, tree, () => {
@@ -58,7 +58,7 @@ describe('a rule that gives up', () => {
   });
 });
 
-it('every rule has a code of its own, and says where it comes from', () => {
+it('every rule has its own code, and names its source', () => {
   const rules = [...OBJECT_RULES, ...TREE_RULES].map(({ finding }) => finding);
   expect(new Set(rules.map((r) => r.code)).size).toBe(rules.length);
   for (const { title, explanation, source } of rules) {
@@ -68,7 +68,7 @@ it('every rule has a code of its own, and says where it comes from', () => {
   }
 });
 
-it('an object that breaks its table is judged by the table alone', () => {
+it('an object that violates its schema gets only schema errors', () => {
   const { app, chart } = program();
   const g = group(chart, 'master', STATIC);
   g.addJsonPatch({ _toJson: () => ({ op: 'replace', path: '/spec/nodeType', value: 7 }) } as never);

@@ -16,7 +16,7 @@ const webhook =
 
 const OFF = { filterVerb: '', prioritizeVerb: '' };
 
-describe('rules of scheduler extenders', () => {
+describe('scheduler extender rules', () => {
   it.each<[string, Program, string]>([
     ['KV3801', webhook({}, 'ABCD'), 'KV3801 webhooks[0].clientConfig.caBundle: it contains no PEM certificate'],
     [

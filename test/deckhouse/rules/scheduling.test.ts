@@ -29,14 +29,14 @@ describe('KV3381: the profile high-node-utilization', () => {
     ['ReplicaSet', 'spec.template.spec', template(pod())],
     ['Job', 'spec.template.spec', template(pod())],
     ['CronJob', 'spec.jobTemplate.spec.template.spec', { jobTemplate: { spec: template(pod()) } }],
-  ])('is unknown before 1.67, in a %s as well', (kind, at, spec) => {
+  ])('is not supported before 1.67, also in a %s', (kind, at, spec) => {
     expect(said('KV3381', kind, spec, '1.66')).toEqual([
       `KV3381 d/hand-${kind}-x ${at}.schedulerName: the scheduler profile needs release 1.67 or later`,
     ]);
     expect(said('KV3381', kind, spec, '1.67')).toEqual([]);
   });
 
-  it('is chosen by its name, and says so where it stands itself', () => {
+  it('must be referenced by name, and passing the profile object is an error', () => {
     const app = ClusterApp.forTesting();
     const spec = pod([], SchedulerProfile.HIGH_NODE_UTILIZATION as never);
     handWritten(new Chart(app, 'd'), 'Pod', 'x', { apiVersion: 'v1', spec });
@@ -48,13 +48,13 @@ describe('KV3381: the profile high-node-utilization', () => {
     ]);
   });
 
-  it('is not meant by Pods of another scheduler', () => {
+  it('does not apply to Pods of another scheduler', () => {
     expect(said('KV3381', 'Pod', pod([], 'default-scheduler'), '1.66')).toEqual([]);
   });
 });
 
 describe('KV3382: a Pod on that profile', () => {
-  it('requests what it uses', () => {
+  it('must have resource requests', () => {
     const containers = [{ name: 'a', ...requests }, { name: 'b' }, { resources: { requests: {} } }];
     const { app, chart } = program();
     group(chart, 'g', { nodeType: 'Static' });
@@ -81,7 +81,7 @@ it.each([
   ['Deployment', { template: null }],
   ['constructor', pod()],
   ['toString', {}],
-])('a %s with the spec %j ends no check', (kind, spec) => {
+])('a %s with the spec %j does not crash the checks', (kind, spec) => {
   const { app, chart } = program('1.67');
   group(chart, 'g', { nodeType: 'Static' });
   handWritten(chart, kind, 'x', { spec });

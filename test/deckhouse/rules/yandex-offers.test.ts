@@ -43,6 +43,6 @@ it.each<[string, Program, string[]]>([
   expect(outcome('KV36', program, '1.77').map((line) => line.split(': ')[0])).toEqual(expected);
 });
 
-it('1.78 asks for the migration, and 1.77 does not', () => {
+it('1.78 requires the migration, and 1.77 does not', () => {
   expect(['1.77', '1.78'].map((release) => outcome('KV3736', masters({}), release).length)).toEqual([0, 1]);
 });

@@ -57,7 +57,7 @@ const AT = 'masterNodeGroup.instanceClass';
 const others = (program: Program, release?: string): readonly string[] =>
   outcome('KV36', program, release).filter((text) => !text.startsWith('KV3632'));
 
-describe('rules of Yandex Cloud', () => {
+describe('Yandex Cloud rules', () => {
   it.each<[string, Program, string]>([
     [
       'KV3601',
@@ -225,14 +225,14 @@ describe('rules of Yandex Cloud', () => {
     expect(others(program, release)).toEqual([]);
   });
 
-  it('a long prefix is refused for all clouds from 1.77', () => {
+  it('a long prefix is rejected for all clouds from 1.77', () => {
     const program = cluster({ provider: 'AWS', prefix: 'a'.repeat(46) });
     expect(outcome('KV36', program, '1.77')).toEqual([
       'KV3629 cloud.prefix: names of disks would be too long (46 characters)',
     ]);
   });
 
-  it('from 1.77 three zones are not all', () => {
+  it('from 1.77, three zones no longer cover all zones', () => {
     const program = yandex({ zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'] }, {}, { replicas: 5 });
     expect(others(program, '1.77')).toEqual([
       'KV3623 masterNodeGroup.zones: 5 masters go to 3 of 4 zones (ru-central1-a, ru-central1-b, ru-central1-d)',
@@ -240,7 +240,7 @@ describe('rules of Yandex Cloud', () => {
   });
 });
 
-describe('ru-central1-b, which takes no machines', () => {
+describe('ru-central1-b, which accepts no new machines', () => {
   const [a, b, d, e] = ['ru-central1-a', 'ru-central1-b', 'ru-central1-d', 'ru-central1-e'];
 
   it.each<[string, Program, string?]>([
@@ -249,7 +249,7 @@ describe('ru-central1-b, which takes no machines', () => {
     ['the masters name it', yandex({}, {}, { zones: [b] })],
     ['a group names it', yandex({ nodeGroups: [{ name: 'front', replicas: 1, zones: [b], instanceClass: MACHINE }] })],
     ['it has a subnet', yandex({ existingZoneToSubnetIDMap: { [a]: 'a', [b]: 'b', [d]: 'd' } })],
-  ])('is told of when %s', (_what, program) => {
+  ])('is reported when %s', (_what, program) => {
     const said = outcome('KV3632', program);
     expect(said).toEqual([expect.stringMatching(/^KV3632 zones: machines of the cluster are in ru-central1-b \(/)]);
   });
@@ -260,11 +260,11 @@ describe('ru-central1-b, which takes no machines', () => {
     ['the only machine is elsewhere', yandex({}, {}, { replicas: 1 })],
     ['the masters are elsewhere', yandex({}, {}, { zones: [a, d] })],
     ['only others have subnets', yandex({ existingZoneToSubnetIDMap: { [a]: 'a', [d]: 'd' } })],
-  ])('is not told of when %s', (_what, program, release = '1.76') => {
+  ])('is not reported when %s', (_what, program, release = '1.76') => {
     expect(outcome('KV3632', program, release)).toEqual([]);
   });
 
-  it('is no zone that masters are advised to go to', () => {
+  it('is not suggested as a zone for masters', () => {
     expect(outcome('KV3623', yandex({ zones: [a, d] }))).toEqual([
       'KV3623 masterNodeGroup.zones: 2 of 3 masters are in one zone, and Deckhouse 1.76 has no third zone that takes machines (ru-central1-a, ru-central1-d)',
     ]);
@@ -273,7 +273,7 @@ describe('ru-central1-b, which takes no machines', () => {
     ]);
   });
 
-  it('ru-central1-f is a zone from 1.78 on, where it is named', () => {
+  it('ru-central1-f is accepted as an explicit zone from 1.78', () => {
     const named = yandex({ zones: [a, d, 'ru-central1-f'] });
     expect(outcome('KV', named, '1.77')).toEqual([expect.stringContaining('KV1207 zones[2]')]);
     expect(outcome('KV36', named, '1.78')).toEqual([]);

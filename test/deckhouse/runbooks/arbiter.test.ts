@@ -47,13 +47,13 @@ test.each([
   ['replace-master', Operation.replaceMaster()],
   ['replace-arbiter', Operation.replaceArbiter()],
   ['upgrade-deckhouse', Operation.upgradeDeckhouse({ to: '1.77' })],
-])('%s: two of three members are there all the time', (_, operation) => {
+])('%s: two of three members are up at all times', (_, operation) => {
   for (const { id, quorum } of planOf(operation).steps) {
     expect([id, quorum!.live >= 2, quorum!.needed]).toEqual([id, true, 2]);
   }
 });
 
-test('the arbiter has no API server: it never serves, no cluster is made of it, and nobody waits for its API', () => {
+test('the arbiter has no API server: it never serves, never seeds a cluster, and no step waits for its API', () => {
   const script = planOf(Operation.restoreCluster()).script();
   expect(script).toContain('case " ${avoid-} arbiter-1 " in *" $host "*) continue ;; esac');
   expect(script).toContain('refuse "--survivor: $survivor is not one of ${masters% arbiter-1}"');
@@ -63,7 +63,7 @@ test('the arbiter has no API server: it never serves, no cluster is made of it, 
   expect(planOf(Operation.restartMasters(), deckhouseShape(3)).script()).not.toContain('arbiter');
 });
 
-test('before it stops, a member hands over to a master rather than to the arbiter', () => {
+test('before it stops, a member transfers leadership to a master rather than to the arbiter', () => {
   const reboot = planOf(Operation.restartMasters()).steps.find(({ id }) => id === 'reboot-master-1')!;
   expect(reboot.commands[0]).toMatchObject({ run: expect.stringContaining('$3 != "arbiter-1"') });
 });
@@ -71,21 +71,21 @@ test('before it stops, a member hands over to a master rather than to the arbite
 describe('from one master to two and an arbiter', () => {
   const plan = planOf(scale(2, ARBITER), deckhouseShape(1));
 
-  test('everything slow is done before there are two members', () => {
+  test('all slow steps run before there are two members', () => {
     const ids = idsOf(plan);
     const [second, third] = [ids.indexOf('join-master-2'), ids.indexOf('join-arbiter-1')];
     expect(ids.slice(second, third + 1)).toEqual(['join-master-2', 'others-wait-arbiter-1', 'join-arbiter-1']);
     expect(ids.indexOf('node-arbiter-1')).toBeLessThan(second);
   });
 
-  test('its manifests are those that are held back', () => {
+  test('it uses the manifests that are held back', () => {
     expect(plan.script()).toContain(
       'for file in NodeGroup-master NodeGroup-arbiter StaticInstance-master-2 StaticInstance-arbiter-1; do',
     );
   });
 });
 
-test('from two and an arbiter to three the arbiter leaves when the third master works', () => {
+test('from two and an arbiter to three: the arbiter leaves once the third master works', () => {
   const ids = idsOf(planOf(scale(3)));
   expect(ids.indexOf('works-master-3')).toBeLessThan(ids.indexOf('remaining-arbiter-1'));
   expect(ids.slice(ids.indexOf('remaining-arbiter-1'))).toEqual([
@@ -94,7 +94,7 @@ test('from two and an arbiter to three the arbiter leaves when the third master 
   ]);
 });
 
-test('from two and an arbiter to one the second master leaves right after the arbiter, and is cleaned later', () => {
+test('from two and an arbiter to one: the second master leaves right after the arbiter, and is cleaned later', () => {
   const ids = idsOf(planOf(scale(1)));
   expect(ids.slice(ids.indexOf('drain-master-2'))).toEqual([
     ...['drain-master-2', 'queue-arbiter-1', 'remaining-arbiter-1', 'dismiss-arbiter-1'],
@@ -103,7 +103,7 @@ test('from two and an arbiter to one the second master leaves right after the ar
   ]);
 });
 
-test('from three to two and an arbiter the arbiter comes first, and is asked before the master leaves', () => {
+test('from three to two and an arbiter: the arbiter joins first, and is checked before the master leaves', () => {
   const ids = idsOf(planOf(scale(2, ARBITER), deckhouseShape(3)));
   expect(ids.indexOf('works-arbiter-1')).toBeLessThan(ids.indexOf('remaining-master-3'));
   expect(ids).toContain('remaining-arbiter-1-master-3');
@@ -152,7 +152,7 @@ test.each([
   expect(refused).toMatchObject({ code, instead: expect.stringContaining(instead) });
 });
 
-test('the data of the arbiter are saved while both masters are lost, and not while etcd takes writes', () => {
+test("the arbiter's data is saved while both masters are lost, but not while etcd accepts writes", () => {
   const planWith = (...dead: readonly string[]): unknown => Operation.backUpArbiter().plan(arbiterShape(), { dead });
   expect(planWith('master-1', 'master-2')).toBeInstanceOf(Plan);
   expect(planWith('master-1')).toMatchObject({ code: 'KV8106' });

@@ -20,13 +20,13 @@ function run(id: string, part: 'question' | 'command', value: string): string {
   return stdout.trim();
 }
 
-test('it is switched off while a runbook changes masters, unless it was off before', () => {
+test('the converger is disabled while a runbook changes masters, unless it was already off', () => {
   expect(run('converger-off', 'question', '')).toMatch(/^no: the hourly automatic converge is enabled/);
   expect(run('converger-off', 'question', 'false')).toBe('yes');
   expect(run('converger-off', 'command', 'moduleconfig/terraform-manager')).toMatch(/"autoConvergerEnabled":false/);
 });
 
-test('it is switched on again by whoever has switched it off', () => {
+test('the converger is re-enabled by the runbook that disabled it', () => {
   expect(run('converger-on', 'question', '')).toBe('yes');
   expect(run('converger-on', 'question', 'paused')).toMatch(/^no: this runbook has switched it off/);
   expect(run('converger-on', 'command', '')).toMatch(/"kvorum.io\/converger":null[^]*"autoConvergerEnabled":null/);
@@ -35,7 +35,7 @@ test('it is switched on again by whoever has switched it off', () => {
 test.each([
   ['scale-masters', Operation.scaleMasters({ to: ['master-1'] }), 'leave_by_converge master-2'],
   ['rebuild-masters', Operation.rebuildMasters({ image: 'new' }), 'come_back_by_converge master-1'],
-])('a finished %s leaves it alone, and one whose last task is open does not', (_, operation, last) => {
+])('a finished %s leaves the converger alone, and one with a pending last task does not', (_, operation, last) => {
   const plan = planOf(operation, deckhouseShape(3, { machines: 'cloud' }));
   const { question } = plan.steps.find(({ id }) => id === 'converger-off')!;
   const answer = (open: string): string => {

@@ -7,7 +7,7 @@ import { deckhouseShape } from '../../runbooks/shapes';
 const planOf = (operation: Operation, masters: number): Plan =>
   planOfShape(operation, deckhouseShape(masters, { machines: 'cloud' }));
 
-test.each([3, 5, 7])('%i masters: a lost one is out of etcd and the API before dhctl makes it again', (count) => {
+test.each([3, 5, 7])('%i masters: a lost one is removed from etcd and the API before dhctl recreates it', (count) => {
   const plan = planOf(Operation.replaceMaster(), count);
   expect(idsOf(plan)).toEqual([
     ...['others', 'tools', 'backup', 'kubectl', 'converger-off', 'silence'],
@@ -17,19 +17,19 @@ test.each([3, 5, 7])('%i masters: a lost one is out of etcd and the API before d
   for (const { id, quorum } of plan.steps) expect([id, quorum!.live >= quorum!.needed]).toEqual([id, true]);
 });
 
-test('nothing is taken away from a master whose kubelet reports', () => {
+test('nothing is removed from a master whose kubelet still reports', () => {
   const { steps } = planOf(Operation.replaceMaster(), 3);
   const taking = steps.filter(({ id }) => ['remove', 'node'].includes(id));
   expect(taking.map(({ question }) => question.includes('the kubelet of $dead reports'))).toEqual([true, true]);
 });
 
-test.each([3, 5, 7])('%i masters: after a lost majority one goes on, and the nodes of the others are gone', (count) => {
+test.each([3, 5, 7])('%i masters: after quorum loss one survives, and the other nodes are deleted', (count) => {
   const plan = planOf(Operation.recoverQuorum(), count);
   expect(idsOf(plan).slice(-7)).toEqual(['kubectl', 'nodes', 'queue', 'works', 'converger-off', 'fencing', 'end']);
   expect(plan.markdown()).toMatch(/delete the other master machines[^]*One dhctl converge recreates all of them/);
 });
 
-test.each([1, 3, 5, 7])('%i masters go back to a snapshot, and dhctl does not', (count) => {
+test.each([1, 3, 5, 7])('%i masters are restored from a snapshot, and the dhctl state is not', (count) => {
   const ids = idsOf(planOf(Operation.restoreCluster(), count));
   const silent = count === 1 ? [] : ['silent'];
   expect(ids.slice(0, ids.indexOf('stop-api') + 1)).toEqual([
@@ -45,7 +45,7 @@ test.each([1, 3, 5, 7])('%i masters go back to a snapshot, and dhctl does not', 
   expect(after).toEqual(['kubectl', ...others, 'converger-off', 'state-back', 'queue', 'works', 'fencing', 'end']);
 });
 
-test('no script has an address in it, and each takes some from the operator', () => {
+test('no script has a hard-coded address, and each accepts addresses from the operator', () => {
   const operations = [Operation.replaceMaster(), Operation.recoverQuorum(), Operation.restoreCluster()];
   for (const operation of [...operations, Operation.restoreObjects()]) {
     const script = planOf(operation, 3).script();

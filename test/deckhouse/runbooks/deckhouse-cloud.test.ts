@@ -10,7 +10,7 @@ import { refusals } from '../../support/errors';
 const inCloud = (masters: number): ReturnType<typeof deckhouseShape> => deckhouseShape(masters, { machines: 'cloud' });
 const planOf = (operation: Operation, masters: number): Plan => planOfShape(operation, inCloud(masters));
 
-test('a cluster in a cloud has the runbooks that hold for it', () => {
+test('a cloud cluster has the runbooks that apply to it', () => {
   const namesOf = (masters: number): readonly string[] =>
     runbooksOf(inCloud(masters)).flatMap(({ name }) => (name.endsWith('.sh') ? [name] : []));
   const all = [
@@ -29,13 +29,13 @@ test.each([
   [3, 1],
   [5, 3],
   [5, 1],
-])('from %i masters to %i etcd never loses its majority', (from, to) => {
+])('from %i masters to %i, etcd never loses quorum', (from, to) => {
   for (const { id, quorum } of planOf(Operation.scaleMasters({ to: hosts(to) }), from).steps) {
     expect([id, quorum!.live >= quorum!.needed]).toEqual([id, true]);
   }
 });
 
-test('a converge is told of each master that leaves, after those that stay were asked', () => {
+test('each leaving master gets a converge, after the remaining ones are checked', () => {
   const plan = planOf(Operation.scaleMasters({ to: hosts(1) }), 3);
   const ofHost = (name: string): readonly string[] =>
     ['queue', 'remaining', 'hand-over', 'leave', 'members-after'].map((step) => `${step}-${name}`);
@@ -54,7 +54,7 @@ test('a converge is told of each master that leaves, after those that stay were 
   );
 });
 
-test('masters that get new machines do so in the order of dhctl, and only old ones are touched', () => {
+test("masters are rebuilt in dhctl's order, and only outdated ones are touched", () => {
   const plan = planOf(Operation.rebuildMasters(), 3);
   const leaving = idsOf(plan).filter((id) => id.startsWith('leave-'));
   expect(leaving).toEqual(['leave-master-3', 'leave-master-2', 'leave-master-1']);
@@ -62,7 +62,7 @@ test('masters that get new machines do so in the order of dhctl, and only old on
   for (const { id, question } of acting) expect([id, question]).toEqual([id, expect.stringContaining('"$since"')]);
 });
 
-test('each new image has a plan of its own: the journal of the last one does not count', () => {
+test('each new image has its own plan, so the previous journal does not count', () => {
   const hashes = ['fd80', 'fd81'].map((image) => planOf(Operation.rebuildMasters({ image }), 3).hash);
   expect(new Set(hashes).size).toBe(2);
   expect(refusals(() => Operation.rebuildMasters({ image: "'; reboot" }))).toEqual(['KV1206 image']);
@@ -83,7 +83,7 @@ describe('masters that move to other zones', () => {
   test.each([
     ['["ru-central1-a","ru-central1-d","ru-central1-e"]', 'yes'],
     ['["ru-central1-a","ru-central1-b","ru-central1-d"]', 'no: ru-central1-e is not among them'],
-  ])('wait until dhctl knows them: %s', (configured, answer) => {
+  ])('wait until dhctl has the new zones: %s', (configured, answer) => {
     const { question } = plan.steps.find(({ id }) => id === 'zones')!;
     const kube = `kube() { case "$*" in *patch*) echo '${configured}' ;; *get*) echo e30= ;; *) echo "unknown: $*" ;; esac; }`;
     const { stdout } = spawnSync('bash', ['-c', `${kube}\nask() {\n${question}\n}\nask`], { encoding: 'utf8' });
@@ -91,7 +91,7 @@ describe('masters that move to other zones', () => {
   });
 });
 
-test('scripts ask the API for the addresses, also of masters that come while they work', () => {
+test('scripts get the addresses from the API, including those of masters that join during the run', () => {
   const script = planOf(Operation.scaleMasters({ to: hosts(3) }), 1).script();
   expect(script).not.toMatch(/10\.0\.0\.\d/);
   expect(script).toContain('for host in $masters master-2 master-3;');
@@ -104,11 +104,11 @@ test.each([
   ['one is exchanged', 3, named(1, 2, 4), 'KV8110', 'master-4 is not next'],
   ['a new one has no number', 1, [...named(1, 2), { name: 'other', address: 'other' }], 'KV8110', 'other is not'],
   ['two stay', 3, named(1, 2), 'KV8102', '2 masters'],
-])('dhctl does not do it when %s', (_, from, to, code, reason) => {
+])('scaling with dhctl is refused when %s', (_, from, to, code, reason) => {
   const refused = Operation.scaleMasters({ to }).plan(inCloud(from));
   expect(refused).toMatchObject({ code, reason: expect.stringContaining(reason) });
 });
 
-test('a single master gets no new machine: it would take the only copy along', () => {
+test('a single master is not rebuilt, because the only copy of the data would be lost', () => {
   expect(Operation.rebuildMasters().plan(inCloud(1))).toMatchObject({ code: 'KV8109' });
 });

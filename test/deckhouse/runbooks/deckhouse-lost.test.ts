@@ -9,7 +9,7 @@ const planOf = (operation: Operation, masters: number): Plan => planOfShape(oper
 /** Deckhouse forgets the others once the data are safe on one master, and not before. */
 const LET_GO = ['kubectl', 'nodes', 'release', 'queue', 'works', 'fencing', 'end'];
 
-test.each([3, 5])('%i masters: after a lost majority Deckhouse lets go of all but one', (count) => {
+test.each([3, 5])('%i masters: after quorum loss Deckhouse releases all but one', (count) => {
   expect(idsOf(planOf(Operation.recoverQuorum(), count))).toEqual([
     ...[
       'tools',
@@ -28,7 +28,7 @@ test.each([3, 5])('%i masters: after a lost majority Deckhouse lets go of all bu
   ]);
 });
 
-test.each([3, 5])('%i masters go back to a snapshot on one, which is proven before anything stops', (count) => {
+test.each([3, 5])('%i masters are restored on one, from a snapshot that is verified before anything stops', (count) => {
   expect(idsOf(planOf(Operation.restoreCluster(), count))).toEqual([
     ...['tools', 'prepare', 'keys', 'silent', 'stop-api', 'fence', 'stop-etcd', 'swap', 'keys-back'],
     ...['start-etcd', 'start-api', 'members', 'kubeconfig'],
@@ -36,13 +36,13 @@ test.each([3, 5])('%i masters go back to a snapshot on one, which is proven befo
   ]);
 });
 
-test('a single master goes back to a snapshot, and nobody else is looked for', () => {
+test('a single master is restored from a snapshot without checking for other masters', () => {
   const plan = planOf(Operation.restoreCluster(), 1);
   expect(idsOf(plan)).not.toContain('release');
   expect(plan.script()).not.toMatch(/^step .*\$(others|gone)/m);
 });
 
-test('a lost master is out of etcd before Deckhouse lets go of it, and its machine empty before it is taken in', () => {
+test('a lost master leaves etcd before Deckhouse releases it, and its machine is empty before it rejoins', () => {
   const plan = planOf(Operation.replaceMaster(), 3);
   expect(idsOf(plan)).toEqual([
     ...['others', 'tools', 'backup', 'kubectl', 'silence', 'remove', 'release', 'node', 'queue'],
@@ -54,7 +54,7 @@ test('a lost master is out of etcd before Deckhouse lets go of it, and its machi
 });
 
 test.each(['static', 'cloud'] as const)(
-  'on machines that are %s a single master is neither replaced nor recovered',
+  'on %s machines, a single master is neither replaced nor recovered',
   (machines) => {
     const planOfSingle = (operation: Operation): unknown => operation.plan(deckhouseShape(1, { machines }));
     expect(planOfSingle(Operation.replaceMaster())).toMatchObject({ code: 'KV8109' });

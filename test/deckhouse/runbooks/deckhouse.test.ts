@@ -10,7 +10,7 @@ const planOf = (shape: ClusterShape, to: number): Plan => planOfShape(Operation.
 const COUNTS = [1, 3, 5];
 
 test.each(COUNTS.flatMap((from) => COUNTS.filter((to) => to !== from).map((to) => [from, to] as const)))(
-  'from %i masters to %i there is a plan, and etcd never loses its majority',
+  'from %i masters to %i there is a plan, and etcd never loses quorum',
   (from, to) => {
     for (const { id, quorum } of planOf(deckhouseShape(from), to).steps) {
       expect([id, quorum!.live >= quorum!.needed]).toEqual([id, true]);
@@ -18,7 +18,7 @@ test.each(COUNTS.flatMap((from) => COUNTS.filter((to) => to !== from).map((to) =
   },
 );
 
-test('masters leave one at a time, the newest first, and only after those that stay have answered', () => {
+test('masters leave one at a time, the newest first, and only after the remaining ones respond', () => {
   const ids = idsOf(planOf(deckhouseShape(3), 1));
   const ofHost = (name: string): readonly string[] =>
     ['queue', 'remaining', 'dismiss', 'drain', 'clean', 'forget', 'members-after'].map((step) => `${step}-${name}`);
@@ -26,7 +26,7 @@ test('masters leave one at a time, the newest first, and only after those that s
   expect(ids).toEqual([...begin, ...ofHost('master-3'), ...ofHost('master-2'), 'ha-off', 'queue-after']);
 });
 
-test('high availability stays on where several masters stay', () => {
+test('high availability stays on if several masters remain', () => {
   expect(idsOf(planOf(deckhouseShape(5), 3))).not.toContain('ha-off');
   expect(idsOf(planOf(deckhouseShape(1), 3))).not.toContain('ha-off');
 });
@@ -45,7 +45,7 @@ test.each([
   expect(refused).toMatchObject({ code: 'KV8110', reason: expect.stringContaining(reason) });
 });
 
-test('its runbooks are those that hold for it', () => {
+test('a Deckhouse cluster has the runbooks that apply to it', () => {
   const names = runbooksOf(deckhouseShape(3)).map(({ name }) => name);
   expect(names.filter((name) => name.endsWith('.sh'))).toEqual([
     ...['status.sh', 'replace-master.sh', 'recover-quorum.sh', 'restore-cluster.sh', 'restore-objects.sh'],
@@ -61,7 +61,7 @@ test.each([
   ['a release without its minor', { release: '1' }, ['KV1206 release']],
   ['two masters', { masters: hosts(2) }, ['KV8002 masters']],
   ['a bootstrapped host that is not a master', { bootstrapped: ['master-9'] }, ['KV8101 bootstrapped']],
-])('%s: no cluster', (_, change, expected) => {
+])('rejects a cluster with %s', (_, change, expected) => {
   expect(refusals(() => deckhouseShape(3, change))).toEqual(expected);
 });
 
@@ -75,7 +75,7 @@ test.each([
   expect(Plan.isRefusal(plan) ? plan.code : 'plan').toBe(expected);
 });
 
-test('a new release is let in only after the queue, the members and Kubernetes were looked at', () => {
+test('a new release is approved only after the queue, the members and Kubernetes are checked', () => {
   const operation = Operation.upgradeDeckhouse({ to: '1.77', oldestKubernetes: '1.32' });
   expect(idsOf(operation.plan(deckhouseShape(1, { release: '1.76' })) as Plan)).toEqual([
     ...['members', 'tools', 'backup', 'kubectl', 'queue', 'kubernetes'],

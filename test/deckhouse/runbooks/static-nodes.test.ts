@@ -18,7 +18,7 @@ describe('workers that leave', () => {
     expect(idsOf(plan)).toEqual([...begin, ...steps('worker-2'), ...steps('worker-1'), 'reserve-after']);
   });
 
-  test('one is named when the script is run', () => {
+  test('the worker can be named when the script is run', () => {
     const plan = planOf(Operation.removeNodes(), shape);
     expect(plan.script()).toContain('if [[ " worker-1 worker-2 " != *" $node "* ]]');
     const ids = idsOf(plan);
@@ -33,12 +33,12 @@ describe('workers that leave', () => {
     ['a stranger of kubeadm', kubeadmShape(3, { workers }), ['worker-9'], 'KV8101', 'worker-1, worker-2'],
     ['none of kubeadm that is known', kubeadmShape(3), undefined, 'KV8101', 'name them in `workers`'],
     ['one of a cloud', deckhouseShape(3, { workers, machines: 'cloud' }), ['worker-1'], 'KV8110', ''],
-  ])('not %s', (_, cluster, nodes, code, instead) => {
+  ])('refused: %s', (_, cluster, nodes, code, instead) => {
     const refused = Operation.removeNodes(nodes && { nodes }).plan(cluster);
     expect(refused).toMatchObject({ code, instead: expect.stringContaining(instead) });
   });
 
-  test('a cluster has the runbook where workers are known', () => {
+  test('a cluster has the runbook if its workers are known', () => {
     const has = (cluster: typeof shape): boolean =>
       runbooksOf(cluster).some(({ name }) => name === 'remove-nodes.ru.md');
     expect([has(shape), has(deckhouseShape(3))]).toEqual([true, false]);
@@ -52,7 +52,7 @@ describe('masters that become workers', () => {
   test.each([
     [3, 1],
     [5, 3],
-  ])('%i to %i: none leaves before the others were asked, and each has left etcd before its files go', (from, to) => {
+  ])('%i to %i: none leaves before the others are checked, and each leaves etcd before its files are deleted', (from, to) => {
     const operation = Operation.scaleMasters({ to: hosts(to), former: 'workers', group: 'system' });
     const plan = planOf(operation, byHand(from));
     const leaving = hosts(from)
@@ -80,7 +80,7 @@ describe('masters that become workers', () => {
       /cannot turn a master into a worker/,
       /another group/,
     ],
-  ])('not %s', (_, cluster, to, reason, instead) => {
+  ])('refused: %s', (_, cluster, to, reason, instead) => {
     const refused = Operation.scaleMasters({ to, former: 'workers' }).plan(cluster);
     expect(refused).toMatchObject({
       ...{ code: 'KV8110', reason: expect.stringMatching(reason), instead: expect.stringMatching(instead) },
@@ -92,7 +92,7 @@ describe('a node that Deckhouse adopts', () => {
   test.each([
     ['fewer', 3, 1],
     ['more', 3, 5],
-  ])('counts as a master when a runbook for %s of them is older', (_, from, to) => {
+  ])('counts as a master in an earlier runbook for %s masters', (_, from, to) => {
     // master-1 has no StaticInstance yet. A count without it would empty a master later.
     const script = planOf(Operation.scaleMasters({ to: hosts(to) }), deckhouseShape(from)).script();
     const all = hosts(Math.max(from, to)).map(({ name }) => name);
@@ -100,7 +100,7 @@ describe('a node that Deckhouse adopts', () => {
     expect(script).toContain('kube get staticinstance "${managed[@]}" --ignore-not-found --output=name | wc -l');
   });
 
-  test.each([undefined, 'master-1', 'worker-2'])('%s: no other machine is taken in, and none is emptied', (node) => {
+  test.each([undefined, 'master-1', 'worker-2'])('%s: no other machine is added, and none is wiped', (node) => {
     const plan = planOf(Operation.adoptNodes(node === undefined ? {} : { nodes: [node] }), shape);
     expect(idsOf(plan).map((id) => id.replace(`-${node}`, ''))).toEqual([
       ...['members', 'kubectl', 'queue', 'node', 'reserve', 'selector', 'instance', 'count', 'adopted'],
@@ -113,7 +113,7 @@ describe('a node that Deckhouse adopts', () => {
     ['a stranger', shape, 'worker-9', 'KV8101', /no host worker-9/],
     ['one of an older release', deckhouseShape(3, { workers, release: '1.69' }), 'worker-1', 'KV8110', /wipes/],
     ['where all have one', deckhouseShape(3, { bootstrapped: [] }), undefined, 'KV8103', /each master has/],
-  ])('not %s', (_, cluster, node, code, reason) => {
+  ])('refused: %s', (_, cluster, node, code, reason) => {
     const refused = Operation.adoptNodes(node === undefined ? {} : { nodes: [node] }).plan(cluster);
     expect(refused).toMatchObject({ code, reason: expect.stringMatching(reason) });
   });

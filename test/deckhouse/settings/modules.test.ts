@@ -6,7 +6,7 @@ import { toRelease } from '../../../lib/deckhouse/settings/to-release';
 const faultsOf = (release: string, module: TypedModule, settings: unknown): string[] =>
   toRelease(module, settings, DeckhouseRelease.of(release)).problems.map((f) => `${f.type.code} ${f.details.property}`);
 
-describe('settings of the modules that installs carry', () => {
+describe('settings of the modules that are part of an install', () => {
   it.each<[string, TypedModule, object, number]>([
     ['1.66', 'deckhouse', { releaseChannel: 'Stable', bundle: 'Minimal', logLevel: 'Debug' }, 1],
     ['1.66', 'cni-cilium', { tunnelMode: 'VXLAN', resourcesManagement: { mode: 'VPA', vpa: { cpu: { max: 2 } } } }, 1],
@@ -16,7 +16,7 @@ describe('settings of the modules that installs carry', () => {
     ['1.66', 'cert-manager', { email: 'ops@example.com' }, 1],
     ['1.78', 'user-authn', { passwordPolicy: { complexityLevel: 'Custom', custom: { minLength: 12 } } }, 2],
     ['1.78', 'cni-cilium', { nodePortAddresses: ['10.0.0.0/24'], encryption: { mode: 'WireGuard' } }, 1],
-  ])('for %s, %s takes %j', (release, module, settings, version) => {
+  ])('for %s, %s accepts %j', (release, module, settings, version) => {
     expect(toRelease(module, settings, DeckhouseRelease.of(release))).toEqual({ version, settings, problems: [] });
     expect(validateRawSettings(module, version, settings, DeckhouseRelease.of(release))).toEqual([]);
   });
@@ -51,7 +51,7 @@ describe('settings of the modules that installs carry', () => {
     ],
     ['1.71', 'cert-manager', { recursiveSettings: {} }, 'KV1207 settings.recursiveSettings'],
     ['1.76', 'cert-manager', { email: 'ops' }, 'KV1206 settings.email'],
-  ])('for %s, %s refuses %j', (release, module, settings, expected) => {
+  ])('for %s, %s rejects %j', (release, module, settings, expected) => {
     expect(faultsOf(release, module, settings)).toEqual([expected]);
   });
 });

@@ -16,7 +16,7 @@ const PUBLISHED = {
   bindToWildcard: true,
 };
 
-describe('settings in the shape of the newest release', () => {
+describe('settings in the format of the newest release', () => {
   it.each<[string, TypedModule, object, number, object]>([
     [
       '1.66',
@@ -118,7 +118,7 @@ describe('settings in the shape of the newest release', () => {
     ['1.77', 'global', { prefix: 'a' }, 'KV1207 settings.prefix: before 1.78 use cloud.prefix of ClusterConfiguration'],
     ['1.76', 'global', { applications: {} }, 'KV1207 settings.applications: 1.77 and later'],
   ])(
-    'for %s %s refuses %j, and says from which release on it goes or what to use',
+    'for %s %s rejects %j, and names the first release that supports it or an alternative',
     (release, module, settings, expected) => {
       expect(of(module, settings, release)).toEqual([expected]);
     },
@@ -221,7 +221,7 @@ describe('settings in the shape of the newest release', () => {
       'KV1202 settings.modules.gatewayAPIGateway.namespace',
     ],
     ['a brake as text', 'node-manager', { mcmEmergencyBrake: 'true' }, 'KV1203 settings.mcmEmergencyBrake'],
-  ])('refuse %s', (_what, module, settings, expected) => {
+  ])('reject %s', (_what, module, settings, expected) => {
     const problems = toRelease(module, settings, DeckhouseRelease.V1_78).problems.map(
       (f) => `${f.type.code} ${f.details.property}`,
     );
@@ -251,7 +251,7 @@ describe('settings in the shape of the newest release', () => {
       'global',
       { applications: { publicDomainTemplate: '%s.%s.example.com' }, modules: { publicDomainTemplate: '%s' } },
     ],
-  ])('of %s take %j', (module, settings) => {
+  ])('of %s accept %j', (module, settings) => {
     expect(toRelease(module, settings, DeckhouseRelease.V1_78).problems).toEqual([]);
   });
 });

@@ -24,7 +24,7 @@ it.each([
   expect([findUnclosedBlock(script), parses(script)]).toEqual([expected, expected === undefined]);
 });
 
-it('finds nothing in the scripts of the library', () => {
+it("finds nothing in the library's scripts", () => {
   const lib = join(__dirname, '../../../../lib');
   const files = execFileSync('find', [lib, '-name', '*.sh'], { encoding: 'utf8' }).trim().split('\n');
   expect(files.length).toBeGreaterThan(50);

@@ -57,11 +57,11 @@ describe.each<[string, NodeGroupSpec, string[]]>([
     [`KV3313 ${taints}: ordinary Pods can run on the masters`],
   ],
 ])('%s', (_title, spec, says) => {
-  it('are found, with what is wrong where', () => {
+  it('are reported, with the problem and its location', () => {
     expect(judged(spec, 'master')).toEqual(says);
   });
 
-  it('are only the group of that name, and not one that somebody wrote by hand', () => {
+  it('are reported only for the group named master, and not if it is hand-written', () => {
     expect(judged(spec, 'masters')).toEqual([]);
     const { app, chart } = program();
     group(chart, 'own', { nodeType: 'Static' });
@@ -70,7 +70,7 @@ describe.each<[string, NodeGroupSpec, string[]]>([
   });
 });
 
-it('a complete group is told nothing', () => {
+it('a complete group has no findings', () => {
   expect(judged(COMPLETE, 'master')).toEqual([]);
 });
 

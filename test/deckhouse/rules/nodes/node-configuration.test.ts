@@ -14,7 +14,7 @@ const step =
     });
   };
 
-describe('rules of node configurations', () => {
+describe('node configuration rules', () => {
   it.each<[string, Program, string]>([
     [
       'KV3821',

@@ -149,11 +149,11 @@ describe.each(CASES)('%s', (title, fires, says, silent) => {
   const code = title.slice(0, 6);
   const of = (spec: NodeGroupSpec): string[] => judged(spec).filter((l) => l.startsWith(code));
 
-  it('is found, with what is wrong where', () => {
+  it('is reported, with the problem and its location', () => {
     expect(of(fires)).toEqual(says);
   });
 
-  it('is not found beside it', () => {
+  it('is not reported for similar valid specs', () => {
     expect(silent.flatMap(of)).toEqual([]);
     expect(of(STATIC)).toEqual([]);
   });

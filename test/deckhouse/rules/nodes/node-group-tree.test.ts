@@ -76,7 +76,7 @@ describe('KV3331: the instance class', () => {
     'KV3331 c/g spec.cloudInstances.classReference: the YandexInstanceClass does not exist in this program',
   ];
 
-  it('is missing, or has another name or kind', () => {
+  it('is reported if it is missing, or has another name or kind', () => {
     expect(said('KV3331', (one) => group(one, 'g', cloud()))).toEqual(says);
     expect(said('KV3331', (one, two) => (group(one, 'g', cloud()), yandexClass(two, 'x')))).toEqual(says);
     expect(said('KV3331', (one, two) => (group(one, 'g', cloud()), handWritten(two, 'AWSInstanceClass', 'w')))).toEqual(
@@ -84,7 +84,7 @@ describe('KV3331: the instance class', () => {
     );
   });
 
-  it('is one of those that are named', () => {
+  it('finding lists the available classes', () => {
     const allowed = (...names: string[]) => {
       const { app, chart } = program();
       group(chart, 'g', cloud());
@@ -94,7 +94,7 @@ describe('KV3331: the instance class', () => {
     expect([allowed(), allowed('x', 'y')]).toEqual(['no YandexInstanceClass is created or declared', 'x, y']);
   });
 
-  it('is in another chart, is written by hand, or is declared', () => {
+  it('may be in another chart, hand-written, or declared', () => {
     expect(said('KV3331', (one, two) => (group(one, 'g', cloud()), yandexClass(two, 'w')))).toEqual([]);
     expect(
       said('KV3331', (one, two) => (group(one, 'g', cloud()), handWritten(two, 'YandexInstanceClass', 'w'))),
@@ -107,7 +107,7 @@ describe('KV3331: the instance class', () => {
     ).toEqual([]);
   });
 
-  it('of the same kind in the API group of another system does not count', () => {
+  it('of the same kind in another API group does not count', () => {
     const build = (one: Chart): void => {
       group(one, 'g', cloud());
       handWritten(one, 'YandexInstanceClass', 'w', { apiVersion: 'example.com/v1' });
@@ -123,7 +123,7 @@ describe('KV3331: the instance class', () => {
 });
 
 describe('KV3332: the kind of the instance class', () => {
-  it('is that of the provider', () => {
+  it('must match the provider', () => {
     const build = (one: Chart, two: Chart): void => {
       clusterConfiguration(one, { cloud: { provider: 'OpenStack', prefix: 'p' } });
       group(two, 'g', cloud());
@@ -133,7 +133,7 @@ describe('KV3332: the kind of the instance class', () => {
     ]);
   });
 
-  it('is not judged when it fits, or when the provider is not known', () => {
+  it('is not reported if it matches, or if the provider is unknown', () => {
     expect(said('KV3332', (one) => (clusterConfiguration(one), group(one, 'g', cloud())))).toEqual([]);
     expect(said('KV3332', (one) => group(one, 'g', cloud()))).toEqual([]);
     expect(acknowledged(program().app, 'KV3332')).toEqual(['KV1002']);
@@ -145,7 +145,7 @@ describe('KV3333: the zones of a group', () => {
     yandexDocument(chart, { zones: list });
   };
 
-  it('are among those of the cluster', () => {
+  it("must be among the cluster's zones", () => {
     const build = (one: Chart, two: Chart): void => {
       zones(one, ['ru-central1-a', 'ru-central1-b']);
       group(two, 'g', cloud({ zones: ['ru-central1-a', 'ru-central1-d'] }));
@@ -155,7 +155,7 @@ describe('KV3333: the zones of a group', () => {
     ]);
   });
 
-  it('are among those that the release knows, where the cluster names none', () => {
+  it("must be among the release's zones if the cluster lists none", () => {
     const build = (chart: Chart): void => {
       zones(chart, undefined);
       group(chart, 'g', cloud({ zones: ['ru-central1-a', 'ru-central1-c'] }));
@@ -165,7 +165,7 @@ describe('KV3333: the zones of a group', () => {
     ]);
   });
 
-  it('are not judged when they fit, or in another cloud', () => {
+  it('are not reported if they match, or in another cloud', () => {
     expect(
       said('KV3333', (one) => (zones(one, ['ru-central1-a']), group(one, 'g', cloud({ zones: ['ru-central1-a'] })))),
     ).toEqual([]);
@@ -192,7 +192,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     'node-role.kubernetes.io/master',
   ];
 
-  it('must are in customTolerationKeys', () => {
+  it('must be in customTolerationKeys', () => {
     const build = (one: Chart, two: Chart): void => {
       global(one, 'gpu');
       group(two, 'g', tainted('gpu', 'db', 'dedicated'));
@@ -203,7 +203,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     expect(said('KV3335', build)).toEqual([]);
   });
 
-  it('need not, when they are standard ones', () => {
+  it('need not be listed if they are standard', () => {
     expect(said('KV3334', (one) => (global(one), group(one, 'g', tainted(...standard))))).toEqual([]);
     expect(said('KV3335', (one) => group(one, 'g', tainted(...standard)))).toEqual([]);
   });
@@ -217,7 +217,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     expect(said('KV3334', build, '1.75')).toEqual([]);
   });
 
-  it('are listed by GlobalSettings itself, those of hand-written groups as well', () => {
+  it('are listed automatically by GlobalSettings, including those of hand-written groups', () => {
     const { app, chart } = program();
     const settings = new GlobalSettings(chart, 'global', {
       settings: { modules: { placement: { customTolerationKeys: ['own'] } } },
@@ -235,7 +235,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     expect(found(app)).toEqual([]);
   });
 
-  it('are collected again by each rendering, with what was patched since', () => {
+  it('are collected again on each render, including later patches', () => {
     const app = ClusterApp.forTesting();
     const chart = new Chart(app, 'c');
     const settings = new GlobalSettings(chart, 'global', { release: DeckhouseRelease.V1_77 });
@@ -257,7 +257,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     ).toContain('customTolerationKeys:\n          - gpu\n');
   });
 
-  it('are only warned of when the settings of global stand elsewhere', () => {
+  it('only get a warning if the global settings are defined elsewhere', () => {
     const { app, chart } = program();
     group(chart, 'g', tainted('db'));
     expect(foundOf(app, 'KV3335').map(line)).toEqual([
@@ -267,7 +267,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     expect(acknowledged(app, 'KV3334')).toEqual(['KV1002']);
   });
 
-  it('are read from hand-written settings, whatever these hold', () => {
+  it('are read from hand-written settings, whatever those contain', () => {
     const listed = (customTolerationKeys: unknown) => ({
       spec: { settings: { modules: { placement: { customTolerationKeys } } } },
     });
@@ -287,14 +287,14 @@ describe('KV3334 and KV3335: taint keys', () => {
   });
 });
 
-describe('KV3336: twice the Pods of a node', () => {
+describe('KV3336: two addresses for each Pod of a node', () => {
   const pods = (maxPods: number): NodeGroupSpec => ({ ...STATIC, kubelet: { maxPods } });
 
   it.each([
     ['24', 126, 127],
     ['23', 254, 255],
     ['25', 62, 63],
-  ])('have addresses in a /%s up to %d, and not %d', (prefix, fits, tooMany) => {
+  ])('fit in a /%s for %d Pods, but not for %d', (prefix, fits, tooMany) => {
     const build = (maxPods: number) => (one: Chart, two: Chart) => {
       clusterConfiguration(one, { podSubnetNodeCIDRPrefix: prefix });
       group(two, 'g', pods(maxPods));
@@ -305,7 +305,7 @@ describe('KV3336: twice the Pods of a node', () => {
     ]);
   });
 
-  it('are held against a /24 when the program does not say', () => {
+  it('are checked against a /24 by default', () => {
     const { app, chart } = program();
     group(chart, 'g', pods(127));
     expect(foundOf(app, 'KV3336')[0]?.allowed).toBe('at most 126');
@@ -331,7 +331,7 @@ describe('two clusters in one app', () => {
     expect(found(app)).toEqual(['KV3331 c/g spec.cloudInstances.classReference', 'KV3712 d/cluster cloud.provider']);
   });
 
-  it('have each what is in a chart of their own, and a chart beside', () => {
+  it('each have the objects of their own chart and of their member charts', () => {
     const { app, one, two } = twoClusters();
     const beside = new Chart(app, 'one-classes');
     markMember(beside, one);
@@ -349,7 +349,7 @@ describe('two clusters in one app', () => {
     expect(found(app)).toEqual([]);
   });
 
-  it('are one with a single mark: charts without one belong to it', () => {
+  it('are one cluster if only one chart is marked: unmarked charts belong to it', () => {
     const { app, chart } = program();
     markCluster(chart);
     yandexClass(new Chart(app, 'd'), 'w');
@@ -358,7 +358,7 @@ describe('two clusters in one app', () => {
   });
 });
 
-it('hand-written groups are not judged, nor a group of another system read', () => {
+it('hand-written groups are not validated, and groups of another API group are ignored', () => {
   const { app, chart } = program();
   group(chart, 'own', STATIC);
   handWritten(chart, 'NodeGroup', 'a', { spec: cloud() });

@@ -153,15 +153,15 @@ describe.each(Object.entries(CASES))('%s', (title, { fires, says, silent }) => {
   const code = title.slice(0, 6);
   const of = (spec: NodeGroupSpec): string[] => judged(spec).filter((l) => l.startsWith(code));
 
-  it('is found, with what is wrong where', () => {
+  it('is reported, with the problem and its location', () => {
     expect(of(fires)).toEqual(says);
   });
 
-  it('is not found beside it', () => {
+  it('is not reported for similar valid specs', () => {
     for (const spec of silent) expect(of(spec)).toEqual([]);
   });
 
-  it('says nothing about an object that somebody wrote by hand', () => {
+  it('is not reported for a hand-written object', () => {
     const { app, chart } = program();
     group(chart, 'own', STATIC);
     handWritten(chart, 'NodeGroup', 'g', { spec: fires });

@@ -24,7 +24,7 @@ test.each<readonly [string, readonly NodeTaint[], number]>([
   );
 });
 
-test('no role tolerates the taint of the masters', () => {
+test('no role tolerates the master taint', () => {
   expect(outcome('KV3340', (chart) => new MasterNodeGroup(chart, 'master', { labels: labelsOf('system') }))).toEqual([
     expect.stringContaining('(node-role.kubernetes.io/control-plane)'),
   ]);

@@ -105,7 +105,7 @@ describe('KV3101: the etcd members', () => {
     expect(said('KV3101', build)).toEqual(expected);
   });
 
-  it('in two clusters are counted apart', () => {
+  it('in two clusters are counted separately', () => {
     const build: Build = (one, two) => {
       markCluster(one);
       markCluster(two);
@@ -115,7 +115,7 @@ describe('KV3101: the etcd members', () => {
     expect(said('KV3101', build)).toHaveLength(1);
   });
 
-  it('say how they were counted, and can be accepted', () => {
+  it('finding explains the count, and can be acknowledged', () => {
     const { app, chart } = program();
     masters(chart, { count: 1 });
     expect(foundOf(app, 'KV3101')[0]?.given).toBe('count 1 and 1 bootstrapped outside of it');
@@ -133,13 +133,13 @@ describe('KV3102: more than 7 masters', () => {
     expect(acknowledged(app, 'KV3102')).toEqual([]);
   });
 
-  it('are more than 7', () => {
+  it('are not reported for 7 or fewer', () => {
     expect(said('KV3102', (one) => masters(one, { count: 6 }))).toEqual([]);
   });
 });
 
 describe('KV3103: the arbiter', () => {
-  it('is one group', () => {
+  it('must be a single group', () => {
     const build: Build = (one, two) => (arbiter(one), arbiter(two, TRAITS, 'second'));
     expect(said('KV3103', build)).toEqual([
       'KV3103 d/second/Resource spec.nodeTemplate.labels: the group arbiter is already the arbiter',
@@ -147,7 +147,7 @@ describe('KV3103: the arbiter', () => {
     expect(acknowledged(program().app, 'KV3103')).toEqual(['KV1002']);
   });
 
-  it('is not a second one beside a hand-written one, wherever that stands', () => {
+  it('is reported if any chart already has a hand-written one', () => {
     const build: Build = (one, two) => {
       arbiter(one);
       handWritten(two, 'NodeGroup', 'hand', { spec: { nodeType: 'Static', nodeTemplate: { labels: { [KEY]: '' } } } });
@@ -157,21 +157,21 @@ describe('KV3103: the arbiter', () => {
     ]);
   });
 
-  it('is one node', () => {
+  it('must be a single node', () => {
     const says = ['KV3103 c/arbiter/Resource: the group arbiter is the arbiter and has more than one node'];
     expect(said('KV3103', (one) => arbiter(one, { ...TRAITS, count: 2 }))).toEqual(says);
     expect(said('KV3103', (one) => (arbiter(one), yandex(one, 2, [{ name: 'arbiter', replicas: 3 }])))).toEqual(says);
   });
 
-  it('may be one of unknown size, or of one node', () => {
+  it('may have an unknown size, or one node', () => {
     expect(said('KV3103', (one) => arbiter(one))).toEqual([]);
     expect(said('KV3103', (one) => arbiter(one, { ...TRAITS, count: 1 }))).toEqual([]);
     expect(said('KV3103', (one) => (arbiter(one), yandex(one, 2, [{ name: 'arbiter', replicas: 1 }])))).toEqual([]);
   });
 });
 
-describe('KV3104: the taint of the arbiter', () => {
-  it('is missing, or of another effect', () => {
+describe('KV3104: the arbiter taint', () => {
+  it('is reported if it is missing or has another effect', () => {
     const says = ['KV3104 c/arbiter/Resource spec.nodeTemplate.taints: ordinary Pods can run on the arbiter'];
     expect(said('KV3104', (one) => arbiter(one, { labels: TRAITS.labels ?? {} }))).toEqual(says);
     expect(
@@ -179,7 +179,7 @@ describe('KV3104: the taint of the arbiter', () => {
     ).toEqual(says);
   });
 
-  it('is there', () => {
+  it('passes if it is present', () => {
     expect(said('KV3104', (one) => arbiter(one))).toEqual([]);
     const { app, chart } = program();
     arbiter(chart, { labels: TRAITS.labels ?? {} });
@@ -188,7 +188,7 @@ describe('KV3104: the taint of the arbiter', () => {
 });
 
 describe('KV3105: an arbiter', () => {
-  it('is unknown before 1.75', () => {
+  it('is not supported before 1.75', () => {
     expect(said('KV3105', (one) => arbiter(one), '1.74')).toEqual([
       'KV3105 c/arbiter/Resource spec.nodeTemplate.labels: an etcd arbiter needs release 1.75',
     ]);
@@ -197,7 +197,7 @@ describe('KV3105: an arbiter', () => {
     expect(acknowledged(app, 'KV3105')).not.toContainEqual(expect.stringContaining('KV3105'));
   });
 
-  it('is known from 1.75, and other groups are not asked', () => {
+  it('is supported from 1.75, and other groups are not checked', () => {
     expect(said('KV3105', (one) => arbiter(one), '1.75')).toEqual([]);
     expect(said('KV3105', (one) => arbiter(one, {}), '1.66')).toEqual([]);
   });
@@ -210,7 +210,7 @@ describe('KV3106: high availability', () => {
       spec: { version: 2, settings: { highAvailability } },
     });
 
-  it('is switched off beside several masters, of the library or hand-written', () => {
+  it('is reported if disabled with several masters, from the library or hand-written', () => {
     const says = [
       'KV3106 d/global spec.settings.highAvailability: there are 3 masters, but highAvailability of the module global is off',
     ];
@@ -224,7 +224,7 @@ describe('KV3106: high availability', () => {
     expect(said('KV3106', hand)).toEqual(says);
   });
 
-  it('is on, left open, or off with one master', () => {
+  it('may be on, unset, or off with one master', () => {
     expect(said('KV3106', (one) => (masters(one, { count: 2 }), global(one, true)))).toEqual([]);
     expect(said('KV3106', (one) => (masters(one, { count: 2 }), global(one)))).toEqual([]);
     expect(said('KV3106', (one) => (yandex(one, 1), global(one, false)))).toEqual([]);

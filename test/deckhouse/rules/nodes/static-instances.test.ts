@@ -75,8 +75,8 @@ class Hosts {
 
 const hosts = (release?: string): Hosts => new Hosts(release);
 
-describe('KV3501: of several static groups', () => {
-  it('each selects its instances', () => {
+describe('KV3501: several static groups', () => {
+  it('each must select its instances', () => {
     const program = hosts().group('system', 2, null).group('worker', 1).group('idle', 0, null);
     expect(program.says('KV3501')).toEqual([
       'KV3501 c/system spec.staticInstances.labelSelector: the group system takes any StaticInstance, although it is not the only static group',
@@ -85,11 +85,11 @@ describe('KV3501: of several static groups', () => {
     expect(acknowledged(program.app, 'KV3501')).toEqual([]);
   });
 
-  it.each([{}, { matchLabels: {} }, { matchExpressions: [] }])('an empty selector is none: %j', (selector) => {
+  it.each([{}, { matchLabels: {} }, { matchExpressions: [] }])('an empty selector counts as missing: %j', (selector) => {
     expect(hosts().group('a', 1, selector).group('b', 1, null, 'CloudStatic').says('KV3501')).toHaveLength(2);
   });
 
-  it('none is at fault when all select, by labels or by conditions', () => {
+  it('pass if all have a selector, with labels or expressions', () => {
     expect(
       hosts()
         .group('a', 1)
@@ -106,7 +106,7 @@ describe('KV3501: of several static groups', () => {
 });
 
 describe('KV3502: the only static group', () => {
-  it('is better off with a selector', () => {
+  it('should have a selector', () => {
     const program = hosts().group('worker', 1, null);
     expect(program.says('KV3502')).toEqual([
       'KV3502 c/worker spec.staticInstances.labelSelector: the group worker takes any StaticInstance',
@@ -114,14 +114,14 @@ describe('KV3502: the only static group', () => {
     expect(acknowledged(program.app, 'KV3502')).toEqual([]);
   });
 
-  it('has one, or wants no instances', () => {
+  it('passes if it has a selector, or requests no instances', () => {
     expect(hosts().group('worker', 1).says('KV3502')).toEqual([]);
     expect(hosts().group('worker', 0, null).says('KV3502')).toEqual([]);
   });
 });
 
 describe('KV3503: an instance', () => {
-  it('is selected by one group only', () => {
+  it('must be selected by only one group', () => {
     const program = hosts()
       .group('a', 1)
       .group('b', 1, { matchExpressions: [{ key: 'group', operator: 'NotIn', values: ['c'] }] })
@@ -131,7 +131,7 @@ describe('KV3503: an instance', () => {
     expect(acknowledged(program.app, 'KV3503')).toEqual([]);
   });
 
-  it('may be selected by several that have no instance in common', () => {
+  it('passes if the groups have no instance in common', () => {
     expect(
       hosts()
         .group('a', 1)
@@ -142,7 +142,7 @@ describe('KV3503: an instance', () => {
     ).toEqual([]);
   });
 
-  it('that is hand-written is no fault of its own, but of the group', () => {
+  it('that is hand-written is reported at the group', () => {
     const program = hosts()
       .group('a', 1)
       .group('b', 1, { matchExpressions: [{ key: 'group', operator: 'Exists' }] });
@@ -154,7 +154,7 @@ describe('KV3503: an instance', () => {
 });
 
 describe('KV3504: a group', () => {
-  it('wants no more instances than there are', () => {
+  it('must not request more instances than exist', () => {
     const program = hosts().group('a', 2).group('b', 1).instance('a').instance('b');
     expect(program.says('KV3504')).toEqual([
       'KV3504 c/a spec.staticInstances.count: the group needs more instances than its selector matches',
@@ -162,7 +162,7 @@ describe('KV3504: a group', () => {
     expect(acknowledged(program.app, 'KV3504')).toEqual([]);
   });
 
-  it('has enough, without a selector as well, counts hand-written ones, or the program has no instances at all', () => {
+  it('passes with enough instances, even hand-written or without a selector, or if the program has none', () => {
     expect(
       hosts()
         .group('a', 2)
@@ -177,7 +177,7 @@ describe('KV3504: a group', () => {
 });
 
 describe('KV3505: an instance', () => {
-  it('belongs to a group', () => {
+  it('must belong to a group', () => {
     const program = hosts().group('a', 1).instance('a').instance('b').instance({});
     expect(program.says('KV3505')).toEqual([
       'KV3505 d/i1 metadata.labels: no static group selects the instance',
@@ -187,20 +187,20 @@ describe('KV3505: an instance', () => {
     expect(acknowledged(program.app, 'KV3505')).toEqual([]);
   });
 
-  it('belongs to one that takes any, or the groups are kept elsewhere', () => {
+  it('passes if a group accepts any instance, or the groups are defined elsewhere', () => {
     expect(hosts().group('a', 1, null).instance('b').says('KV3505')).toEqual([]);
     expect(hosts().instance('b').says('KV3505')).toEqual([]);
   });
 });
 
 describe('KV3506: an address', () => {
-  it('belongs to one instance', () => {
+  it('must belong to only one instance', () => {
     const program = hosts().instance('a', '10.0.0.1').instance('a', '10.0.0.2').instance('a', '10.0.0.1');
     expect(program.says('KV3506')).toEqual(['KV3506 d/i2 spec.address: i0 (d/i0) has the same address']);
     expect(acknowledged(program.app, 'KV3506')).toEqual(['KV1002']);
   });
 
-  it('of a hand-written instance counts, and the fault is with the other', () => {
+  it('of a hand-written instance counts, and is reported at the other instance', () => {
     const program = hosts()
       .instance('a', '10.0.0.1')
       .hand('h', { spec: { address: '10.0.0.1' } });
@@ -216,7 +216,7 @@ describe('KV3506: an address', () => {
     ).toEqual([]);
   });
 
-  it('may come twice in two clusters', () => {
+  it('may be used in two different clusters', () => {
     const program = hosts();
     markCluster(program.one);
     markCluster(program.two);
@@ -224,12 +224,12 @@ describe('KV3506: an address', () => {
     expect(program.instance('a', '10.0.0.1').says('KV3506')).toEqual([]);
   });
 
-  it('is unique in general', () => {
+  it('passes if it is unique', () => {
     expect(hosts().instance('a').instance('a').says('KV3506')).toEqual([]);
   });
 });
 
-describe('KV3507: a node that is there already', () => {
+describe('KV3507: an existing node', () => {
   const declared = (annotations?: Labels): Hosts => {
     const program = hosts().instance('a', '10.0.0.1', annotations && { annotations });
     ExistingObjects.of(program.one).addNodeAddress('10.0.0.1');
@@ -251,14 +251,14 @@ describe('KV3507: a node that is there already', () => {
 });
 
 describe('KV3508: credentials', () => {
-  it('exist', () => {
+  it('must exist', () => {
     const program = hosts().instance('a', undefined, { credentials: 'other' });
     expect(program.says('KV3508')).toEqual(['KV3508 d/i0 spec.credentialsRef.name: the credentials do not exist']);
     expect(foundOf(program.app, 'KV3508')[0]?.allowed).toBe('no credentials are created or declared');
     expect(acknowledged(program.app, 'KV3508')).toEqual([]);
   });
 
-  it('are declared, or hand-written in another chart', () => {
+  it('may be declared, or hand-written in another chart', () => {
     const program = hosts().instance('a').instance('a', undefined, { credentials: 'hand' });
     handWritten(program.one, 'SSHCredentials', 'hand');
     expect(program.says('KV3508')).toEqual([]);
@@ -315,14 +315,14 @@ describe('KV3514: the count of a group that selects instances', () => {
       text.startsWith('KV3514'),
     );
 
-  it('is 0 where the program says none', () => {
+  it('is 0 if the program sets none', () => {
     expect(said({ labelSelector: { matchLabels: { role: 'worker' } } })).toEqual([
       'KV3514 c/g spec.staticInstances.count: there is no count, which means 0',
     ]);
   });
 
   it.each([{ count: 0, labelSelector: { matchLabels: { role: 'worker' } } }, { count: 2 }, undefined])(
-    'is meant as it stands: %j',
+    'is not reported for %j',
     (staticInstances) => {
       expect(said(staticInstances)).toEqual([]);
     },
