@@ -73,7 +73,7 @@ const everything = [
   'kvorum.out/report.json',
 ];
 
-describe('which caller writes what', () => {
+describe('the output of each caller', () => {
   function run(env: Record<string, string>): Record<string, string> {
     Object.assign(process.env, env);
     const app = newApp();
@@ -83,7 +83,7 @@ describe('which caller writes what', () => {
     return textsBelow(folder());
   }
 
-  test('a program that runs by itself writes everything', () => {
+  test('a program run directly writes everything', () => {
     expect(Object.keys(run({}))).toEqual(everything);
   });
 
@@ -103,7 +103,7 @@ describe('which caller writes what', () => {
     expect(byCdktf).toEqual(stacks.map((path) => [`cdktf/${path}`, all[path]]));
   });
 
-  test('the folder that cdktf names is used even when the program names another one', () => {
+  test('the folder set by cdktf is used even if the program sets another one', () => {
     process.env.CDKTF_OUTDIR = 'asked';
     const app = new ClusterApp({ terraformOutdir: 'own' });
     fill(app);
@@ -111,7 +111,7 @@ describe('which caller writes what', () => {
     expect(entriesOf(folder())).toEqual(['asked']);
   });
 
-  test('cdktf synth finds a manifest also when there is no stack', () => {
+  test('cdktf synth finds a manifest even without stacks', () => {
     process.env.CDKTF_OUTDIR = 'cdktf.out';
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'settings');
@@ -120,7 +120,7 @@ describe('which caller writes what', () => {
     expect(entriesOf(folder())).toEqual(['cdktf.out']);
   });
 
-  test('the report is the same when cdk8s asks for the metadata of constructs, which it alone gets', () => {
+  test('the report is the same when cdk8s requests construct metadata, which only cdk8s gets', () => {
     const before = run({})['kvorum.out/report.json'];
     const after = run({ CDK8S_OUTDIR: 'dist', CDK8S_RECORD_CONSTRUCT_METADATA: 'true' });
     expect(after['kvorum.out/report.json']).toBe(before);
@@ -143,7 +143,7 @@ describe('the output folders', () => {
     expect(foldersOf(newApp())).toEqual(['dist', 'kvorum.out', 'cdktf.out']);
   });
 
-  test('are next to each other when the program names that of the manifests', () => {
+  test('are siblings when the program sets the manifest folder', () => {
     expect(foldersOf(new ClusterApp({ outdir: 'out/manifests' }))).toEqual([
       'out/manifests',
       'out/kvorum.out',
@@ -152,7 +152,7 @@ describe('the output folders', () => {
     expect(foldersOf(new ClusterApp({ outdir: '/x/dist/' }))).toEqual(['/x/dist/', '/x/kvorum.out', '/x/cdktf.out']);
   });
 
-  test('can each be named by the program or by the environment', () => {
+  test('can each be set by the program or by the environment', () => {
     process.env.KVORUM_OUTDIR = 'from-env';
     expect(foldersOf(new ClusterApp({ outdir: 'a/dist' }))).toEqual(['a/dist', 'from-env', 'a/cdktf.out']);
     expect(foldersOf(new ClusterApp({ kvorumOutdir: 'k', terraformOutdir: 't' }))).toEqual(['dist', 'k', 't']);
@@ -162,7 +162,7 @@ describe('the output folders', () => {
     expect(foldersOf(newApp())).toEqual(['dist', 'kvorum.out', 'cdktf.out']);
   });
 
-  test('must not are in that of the manifests, nor be one', () => {
+  test('must not be inside the manifest folder or equal each other', () => {
     for (const props of [
       { kvorumOutdir: 'dist' },
       { kvorumOutdir: 'dist/more' },
@@ -177,14 +177,14 @@ describe('the output folders', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('may be the one that holds the others', () => {
+  test('may contain the other output folders', () => {
     const app = new ClusterApp({ outdir: 'out/dist', kvorumOutdir: 'out' });
     fill(app);
     app.synth();
     expect(entriesOf('out')).toContain('report.json');
   });
 
-  test('that only begin with the same letters are no trouble', () => {
+  test('may share a name prefix', () => {
     const app = new ClusterApp({ kvorumOutdir: 'dist-more', terraformOutdir: '..dist' });
     fill(app);
     app.synth();
@@ -192,7 +192,7 @@ describe('the output folders', () => {
   });
 });
 
-describe('all errors of a program come together', () => {
+describe('all errors of a program are reported together', () => {
   function broken(): ClusterApp {
     const app = newApp();
     const chart = new Chart(app, 'prod');
@@ -216,7 +216,7 @@ describe('all errors of a program come together', () => {
     return app;
   }
 
-  test('in the order of their paths, and nothing is written or printed', () => {
+  test('sorted by path, and nothing is written or printed', () => {
     const app = broken();
     let error: KvorumError | undefined;
     const printed = stderrOf(() => (error = errorOf(() => app.synth())));
@@ -237,7 +237,7 @@ describe('all errors of a program come together', () => {
     expect(error!.message).toContain('10 errors, nothing was written');
   });
 
-  test('and an earlier output stays as it was', () => {
+  test('and the earlier output is unchanged', () => {
     const app = newApp();
     fill(app);
     app.synth();
@@ -246,7 +246,7 @@ describe('all errors of a program come together', () => {
     expect(textsBelow(folder())).toEqual(before);
   });
 
-  test('an error of a lazy value keeps its code and gets the path of its object', () => {
+  test("an error from a lazy value keeps its code and gets its object's path", () => {
     const app = newApp();
     const raised = new KvorumError(advice, undefined, { message: 'late' });
     configMap(new Chart(app, 'prod'), 'settings', {
@@ -260,7 +260,7 @@ describe('all errors of a program come together', () => {
     expect([error.code, error.path]).toEqual(['KV1998', 'prod/settings']);
   });
 
-  test('an error of a lazy value that is no error of ours is named with its field', () => {
+  test('a non-library error from a lazy value is reported with its field', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'settings', {
       a: Lazy.any({
@@ -274,12 +274,12 @@ describe('all errors of a program come together', () => {
     );
   });
 
-  test('render and synthYaml refuse what synth refuses', () => {
+  test('render and synthYaml reject what synth rejects', () => {
     expect(codesOf(() => broken().render())).toContain('KV1501');
     expect(codesOf(() => broken().synthYaml())).toContain('KV1005');
   });
 
-  test('an uncaught one prints its message first, and no line of this library', () => {
+  test('an uncaught error prints its message first, and no library stack frames', () => {
     const error = errorOf(() => broken().synth());
     expect(error.stack!.startsWith('KvorumError: 10 errors')).toBe(true);
     expect(error.stack).not.toMatch(/lib\/(app|core)\//);
@@ -297,7 +297,7 @@ describe('findings', () => {
     );
   });
 
-  test('acknowledged ones are silent, and are in the report with their reason', () => {
+  test('acknowledged findings are not printed, and are in the report with their reason', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     Findings.of(chart).report(warning, { message: 'known' });
@@ -326,7 +326,7 @@ describe('findings', () => {
     expect(renderedManifest(settings)).toMatchObject({ metadata: { labels: { later: 'yes' } } });
   });
 
-  test('rules are told that an object could not be rendered', () => {
+  test('rules can detect that an object could not be rendered', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     const bad = configMap(chart, 'bad', { x: new Map() });
@@ -336,7 +336,7 @@ describe('findings', () => {
     expect(seen).toEqual([undefined]);
   });
 
-  test('an error that a rule throws is one of the synth', () => {
+  test('an error thrown by a rule is a synth error', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     Findings.of(chart).addCheck(() => {
@@ -348,7 +348,7 @@ describe('findings', () => {
 });
 
 describe('in memory', () => {
-  test('render gives every file and writes none', () => {
+  test('render returns every file and writes none', () => {
     const app = newApp();
     fill(app);
     const files = app.render();
@@ -366,7 +366,7 @@ describe('in memory', () => {
     for (const file of files) expect(readFileSync(join(places[file.folder], file.path), 'utf8')).toBe(file.text);
   });
 
-  test('bytes stay bytes', () => {
+  test('binary content is preserved', () => {
     const app = newApp();
     new OutputFile(app, 'key', { path: 'key', content: FileContent.bytes(new Uint8Array([0, 255, 128])) });
     expect([...app.render().find((f) => f.path === 'key')!.bytes]).toEqual([0, 255, 128]);
@@ -376,7 +376,7 @@ describe('in memory', () => {
 });
 
 describe('for tests', () => {
-  test('an app writes below a new temporary folder of its own', () => {
+  test('an app writes to its own new temporary folder', () => {
     const [one, other] = [ClusterApp.forTesting(), ClusterApp.forTesting()];
     expect(one.outdir).not.toBe(other.outdir);
     expect(relative(tmpdir(), one.outdir)).not.toContain('..');
@@ -386,7 +386,7 @@ describe('for tests', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('the environment decides nothing', () => {
+  test('the environment is ignored', () => {
     Object.assign(process.env, { CDK8S_OUTDIR: 'x', CDKTF_OUTDIR: 'y', KVORUM_OUTDIR: 'z' });
     const app = ClusterApp.forTesting();
     fill(app);
@@ -395,7 +395,7 @@ describe('for tests', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('props are taken as by any app', () => {
+  test('props work as in any app', () => {
     const app = ClusterApp.forTesting({ outdir: 'here', terraformOutdir: 'there', outputFileExtension: '.yaml' });
     fill(app);
     app.synth();
@@ -404,14 +404,14 @@ describe('for tests', () => {
   });
 });
 
-test('is a cdk8s.App, and cdktf takes it for its own', () => {
+test('is a cdk8s.App, and cdktf recognizes it as a cdktf app', () => {
   const app = newApp();
   expect(app).toBeInstanceOf(App);
   expect(CdktfApp.isApp(app)).toBe(true);
   expect(Object.keys(app)).not.toContain('manifest');
 });
 
-test('two synths of one app give the same', () => {
+test('two synths of one app give the same output', () => {
   const app = newApp();
   fill(app);
   app.synth();

@@ -33,13 +33,13 @@ it.each([
     },
     false,
   ],
-])('when %s, the output is that of an earlier program: %#', (_, change, expected) => {
+])('when %s, the output is outdated: %#', (_, change, expected) => {
   rememberSynth('kvorum.out');
   change();
   expect(isOutdated('kvorum.out')).toBe(expected);
 });
 
-it('knows each output by itself, and says nothing of those that it does not know', () => {
+it('tracks each output separately, and does not report unknown outputs as outdated', () => {
   rememberSynth('kvorum.out');
   writeFileSync('main.ts', 'second');
   rememberSynth('preview/kvorum.out');

@@ -119,7 +119,7 @@ test('no text, error or open file ever holds a secret, wherever it is put and wh
 });
 
 test.each(Object.keys(places))(
-  'a secret put into %s alone is not told, and is written only where it may be',
+  'a secret used only in %s is not printed, and is written only where allowed',
   (name) => {
     const { text, isWritten } = told(
       at('out'),
@@ -144,7 +144,7 @@ test('a write that fails midway leaves no secret behind', () => {
   expect(textsBelow(at('out'))).toEqual({});
 });
 
-test('a hash of a file with a secret stands only where the secret could be read anyway', () => {
+test('the hash of a file with a secret appears only where the secret is readable anyway', () => {
   const app = new ClusterApp({ outdir: at('out/dist') });
   places.file!(app, sources.env!());
   app.synth();

@@ -45,7 +45,7 @@ class OwnRendering extends ApiObject {
 }
 
 describe('an object that renders itself', () => {
-  test('may hold a secret, which goes where secrets go', () => {
+  test('may contain a secret, which goes to the secret file', () => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
     const at = new Date(0);
     new OwnRendering(new Chart(app, 'c'), () => ({ password: secret, at }));
@@ -56,7 +56,7 @@ describe('an object that renders itself', () => {
     expect(readFileSync(join(folder(), 'dist/c-secrets.k8s.yaml'), 'utf8')).toContain('at: 1970-01-01');
   });
 
-  test('so may a chart', () => {
+  test('a chart that renders itself may contain one too', () => {
     class OwnChart extends Chart {
       public override toJson(): unknown[] {
         return [{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'x' }, stringData: { password: secret } }];
@@ -68,7 +68,7 @@ describe('an object that renders itself', () => {
     expect(entriesOf(join(folder(), 'dist'))).toEqual(['c-secrets.k8s.yaml']);
   });
 
-  test('may not hold what is no plain data, or itself', () => {
+  test('may not contain non-plain data or a circular reference', () => {
     for (const extra of [new Map([['password', secret]]), new Set(['x'])]) {
       expect(refusals((_, chart) => new OwnRendering(chart, () => extra))).toEqual(['KV1501']);
     }
@@ -78,7 +78,7 @@ describe('an object that renders itself', () => {
   });
 });
 
-test('a Map or a Set in a JSON patch is refused, not written as nothing', () => {
+test('a Map or a Set in a JSON patch is rejected, not written as empty', () => {
   for (const value of [new Map([['a', 'b']]), { deep: [new Set(['a'])] }]) {
     expect(refusals((_, chart) => configMap(chart, 'x').addJsonPatch(JsonPatch.add('/data/x', value)))).toEqual([
       'KV1501',
@@ -86,18 +86,18 @@ test('a Map or a Set in a JSON patch is refused, not written as nothing', () => 
   }
 });
 
-describe('a lazy value that takes what another object renders', () => {
+describe("a lazy value that uses another object's rendered output", () => {
   const object = (chart: Chart): ApiObject =>
     new ApiObject(chart, 'a', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a' }, stringData: { p: secret } });
   const borrow = (chart: Chart, take: (json: Record<string, unknown>) => unknown): ApiObject =>
     configMap(chart, 'b', { taken: Lazy.any({ produce: () => take(object(chart).toJson() as never) }) as never });
 
-  test('cannot hide its secrets in a text', () => {
+  test('cannot hide its secrets in a string', () => {
     const hide = (json: unknown): string => Buffer.from(JSON.stringify(json)).toString('base64');
     expect(refusals((_, chart) => borrow(chart, hide))).toContain('KV1511');
   });
 
-  test('may hand them on', () => {
+  test('may pass its secrets on', () => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
     const chart = new Chart(app, 'c');
     const other = object(chart);
@@ -108,7 +108,7 @@ describe('a lazy value that takes what another object renders', () => {
   });
 });
 
-describe('a secret is found in', () => {
+describe('a secret is detected in', () => {
   test('the path of an output file', () => {
     expect(refusals((app) => new OutputFile(app, 'f', { path: `keys/${String(secret)}`, content: '' }))).toEqual([
       'KV1105',
@@ -125,7 +125,7 @@ describe('a secret is found in', () => {
     expect(refusals((app) => Findings.of(app).acknowledge('KV1504', reason))).toEqual(['KV1105']);
   });
 
-  test('a text that was made of its placeholder', () => {
+  test('a string built from its placeholder', () => {
     for (const change of [
       (v: string) => v.toUpperCase(),
       (v: string) => v.slice(1, 4),
@@ -137,7 +137,7 @@ describe('a secret is found in', () => {
   });
 });
 
-test('what a step throws is not printed, be it an error of the library', () => {
+test('an error thrown by a transform is not printed, even a library error', () => {
   const step = (value: string): never => {
     throw new KvorumError(CORE.wrongType, undefined, { message: `no good: ${value}` });
   };
@@ -150,24 +150,24 @@ test('what a step throws is not printed, be it an error of the library', () => {
   expect(error.message + error.stack!).not.toContain('hunter2');
 });
 
-describe('a value that only Terraform knows is found', () => {
+describe('a Terraform token is detected', () => {
   const number = (app: ClusterApp): number =>
     new TerraformVariable(new TerraformStack(app, 'infra'), 'port', { type: 'number' }).numberValue;
 
-  test('as a number that became text, in an object and in a file', () => {
+  test('as a stringified number, in an object and in a file', () => {
     expect(refusals((app, chart) => configMap(chart, 'x', { text: `port=${number(app)}` }))).toEqual(['KV1510']);
     expect(
       refusals((app) => new OutputFile(app, 'f', { path: 'f', content: JSON.stringify({ port: number(app) }) })),
     ).toEqual(['KV1510']);
   });
 
-  test('in bytes and in the path of a file', () => {
+  test('in bytes and in a file path', () => {
     const bytes = (app: ClusterApp): FileContent => FileContent.bytes(Buffer.from(`port=${number(app)}`));
     expect(refusals((app) => new OutputFile(app, 'f', { path: 'f', content: bytes(app) }))).toEqual(['KV1510']);
     expect(refusals((app) => new OutputFile(app, 'f', { path: `p${number(app)}`, content: '' }))).toEqual(['KV1510']);
   });
 
-  test('but another large number is none', () => {
+  test('but an ordinary large number is not a token', () => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
     configMap(new Chart(app, 'c'), 'x', { text: 'from -1.5e+300 to 1e+9' });
     app.synth();

@@ -27,7 +27,7 @@ function refusals(build: (app: ClusterApp, chart: Chart) => unknown): string[] {
   return codes;
 }
 
-describe('props of an app', () => {
+describe('app props', () => {
   test.each<[string, unknown, string]>([
     ['a string', 'dist', 'KV1203'],
     ['a list', [], 'KV1203'],
@@ -42,21 +42,21 @@ describe('props of an app', () => {
     ['an unknown layout', { yamlOutputType: 7 }, 'KV1204'],
     ['a symbol for an extension', { outputFileExtension: Symbol('x') }, 'KV1203'],
     ['a text for a flag', { recordConstructMetadata: 'yes' }, 'KV1203'],
-  ])('%s is refused', (_, props, code) => {
+  ])('%s is rejected', (_, props, code) => {
     expect(codesOf(() => new ClusterApp(props as never))).toEqual([code]);
     expect(codesOf(() => ClusterApp.forTesting(props as never))).toEqual([code]);
   });
 
-  test('a wrong name is met with the right one', () => {
+  test('a misspelled name gets a suggestion', () => {
     expect(errorOf(() => new ClusterApp({ outDir: 'x' } as never)).fix).toBe('did you mean outdir?');
   });
 
-  test('null counts as not given, as everywhere', () => {
+  test('null counts as unset, as everywhere', () => {
     expect(new ClusterApp(null as never).outdir).toBe('dist');
     expect(new ClusterApp({ outdir: null } as never).outdir).toBe('dist');
   });
 
-  test('a resolver is taken as the object that it is', () => {
+  test('a resolver is used as is, not copied', () => {
     class Counting {
       public count = 0;
       public resolve(): void {
@@ -78,7 +78,7 @@ describe('props of an app', () => {
   });
 });
 
-test('OutputFiles.write refuses what is no tree, and no folder', () => {
+test('OutputFiles.write rejects an invalid construct tree or folder', () => {
   expect(codesOf(() => OutputFiles.write(undefined as never, at('o')))).toEqual(['KV1007']);
   for (const path of [5, undefined, '', 'a\0b']) {
     expect(codesOf(() => OutputFiles.write(new Construct(undefined as never, ''), path as never))).toEqual(['KV1203']);
@@ -87,7 +87,7 @@ test('OutputFiles.write refuses what is no tree, and no folder', () => {
 
 const nameless: unknown = Object.create(null);
 
-describe('something thrown that is no error and has no text', () => {
+describe('a thrown value that is not an Error and has no string form', () => {
   const fail = (): never => {
     throw nameless;
   };
@@ -104,19 +104,19 @@ describe('something thrown that is no error and has no text', () => {
       'KV1530',
     ],
     ['a stack', (app) => (new TerraformStack(app, 'infra').prepareStack = fail), 'KV1522'],
-  ])('by %s is a coded error', (_, build, code) => {
+  ])('from %s becomes a coded error', (_, build, code) => {
     expect(refusals(build)).toEqual([code]);
   });
 });
 
-describe('an object that renders itself as something that ends nowhere', () => {
+describe('an object that renders itself as an endless structure', () => {
   test('is a coded error', () => {
     const cyclic: Record<string, unknown> = { kind: 'X' };
     cyclic.self = { deep: [cyclic] };
     expect(refusals((_, chart) => (configMap(chart, 'x').toJson = () => cyclic))).toEqual(['KV1501']);
   });
 
-  test('one that only holds something twice is none', () => {
+  test('a value that only occurs twice is not an error', () => {
     const shared = { a: 'b' };
     const app = new ClusterApp({ outdir: at('dist') });
     configMap(new Chart(app, 'c'), 'x').toJson = () => ({ kind: 'X', one: shared, two: [shared] });
@@ -139,11 +139,11 @@ describe('a construct that is created during the synth', () => {
       'the content of a file',
       (app, chart) => new OutputFile(app, 'f', { path: 'f', content: FileContent.lazy(() => add(chart).join('')) }),
     ],
-  ])('by %s is an error, for it would be in no file', (_, build) => {
+  ])('by %s is an error, because it would not be written', (_, build) => {
     expect(refusals(build)).toEqual(['KV1507']);
   });
 
-  test('is named once, with what stands below it', () => {
+  test('is reported once, together with its children', () => {
     const app = new ClusterApp({ outdir: at('dist') });
     app.node.addValidation({
       validate: () => {
@@ -155,7 +155,7 @@ describe('a construct that is created during the synth', () => {
   });
 });
 
-describe('a synth inside of a synth', () => {
+describe('a nested synth', () => {
   test.each(['synth', 'render', 'synthYaml'] as const)('by %s is an error', (method) => {
     expect(
       refusals((app) =>
@@ -167,7 +167,7 @@ describe('a synth inside of a synth', () => {
     ).toEqual(['KV1508']);
   });
 
-  test('does not hinder the next one', () => {
+  test('does not block the next synth', () => {
     const app = new ClusterApp({ outdir: at('dist') });
     let nested = true;
     app.node.addValidation({
@@ -183,11 +183,11 @@ describe('a synth inside of a synth', () => {
   });
 });
 
-describe('without a folder for temporary files', () => {
+describe('without a temporary folder', () => {
   beforeEach(() => jest.spyOn(os, 'tmpdir').mockReturnValue('/nonexistent'));
   afterEach(() => jest.restoreAllMocks());
 
-  test('stacks and apps for tests give a coded error, and other apps do without', () => {
+  test('stacks and test apps give a coded error, and other apps still work', () => {
     expect(refusals((app) => new TerraformStack(app, 'infra'))).toEqual(['KV1548']);
     expect(codesOf(() => ClusterApp.forTesting())).toEqual(['KV1548']);
     new ClusterApp({ outdir: at('dist') }).synth();
@@ -195,14 +195,14 @@ describe('without a folder for temporary files', () => {
   });
 });
 
-test('a pipe in place of the list is not waited for', () => {
+test('a pipe in place of the file list does not block the synth', () => {
   mkdirSync(at('kvorum.out'));
   spawnSync('mkfifo', [at('kvorum.out/.written.json')]);
   const app = new ClusterApp({ outdir: at('dist') });
   expect(stderrOf(() => expect(codesOf(() => app.synth())).toEqual(['KV1542']))).toBe('');
 });
 
-test('very many errors of one synth are carried, and the first are printed', () => {
+test('a synth with very many errors keeps them all and prints the first ones', () => {
   const app = new ClusterApp({ outdir: at('dist') });
   const kind = { code: 'SHOP-2', level: 'error', title: 't', explanation: 'e', source: 's' } as const;
   for (let i = 0; i < 300; i++) Findings.of(app).report(kind, { message: `fault ${i}` });

@@ -36,7 +36,7 @@ it('reports the record of each cluster, and writes nothing into its own folders'
   expect(entriesOf(folder())).toEqual(['asked']);
 });
 
-it('gives each app a place, and one place to an app that is synthesized twice', () => {
+it('gives each app one location, even if it is synthesized twice', () => {
   const app = program();
   app.synth();
   app.synth();
@@ -66,7 +66,7 @@ it('throws the errors of the program, and reports their codes', () => {
   expect(aboutOf('000001')).toMatchObject({ errors: ['KV1504'] });
 });
 
-it('says with a code that the folder of the command is gone', () => {
+it("reports a coded error if the command's folder is gone", () => {
   process.env.KVORUM_PLAN_FOLDER = join(folder(), 'gone');
   expect(() => program().synth()).toThrow('KV1545');
 });

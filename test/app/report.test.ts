@@ -38,7 +38,7 @@ function program(outdir: string): ClusterApp {
   return app;
 }
 
-test('the report says what was written, warned of, accepted, and in which order it is applied', () => {
+test('the report lists written files, warnings, acknowledgements and the apply order', () => {
   stderrOf(() => program(join(folder(), 'dist')).synth());
   const report = JSON.parse(readFileSync(join(folder(), 'kvorum.out/report.json'), 'utf8'));
   const sha256 = (path: string): string =>

@@ -43,7 +43,7 @@ function manifests(): Record<string, string> {
 }
 
 describe('objects with a secret', () => {
-  test('go to a file of their own beside that of their chart', () => {
+  test("go to a separate file next to their chart's file", () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     configMap(chart, 'first');
@@ -55,7 +55,7 @@ describe('objects with a secret', () => {
     expect(text).toContain('password: hunter2');
   });
 
-  test('join the objects of the chart that is there for them, after its own', () => {
+  test('are appended to the objects of an existing secrets chart', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     secretObject(chart, 'split');
@@ -67,7 +67,7 @@ describe('objects with a secret', () => {
     expect(manifests()).toEqual({ 'prod.k8s.yaml': '0644 open', 'prod-secrets.k8s.yaml': '0600 notes own split' });
   });
 
-  test('keep the file of a chart that is named for them, and a chart of that name without any stays open', () => {
+  test('use the file of a chart named for secrets, which stays readable if it has none', () => {
     const app = newApp();
     secretObject(new Chart(app, 'prod-secrets'), 'own');
     configMap(new Chart(app, 'no-secrets'), 'plain');
@@ -82,7 +82,7 @@ describe('objects with a secret', () => {
     expect(manifests()).toEqual({ 'prod-secrets.k8s.yaml': '0600 own' });
   });
 
-  test('follow the numbers of charts that depend on each other, and nested charts', () => {
+  test('follow the numbering of dependent charts, and nested charts', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     const inner = new Chart(chart, 'inner', { disableResourceNameHashes: true });
@@ -100,7 +100,7 @@ describe('objects with a secret', () => {
     expect(manifests()['0002-prod-secrets.k8s.yaml']).toBe('0600 outer');
   });
 
-  test('clash with another chart that has the very name of their file', () => {
+  test('conflict with another chart that has the same name as their file', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     secretObject(chart, 'own');
@@ -140,7 +140,7 @@ describe('objects with a secret', () => {
     expect(manifests()).toEqual(expected);
   });
 
-  test('may hold it anywhere below the head, also from a lazy value or a resolver of the user', () => {
+  test('may have it anywhere outside the header, also from a lazy value or a custom resolver', () => {
     const app = newApp({ resolvers: [{ resolve: (c) => c.value === 'password' && c.replaceValue(secret()) }] });
     const object = new ApiObject(new Chart(app, 'prod'), 'x', {
       apiVersion: 'v1',
@@ -160,7 +160,7 @@ describe('objects with a secret', () => {
     });
   });
 
-  test('are written so that the value arrives as it is', () => {
+  test('are written with the exact secret value', () => {
     for (const value of [
       'yes',
       '0755',
@@ -179,7 +179,7 @@ describe('objects with a secret', () => {
   });
 });
 
-describe('a text that imitates the mark of a secret', () => {
+describe('a string that imitates the secret marker', () => {
   const START = '\uE0F0';
   const END = '\uE0F1';
   const forged = (text: string): string => {
@@ -190,14 +190,14 @@ describe('a text that imitates the mark of a secret', () => {
     return errorOf(() => app.synth()).code;
   };
 
-  test('is refused, as is each of the two characters alone', () => {
+  test('is rejected, as is each of the two characters alone', () => {
     for (const text of [`${START}kvorum-value:0${END}`, `${START}0${END}`, START, END, `a${END}`]) {
       expect(forged(text)).toBe('KV1553');
     }
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('is refused in a key, and in another field of the object with the secret', () => {
+  test('is rejected in a key, and in another field of the object with the secret', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     configMap(chart, 'x', { [`${START}0${END}`]: 'x' });
@@ -210,7 +210,7 @@ describe('a text that imitates the mark of a secret', () => {
     expect(codesOf(() => app.synth())).toEqual(['KV1553', 'KV1553']);
   });
 
-  test('other characters of the private use area are texts like all others', () => {
+  test('other private use characters are ordinary text', () => {
     const app = newApp();
     const text = '\uE0EF \uE0F2 \uF8FF';
     configMap(new Chart(app, 'prod'), 'x', { text });
@@ -219,8 +219,8 @@ describe('a text that imitates the mark of a secret', () => {
   });
 });
 
-describe('a secret is refused', () => {
-  test('in the head of an object, where everybody can read it', () => {
+describe('a secret is rejected', () => {
+  test("in an object's header, where everybody can read it", () => {
     const app = newApp();
     const chart = new Chart(app, 'prod', { namespace: secret() as never });
     const object = configMap(chart, 'x');
@@ -249,14 +249,14 @@ describe('a secret is refused', () => {
     expect(all[1]!.message).toContain('/data/password');
   });
 
-  test('once it was turned into text, in a value, a key or an output file', () => {
+  test('once converted to a string, in a value, a key or an output file', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'x', { text: `password=${String(secret())}`, [String(secret())]: 'x' });
     new OutputFile(app, 'file', { path: 'file', content: JSON.stringify({ password: secret() }) });
     expect(codesOf(() => app.synth())).toEqual(['KV1511', 'KV1511', 'KV1511']);
   });
 
-  test('but a text that only speaks of secrets is none', () => {
+  test('but a string that only mentions secrets is accepted', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'x', { text: 'put the <secret: value> here', tag: '<secret>' });
     app.synth();
@@ -270,7 +270,7 @@ describe('a secret is refused', () => {
     expect([error.code, error.given]).toEqual(['KV1402', '0o640']);
   });
 
-  test('under a plain cdk8s.App, which cannot keep it', () => {
+  test('under a plain cdk8s.App, which cannot protect it', () => {
     const app = new App({ outdir: join(folder(), 'dist') });
     secretObject(new Chart(app, 'prod'), 'own');
     expect(() => app.synth()).toThrow('KV1104');
@@ -279,7 +279,7 @@ describe('a secret is refused', () => {
 });
 
 describe('every secret is resolved before anything is written', () => {
-  test('and each that is missing is an error, once, at the first place that needs it', () => {
+  test('and each missing secret is reported once, at its first use', () => {
     delete process.env.KVORUM_TEST_SECRET;
     const app = newApp();
     const chart = new Chart(app, 'prod');
@@ -297,7 +297,7 @@ describe('every secret is resolved before anything is written', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('each once, however many objects hold it', () => {
+  test('once, however many objects use it', () => {
     let read = 0;
     const counted = secret().transformed('count', (value) => (read++, value));
     const app = newApp();
@@ -308,7 +308,7 @@ describe('every secret is resolved before anything is written', () => {
     expect(manifests()).toEqual({ 'prod-secrets.k8s.yaml': '0600 a b c' });
   });
 
-  test('and a step that fails says nothing of the value', () => {
+  test('and a failing transform does not reveal the value', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     secretObject(
@@ -333,7 +333,7 @@ describe('every secret is resolved before anything is written', () => {
     expect(JSON.stringify(error) + error.message + error.stack!).not.toContain('hunter2');
   });
 
-  test('but not by render, synthYaml or a test of one chart, which show placeholders', () => {
+  test('but not by render, synthYaml or a single-chart test, which show placeholders', () => {
     delete process.env.KVORUM_TEST_SECRET;
     const app = newApp();
     const chart = new Chart(app, 'prod');
@@ -352,7 +352,7 @@ describe('every secret is resolved before anything is written', () => {
   });
 });
 
-describe('an app for tests', () => {
+describe('a test app', () => {
   test('writes placeholders and reads neither the environment nor a file', () => {
     delete process.env.KVORUM_TEST_SECRET;
     const app = ClusterApp.forTesting({ outdir: join(folder(), 'dist') });
@@ -367,7 +367,7 @@ describe('an app for tests', () => {
   });
 });
 
-test('a file that was readable by all and now holds a secret is closed', () => {
+test('a world-readable file that now contains a secret gets restricted permissions', () => {
   mkdirSync(join(folder(), 'dist'));
   const path = join(folder(), 'dist/prod-secrets.k8s.yaml');
   writeFileSync(path, 'old');

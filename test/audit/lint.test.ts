@@ -16,7 +16,7 @@ const core = (...resources: string[]) => group('', ...resources);
 const LAST = metadata({ verbs: ['delete'] });
 const EXEC = ['pods', 'pods/*'];
 
-describe('rules that can never decide', () => {
+describe('unreachable rules', () => {
   it.each([
     ['behind a rule for everything', [metadata(), none({ users: ['a'] })], 'rules[0], of level Metadata'],
     ['behind the same rule', [none({ users: ['a'] }), metadata({ users: ['a'] }), LAST], 'rules[0], of level None'],
@@ -59,7 +59,7 @@ describe('rules that can never decide', () => {
 });
 
 describe('policies that log nothing', () => {
-  it('all stages of a rule, those of the policy included', () => {
+  it('a rule omits all stages, including those that the policy omits', () => {
     expect(
       lints([metadata({ omitStages: ['ResponseComplete', 'ResponseStarted'] })], { omitStages: ['RequestReceived'] }),
     ).toEqual(['KV4202 rules[0].omitStages: every stage of a successful request is omitted']);
@@ -75,7 +75,7 @@ describe('policies that log nothing', () => {
   });
 });
 
-describe('names that no request has', () => {
+describe('names that match no request', () => {
   it.each([
     ['a wildcard', metadata({ users: ['system:*'] }), 'KV4204 rules[0].users[0]: * is not a wildcard here'],
     ['a wildcard for verbs', metadata({ verbs: ['*'] }), 'KV4204 rules[0].verbs[0]: * is not a wildcard here'],
@@ -162,7 +162,7 @@ describe('names that no request has', () => {
     expect(found.slice(1)).toEqual([expect.stringMatching(/^KV4212 rules\[0\]: no request has any of the /)]);
   });
 
-  it('cost a rule nothing beside one that requests have', () => {
+  it('do not disable a rule that also has a matching name', () => {
     const policy = AuditPolicy.of(
       [
         metadata({ ...core('services/log', 'services/*', 'services'), verbs: ['get', 'read'] }),
@@ -193,7 +193,7 @@ describe('names that no request has', () => {
     expect(lints([rule])).toEqual([]);
   });
 
-  it('say what was meant', () => {
+  it('get a suggestion', () => {
     const fixes = AuditPolicy.of([
       metadata({ ...core('Pod', 'deployments', 'ingress', 'secretz', 'pods/exek'), verbs: ['creat'] }),
       metadata(group('rbac')),
@@ -242,7 +242,7 @@ describe('secrets in the log', () => {
     expect(policy.findings().map(({ code, level }) => `${code} ${level}`)).toEqual(['KV4213 warning']);
   });
 
-  it('not ConfigMaps that are named', () => {
+  it('not ConfigMaps listed by name', () => {
     const resources = [{ resources: ['configmaps'], resourceNames: ['aws-auth'] }];
     expect(lints([requestResponse({ resources, verbs: ['update', 'patch'] })])).toEqual([]);
   });
@@ -263,7 +263,7 @@ describe('secrets in the log', () => {
     expect(lints(rules)).toEqual([]);
   });
 
-  it('finds them behind a rule for some of the users', () => {
+  it('finds them after a rule that covers only some users', () => {
     expect(
       lints([metadata({ ...core('secrets'), users: ['a'] }), request({ ...core('secrets'), verbs: ['create'] })]),
     ).toHaveLength(1);
@@ -271,7 +271,7 @@ describe('secrets in the log', () => {
 });
 
 describe('subresources', () => {
-  it('are named where they are likely to be meant', () => {
+  it('are suggested where they are probably intended', () => {
     expect(lints([metadata(core('pods')), metadata(group('apps'))])).toEqual([
       'KV4211 rules[0].resources[0].resources[0]: no rule logs pods/exec, pods/attach, pods/portforward, pods/ephemeralcontainers',
     ]);
@@ -287,13 +287,13 @@ describe('subresources', () => {
   });
 });
 
-describe('what the log does not say', () => {
+describe('gaps in the log', () => {
   it.each([
     ['reads of everything', none({ verbs: ['get', 'list', 'watch'] }), 'reads'],
     ['everything about Secrets', none(core('secrets')), 'reads and changes'],
     ['all verbs, by an empty list', none({ ...core('secrets'), verbs: [] }), 'reads and changes'],
     ['changes of the core group', none({ ...group(''), verbs: ['create', 'update', 'patch', 'delete'] }), 'changes'],
-  ])('Secrets behind a rule that hides %s', (_name, rule, what) => {
+  ])('Secrets after a rule that hides %s', (_name, rule, what) => {
     expect(lints([rule, LAST])).toEqual([`KV4216 rules[0].level: ${what} of Secrets are not logged`]);
   });
 
@@ -307,14 +307,14 @@ describe('what the log does not say', () => {
     expect(lints(rules)).toEqual([]);
   });
 
-  it('that each request is in it twice, once', () => {
+  it('logging each request twice is reported once', () => {
     const twice = 'KV4217 rules[1].level: no stage is omitted, so each request is logged twice';
     expect(lints([none({ users: ['a'] }), LAST, metadata()], { omitStages: [] })).toEqual([twice]);
     expect(lints([metadata({ omitStages: ['RequestReceived'] })], { omitStages: [] })).toEqual([]);
   });
 });
 
-describe('Secrets behind a rule that does not name them', () => {
+describe('Secrets after a rule that does not list them', () => {
   const namespaces = ['kube-system'];
 
   it.each([

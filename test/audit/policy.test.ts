@@ -4,14 +4,14 @@ import { refusalsWithPath } from '../support/errors';
 const CORE = (...resources: string[]) => ({ resources: [{ group: '', resources }] });
 
 describe('AuditRule', () => {
-  it('writes its fields in one order, and nothing that is empty', () => {
+  it('writes its fields in a fixed order, and omits empty ones', () => {
     const rule = AuditRule.request({ omitStages: ['Panic'], verbs: ['get'], users: [], namespaces: ['a'] });
     expect(JSON.stringify(rule.spec)).toBe(
       '{"level":"Request","verbs":["get"],"namespaces":["a"],"omitStages":["Panic"]}',
     );
   });
 
-  it('refuses props that cannot be, all at once', () => {
+  it('rejects all invalid props at once', () => {
     expect(refusalsWithPath(() => AuditRule.none({ users: 'admin', verb: ['get'] } as never))).toEqual([
       'KV1203 users',
       'KV1201 verb',
@@ -24,7 +24,7 @@ describe('AuditRule', () => {
       expect(refusalsWithPath(() => AuditRule.none(props as never))).not.toEqual([]);
   });
 
-  it('refuses what the API server refuses', () => {
+  it('rejects what the API server rejects', () => {
     expect(refusalsWithPath(() => AuditRule.none({ nonResourceURLs: ['x', '/a*b'], namespaces: ['a'] }))).toEqual([
       'KV4008 nonResourceURLs[0]',
       'KV4008 nonResourceURLs[1]',
@@ -35,7 +35,7 @@ describe('AuditRule', () => {
     ).toEqual(['KV4009 resources[0].group', 'KV4011 resources[1].resourceNames']);
   });
 
-  it('takes the group *, whose version is only known later', () => {
+  it('accepts the group *, and checks the Kubernetes version later', () => {
     const policy = AuditPolicy.of([AuditRule.metadata({ resources: [{ group: '*' }] })], {
       omitStages: ['RequestReceived'],
     });
@@ -43,7 +43,7 @@ describe('AuditRule', () => {
     expect(policy.findings({ kubernetes: '1.36' })).toEqual([]);
   });
 
-  it('does not change', () => {
+  it('is immutable', () => {
     const verbs = ['get'];
     const rule = AuditRule.none({ verbs });
     verbs.push('list');
@@ -53,7 +53,7 @@ describe('AuditRule', () => {
 });
 
 describe('AuditPolicy', () => {
-  it('is made of rules, or rule by rule', () => {
+  it('is built from a list of rules, or rule by rule', () => {
     const builder = AuditPolicy.builder({ omitStages: ['RequestReceived'] })
       .none({ users: ['a'] })
       .metadata(CORE('secrets'))
@@ -65,7 +65,7 @@ describe('AuditPolicy', () => {
     expect(policy.toYaml()).toBe(AuditPolicy.of(policy.rules, { omitStages: ['RequestReceived'] }).toYaml());
   });
 
-  it('refuses what is none', () => {
+  it('rejects invalid input', () => {
     expect(refusalsWithPath(() => AuditPolicy.of([]))).toEqual(['KV4004 rules']);
     expect(refusalsWithPath(() => AuditPolicy.builder().build())).toEqual(['KV4004 rules']);
     expect(refusalsWithPath(() => AuditPolicy.of([{ level: 'None' } as never]))).toEqual(['KV4152 rules[0]']);
@@ -75,7 +75,7 @@ describe('AuditPolicy', () => {
     ]);
   });
 
-  it('quotes what YAML 1.1 would take for something else', () => {
+  it('quotes strings that YAML 1.1 would read as another type', () => {
     const users = ['no', '0777', '1.5', '2024-01-01', 'a: b', '*x', '\u2028', '', '<<', '\u007f'];
     const policy = AuditPolicy.of([AuditRule.none({ users })]);
     expect(AuditPolicy.fromYaml(policy.toYaml()).spec.rules[0]?.users).toEqual(users);
@@ -90,7 +90,7 @@ describe('AuditPolicy', () => {
       .metadata({ resources: [{ group: 'apps' }] })
       .build();
 
-    it('says what is logged, and by which rule', () => {
+    it('returns what is logged, and by which rule', () => {
       const decision = policy.evaluate({ verb: 'get', resource: 'pods/log', namespace: 'shop' });
       expect(decision).toMatchObject({ level: 'Metadata', index: 1, omitManagedFields: true });
       expect(decision.omitStages).toEqual(['RequestReceived', 'ResponseStarted']);
@@ -109,7 +109,7 @@ describe('AuditPolicy', () => {
       expect(policy.evaluate(request)).toMatchObject({ level, index });
     });
 
-    it('refuses what is no request', () => {
+    it('rejects an invalid request', () => {
       expect(refusalsWithPath(() => policy.evaluate({ verb: 'get' }))).toEqual(['KV4151']);
       expect(refusalsWithPath(() => policy.evaluate({ verb: '', resource: 'pods' }))).toEqual(['KV4151 verb']);
       expect(refusalsWithPath(() => policy.evaluate({ verb: 'get', path: '/x', namespace: 'a' }))).toEqual([
@@ -131,7 +131,7 @@ describe('AuditPolicy', () => {
 describe('AuditPolicy.recommended', () => {
   const policy = AuditPolicy.recommended();
 
-  it('is one object, and its rules are such that anybody could have made them', () => {
+  it('is a singleton whose rules can be built with the public API', () => {
     expect(AuditPolicy.recommended()).toBe(policy);
     const made = policy.rules.map(({ spec: { level, ...props } }) => AuditRule.of(level, props));
     expect(made.map(({ spec }) => spec)).toEqual(policy.rules.map(({ spec }) => spec));
@@ -170,7 +170,7 @@ describe('AuditPolicy.recommended', () => {
 describe('forApiServer', () => {
   const policy = AuditPolicy.of([AuditRule.metadata()]);
 
-  it('gives the file, the arguments and the volumes', () => {
+  it('returns the file, the arguments and the volumes', () => {
     expect(policy.forApiServer()).toEqual({
       path: '/etc/kubernetes/audit/policy.yaml',
       content: policy.toYaml(),
@@ -200,7 +200,7 @@ describe('forApiServer', () => {
     });
   });
 
-  it('writes no file of a log that goes to the standard output', () => {
+  it('sets up no log file when logging to standard output', () => {
     const { extraArgs, extraVolumes } = policy.forApiServer({ logPath: '-' });
     expect(extraArgs.map(({ name }) => name)).toEqual(['audit-policy-file', 'audit-log-path']);
     expect(extraVolumes.map(({ name }) => name)).toEqual(['audit-policy']);
@@ -213,7 +213,7 @@ describe('forApiServer', () => {
     [{ logPath: '/var/log/a b' }, 'logPath'],
     [{ maxAge: 0 }, 'maxAge'],
     [{ maxSize: 1.5 }, 'maxSize'],
-  ])('refuses %j', (options, property) => {
+  ])('rejects %j', (options, property) => {
     expect(refusalsWithPath(() => policy.forApiServer(options))).toEqual([`KV4154 ${property}`]);
   });
 });

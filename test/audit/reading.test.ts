@@ -12,7 +12,7 @@ function found(text: string | Uint8Array, kubernetes = '1.34'): readonly string[
 }
 
 describe('reading a policy', () => {
-  it('finds nothing in a good one', () => {
+  it('finds nothing in a valid policy', () => {
     expect(found(GOOD)).toEqual([]);
     expect(found(`# a comment\n---\n${GOOD}...\n`)).toEqual([]);
   });
@@ -59,7 +59,7 @@ describe('reading a policy', () => {
     expect(found(`${GOOD}${rest}`)).toEqual(expected);
   });
 
-  it('knows the group * from Kubernetes 1.36 on', () => {
+  it('accepts the group * from Kubernetes 1.36 on', () => {
     const policy = `${GOOD}  resources:\n  - group: "*"\n`;
     expect(found(policy, '1.35')).toEqual(['6:12 KV4010']);
     expect(found(policy, '1.36.4')).toEqual([]);
@@ -67,7 +67,7 @@ describe('reading a policy', () => {
     expect(refusalsWithPath(() => AuditPolicy.check(policy, { kubernetes: 136 as never }))).toEqual(['KV4150']);
   });
 
-  it('reads JSON with its places, and takes what its reader takes', () => {
+  it("reads JSON with positions, and accepts what the server's JSON parser accepts", () => {
     expect(found('{"apiVersion":"audit.k8s.io/v1","kind":"Policy",\n"rules":[{"level":"none"}]}')).toEqual([
       '2:19 KV4005',
     ]);
@@ -107,7 +107,7 @@ describe('reading a policy', () => {
     );
   });
 
-  it('prints nothing that moves the cursor of a terminal', () => {
+  it('prints nothing that moves the terminal cursor', () => {
     const text = AuditPolicy.check(`${HEAD}rules:\n- level: "\u202e\\x1b"\n`).map(String).join('');
     // eslint-disable-next-line no-control-regex -- what must not be there
     expect(text).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u202e]/);
@@ -115,7 +115,7 @@ describe('reading a policy', () => {
 });
 
 describe('AuditPolicy.fromYaml', () => {
-  it('gives a policy that can be read again', () => {
+  it('returns a policy that can be read again', () => {
     const policy = AuditPolicy.fromYaml(
       `${HEAD}omitStages: [RequestReceived]\nrules:\n- level: None\n  users: ["No", "0777"]\n- level: Metadata\n  omitManagedFields: true\n`,
     );
@@ -124,7 +124,7 @@ describe('AuditPolicy.fromYaml', () => {
     expect(policy.spec.rules[0]?.users).toEqual(['No', '0777']);
   });
 
-  it('throws everything that is refused or ignored, with its place', () => {
+  it('throws for everything rejected or ignored, with its position', () => {
     const text = `${HEAD}rules:\n- level: none\n  usergroups: [a]\n`;
     expect(refusalsWithPath(() => AuditPolicy.fromYaml(text, { file: 'p.yaml' }))).toEqual([
       'KV4005 p.yaml:4:10 rules[0].level',
@@ -132,7 +132,7 @@ describe('AuditPolicy.fromYaml', () => {
     ]);
   });
 
-  it('takes over what is ignored when it is acknowledged', () => {
+  it('accepts ignored content when it is acknowledged', () => {
     const text = `${GOOD}  usergroups: [a]\n`;
     const policy = AuditPolicy.fromYaml(text, { acknowledge: { KV4102: 'it has always been like this' } });
     expect(policy.spec.rules).toEqual([{ level: 'Metadata' }]);
@@ -157,7 +157,7 @@ describe('AuditPolicy.fromYaml', () => {
 });
 
 describe('AuditPolicy.fromFile', () => {
-  it('names the path in findings, and says when there is no file', () => {
+  it('includes the path in findings, and reports a missing file', () => {
     expect(refusalsWithPath(() => AuditPolicy.fromFile('/nowhere/policy.yaml'))).toEqual(['KV4153']);
     expect(refusalsWithPath(() => AuditPolicy.fromFile(__filename))[0]).toContain(`${__filename}:`);
   });

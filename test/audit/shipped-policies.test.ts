@@ -42,11 +42,11 @@ it.each([
     ),
     ['KV4213', 'KV4206', 'KV4207'],
   ],
-])('one that %s has warnings', (_, text, warnings) => {
+])('a policy that %s has warnings', (_, text, warnings) => {
   expect(found(text)).toEqual({ errors: [], warnings });
 });
 
-it('one whose rule no request matches has a warning of its own', () => {
+it('a policy with a rule that matches no request gets a separate warning', () => {
   const text = policy(
     '- { level: None, users: ["system:nodes"] }',
     '- { level: Metadata, omitStages: [RequestReceived] }',

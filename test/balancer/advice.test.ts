@@ -18,7 +18,7 @@ test.each([
   [6443, [{ uri: '/readyz', ssl: true }], []],
   [6443, [{ uri: '/', status: 400 }], []],
   [8080, [{ uri: '/healthz' }], []],
-])('checks of port %d by %j: %j', (port, httpchk, codes) => {
+])('health checks of port %d with %j: %j', (port, httpchk, codes) => {
   const server = MASTERS.map((host) => ({
     ...host,
     port,
@@ -40,7 +40,7 @@ test.each([
   [['option httpchk GET /healthz', 'http-check connect port 8080'], []],
   [['option httpchk', 'http-check expect status 400'], []],
   [['option tcp-check'], []],
-])('checks by the extra lines %j: %j', (extra, codes) => {
+])('health checks in the extra lines %j: %j', (extra, codes) => {
   const server = MASTERS.map((host) => ({ ...host, port: 6443, check: true }));
   const haproxy = new Haproxy({
     defaults: { mode: 'tcp', timeout: { connect: '5s', client: '1m', server: '1m', tunnel: '1h' } },
@@ -56,7 +56,7 @@ test.each([
   ['10.150.0.160', 1, []],
   ['10.150.0.161', undefined, []],
   ['*', undefined, []],
-])('haproxy on %s beside keepalived, ip_nonlocal_bind %s: %j', (bind, nonlocal, codes) => {
+])('haproxy on %s with keepalived, ip_nonlocal_bind %s: %j', (bind, nonlocal, codes) => {
   const programs = BalancerPrograms.inImage();
   const { haproxy } = new ApiServerBalancer({ servers: MASTERS, port: 8443, bind, ca: '/etc/ca.crt' });
   const virtual = new VirtualAddress({

@@ -74,7 +74,7 @@ function faultsOf(change: Change, from: ClusterRecord, to: ClusterRecord): reado
   return Object.entries(faults).flatMap(([fault, isThere]) => (isThere ? [`${sentence}: ${fault}`] : []));
 }
 
-it('has examples of each platform', () => {
+it('has examples for each platform', () => {
   expect(EXAMPLES).toEqual(expect.arrayContaining(['deckhouse-static', 'deckhouse-yandex', 'kubeadm-yandex']));
 });
 

@@ -17,7 +17,7 @@ const TEXT = Lock.EMPTY.with('prod', PROD)
   .toString();
 
 describe('a lock', () => {
-  it('has an entry a line, in the order of their names', () => {
+  it('has one entry per line, sorted by name', () => {
     expect(Lock.EMPTY.with('prod', PROD).toString()).toBe(`{
   "version": 2,
   "clusters": {
@@ -46,14 +46,14 @@ describe('a lock', () => {
 `);
   });
 
-  it('is the same after it was read', () => {
+  it('is unchanged by a round trip', () => {
     expect(Lock.parse(TEXT).toString()).toBe(TEXT);
     expect(Lock.parse(TEXT).clusters).toEqual(['prod', 'test']);
     expect(Lock.parse(TEXT).cluster('prod')).toEqual(PROD);
     expect(Lock.parse(TEXT).cluster('toString')).toBeUndefined();
   });
 
-  it('loses a cluster that is gone', () => {
+  it('drops a cluster that is gone', () => {
     expect(Lock.parse(TEXT).without('prod').clusters).toEqual(['test']);
   });
 });
@@ -121,13 +121,13 @@ describe('a lock that was edited by hand', () => {
   });
 });
 
-describe('a lock that a later release has written', () => {
+describe('a lock written by a later release', () => {
   const later = TEXT.replace('"masters": 3,', '"masters": 3, "zones": ["a"],').replace(
     'restarts kubelet',
     'moves racks',
   );
 
-  it('is read as far as it is known', () => {
+  it('is read as far as its fields are known', () => {
     const record = Lock.parse(later).cluster('prod');
     expect(record).toEqual({
       ...PROD,
@@ -135,7 +135,7 @@ describe('a lock that a later release has written', () => {
     });
   });
 
-  it('knows the places that it would lose', () => {
+  it('lists the fields that rewriting it would lose', () => {
     expect(Lock.parse(later)._later).toEqual([
       'clusters.prod.fields."NodeGroup/worker spec.kubelet.maxPods".change: moves racks',
       'clusters.prod.zones',

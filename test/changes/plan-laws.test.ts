@@ -173,7 +173,7 @@ const PROGRAMS = [
   ['Deckhouse', DECKHOUSE, (change: object): Program => onHosts({ deckhouse: change })],
 ] as const;
 
-describe.each(PROGRAMS)('props of %s: the plan is empty only where the output is the same', (_name, variants, make) => {
+describe.each(PROGRAMS)('props of %s: the plan is empty only if the output is the same', (_name, variants, make) => {
   const rows = Object.entries(variants).filter(([, change]) => Object.keys(change as object).length > 0);
 
   it('nothing', () => {

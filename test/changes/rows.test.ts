@@ -35,7 +35,7 @@ const inYandex =
   (app) =>
     void cluster(app, { backend, ...change });
 
-describe('the state of Terraform', () => {
+describe('the Terraform state', () => {
   const inBucket = (bucket: string): Program =>
     inYandex({ backend: (stack) => void new S3Backend(stack, { bucket, key: stack.node.id }) });
 
@@ -45,7 +45,7 @@ describe('the state of Terraform', () => {
     );
   });
 
-  it('has none in a checkout at another place', () => {
+  it('has no row in a checkout at another path', () => {
     const local = inYandex({ backend: (stack) => void new LocalBackend(stack, {}) });
     const lock = adopted(local, folder());
     const moved = jest.spyOn(process, 'cwd').mockReturnValue(folder());
@@ -56,7 +56,7 @@ describe('the state of Terraform', () => {
     }
   });
 
-  it('has none against a lock that does not know it', () => {
+  it('has no row if the lock does not track it', () => {
     const lock = adopted(inBucket('old'), folder());
     edit(lock, (text) =>
       JSON.stringify(JSON.parse(text, (key, value) => (/^terraform\b/.test(key) ? undefined : value))),
@@ -65,18 +65,18 @@ describe('the state of Terraform', () => {
   });
 });
 
-describe('the scripts of libvirt', () => {
+describe('the libvirt scripts', () => {
   const onLibvirt =
     (change: Parameters<typeof clusterOf>[0]): Program =>
     (app) =>
       void clusterOf({ hypervisors: hypervisors(3), ...change }, {}, app);
   const otherLogin = hypervisors(3).map((one) => ({ ...one, uri: one.uri.replace('//', '//ops@') }));
 
-  it('have a row when nothing else says that they differ', () => {
+  it('have a row if no other row shows the difference', () => {
     expect(rows(onLibvirt({}), onLibvirt({ hypervisors: otherLogin }))).toContain('~ lab/libvirt/apply.sh');
   });
 
-  it('have none for the same program, or beside the rows of machines', () => {
+  it('have no row for the same program, or if there are machine rows', () => {
     const lock = adopted(onLibvirt({}), folder());
     expect(changed(onLibvirt({}), lock).code).toBe(0);
     const { text } = changed(onLibvirt(masters({ cores: 8 })), lock);
@@ -92,13 +92,13 @@ describe('values', () => {
   const logged = (path: string): Program =>
     onHosts({ deckhouse: { controlPlaneManager: { apiserver: { auditLog: { path } } } } });
 
-  it('of entries of lists are shown', () => {
+  it('of list entries are shown', () => {
     expect(rows(tainted('a'), tainted('b'))).toEqual([
       `${taints}- {effect: NoExecute, key: dedicated, value: a} + {effect: NoExecute, key: dedicated, value: b}`,
     ]);
   });
 
-  it('of a new taint are shown beside its effect', () => {
+  it('of a new taint are shown next to its effect', () => {
     expect(rows(onHosts(), tainted('a'))).toEqual([
       expect.stringContaining('evicted'),
       `${taints}+ {effect: NoExecute, key: dedicated, value: a}`,
@@ -111,7 +111,7 @@ describe('values', () => {
     ]);
   });
 
-  it('that are the default of the platform are not called absent', () => {
+  it('that are the Deckhouse default are not shown as absent', () => {
     expect(rows(logged('/var/log/kube-audit'), logged('/var/log/a')).join()).toContain(
       '/var/log/kube-audit -> /var/log/a',
     );
@@ -123,7 +123,7 @@ describe('values', () => {
   });
 });
 
-describe('what comes or goes as a whole', () => {
+describe('items added or removed as a whole', () => {
   const NODES = 'adds or removes nodes';
 
   it('a static worker', () => {
@@ -133,11 +133,11 @@ describe('what comes or goes as a whole', () => {
     ]);
   });
 
-  it('a group without nodes of its own has no effect', () => {
+  it('a group without its own nodes has no effect', () => {
     expect(rows(onHosts({ group: false }), onHosts())).toEqual(['+ NodeGroup database']);
   });
 
-  it('the settings of a module have the effect of their fields', () => {
+  it('module settings have the effect of their fields', () => {
     const cni = (deckhouse: DeckhouseProps): Program => onHosts({ deckhouse });
     expect(rows(cni({ cni: Cni.cilium({ tunnelMode: 'VXLAN' }) }), cni({}))).toEqual([
       expect.stringMatching(/^- ModuleConfig cni-cilium \| Pods may be unreachable/),
@@ -149,7 +149,7 @@ describe('what comes or goes as a whole', () => {
     expect(rows(workers(2), workers(3))).toContain(`+ machine worker-2 | ${NODES}`);
   });
 
-  it('a group of dhctl has one row, and is accepted whole beside a runbook', () => {
+  it('a dhctl group has one row, and is accepted as a whole while a runbook is pending', () => {
     const instanceClass = { cores: 4, memory: 8192, imageID: 'fd80example0image000' };
     const cloud = { nodeGroups: [{ name: 'front', replicas: 2, instanceClass }] };
     const lock = adopted(inCloud(), folder());
@@ -162,7 +162,7 @@ describe('what comes or goes as a whole', () => {
   });
 });
 
-it('says that a runbook pauses the converge of Deckhouse, where there is one', () => {
+it('notes that a runbook pauses the Deckhouse converge, if there is one', () => {
   const text = (before: Program, after: Program, place: string): string =>
     changed(after, adopted(before, mkdtempSync(join(folder(), place)))).text;
   expect(text(inCloud(), inCloud({ masters: 5 }), 'cloud')).toContain('pauses the hourly converge');
@@ -179,7 +179,7 @@ describe('a node that stays, and loses its StaticInstance', () => {
     expect(manifests).toContain('count: 2');
   });
 
-  it('asks for a look if it is a worker', () => {
+  it('has an unknown effect if it is a worker', () => {
     const [first, second] = workersOf(2);
     const found = rows(
       onHosts({ workers: workersOf(2) }),
@@ -195,16 +195,16 @@ describe('a node that stays, and loses its StaticInstance', () => {
   });
 });
 
-describe('rules of security groups', () => {
+describe('security group rules', () => {
   const RULE = 'yandex_vpc_security_group_rule.prod_masters_ingress';
   const office = inYandex({ apiClients: ['10.0.0.0/9', '192.0.2.0/24'] });
   const moved = inYandex({ apiClients: ['10.0.0.0/9', '198.51.100.0/24'] });
 
-  it('show the networks that come and go', () => {
+  it('show added and removed networks', () => {
     expect(rows(office, moved)).toEqual([`~ ${RULE}_api | v4_cidr_blocks | - 192.0.2.0/24 + 198.51.100.0/24`]);
   });
 
-  it('say what they allow when they come or go', () => {
+  it('show what they allow when added or removed', () => {
     const [closed, open] = [{}, { sshClients: ['192.0.2.0/24'] }].map((change) => recordOf(inYandex(change)));
     expect(rowsBetween(closed!, open!)).toContain(`+ ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);
     expect(rowsBetween(open!, closed!)).toContain(`- ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);
@@ -213,7 +213,7 @@ describe('rules of security groups', () => {
     );
   });
 
-  it('differ from the digests of an older lock only where they have changed', () => {
+  it("differ from an older lock's digests only if they have changed", () => {
     const now = recordOf(office);
     const digests = Object.entries(now.contents!).map(
       ([key, values]) => [key, key.includes('security_group') ? digestsIn(values) : values] as const,
@@ -230,20 +230,20 @@ describe('a long list', () => {
     onHosts({ deckhouse: { global: { modules: { placement: { customTolerationKeys } } } } });
   const CHANGE = '- dedicated-0.example.com + dedicated-9.example.com';
 
-  it('shows the entries that come and go, also in Markdown', () => {
+  it('shows added and removed entries, also in Markdown', () => {
     const lock = adopted(tolerating(keys(9)), folder());
     const { text, app } = changed(tolerating(keys(9, 1)), lock);
     expect(rowsOf(text)).toEqual([`~ ModuleConfig global | modules.placement.customTolerationKeys | ${CHANGE}`]);
     expect(kvorum('plan', '--markdown', '--lock', lock, '--output', app.kvorumOutdir).out).toContain(`| ${CHANGE} |`);
   });
 
-  it('is not cut when it is new', () => {
+  it('is not truncated when it is new', () => {
     expect(rows(onHosts(), tolerating(keys(9))).join()).toContain(
       '+ dedicated-7.example.com + dedicated-8.example.com',
     );
   });
 
-  it('has digests in place of secrets and long texts', () => {
+  it('has digests in place of secrets and long strings', () => {
     const digest: unknown = expect.stringMatching(/^#[0-9a-f]{8}$/);
     const users = [
       { login: 'a', password: SecretValue.fromEnv('PASSWORD').placeholder },
@@ -257,7 +257,7 @@ describe('a long list', () => {
     });
   });
 
-  it('is one digest where it would flood the lock', () => {
+  it('is a single digest if it would bloat the lock', () => {
     expect(contentsOf({ keys: keys(100) }).keys).toMatch(/^#[0-9a-f]{8}$/);
   });
 });

@@ -16,7 +16,7 @@ const RUNNING: ClusterRecord = {
 const changesOf = (before: Partial<ClusterRecord>, after: Partial<ClusterRecord>): readonly Change[] =>
   new ClusterChanges('prod', { ...RUNNING, ...before }, { ...RUNNING, ...after }).changes;
 
-describe('the fields that the writer of a lock looked at', () => {
+describe('the fields tracked when a lock was written', () => {
   it.each([
     ['NodeGroup/worker', 'spec.kubelet.maxPods', true],
     ['NodeGroup/worker', 'spec.kubelet', true],
@@ -28,7 +28,7 @@ describe('the fields that the writer of a lock looked at', () => {
     expect(isTracked(RUNNING, object, property)).toBe(expected);
   });
 
-  it('are known of the entries of lists, and of locks of version 1', () => {
+  it('are known for list entries, and for version 1 locks', () => {
     const { tracked: _tracked, ...record } = RUNNING;
     const isKnown = (property: string) => isTracked(record, 'YandexClusterConfiguration', property);
     expect(isKnown('nodeGroups.worker.replicas')).toBe(true);
@@ -39,30 +39,30 @@ describe('the fields that the writer of a lock looked at', () => {
   });
 });
 
-describe('a library that looks at more than the one that wrote the lock', () => {
+describe('a library that tracks more fields than the one that wrote the lock', () => {
   const serviceSubnet = { value: '10.222.0.0/16', change: 'refused' } as const;
   const more = {
     fields: { ...RUNNING.fields, 'ClusterConfiguration serviceSubnetCIDR': serviceSubnet },
     tracked: { ClusterConfiguration: ['podSubnetCIDR', 'serviceSubnetCIDR'] },
   };
 
-  it('says that it cannot compare, and refuses nothing', () => {
+  it('reports that it cannot compare them, and rejects nothing', () => {
     expect(changesOf({}, more)).toEqual([
       { subject: 'ClusterConfiguration', property: 'serviceSubnetCIDR', effect: 'not compared' },
     ]);
   });
 
-  it('refuses a value that was absent when somebody looked', () => {
+  it('rejects a new value for a field that was tracked and absent', () => {
     expect(changesOf({ tracked: more.tracked }, more)).toEqual([expect.objectContaining({ effect: 'refused' })]);
   });
 
-  it('still refuses another value of a field that both know', () => {
+  it('still rejects a changed value of a field that both track', () => {
     const other = { value: '10.0.0.0/16', change: 'refused' } as const;
     const fields = { ...more.fields, 'ClusterConfiguration podSubnetCIDR': other };
     expect(changesOf({}, { ...more, fields })[0]).toMatchObject({ property: 'podSubnetCIDR', effect: 'refused' });
   });
 
-  it('says nothing of the fields of an object that is the same to the byte', () => {
+  it('does not report the fields of a byte-identical object', () => {
     const fields = {
       ...RUNNING.fields,
       'NodeGroup/worker spec.cri.type': { value: 'Containerd', change: 'disrupts nodes' },
@@ -75,7 +75,7 @@ describe('a library that looks at more than the one that wrote the lock', () => 
     ]);
   });
 
-  it('says once that it did not know the stacks', () => {
+  it('reports once that the stacks were not tracked', () => {
     const objects = {
       ...RUNNING.objects,
       'stack/prod-master-0': '000000000000',
@@ -87,12 +87,12 @@ describe('a library that looks at more than the one that wrote the lock', () => 
   });
 });
 
-it('a library that looks at less does not take a field for gone', () => {
+it('a library that tracks fewer fields does not report them as removed', () => {
   expect(changesOf({}, { fields: {}, tracked: { ClusterConfiguration: [] } })).toEqual([]);
   expect(changesOf({}, { fields: {} })).toEqual([expect.objectContaining({ effect: 'refused' })]);
 });
 
-it('fields of strategies from elsewhere are compared as ever', () => {
+it('fields of third-party strategies are always compared', () => {
   const fields = { ...RUNNING.fields, 'rack rows': { value: 3, change: 'refused' } } as const;
   expect(changesOf({}, { fields })).toEqual([expect.objectContaining({ subject: 'rack', effect: 'refused' })]);
   expect(changesOf({ fields }, {})).toEqual([expect.objectContaining({ subject: 'rack', effect: 'refused' })]);

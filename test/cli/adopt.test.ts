@@ -39,13 +39,13 @@ const configuration = 'kind: ClusterConfiguration\npodSubnetCIDR: 10.244.0.0/16\
 const networks = (podSubnetCIDR: string): Program => onHosts({ deckhouse: { install: { podSubnetCIDR } } });
 
 describe('kvorum accept --adopt', () => {
-  it('lists what it takes on trust, also what nobody has said', () => {
+  it('lists what it assumes, including values that were never set', () => {
     const { out } = adopt(onHosts());
     expect(out).toContain('only prod knows it:\n  podSubnetCIDR: 10.111.0.0/16\n  serviceSubnetCIDR: 10.222.0.0/16\n');
     expect(adopt(onHosts()).out).toBe(`${lock()} stays as it is.\n`);
   });
 
-  it('reads it from the cluster, and the program has to follow', () => {
+  it('reads the values from the cluster, and the program must match them', () => {
     kubectl(secret(configuration));
     const { code, out } = adopt(onHosts(), '--context', 'prod');
     expect([code, out]).toEqual([0, expect.stringContaining('Correct the program:\n  podSubnetCIDR: 10.244.0.0/16\n')]);
@@ -54,7 +54,7 @@ describe('kvorum accept --adopt', () => {
     expect(changed(networks('10.244.0.0/16'), lock()).text).not.toContain('KV8511');
   });
 
-  it('reads it later, too', () => {
+  it('can also read them later', () => {
     adopt(onHosts());
     kubectl(secret(configuration));
     expect(adopt(onHosts(), '--context', 'prod').out).toContain('podSubnetCIDR: 10.244.0.0/16');
@@ -77,7 +77,7 @@ describe('kvorum accept --adopt', () => {
     expect(changed(onHosts(), lock()).text).toContain('10.244.0.0/16 -> 10.111.0.0/16');
   });
 
-  it('knows where kubeadm keeps it', () => {
+  it('finds the values in a kubeadm cluster', () => {
     kubectl({ ClusterConfiguration: 'networking:\n  podSubnet: 10.9.0.0/16\n' });
     expect(adopt(ofKubeadm(), '--context', 'prod').out).toContain('  network: 10.9.0.0/16\n');
   });
@@ -88,7 +88,7 @@ describe('kvorum accept --adopt', () => {
     ['no JSON', () => kubectl('no'), 'prod', 'it printed no JSON'],
     ['no YAML', () => kubectl(secret('{')), 'prod', 'cannot be read'],
     ['no kubectl', () => (process.env.PATH = folder()), 'prod', 'kubectl cannot read the secret'],
-  ])('begins no lock with %s', (_, prepare, context, message) => {
+  ])('creates no lock with %s', (_, prepare, context, message) => {
     prepare();
     expect(adopt(onHosts(), '--context', context)).toMatchObject({ code: 1, err: expect.stringContaining(message) });
     expect(() => readFileSync(lock())).toThrow();
@@ -96,7 +96,7 @@ describe('kvorum accept --adopt', () => {
 });
 
 describe('kvorum accept --correct', () => {
-  it('corrects a description, as the error says', () => {
+  it('corrects a description, as the error suggests', () => {
     adopted(onHosts(), folder());
     const program = networks('10.244.0.0/16');
     const [, ...words] = /`kvorum accept (\S+) (--correct) (\S+)`/.exec(changed(program, lock()).text) ?? [];
@@ -118,7 +118,7 @@ describe('kvorum accept --correct', () => {
     [['test', '--correct', 'podSubnetCIDR=1'], 1, 'the lock has no cluster "test"'],
     [['prod', 'test', '--correct', 'podSubnetCIDR=1'], 64, 'the name of one cluster'],
     [['--context', 'prod'], 64, '--context requires --adopt'],
-  ])('%j is refused, and leaves the lock alone', (words, code, message) => {
+  ])('%j is rejected, and the lock is unchanged', (words, code, message) => {
     const before = readFileSync(adopted(onHosts(), folder()), 'utf8');
     expect(correct(...words)).toMatchObject({ code, err: expect.stringContaining(message) });
     expect(readFileSync(lock(), 'utf8')).toBe(before);

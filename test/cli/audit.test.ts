@@ -26,12 +26,12 @@ const anyGroup = file('any-group.yaml', `${HEAD}- level: Metadata\n  resources: 
 const listed = file('listed.yaml', `${QUIET}- level: Metadata\n  verbs: [list]\n`);
 
 describe('kvorum audit check', () => {
-  it('is silent and ends with 0 for a good policy', () => {
+  it('prints nothing and exits with 0 for a valid policy', () => {
     expect(kvorum('check', good)).toEqual({ code: 0, out: '', err: '' });
     expect(kvorum('check', good, '--kubernetes', '1.36', '--deckhouse=1.76')).toEqual({ code: 0, out: '', err: '' });
   });
 
-  it('prints findings with their places and ends with 1', () => {
+  it('prints findings with their positions and exits with 1', () => {
     const { code, err } = kvorum('check', refused);
     expect(code).toBe(1);
     expect(err).toContain(`${refused}:4:10: error KV4005: the level does not exist`);
@@ -39,11 +39,11 @@ describe('kvorum audit check', () => {
     expect(err).toMatch(/1 error, 0 warnings\n$/);
   });
 
-  it('ends with 0 when there are only warnings', () => {
+  it('exits with 0 when there are only warnings', () => {
     expect(kvorum('check', warned)).toMatchObject({ code: 0, err: expect.stringContaining('0 errors, 1 warning') });
   });
 
-  it('gives the verdict of the server alone with --as-server', () => {
+  it("reports only the API server's verdict with --as-server", () => {
     expect(kvorum('check', ignored).code).toBe(1);
     expect(kvorum('check', ignored, '--as-server')).toEqual({ code: 0, out: '', err: '' });
     expect(kvorum('check', refused, '--as-server').code).toBe(1);
@@ -51,7 +51,7 @@ describe('kvorum audit check', () => {
     expect(kvorum('check', anyGroup, '--as-server', '--kubernetes', '1.36').code).toBe(0);
   });
 
-  it('knows what Deckhouse makes of a policy', () => {
+  it('checks how Deckhouse handles a policy', () => {
     expect(kvorum('check', unknown, '--deckhouse', '1.76')).toMatchObject({
       code: 1,
       err: expect.stringContaining('KV3901'),
@@ -67,7 +67,7 @@ describe('kvorum audit check', () => {
     expect(kvorum('check', anyGroup, '--deckhouse', '1.77', '--kubernetes', '1.36').code).toBe(0);
   });
 
-  it('leaves out what is acknowledged, and says when nothing is', () => {
+  it('omits acknowledged findings, and reports an unused acknowledgement', () => {
     expect(kvorum('check', warned, '--acknowledge', 'KV4211=shells are logged elsewhere')).toEqual({
       code: 0,
       out: '',
@@ -79,12 +79,12 @@ describe('kvorum audit check', () => {
     }
   });
 
-  it('warns of a rule that no request matches, which the API server takes', () => {
+  it('warns about a rule that matches no request, which the API server accepts', () => {
     const dead = file('dead.yaml', `${QUIET}- level: None\n  users: ["system:nodes"]\n- level: Metadata\n`);
     expect(kvorum('check', dead)).toMatchObject({ code: 0, err: expect.stringContaining('warning KV4212') });
   });
 
-  it('fails for warnings when it is told to', () => {
+  it('fails on warnings if requested', () => {
     expect(kvorum('check', warned, '--level', 'warning').code).toBe(1);
     expect(kvorum('check', warned, '--level', 'error').code).toBe(0);
     expect(kvorum('check', good, '--level', 'warning').code).toBe(0);
@@ -102,13 +102,13 @@ describe('kvorum audit check', () => {
     [['explain', good, '--verb', 'get']],
     [['explain', good, '--verb', 'get', '--resource', 'pods', '--url', '/x']],
     [['explain', good, '--verb', 'get', '--url', '/x', '--namespace', 'a']],
-  ])('ends with 64 for %j', (args) => {
+  ])('exits with 64 for %j', (args) => {
     const { code, err } = kvorum(...args);
     expect(code).toBe(64);
     expect(err).not.toBe('');
   });
 
-  it('gives plain data', () => {
+  it('prints machine-readable output', () => {
     const { code, out, err } = kvorum('check', refused, '--json');
     expect([code, err]).toEqual([1, '']);
     expect(JSON.parse(out)).toEqual([expect.objectContaining({ code: 'KV4005', file: refused, line: 4, column: 10 })]);
@@ -117,7 +117,7 @@ describe('kvorum audit check', () => {
     expect(JSON.parse(kvorum('explain', good, ...request).out)).toMatchObject({ level: 'Metadata', rule: 1, line: 7 });
   });
 
-  it('ends with 1 for a file that cannot be read', () => {
+  it('exits with 1 for a file that cannot be read', () => {
     expect(kvorum('check', '/nowhere.yaml')).toEqual({
       code: 1,
       out: '',
@@ -133,7 +133,7 @@ describe('kvorum audit check', () => {
 });
 
 describe('kvorum audit explain', () => {
-  it('says what is logged, and which rule decides', () => {
+  it('shows what is logged, and which rule matches', () => {
     const shell = [
       '--verb',
       'create',
@@ -159,7 +159,7 @@ describe('kvorum audit explain', () => {
     );
   });
 
-  it('takes a policy as the server does, what it ignores included', () => {
+  it('reads a policy as the server does, including what the server ignores', () => {
     expect(kvorum('explain', ignored, '--verb', 'get', '--resource', 'pods').out).toContain('Metadata');
     expect(kvorum('explain', refused, '--verb', 'get', '--resource', 'pods')).toMatchObject({ code: 1, out: '' });
   });

@@ -35,7 +35,7 @@ function run(...words: readonly string[]): { readonly code: number; readonly out
 
 const written = (): string[] => (existsSync(join(folder, 'ign')) ? readdirSync(join(folder, 'ign')).sort() : []);
 
-it('writes the config of each file into the folder, and makes it', () => {
+it("creates the folder and writes each file's config into it", () => {
   expect(run('-o', 'ign', 'a.bu', 'b.bu')).toEqual({ code: 0, out: '', err: '' });
   expect(written()).toEqual(['a.ign', 'b.ign']);
   expect(readFileSync(join(folder, 'ign/b.ign'), 'utf8')).toContain('data:,b');
@@ -43,7 +43,7 @@ it('writes the config of each file into the folder, and makes it', () => {
   expect(readFileSync(join(folder, 'ign/b.ign'), 'utf8')).toBe(alone.out);
 });
 
-it('prints the reports of all, and writes nothing for those that fail', () => {
+it('prints all reports, and writes nothing for files that fail', () => {
   run('-o', 'ign', 'b.bu', 'c.bu');
   rmSync(join(folder, 'b.bu'));
   writeFileSync(join(folder, 'c.bu'), config('c').replace('/etc/motd', 'etc/motd'));
@@ -64,7 +64,7 @@ it('prints the reports of all, and writes nothing for those that fail', () => {
   expect(readFileSync(join(folder, 'ign/c.ign'), 'utf8')).toContain('data:,c');
 });
 
-it('names the file in the other form of the report', () => {
+it('includes the file name in the other report format', () => {
   const { err } = run('-o', 'ign', 'a.bu', 'warns.bu');
   expect(err).toContain('--> warns.bu:5:');
 });
@@ -83,7 +83,7 @@ it('writes nothing with --check, which needs no folder', () => {
   expect(existsSync(join(folder, 'ign'))).toBe(false);
 });
 
-it('is refused without a folder, and when two configs would have one name', () => {
+it('fails without a folder, or if two configs would have the same name', () => {
   expect(run('a.bu', 'b.bu')).toMatchObject({ code: 2, out: '' });
   writeFileSync(join(folder, 'a.yaml'), config('a'));
   const { code, err } = run('-o', 'ign', 'a.bu', 'b.bu', 'a.yaml');
@@ -92,7 +92,7 @@ it('is refused without a folder, and when two configs would have one name', () =
   expect(existsSync(join(folder, 'ign'))).toBe(false);
 });
 
-it('fails where the folder cannot be made', () => {
+it('fails if the folder cannot be created', () => {
   writeFileSync(join(folder, 'ign'), '');
   expect(run('-o', 'ign', 'a.bu', 'b.bu')).toMatchObject({
     code: 1,
@@ -100,7 +100,7 @@ it('fails where the folder cannot be made', () => {
   });
 });
 
-it('takes a single file as before: -o is the file', () => {
+it('still treats -o as a file for a single input', () => {
   expect(run('-o', 'ign', 'a.bu')).toEqual({ code: 0, out: '', err: '' });
   expect(readFileSync(join(folder, 'ign'), 'utf8')).toContain('data:,a');
 });

@@ -29,17 +29,17 @@ const REFUSED = {
     'that would do is 1.4.0\nError translating config: source config is invalid\n',
 };
 
-it('refuses a config that the image does not read, and names a version that would do', () => {
+it('rejects a config that the image cannot read, and suggests a version', () => {
   expect(run('--ignition', '2.14')).toEqual(REFUSED);
   expect(run('--ignition=2.14', '--compat')).toEqual(REFUSED);
   expect(run('--ignition', '3.3.0').code).toBe(1);
 });
 
-it.each(['2.15', '2.15.0', '2.26.0', '3.4', '3.4.0', '3.7.0-experimental'])('takes it for Ignition %s', (version) => {
+it.each(['2.15', '2.15.0', '2.26.0', '3.4', '3.4.0', '3.7.0-experimental'])('accepts it for Ignition %s', (version) => {
   expect(run('--ignition', version)).toEqual({ code: 0, out: '{"ignition":{"version":"3.4.0"}}\n', err: '' });
 });
 
-it.each(['', '2', '2.x', 'v2.14', '1.5.0', '3.4.1', '2.14\n'])('does not know %j', (version) => {
+it.each(['', '2', '2.x', 'v2.14', '1.5.0', '3.4.1', '2.14\n'])('rejects the unknown value %j', (version) => {
   const { code, err } = run('--ignition', version);
   expect(code).toBe(2);
   expect(err).toContain(`--ignition is a version of Ignition, such as 2.14, or the newest spec that it reads`);

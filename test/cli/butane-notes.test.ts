@@ -31,7 +31,7 @@ function run(...flags: readonly string[]): { readonly code: number; readonly out
 }
 
 describe('notes', () => {
-  it('are printed, and fail nothing', () => {
+  it('are printed, and cause no failure', () => {
     const { code, out, err } = run();
     expect(code).toBe(0);
     expect(out).toContain('"version":"3.4.0"');
@@ -48,7 +48,7 @@ describe('notes', () => {
     expect(err).toContain('Config produced notes and --pedantic was specified\n');
   });
 
-  it('are not there with --compat', () => {
+  it('are omitted with --compat', () => {
     expect(run('--compat', '--strict')).toMatchObject({ code: 0, err: '' });
     expect(run('--compat', '--pedantic')).toMatchObject({ code: 0, err: '' });
   });

@@ -35,11 +35,11 @@ describe('kvorum completion bash', () => {
     // Files, which bash offers itself.
     [['audit', 'check', ''], []],
     [['audit', 'check', '--kubernetes', ''], []],
-  ])('%j leads to %j', (line, words) => {
+  ])('%j completes to %j', (line, words) => {
     expect(offered(...line)).toEqual(words);
   });
 
-  it('knows every command and every option', () => {
+  it('covers every command and every option', () => {
     const first = new Set(ALL.map(([name]) => name.split(' ')[0]));
     expect(offered('')).toEqual([...first]);
     for (const [name, { options }] of ALL) {
@@ -50,6 +50,6 @@ describe('kvorum completion bash', () => {
   });
 });
 
-it('refuses other shells', () => {
+it('rejects other shells', () => {
   expect(kvorum('completion', 'tcsh')).toMatchObject({ code: 64, err: expect.stringContaining('bash, zsh, fish') });
 });

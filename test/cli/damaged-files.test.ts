@@ -40,14 +40,14 @@ test.each([
   ['version: 1.5.0\npasswd:\n  users:\n    - name:\u00a0core\n      shell: x\n', /no-break space/],
   ['version:\u00a01.5.0\npasswd: {}\n', /no-break space/],
   ['version: 1.5.0\npasswd:\n\tusers: []\n', /\^ /],
-])('what nobody sees in YAML is pointed out: %j', (text, said) => {
+])('invisible characters in YAML are pointed out: %j', (text, said) => {
   expect(kvorum('butane', saved('host.bu', `variant: fcos\n${text}`)).err).toMatch(said);
 });
 
 test.each([
   ['latin1', true],
   ['utf8', false],
-] as const)('a merge of a file in %s warns: %s', (encoding, warns) => {
+] as const)('merging a file in %s warns: %s', (encoding, warns) => {
   const config = { ignition: { version: '3.4.0' }, passwd: { users: [{ name: 'a', gecos: 'Jürgen' }] } };
   const file = saved('a.ign', Buffer.from(JSON.stringify(config), encoding));
   const { code, err } = kvorum('ignition', 'merge', file, file);

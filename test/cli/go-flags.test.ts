@@ -13,7 +13,7 @@ function read(...args: readonly string[]): readonly unknown[] {
   return [flags.is('all'), flags.text('file'), flags.text('color'), flags.words];
 }
 
-describe('flags in the way of Go', () => {
+describe('Go-style flags', () => {
   it.each([
     [
       ['-a', 'x'],
@@ -44,7 +44,7 @@ describe('flags in the way of Go', () => {
       [false, undefined, 'b', []],
     ],
     [['-f='], [false, '=', undefined, []]],
-  ])('%j are read', (args, expected) => {
+  ])('%j are parsed', (args, expected) => {
     expect(read(...args)).toEqual(expected);
   });
 
@@ -57,11 +57,11 @@ describe('flags in the way of Go', () => {
     ['-af', "flag needs an argument: 'f' in -f"],
     ['---a', 'bad flag syntax: ---a'],
     ['-a=x', 'invalid argument "x" for "-a, --all" flag: strconv.ParseBool: parsing "x": invalid syntax'],
-  ])('%s is refused', (word, message) => {
+  ])('%s is rejected', (word, message) => {
     expect(() => read(word)).toThrow(new FlagError(message));
   });
 
-  it('of old names are told', () => {
+  it('that are deprecated print a notice', () => {
     const told: string[] = [];
     expect(parseGoFlags(['--old', 'x'], FLAGS, (text) => told.push(text)).text('old')).toBe('x');
     expect(told).toEqual(['Flag --old has been deprecated, say it with a word\n']);

@@ -49,7 +49,7 @@ describe('what a terminal acts upon is escaped', () => {
     expect(err.replaceAll('\r\n', '\n')).not.toMatch(HIDDEN);
   });
 
-  it('and the colours of reports stay', () => {
+  it('and reports keep their colours', () => {
     const { err } = kvorum('butane', '--color=always', butane());
     expect(err).toContain('\u001b[1;33mwarning\u001b[0m[$.\\u001b[31m\\u202e]');
   });

@@ -17,7 +17,7 @@ const ARCHIVE = `vendor/kvorum-${packageVersion()}.tgz`;
 const root = freshFolder();
 const at = (...path: string[]): string => join(root(), ...path);
 
-it('writes a program into a new folder, and says what to do next', () => {
+it('writes a program into a new folder, and prints the next steps', () => {
   const { code, out, err } = kvorum('init', at('Prod Cluster'), '--yes');
   expect([code, err]).toEqual([0, '']);
   expect(Object.keys(textsBelow(at('Prod Cluster'))).sort()).toEqual([
@@ -41,7 +41,7 @@ it.each([
   expect(readdirSync(at('new')).filter((name) => /gitlab|github/.test(name))).toEqual(file === undefined ? [] : [file]);
 });
 
-it('takes a folder in which git has just been started, and none that holds anything else', () => {
+it('accepts a folder with only a new git repository, and rejects other non-empty folders', () => {
   mkdirSync(at('new/.git'), { recursive: true });
   expect(kvorum('init', at('new'), '--yes').code).toBe(0);
   const before = textsBelow(at('new'));
@@ -64,7 +64,7 @@ it.each([
   [['--ssh-key', __filename], 'is not a public SSH key'],
   [['--os', 'flatcar', '--infrastructure', 'yandex'], 'no public Flatcar image'],
   [['other'], 'only one folder can be given'],
-])('refuses %j, and writes nothing', (options, message) => {
+])('rejects %j, and writes nothing', (options, message) => {
   expect(kvorum('init', at('new'), '--yes', ...options)).toMatchObject({
     code: 64,
     out: '',
@@ -73,7 +73,7 @@ it.each([
   expect(readdirSync(root())).toEqual([]);
 });
 
-it('asks for what no option says', () => {
+it('prompts for values that no option sets', () => {
   const ask = jest.fn<string, Parameters<Ask>>((_, usual, choices) =>
     usual === '3' ? '5' : _.includes('SSH key') ? 'later' : (choices?.at(-1) ?? usual),
   );
@@ -100,13 +100,13 @@ describe('the SSH key', () => {
     expect(program()).toContain('const sshPublicKey = SSH_KEY_PLACEHOLDER;');
   });
 
-  it('comes from a file as Windows saves it, and stays a string', () => {
+  it('is read from a file saved on Windows, and stays a string', () => {
     writeFileSync(at('id.pub'), `\ufeff${KEY}\r\n`);
     kvorum('init', at('new'), '--yes', '--infrastructure', 'libvirt', '--ssh-key', at('id.pub'));
     expect(program()).toContain(LITERAL);
   });
 
-  it('is asked for again after a private key', () => {
+  it('is prompted for again after a private key is entered', () => {
     writeFileSync(at('id'), '-----BEGIN OPENSSH PRIVATE KEY-----\nsecret\n');
     writeFileSync(at('id.pub'), KEY);
     const ask = jest.fn().mockReturnValueOnce(at('id')).mockReturnValueOnce(at('id.pub'));
@@ -117,7 +117,7 @@ describe('the SSH key', () => {
   });
 });
 
-it('asks nothing where nobody can answer', () => {
+it('does not prompt when not interactive', () => {
   // Neither jest nor CI is a terminal.
   expect(kvorum('init', at('new')).code).toBe(0);
 });
@@ -134,6 +134,6 @@ it.each([
   ['22.18.0', 'archived'],
   ['22.19.0', 'npm:cdktn@^0.24.0'],
   ['24.0.0', 'npm:cdktn@^0.24.0'],
-])('on Node %s, the cdktf of a new program is %s', (node, version) => {
+])("on Node %s, a new program's cdktf is %s", (node, version) => {
   expect(terraformPackages(node, { cdktf: 'archived' }).cdktf).toBe(version);
 });

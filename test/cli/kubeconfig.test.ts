@@ -59,7 +59,7 @@ const run = (distribution: string, ...args: readonly string[]) =>
 const written = () => load(readFileSync(at('kube/config'), 'utf8'));
 const withServer = (server: string) => ({ clusters: [{ cluster: { server, 'tls-server-name': 'kubernetes' } }] });
 
-it('takes the credentials from a master that answers, and the virtual IP', () => {
+it('takes the credentials from a reachable master, and uses the virtual IP', () => {
   master('10.77.0.12');
   const { code, out, err } = run('kubeadm');
   expect([code, err, out.split('\n')[1]]).toEqual([0, '', `export KUBECONFIG=${at('kube/config')}`]);
@@ -77,7 +77,7 @@ it('falls back to a single master, with a warning', () => {
   expect(written()).toMatchObject(withServer('https://10.77.0.13:6443'));
 });
 
-it('says that it has not checked the address without kubectl', () => {
+it('reports that the address is unchecked without kubectl', () => {
   master('10.77.0.11');
   rmSync(at('bin/kubectl'));
   expect(run('kubeadm')).toMatchObject({ code: 0, err: expect.stringContaining('was not checked') });

@@ -101,7 +101,7 @@ describe('the plan after an update', () => {
     expect(kvorum('accept', '--adopt', '--output', synth(pods(100))).code).toBe(0);
   });
 
-  it('marks what the same files write differently, in every form', () => {
+  it('marks output that differs for the same source files, in every format', () => {
     const earlier = synth(pods(100));
     expect(planOf(pods(110))).not.toContain('not by you');
     update();
@@ -119,7 +119,7 @@ describe('the plan after an update', () => {
     expect(planOf(pods(110))).toContain('may come from the update');
   });
 
-  it('marks nothing in the output of files that were taken back since', () => {
+  it('marks nothing in the output of files that have since been reverted', () => {
     update();
     track({ 'policies/audit.yaml': 'b' });
     const output = synth(pods(110));
@@ -165,7 +165,7 @@ describe('the plan with a lock of format 1, which has no digest of the program',
     git('commit', '-qm', 'Update');
   }
 
-  it('marks the rows if the files are those of the commit of the lock, and has no rows for new fields', () => {
+  it("marks the rows if the files match the lock's commit, and has no rows for new fields", () => {
     commitLock();
     const { code, out } = planOf();
     expect([code, out]).toEqual([

@@ -29,32 +29,32 @@ function written(program: (app: ClusterApp) => void): Pick<ChangeResult, 'app'> 
 }
 
 describe('kvorum plan', () => {
-  it('says how to begin without a lock', () => {
+  it('explains how to start without a lock', () => {
     const { code, err } = plan(lockOf(), written(onHosts()));
     expect([code, err]).toEqual([1, expect.stringMatching(/run `npx kvorum accept --adopt .*` to create it/)]);
   });
 
-  it('says that nothing was synthesized', () => {
+  it('reports that nothing was synthesized', () => {
     const lock = adopted(onHosts(), folder());
     const { code, err } = kvorum('plan', '--lock', lock, '--output', join(folder(), 'nothing'));
     expect([code, err]).toEqual([1, expect.stringContaining('holds no clusters: run the program first')]);
   });
 
-  it('knows the clusters by name', () => {
+  it('selects clusters by name', () => {
     const lock = adopted(onHosts(), folder());
     const result = changed(onHosts({ group: { labels: { tier: 'db' } } }), lock);
     expect(plan(lock, result, 'prod').code).toBe(2);
     expect(plan(lock, result, 'prd').err).toContain('the program has no cluster "prd"; it has prod');
   });
 
-  it('is a table for a merge request', () => {
+  it('prints a table for a merge request', () => {
     const lock = adopted(onHosts(), folder());
     const { out } = plan(lock, changed(onHosts({ masters: 1 }), lock), '--markdown');
     expect(out).toContain('### prod (Deckhouse 1.76, 3 masters)');
     expect(out).toContain('| \\> masters | 3 -\\> 1 | needs a runbook: scale-masters; spare members 1 -\\> 0 |');
   });
 
-  it('ends with what to do next', () => {
+  it('ends with the next steps', () => {
     const lock = adopted(onHosts(), folder());
     const next = (program: Program): string => {
       const { app, text } = changed(program, lock);
@@ -77,7 +77,7 @@ describe('kvorum plan', () => {
     expect(next(onHosts({ masters: 1, deckhouse: both }))).toContain('make these changes one at a time');
   });
 
-  it('tells apart what an update of the library writes otherwise', () => {
+  it('separates the changes caused by a library update', () => {
     const lock = adopted(onHosts(), folder());
     const labelled = onHosts({ group: { labels: { tier: 'db' } } });
     expect(changed(labelled, lock).text).not.toContain('update');
@@ -92,26 +92,26 @@ describe('kvorum plan', () => {
     );
   });
 
-  it('divides no plan by a commit where it does not run the program', () => {
+  it('rejects --since with a commit if it does not run the program', () => {
     const lock = adopted(onHosts(), folder());
     expect(plan(lock, changed(onHosts(), lock), '--since', 'main').err).toContain('--since requires an output folder');
   });
 
-  it('is JSON for programs', () => {
+  it('prints JSON', () => {
     const lock = adopted(onHosts(), folder());
     const { out } = plan(lock, changed(onHosts({ masters: 1 }), lock), '--json');
     const [cluster] = JSON.parse(out) as [{ changes: object[] }];
     expect(cluster.changes[0]).toMatchObject({ subject: 'masters', before: 3, after: 1, runbook: 'scale-masters' });
   });
 
-  it('refuses a synth that saw another lock', () => {
+  it('rejects a synth made with another lock', () => {
     const lock = adopted(onHosts(), folder());
     const result = changed(onHosts({ masters: 1 }), lock);
     edit(lock, (text) => text.replace('"masters": 3', '"masters": 5'));
     expect(plan(lock, result).err).toContain('the lock has changed since prod was synthesized: run the program again');
   });
 
-  it('says the same twice', () => {
+  it('prints the same output twice', () => {
     const lock = adopted(onHosts(), folder());
     const texts = [1, 2].map(() => {
       const { app, text } = changed(onHosts({ masters: 1 }), lock);
@@ -123,7 +123,7 @@ describe('kvorum plan', () => {
 });
 
 describe('kvorum accept', () => {
-  it('says what it has recorded, and what to do then', () => {
+  it('prints what it recorded, and the next steps', () => {
     const lock = adopted(onHosts(), folder());
     const change = changed(onHosts({ masters: 1 }), lock);
     expect(accept(lock, change, '--by-hand', 'done')).toMatchObject({
@@ -138,20 +138,20 @@ describe('kvorum accept', () => {
     });
   });
 
-  it('does not take over clusters by chance', () => {
+  it('does not adopt clusters implicitly', () => {
     const lock = lockOf();
     expect(accept(lock, written(onHosts())).err).toContain('to create it from the running clusters');
     expect(existsSync(lock)).toBe(false);
   });
 
-  it('moves the lock for an ordinary change', () => {
+  it('updates the lock for an ordinary change', () => {
     const lock = adopted(onHosts(), folder());
     const program = onHosts({ group: { labels: { tier: 'db' } } });
     expect(accept(lock, changed(program, lock)).code).toBe(0);
     expect(changed(program, lock).code).toBe(0);
   });
 
-  it('does not take the lock back to an output from before it', () => {
+  it('does not revert the lock to an older output', () => {
     const first = written(onHosts());
     const lock = adopted(onHosts({ group: { labels: { tier: 'db' } } }), folder());
     const before = process.cwd();
@@ -171,7 +171,7 @@ describe('kvorum accept', () => {
     }
   });
 
-  it('wants the journal of the runbook, with the hash of the plan', () => {
+  it("requires the runbook's journal, with the plan's hash", () => {
     const lock = adopted(ofKubeadm(1), folder());
     const before = readFileSync(lock, 'utf8');
     const result = changed(ofKubeadm(), lock);
@@ -189,7 +189,7 @@ describe('kvorum accept', () => {
     expect(changed(ofKubeadm(), lock).code).toBe(0);
   });
 
-  it('takes a journal once: the same change may come again', () => {
+  it('uses a journal only once, because the same change may recur', () => {
     const lock = adopted(ofKubeadm(1), folder());
     const result = changed(ofKubeadm(), lock);
     const { runbooks } = JSON.parse(outputOf(result.app, 'lab/plan.json')) as { runbooks: Record<string, string> };
@@ -201,7 +201,7 @@ describe('kvorum accept', () => {
     expect(accept(lock, result).err).toContain('apply it first');
   });
 
-  it('keeps the reason of what was done by hand', () => {
+  it('records the reason for a manual change', () => {
     const lock = adopted(ofKubeadm(), folder());
     const program = ofKubeadm(3, { encryption: 'none' });
     const result = changed(program, lock);
@@ -212,7 +212,7 @@ describe('kvorum accept', () => {
     expect(changed(program, lock).code).toBe(0);
   });
 
-  it('refuses two runbooks at once', () => {
+  it('rejects two runbooks at once', () => {
     const lock = adopted(onHosts({ deckhouse: { install: { kubernetesVersion: '1.32' } } }), folder());
     const result = changed(onHosts({ masters: 1, deckhouse: { install: { kubernetesVersion: '1.33' } } }), lock);
     expect(accept(lock, result).err).toContain('make these changes one at a time');
@@ -227,7 +227,7 @@ describe('kvorum accept', () => {
     expect(JSON.parse(readFileSync(lock, 'utf8'))).toEqual({ version: 2, clusters: {} });
   });
 
-  it('waits for nobody who is gone, and stops for somebody at work', () => {
+  it('ignores a dead accept process, and stops for a running one', () => {
     const lock = adopted(onHosts(), folder());
     const result = changed(onHosts(), lock);
     writeFileSync(`${lock}.accepting`, `${process.pid}`);
@@ -237,7 +237,7 @@ describe('kvorum accept', () => {
     expect(existsSync(`${lock}.accepting`)).toBe(false);
   });
 
-  it('loses nothing that a colleague has written with a later release', () => {
+  it('loses nothing that a later release has written', () => {
     const lock = adopted(onHosts(), folder());
     edit(lock, (text) => text.replace('"masters": 3,', '"masters": 3, "zones": ["a"],'));
     const before = readFileSync(lock, 'utf8');
@@ -247,7 +247,7 @@ describe('kvorum accept', () => {
     expect(readFileSync(lock, 'utf8')).toBe(before);
   });
 
-  it('leaves the lock alone that it cannot read', () => {
+  it('does not modify a lock that it cannot read', () => {
     const lock = lockOf();
     const result = written(onHosts());
     writeFileSync(lock, '{');
@@ -261,14 +261,14 @@ describe('kvorum accept', () => {
   });
 });
 
-describe('a cluster with another name', () => {
-  it('is a new one, and the old one is missed', () => {
+describe('a renamed cluster', () => {
+  it('is treated as new, and the old one is reported as missing', () => {
     const lock = adopted(onHosts(), folder());
     const { text } = changed(onHosts({ id: 'production' }), lock);
     expect(text).toContain('the lock does not know production');
   });
 
-  it('is the same one where the program says so', () => {
+  it('is the same cluster if the program declares the rename', () => {
     const lock = adopted(onHosts(), folder());
     const { text, code } = changed(
       onHosts({ id: 'production', masters: 1, cluster: { moved: { prod: 'production' } } }),
@@ -279,7 +279,7 @@ describe('a cluster with another name', () => {
 });
 
 describe('kvorum verify', () => {
-  it('never says that all is well where nobody could be asked', () => {
+  it('never reports success if nothing could be checked', () => {
     const { app } = written(onHosts({ cluster: { runbooks: false } }));
     const { code, err } = kvorum('verify', '--output', app.kvorumOutdir);
     expect([code, err]).toEqual([5, expect.stringContaining('so it cannot be checked')]);

@@ -15,14 +15,14 @@ describe('kvorum explain', () => {
     expect(kvorum('explain', 'KV2501').out).toContain("Findings.of(scope).acknowledge('KV2501', 'reason')");
   });
 
-  it('takes several codes, in lower case as well', () => {
+  it('accepts several codes, also in lower case', () => {
     const { code, out } = kvorum('explain', 'kv1001', 'KV1002');
     expect(code).toBe(0);
     expect(out).toContain('KV1001 (error)');
     expect(out).toContain('KV1002 (error)');
   });
 
-  it('takes the number alone, and gives plain data', () => {
+  it('accepts the bare number, and prints machine-readable output', () => {
     expect(kvorum('explain', '2001')).toEqual(kvorum('explain', 'KV2001'));
     const { code, out } = kvorum('explain', '2001', '--json');
     expect(code).toBe(0);
@@ -32,7 +32,7 @@ describe('kvorum explain', () => {
     expect((JSON.parse(kvorum('explain', '--json').out) as unknown[]).length).toBeGreaterThan(80);
   });
 
-  test('says of a code that went what there is in its place', () => {
+  test('shows the replacement for a retired code', () => {
     expect(kvorum('explain', 'KV3824')).toMatchObject({
       code: 0,
       out: expect.stringMatching(/^KV3824 \(retired\): a node configuration does not say(.|\n)*KV3826/),
@@ -50,7 +50,7 @@ describe('kvorum explain', () => {
     expect([...lines].sort()).toEqual(lines);
   });
 
-  it('ends with 1 for a code that does not exist, and names a near one', () => {
+  it('exits with 1 for an unknown code, and suggests a similar one', () => {
     expect(kvorum('explain', 'KV2502x')).toMatchObject({
       code: 1,
       err: expect.stringContaining('did you mean KV2502?'),
@@ -64,7 +64,7 @@ describe('kvorum explain', () => {
 });
 
 describe('kvorum', () => {
-  it('ends with 64 for words that it does not take', () => {
+  it('exits with 64 for unknown arguments', () => {
     expect(kvorum()).toMatchObject({ code: 64, out: '', err: expect.stringContaining('Commands:') });
     expect(kvorum('frobnicate').code).toBe(64);
     expect(kvorum('--nothing')).toMatchObject({ code: 64, err: expect.stringContaining('Usage') });
@@ -79,14 +79,14 @@ describe('kvorum', () => {
     [['audit', 'check', '--wrong', 'x'], 'audit check has no option --wrong\n'],
     [['init', '--masters', '4'], '--masters is one of 1, 3, 5, 7, not "4"'],
     [['__proto__'], 'there is no command "__proto__"'],
-  ])('says what is wrong with %j', (words, message) => {
+  ])('explains what is wrong with %j', (words, message) => {
     const { code, out, err } = kvorum(...words);
     expect([code, out]).toEqual([64, '']);
     expect(err).toContain(`kvorum: ${message}`);
     expect(err).toContain('Usage: kvorum ');
   });
 
-  it.each([['help'], ['--help'], ['-h']])('%s gives all commands, and more about one', (word) => {
+  it.each([['help'], ['--help'], ['-h']])('%s lists all commands, or details for one', (word) => {
     expect(kvorum(word)).toMatchObject({ code: 0, err: '', out: expect.stringContaining('  audit check FILE ') });
     const more = kvorum(word, 'audit', 'check');
     expect(more).toMatchObject({ code: 0, out: expect.stringContaining('Usage: kvorum audit check FILE') });

@@ -22,7 +22,7 @@ function lab(...options: readonly string[]): string {
 }
 
 describe('kvorum secrets init', () => {
-  it('makes everything that a cluster needs, for its owner alone', () => {
+  it('creates everything that a cluster needs, readable only by the owner', () => {
     const folder = lab();
     expect(Object.keys(textsBelow(folder)).sort()).toEqual(FILES);
     expect(new Set(Object.values(modesBelow(folder)))).toEqual(new Set(['0600']));
@@ -31,7 +31,7 @@ describe('kvorum secrets init', () => {
     expect(kvorum('secrets', 'check', folder)).toMatchObject({ code: 0, err: '' });
   });
 
-  it('names the CAs as kubeadm does, and gives them ten years', () => {
+  it('names the CAs as kubeadm does, and makes them valid for ten years', () => {
     const texts = textsBelow(lab());
     const certificates = FILES.filter((file) => file.endsWith('.crt')).map((file) => new X509Certificate(texts[file]!));
     expect(certificates.map(({ subject }) => subject)).toEqual(['CN=kubernetes', 'CN=etcd-ca', 'CN=front-proxy-ca']);
@@ -43,14 +43,14 @@ describe('kvorum secrets init', () => {
   it.each([
     ['ECDSA-P384', 'ec'],
     ['RSA-2048', 'rsa'],
-  ])('makes keys of %s', (algorithm, type) => {
+  ])('creates keys of type %s', (algorithm, type) => {
     const folder = lab('--algorithm', algorithm);
     const certificate = new X509Certificate(textsBelow(folder)['pki/ca.crt']!);
     expect(certificate.publicKey.asymmetricKeyType).toBe(type);
     expect(kvorum('secrets', 'check', folder).code).toBe(0);
   });
 
-  it('leaves the folder of a later release alone, and so does a program', () => {
+  it("does not touch a later release's folder, and neither does a program", () => {
     const folder = lab();
     rmSync(join(folder, 'bootstrap-token'));
     writeFileSync(join(folder, 'format'), '2\n');
@@ -82,7 +82,7 @@ describe('kvorum secrets init', () => {
     expect(textsBelow(folder)).toEqual(before);
   });
 
-  it('goes on where a run was cut, wherever that was', () => {
+  it('resumes a run that was interrupted at any point', () => {
     const folder = join(root(), 'lab');
     const order = kvorum('secrets', 'init', folder)
       .out.split('\n')
@@ -97,7 +97,7 @@ describe('kvorum secrets init', () => {
     }
   });
 
-  it('makes no new key for a certificate that is there', () => {
+  it('creates no new key for an existing certificate', () => {
     const folder = lab();
     rmSync(join(folder, 'pki/etcd/ca.key'));
     rmSync(join(folder, 'bootstrap-token'));
@@ -108,7 +108,7 @@ describe('kvorum secrets init', () => {
     expect(textsBelow(folder)).toEqual(before);
   });
 
-  it('makes no new key for Secrets that another one has encrypted', () => {
+  it('creates no new key for Secrets that were encrypted with another one', () => {
     const folder = lab();
     rmSync(join(folder, 'encryption-key'));
     rmSync(join(folder, 'bootstrap-token'));
@@ -125,14 +125,14 @@ describe('kvorum secrets init', () => {
     expect(kvorum('secrets', 'check', folder)).toMatchObject({ code: 0, err: '' });
   });
 
-  it('makes one beside the CAs of a company', () => {
+  it("creates the encryption key if only a company's CAs exist", () => {
     const folder = lab();
     for (const file of ['encryption-key', 'bootstrap-token', 'pki/sa.key', 'pki/sa.pub']) rmSync(join(folder, file));
     expect(kvorum('secrets', 'init', folder)).toMatchObject({ code: 0, err: '' });
     expect(Object.keys(textsBelow(folder)).sort()).toEqual(FILES);
   });
 
-  it('takes no folder that serves something else', () => {
+  it('rejects a folder that is used for something else', () => {
     writeFileSync(join(root(), 'main.ts'), '');
     chmodSync(root(), 0o755);
     expect(kvorum('secrets', 'init', root())).toMatchObject({
@@ -142,7 +142,7 @@ describe('kvorum secrets init', () => {
     expect(textsBelow(root())).toEqual({ 'main.ts': '' });
   });
 
-  it('writes through no link', () => {
+  it('does not write through symlinks', () => {
     const folder = join(root(), 'lab');
     mkdirSync(folder);
     symlinkSync(join(root(), 'elsewhere'), join(folder, 'bootstrap-token'));
@@ -150,7 +150,7 @@ describe('kvorum secrets init', () => {
     expect(existsSync(join(root(), 'elsewhere'))).toBe(false);
   });
 
-  it('says when git would take them', () => {
+  it('warns if git does not ignore the secrets', () => {
     mkdirSync(join(root(), '.git'));
     const folder = join(root(), 'lab');
     const open = `kvorum: git does not ignore ${folder}: add it to .gitignore\n`;
@@ -169,13 +169,13 @@ describe('kvorum secrets check', () => {
   const change = (folder: string, file: string, text: string): void =>
     writeFileSync(join(folder, file), text, { mode: 0o600 });
 
-  it('says what is there, and until when', () => {
+  it('lists the secrets and their expiry dates', () => {
     const { out } = kvorum('secrets', 'check', lab());
     expect(out).toMatch(/^ok {5}pki\/ca\.crt {14}CN=kubernetes, until 20\d\d-\d\d-\d\d$/m);
     expect(out.trim().split('\n')).toHaveLength(FILES.length);
   });
 
-  it('finds what is missing or spoilt', () => {
+  it('finds missing or damaged files', () => {
     const folder = lab();
     rmSync(join(folder, 'pki/sa.key'));
     change(folder, 'bootstrap-token', 'abcdef.0123\n');
@@ -189,7 +189,7 @@ describe('kvorum secrets check', () => {
     ]);
   });
 
-  it('finds a key of another certificate, and a CA that serves twice', () => {
+  it('finds a key that belongs to another certificate, and a CA that is used twice', () => {
     const folder = lab();
     renameSync(join(folder, 'pki/front-proxy-ca.key'), join(folder, 'pki/etcd/ca.key'));
     const { 'pki/ca.crt': certificate = '', 'pki/ca.key': key = '' } = textsBelow(folder);
@@ -215,14 +215,14 @@ describe('kvorum secrets check', () => {
     now.mockRestore();
   });
 
-  it('gives plain data', () => {
+  it('prints machine-readable output', () => {
     const { code, out } = kvorum('secrets', 'check', lab(), '--json');
     expect(code).toBe(0);
     expect((JSON.parse(out) as { readonly file: string }[]).map(({ file }) => file).sort()).toEqual(FILES);
     expect(kvorum('secrets', 'check', join(root(), 'none'), '--json').code).toBe(1);
   });
 
-  it('finds everything missing in a folder that is not there', () => {
+  it('reports everything as missing if the folder does not exist', () => {
     expect(faults(join(root(), 'none'))).toHaveLength(FILES.length);
   });
 });
@@ -235,6 +235,6 @@ it.each([
   [['init', 'a', '--algorithm', 'DSA'], '--algorithm is one of ECDSA-P256, '],
   [['check', 'a', '--algorithm', 'RSA-2048'], 'secrets check has no option --algorithm'],
   [['check', 'a', '--frob'], 'secrets check has no option --frob'],
-])('refuses the words %j', (words, message) => {
+])('rejects the arguments %j', (words, message) => {
   expect(kvorum('secrets', ...words)).toMatchObject({ code: 64, out: '', err: expect.stringContaining(message) });
 });

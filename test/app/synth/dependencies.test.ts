@@ -22,7 +22,7 @@ function order(app: App): string[] {
 }
 
 describe('chains', () => {
-  test('of charts are ordered, however long, and no slower per chart', () => {
+  test('of charts are ordered in linear time, however long', () => {
     const app = newApp();
     let before: Chart | undefined;
     for (let i = 0; i < 400; i++) {
@@ -36,7 +36,7 @@ describe('chains', () => {
     expect(app.charts[0]!.node.id).toBe('c399');
   });
 
-  test('of 20000 objects in one chart do not fill the stack', () => {
+  test('of 20000 objects in one chart do not overflow the stack', () => {
     const app = newApp();
     const chart = new Chart(app, 'c');
     const objects = Array.from(
@@ -75,8 +75,8 @@ describe('chains', () => {
   });
 });
 
-describe('a circle is refused and named', () => {
-  test('between charts, with the dependencies between their objects that cause it', () => {
+describe('a cycle is rejected and reported', () => {
+  test('between charts, with the object dependencies that cause it', () => {
     const app = newApp();
     const [a, b, c] = ['a', 'b', 'c'].map((id) => new Chart(app, id)) as [Chart, Chart, Chart];
     const [inA, inB, inC] = [configMap(a, 'x'), configMap(b, 'y'), configMap(c, 'z')];
@@ -100,7 +100,7 @@ describe('a circle is refused and named', () => {
     expect(errorOf(() => app.synth()).message).toContain('prod/x => prod/y => prod/x');
   });
 
-  test('between groups of objects, where no two objects were named', () => {
+  test('between groups of objects, without a direct dependency between objects', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     const group = new Construct(chart, 'group');
@@ -118,7 +118,7 @@ describe('a circle is refused and named', () => {
     expect(errorOf(() => app.synth()).message).toContain('KV1502 [prod/x]: it depends on itself');
   });
 
-  test('without delay, when ten thousand objects each depend on their own chart', () => {
+  test('quickly, when ten thousand objects each depend on their own chart', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     for (let i = 0; i < 10_000; i++)
@@ -126,7 +126,7 @@ describe('a circle is refused and named', () => {
     expect(codesOf(() => app.charts)).toEqual(['KV1502']);
   });
 
-  test('but an object may depend on a scope of its own when nothing there depends on the object', () => {
+  test('but an object may depend on its own scope if nothing there depends on the object', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     const last = configMap(chart, 'last');
@@ -136,7 +136,7 @@ describe('a circle is refused and named', () => {
   });
 });
 
-describe('a dependency is refused', () => {
+describe('a dependency is rejected', () => {
   test('on a construct of another app', () => {
     const app = newApp();
     const other = configMap(new Chart(new App(), 'elsewhere'), 'x');
@@ -146,7 +146,7 @@ describe('a dependency is refused', () => {
     expect(error.message).toContain('elsewhere/x');
   });
 
-  test('on something that is no construct', () => {
+  test('on something that is not a construct', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'y').node.addDependency({});
     configMap(app.node.findChild('prod') as Chart, 'z').node.addDependency(undefined as never);

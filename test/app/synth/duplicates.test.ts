@@ -26,8 +26,8 @@ function object(
   return new ApiObject(chart, id, { apiVersion, kind, metadata: { name, namespace } });
 }
 
-describe('two objects of one kind, namespace and name', () => {
-  test('are refused wherever they stand, and both are named', () => {
+describe('two objects with the same kind, namespace and name', () => {
+  test('are rejected anywhere in the tree, and both are reported', () => {
     const app = newApp();
     configMap(new Chart(app, 'one'), 'settings');
     configMap(new Chart(app, 'two'), 'settings');
@@ -37,7 +37,7 @@ describe('two objects of one kind, namespace and name', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('are refused across versions of one group, and after patches', () => {
+  test('are rejected across versions of one group, and after patches', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     object(chart, 'a', 'apps/v1', 'Deployment', 'web', 'x');
@@ -45,7 +45,7 @@ describe('two objects of one kind, namespace and name', () => {
     expect(codesOf(() => app.synth())).toEqual(['KV1504']);
   });
 
-  test('may be accepted by whoever applies them to different clusters', () => {
+  test('can be acknowledged if they go to different clusters', () => {
     const app = newApp();
     configMap(new Chart(app, 'one'), 'settings');
     const two = new Chart(app, 'two');
@@ -55,7 +55,7 @@ describe('two objects of one kind, namespace and name', () => {
     expect(entriesOf(join(folder(), 'dist'))).toEqual(['one.k8s.yaml', 'two.k8s.yaml']);
   });
 
-  test('are not the same when group, kind, namespace or name differ, or when the cluster makes the name', () => {
+  test('are not duplicates if group, kind, namespace or name differ, or the name is generated', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     object(chart, 'a', 'v1', 'Service', 'web');
@@ -74,11 +74,11 @@ describe('two objects of one kind, namespace and name', () => {
   });
 });
 
-describe('two files of one path', () => {
+describe('two files with the same path', () => {
   const file = (app: ClusterApp, id: string, path: string): OutputFile =>
     new OutputFile(app, id, { path, content: id });
 
-  test('are refused, and both are named', () => {
+  test('are rejected, and both are reported', () => {
     const app = newApp();
     file(app, 'a', 'prod/config.yml');
     file(app, 'b', 'prod/config.yml');
@@ -88,7 +88,7 @@ describe('two files of one path', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('are refused when they differ by case, or by the way to write an accent', () => {
+  test('are rejected if they differ only by case or Unicode normalization', () => {
     const app = newApp();
     file(app, 'a', 'Prod/config.yml');
     file(app, 'b', 'prod/Config.yml');
@@ -97,7 +97,7 @@ describe('two files of one path', () => {
     expect(errorOf(() => app.synth()).all.map((e) => e.path)).toEqual(['b', 'd']);
   });
 
-  test('are refused when one is a folder of the other', () => {
+  test('are rejected if one is a parent folder of the other', () => {
     const app = newApp();
     file(app, 'a', 'prod');
     file(app, 'b', 'prod/config.yml');
@@ -105,7 +105,7 @@ describe('two files of one path', () => {
     expect([error.code, error.path]).toEqual(['KV1505', 'a']);
   });
 
-  test('are refused for the files of the app itself', () => {
+  test("are rejected for the app's own files", () => {
     const app = newApp();
     file(app, 'a', 'report.json');
     file(app, 'b', '.written.json');
@@ -115,7 +115,7 @@ describe('two files of one path', () => {
     expect(all[0]!.message).toContain('KV1505 [a]: the path report.json is also taken by the app itself');
   });
 
-  test('are refused for objects that cdk8s would let overwrite each other', () => {
+  test('are rejected for objects that would overwrite each other in cdk8s', () => {
     const app = newApp(YamlOutputType.FILE_PER_RESOURCE);
     const chart = new Chart(app, 'prod');
     object(chart, 'a', 'v1', 'Service', 'web', 'x');
@@ -123,14 +123,14 @@ describe('two files of one path', () => {
     expect(codesOf(() => app.synth())).toEqual(['KV1505']);
   });
 
-  test('are refused when an extension leads out of the folder', () => {
+  test('are rejected if a file extension escapes the folder', () => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist'), outputFileExtension: '/../../../x.yaml' });
     configMap(new Chart(app, 'prod'), 'x');
     expect(codesOf(() => app.synth())).toEqual(['KV1401']);
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('are not the same in different folders', () => {
+  test('do not conflict in different folders', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'x');
     file(app, 'a', 'prod.k8s.yaml');

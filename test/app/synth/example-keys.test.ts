@@ -30,6 +30,6 @@ it.each(EXAMPLE_SSH_KEYS)('%s gets a warning, whatever its comment', (key) => {
   expect(synth(realApp(), `${key} mine`)).toContain('warning KV1581');
 });
 
-it('another key gets none', () => {
+it('another key gets no warning', () => {
   expect(synth(realApp(), SSH_KEY_PLACEHOLDER.replace('000 ', '001 '))).not.toContain('KV158');
 });

@@ -64,10 +64,10 @@ it.each<[string, (chart: Chart) => unknown, string]>([
       }),
     'KV1206 spec.additionalLabels key',
   ],
-])('the key __proto__ in %s is not dropped without a word', (_, make, fault) => {
+])('the key __proto__ in %s is not dropped silently', (_, make, fault) => {
   expect(faultsOf(make)).toEqual([fault]);
 });
 
-test('whole characters are written', () => {
+test('complete surrogate pairs are written', () => {
   expect(faultsOf(configMap({ data: { a: '😀', __proto: 'ü' } }))).toEqual([]);
 });

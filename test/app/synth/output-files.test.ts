@@ -22,7 +22,7 @@ describe('under an app that is not a ClusterApp', () => {
     ['Testing.app()', () => Testing.app()],
     ['cdktf.App', () => new CdktfApp({ outdir: at('cdktf.out') })],
     ['a construct', () => new Construct(undefined as never, '')],
-  ])('%s: the files are written where they are asked for, and old ones removed', (_, make) => {
+  ])('%s: files are written to the requested folder, and old ones are removed', (_, make) => {
     const root = make();
     new OutputFile(root, 'a', { path: 'prod/a', content: 'one' });
     new OutputFile(root, 'b', { path: 'run.sh', content: FileContent.lazy(() => 'late'), mode: 0o755 });
@@ -34,7 +34,7 @@ describe('under an app that is not a ClusterApp', () => {
     expect(entriesOf(at('out'))).toEqual(['.written.json', 'run.sh']);
   });
 
-  test('a secret is refused, because nothing keeps it, and nothing is written', () => {
+  test('a secret is rejected because it cannot be protected, and nothing is written', () => {
     const root = new App({ outdir: at('dist') });
     new OutputFile(root, 'a', { path: 'a', content: 'one' });
     new OutputFile(root, 'key', { path: 'key', content: SecretValue.unsafePlainText('hunter2') });
@@ -47,7 +47,7 @@ describe('under an app that is not a ClusterApp', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('twins and folders that cannot be are refused as in ClusterApp', () => {
+  test('duplicate paths and invalid folders are rejected as in ClusterApp', () => {
     const root = new App({ outdir: at('dist') });
     new OutputFile(root, 'a', { path: 'a', content: '' });
     new OutputFile(root, 'b', { path: 'A', content: '' });
@@ -67,7 +67,7 @@ describe('the content of an output file', () => {
     return error;
   }
 
-  test('that cannot be made is an error at the file', () => {
+  test('that cannot be produced is an error at the file', () => {
     const error = run(
       FileContent.lazy(() => {
         throw new Error('no hosts');
@@ -76,7 +76,7 @@ describe('the content of an output file', () => {
     expect([error.code, error.path, error.message]).toEqual(['KV1530', 'file', expect.stringContaining('no hosts')]);
   });
 
-  test('that is refused keeps its code and gets the path of the file', () => {
+  test("that is rejected keeps its code and gets the file's path", () => {
     const refused = new KvorumError(CORE.badIp, undefined, { message: 'not an address' });
     const error = run(
       FileContent.lazy(() => {
@@ -86,13 +86,13 @@ describe('the content of an output file', () => {
     expect([error.code, error.path]).toEqual(['KV1301', 'file']);
   });
 
-  test('that turns out to be something else is an error at the file', () => {
+  test('that has the wrong type is an error at the file', () => {
     expect(run(FileContent.lazy(() => 7 as never)).code).toBe('KV1403');
     expect(run(FileContent.lazy(() => undefined as never)).code).toBe('KV1403');
     expect(run(FileContent.lazy(() => Lazy.any({ produce: () => '' }) as never)).code).toBe('KV1403');
   });
 
-  test('is made when everything else is known', () => {
+  test('is produced after everything else is resolved', () => {
     const app = new ClusterApp({ outdir: at('dist') });
     const chart = new Chart(app, 'prod');
     new OutputFile(chart, 'names', {

@@ -72,7 +72,7 @@ function platform(app: App): void {
   job.node.addDependency(new DependencyGroup(settings, group));
 }
 
-test('a random program gives the bytes of cdk8s, in its order, wherever cdk8s finishes with all of its objects', () => {
+test('a random program gives the same bytes and order as cdk8s, whenever cdk8s writes all of its objects', () => {
   let compared = 0;
   let circular = 0;
   fc.assert(
@@ -98,7 +98,7 @@ test('a random program gives the bytes of cdk8s, in its order, wherever cdk8s fi
 });
 
 test.each(types.map((type) => [YamlOutputType[type], type] as const))(
-  '%s gives the files of cdk8s',
+  '%s gives the same files as cdk8s',
   (_, yamlOutputType) => {
     expectSame(platform, { yamlOutputType });
     expectSame(platform, { yamlOutputType, outputFileExtension: '.yaml', recordConstructMetadata: true });
@@ -118,7 +118,7 @@ test('file names start with a number as soon as any chart depends on another', (
   ]);
 });
 
-test('charts whose ids are numbers come in the order of cdk8s', () => {
+test('charts with numeric ids are ordered as in cdk8s', () => {
   expectSame((app) => {
     for (const id of ['b', '10', '9', 'a', '007', '4294967295', '4294967294'])
       configMap(new Chart(app, id), `in-${id}`);
@@ -127,7 +127,7 @@ test('charts whose ids are numbers come in the order of cdk8s', () => {
   });
 });
 
-test('lazy values, values that resolve themselves, and resolvers of the user are resolved as by cdk8s', () => {
+test('lazy values, self-resolving values and custom resolvers work as in cdk8s', () => {
   class Shout implements IResolver {
     public resolve(context: ResolutionContext): void {
       if (context.value === 'shout') context.replaceValue('LOUD');
@@ -164,7 +164,7 @@ test('JSON patches are applied as by cdk8s', () => {
   });
 });
 
-test('keys keep their order when CDK8S_DISABLE_SORT says so', () => {
+test('keys keep their order when CDK8S_DISABLE_SORT is set', () => {
   process.env.CDK8S_DISABLE_SORT = '1';
   try {
     expectSame((app) => configMap(new Chart(app, 'prod'), 'settings', { z: '1', a: '2' }));
@@ -173,7 +173,7 @@ test('keys keep their order when CDK8S_DISABLE_SORT says so', () => {
   }
 });
 
-test('a chart that renders its objects by itself is asked to', () => {
+test("a chart's custom rendering is used", () => {
   class Stamped extends Chart {
     public override toJson(): any[] {
       return super.toJson().map((json) => ({ ...json, stamp: this.node.id }));
@@ -185,7 +185,7 @@ test('a chart that renders its objects by itself is asked to', () => {
   });
 });
 
-test('an object that renders itself is asked to, once a synth', () => {
+test("an object's custom rendering is called once per synth", () => {
   let asked = 0;
   class Kind extends ApiObject {
     public override toJson(): any {
@@ -205,7 +205,7 @@ test('an object that renders itself is asked to, once a synth', () => {
   expect(asked).toBe(6);
 });
 
-test('a single chart can be synthesized as in any test of cdk8s, before and after the app', () => {
+test('a single chart can be synthesized as in any cdk8s test, before and after the app', () => {
   const app = new ClusterApp({ outdir: join(folder(), 'dist') });
   platform(app);
   const chart = app.node.findChild('base') as Chart;
@@ -222,7 +222,7 @@ test('a single chart can be synthesized as in any test of cdk8s, before and afte
   expect(textsBelow(untouched.outdir)).toEqual(first);
 });
 
-test('a synth leaves the dependencies of the program as they were declared', () => {
+test('a synth does not modify the declared dependencies', () => {
   const app = new ClusterApp({ outdir: join(folder(), 'dist') });
   platform(app);
   const count = (): number => app.node.findAll().reduce((sum, c) => sum + c.node.dependencies.length, 0);

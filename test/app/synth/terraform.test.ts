@@ -47,7 +47,7 @@ function twoStacks(app: Construct): void {
   Annotations.of(machines).addWarning('three machines');
 }
 
-describe('stacks beside charts', () => {
+describe('stacks alongside charts', () => {
   test('are written as cdktf itself writes them', () => {
     const stock = new CdktfApp({ outdir: join(folder(), 'stock'), stackTraces: false });
     twoStacks(stock);
@@ -62,7 +62,7 @@ describe('stacks beside charts', () => {
     expect(entriesOf(join(folder(), 'dist'))).toEqual(['prod.k8s.yaml']);
   });
 
-  test('may refer to each other, and keep doing so at the second synth', () => {
+  test('may refer to each other, also in a second synth', () => {
     const app = newApp();
     twoStacks(app);
     app.synth();
@@ -80,7 +80,7 @@ describe('stacks beside charts', () => {
     ).toEqual(['network']);
   });
 
-  test('have a relative local backend when they name none, so that no path of this machine is written', () => {
+  test('default to a relative local backend, so that no absolute path is written', () => {
     const app = newApp();
     new DataResource(new TerraformStack(app, 'infra'), 'x');
     app.synth();
@@ -89,7 +89,7 @@ describe('stacks beside charts', () => {
     expect(Object.values(textsBelow(folder())).join('')).not.toContain(process.cwd());
   });
 
-  test('keep a backend of their own', () => {
+  test('keep their own backend', () => {
     const app = newApp();
     const stack = new TerraformStack(app, 'infra');
     new LocalBackend(stack, { path: '../elsewhere.tfstate' });
@@ -97,7 +97,7 @@ describe('stacks beside charts', () => {
     expect(JSON.parse(stackText('infra')).terraform.backend.local.path).toBe('../elsewhere.tfstate');
   });
 
-  test('with an absolute state path are warned of, and the warning can be acknowledged', () => {
+  test('with an absolute state path get a warning, which can be acknowledged', () => {
     const app = newApp();
     const stack = new TerraformStack(app, 'infra');
     new LocalBackend(stack);
@@ -106,7 +106,7 @@ describe('stacks beside charts', () => {
     expect(stderrOf(() => app.synth())).toBe('');
   });
 
-  test('carry files with them, and their modes do not depend on the umask', () => {
+  test('include their files, with modes that do not depend on the umask', () => {
     mkdirSync(join(folder(), 'scripts'));
     writeFileSync(join(folder(), 'scripts/run.sh'), '#!/bin/sh\n', { mode: 0o700 });
     writeFileSync(join(folder(), 'scripts/data.bin'), Buffer.from([0, 255, 254]), { mode: 0o600 });
@@ -127,7 +127,7 @@ describe('stacks beside charts', () => {
     expect([...readFileSync(join(out, data))]).toEqual([0, 255, 254]);
   });
 
-  test('see their aspects, once a synth', () => {
+  test('run their aspects once per synth', () => {
     const app = newApp();
     const stack = new TerraformStack(app, 'infra');
     new DataResource(stack, 'x');
@@ -137,7 +137,7 @@ describe('stacks beside charts', () => {
     expect(visited.filter((path) => path === 'infra/x')).toHaveLength(1);
   });
 
-  test('count with what aspects add to them', () => {
+  test('include what aspects add to them', () => {
     const app = newApp();
     const stack = new TerraformStack(app, 'infra');
     Aspects.of(stack).add({
@@ -149,7 +149,7 @@ describe('stacks beside charts', () => {
     expect(errorOf(() => app.synth()).message).toMatch(/^KV1005 \[infra\/added\]: not like this\n/);
   });
 
-  test('read the context that the command of cdktf passes on', () => {
+  test('read the context passed by the cdktf CLI', () => {
     process.env.CDKTF_CONTEXT_JSON = '{"region":"ru-central1"}';
     try {
       expect(newApp().node.tryGetContext('region')).toBe('ru-central1');
@@ -162,7 +162,7 @@ describe('stacks beside charts', () => {
     }
   });
 
-  test('are no reason to make a folder for them when there are none', () => {
+  test('get no output folder if there are none', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'settings');
     app.synth();
@@ -170,8 +170,8 @@ describe('stacks beside charts', () => {
   });
 });
 
-describe('what terraform keeps beside its input', () => {
-  test('is never touched, also when the stack goes', () => {
+describe("Terraform's own files in a stack folder", () => {
+  test('are never touched, even when the stack is removed', () => {
     const app = newApp();
     new TerraformStack(app, 'infra');
     new TerraformStack(app, 'other');
@@ -195,7 +195,7 @@ describe('what terraform keeps beside its input', () => {
   });
 });
 
-describe('a stack is refused', () => {
+describe('a stack is rejected', () => {
   test('when it is not a direct child of the app', () => {
     const app = newApp();
     new TerraformStack(new Construct(app, 'prod'), 'infra');
@@ -204,7 +204,7 @@ describe('a stack is refused', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('when its id differs from another one by case only, or is no name of a folder', () => {
+  test('when its id differs from another one by case only, or is not a valid folder name', () => {
     const app = newApp();
     new TerraformStack(app, 'infra');
     new TerraformStack(app, 'Infra');
@@ -228,7 +228,7 @@ describe('a stack is refused', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('when a validation of it fails, together with those of charts', () => {
+  test('when its validation fails, together with chart validation errors', () => {
     const app = newApp();
     const stack = new TerraformStack(app, 'infra');
     stack.node.addValidation({ validate: () => ['too small'] });
@@ -241,7 +241,7 @@ describe('a stack is refused', () => {
     ]);
   });
 
-  test('when cdktf gives up on it, and the other stacks are still looked at', () => {
+  test('when cdktf throws on it, and the other stacks are still checked', () => {
     const app = newApp();
     new DataResource(new TerraformStack(app, 'first'), 'x', { input: { f: () => 1 } });
     new DataResource(new TerraformStack(app, 'second'), 'x', { input: { a: SecretValue.fromEnv('NOT_SET') } });
@@ -253,8 +253,8 @@ describe('a stack is refused', () => {
   });
 });
 
-describe('values of one world in the other', () => {
-  test('a value of Terraform in a manifest is refused in each of its forms, with the field that holds it', () => {
+describe('values mixed between cdk8s and cdktf', () => {
+  test('a Terraform token in a manifest is rejected in every form, with its field', () => {
     const app = newApp();
     const vm = new DataResource(new TerraformStack(app, 'infra'), 'vm');
     configMap(new Chart(app, 'prod'), 'settings', {
@@ -277,7 +277,7 @@ describe('values of one world in the other', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('ordinary numbers and dollar signs are no values of Terraform', () => {
+  test('ordinary numbers and dollar signs are not Terraform tokens', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'settings', {
       small: -1.5e-300,
@@ -291,14 +291,14 @@ describe('values of one world in the other', () => {
     expect(readFileSync(join(folder(), 'dist/prod.k8s.yaml'), 'utf8')).toContain('${HOME}');
   });
 
-  test('a value of Terraform in an output file is refused', () => {
+  test('a Terraform token in an output file is rejected', () => {
     const app = newApp();
     const vm = new DataResource(new TerraformStack(app, 'infra'), 'vm');
     new OutputFile(app, 'hosts', { path: 'hosts', content: `${vm.id} master-0` });
     expect(codesOf(() => app.synth())).toEqual(['KV1510']);
   });
 
-  test('a secret, a text made of one, and a Lazy of cdk8s are refused in a stack, with the field that holds them', () => {
+  test('a secret, a string built from one, and a cdk8s Lazy are rejected in a stack, with their field', () => {
     const app = newApp();
     const stack = new TerraformStack(app, 'infra');
     new DataResource(stack, 'vm', {
@@ -320,12 +320,12 @@ describe('values of one world in the other', () => {
   });
 });
 
-describe('order across the two worlds', () => {
+describe('dependencies between charts and stacks', () => {
   function phases(): { path: string; kind: string; dependsOn: string[]; files: string[] }[] {
     return JSON.parse(readFileSync(join(folder(), 'kvorum.out/report.json'), 'utf8')).phases;
   }
 
-  test('a chart may wait for a stack, and a stack for a chart', () => {
+  test('a chart may depend on a stack, and a stack on a chart', () => {
     const app = newApp();
     const last = new TerraformStack(app, 'dns');
     const chart = new Chart(app, 'prod');
@@ -343,7 +343,7 @@ describe('order across the two worlds', () => {
     expect(entriesOf(join(folder(), 'dist'))).toEqual(['prod.k8s.yaml']);
   });
 
-  test('a dependency on a construct that groups charts is one on each of them', () => {
+  test('a dependency on a construct that groups charts applies to each of them', () => {
     const app = newApp();
     const group = new Construct(app, 'base');
     new Chart(group, 'crds');
@@ -360,7 +360,7 @@ describe('order across the two worlds', () => {
     ]);
   });
 
-  test('a circle across the two worlds is refused, and names the dependencies that were declared', () => {
+  test('a cycle between charts and stacks is rejected, with the declared dependencies', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     const settings = configMap(chart, 'settings');
@@ -388,7 +388,7 @@ describe('cdktf itself', () => {
     });
   }
 
-  test('is loaded only when the tree holds a stack', () => {
+  test('is loaded only when the tree contains a stack', () => {
     let loaded = false;
     jest.doMock('cdktf', () => {
       loaded = true;
@@ -400,7 +400,7 @@ describe('cdktf itself', () => {
     expect(loaded).toBe(true);
   });
 
-  test('is asked for by name when the tree holds a stack and it is not installed', () => {
+  test('is reported as missing when the tree contains a stack and it is not installed', () => {
     const missing = (): never => {
       throw Object.assign(new Error('Cannot find module'), { code: 'MODULE_NOT_FOUND' });
     };

@@ -63,7 +63,7 @@ describe('In a git worktree', () => {
     git('init', '-q');
   });
 
-  it('a .gitignore keeps the folder of the files out, once, with a warning', () => {
+  it('a .gitignore for the files folder is written once, with a warning', () => {
     expect(synth({ file: true })).toBe(
       `warning KV1555: git does not ignore ${at('repo/kvorum.out/prod/key')}: ` +
         `${at('repo/kvorum.out/.gitignore')} is written, which keeps the whole folder out\n`,
@@ -74,7 +74,7 @@ describe('In a git worktree', () => {
     expect(entriesOf(at('repo/kvorum.out'))).toEqual(['.gitignore', '.written.json', 'open', 'report.json']);
   });
 
-  it('only the files with secrets are kept out of a folder that is committed', () => {
+  it('only the files with secrets are ignored in a committed folder', () => {
     synth({});
     expect(tracked()).toEqual(['kvorum.out/.written.json', 'kvorum.out/open', 'kvorum.out/report.json']);
     git('commit', '-qm', 'output');
@@ -84,7 +84,7 @@ describe('In a git worktree', () => {
     expect(tracked()).not.toContain('kvorum.out/prod/key');
   });
 
-  it('a warning says the line for a manifest with secrets, until it is there', () => {
+  it('a warning shows the .gitignore line for a manifest with secrets, until it is added', () => {
     const warning = `warning KV1555: git does not ignore ${at('repo/dist/prod-secrets.k8s.yaml')}: add /dist/*-secrets.k8s.yaml to ${at('repo/.gitignore')}\n`;
     expect(synth({ manifest: true })).toBe(warning);
     expect(synth({ manifest: true })).toBe(warning);
@@ -94,19 +94,19 @@ describe('In a git worktree', () => {
     expect(tracked()).not.toContain('dist/prod-secrets.k8s.yaml');
   });
 
-  it("the user's own .gitignore is not touched, and the lines are named", () => {
+  it("the user's own .gitignore is not touched, and the missing lines are shown", () => {
     write('repo/kvorum.out/.gitignore', '*.bak\n');
     expect(synth({ file: true })).toContain(`add /kvorum.out/prod/key to ${at('repo/.gitignore')}`);
     expect(readFileSync(at('repo/kvorum.out/.gitignore'), 'utf8')).toBe('*.bak\n');
   });
 
-  it('nothing is written into a folder where people keep files, too', () => {
+  it('no .gitignore is written into a folder that also has user files', () => {
     write('repo/kvorum.out/notes', 'mine');
     expect(synth({ file: true })).toContain('add /kvorum.out/prod/key to');
     expect(entriesOf(at('repo/kvorum.out'))).not.toContain('.gitignore');
   });
 
-  it('nothing is said where rules of any kind ignore the files', () => {
+  it('there is no warning if any git rule ignores the files', () => {
     for (const [path, text] of [
       ['repo/.gitignore', '/kvorum.out/\n/dist/\n'],
       ['repo/.git/info/exclude', 'kvorum.out\n*-secrets.k8s.yaml\n'],
@@ -119,13 +119,13 @@ describe('In a git worktree', () => {
     expect(entriesOf(at('repo/kvorum.out'))).not.toContain('.gitignore');
   });
 
-  it('nothing is said of a program without secrets, or with placeholders', () => {
+  it('there is no warning for a program without secrets, or with placeholders', () => {
     expect(synth({})).toBe('');
     const app = ClusterApp.forTesting({ outdir: at('repo/dist'), kvorumOutdir: at('repo/kvorum.out') });
     expect(synth({ file: true, manifest: true }, app)).toBe('');
   });
 
-  it('the same files are reported and listed as outside one', () => {
+  it('the same files are reported and listed as outside a worktree', () => {
     synth({ file: true });
     const inside = [readFileSync(at('repo/kvorum.out/report.json')), readFileSync(at('repo/kvorum.out/.written.json'))];
     const app = new ClusterApp({ outdir: at('plain/dist') });
@@ -137,7 +137,7 @@ describe('In a git worktree', () => {
     ]).toEqual(inside);
   });
 
-  it('in a linked one the rules of the repository count', () => {
+  it("in a linked worktree the repository's rules apply", () => {
     write('repo/.git/info/exclude', '/kvorum.out/\n');
     write('repo/file', '');
     git('add', 'file');
@@ -148,7 +148,7 @@ describe('In a git worktree', () => {
     expect([worktree.ignores('kvorum.out/x'), worktree.ignores('dist/x')]).toEqual([true, false]);
   });
 
-  it('paths are judged as git judges them', () => {
+  it('paths are matched as git matches them', () => {
     write('repo/.gitignore', '/a/\n*.key\n!keep.key\nb/**/x\n\\#hash\n/c/*\n!/c/d/\nUPPER\n');
     write('repo/deep/.gitignore', '!other.key\nlocal\n');
     write('repo/c/d/.gitignore', '*\n!.gitignore\n');

@@ -90,7 +90,7 @@ const CUT =
   /KV1554: an earlier synth was killed (while it was moving its files into place|before it moved any file into place)/;
 
 describe('A synth that is killed at any of its changes', () => {
-  it('is followed by one that leaves its own files, and nothing else', () => {
+  it('is followed by a synth that leaves only its own files', () => {
     const said = new Set<string>();
     const count = atEveryChange(() => {
       const printed = stderrOf(() => program('two').synth());
@@ -118,7 +118,7 @@ describe('A synth that is killed at any of its changes', () => {
     expect(seen).toEqual(new Set(['one kept\n', 'two kept\n']));
   });
 
-  it('is followed by one that is killed, too, and that by a third', () => {
+  it('is recovered from even if the next synth is killed too', () => {
     atEveryChange((i) => {
       if (i % 3 !== 1) return;
       underFailure({ at: 1 + ((i * 7) % 40), how: 'kill' }, () => stderrOf(() => program('two').synth()));
@@ -128,7 +128,7 @@ describe('A synth that is killed at any of its changes', () => {
     });
   });
 
-  it('was the first one: the next leaves what a first one leaves', () => {
+  it('is recovered from even if it was the first synth', () => {
     for (let i = 1; ; i += STEP) {
       removeFolder(at('out'));
       if (!underFailure({ at: i, how: 'kill' }, () => program('two').synth()).reached) break;
@@ -141,7 +141,7 @@ describe('A synth that is killed at any of its changes', () => {
   });
 });
 
-describe('What a killed synth leaves', () => {
+describe('The leftover state of a killed synth', () => {
   /** Kills it after its first file has got its name. */
   function killMidway(): void {
     startAgain();
@@ -159,7 +159,7 @@ describe('What a killed synth leaves', () => {
     expect(entriesOf(at('out/dist', run!))).toEqual([]);
   });
 
-  it('is left to the newer version of the library that was killed', () => {
+  it('is not touched if a newer library version wrote it', () => {
     killMidway();
     const [run] = runFolders();
     const journal = at('out/kvorum.out', run!, 'journal.json');
@@ -177,7 +177,7 @@ describe('What a killed synth leaves', () => {
     expect(readFileSync(at('out/kvorum.out/only-one/deep/x'), 'utf8')).toBe('edited by hand');
   });
 
-  it('is not finished where something else is in the way by now, and that is said', () => {
+  it('is not completed if another file is now in the way, which is reported', () => {
     killMidway();
     mkdirSync(at('out/kvorum.out/only-two/deep/y'));
     const printed = stderrOf(() => expect(codesOf(() => program('two').synth())).toEqual(['KV1542']));
@@ -204,7 +204,7 @@ describe('What a killed synth leaves', () => {
     expect(textsBelow(at('out/kvorum.out'))['only-two/deep/y']).toBe('two only-two/deep/y\n');
   });
 
-  it('is named where the content is gone, too, as after a power cut', () => {
+  it('is reported if its content is gone too, as after a power cut', () => {
     killMidway();
     const run = at('out/kvorum.out', runFolders()[0]!);
     const { folders } = JSON.parse(readFileSync(join(run, 'journal.json'), 'utf8'));
@@ -215,7 +215,7 @@ describe('What a killed synth leaves', () => {
     expect(textsBelow(at('out'))).toEqual(two.texts);
   });
 
-  it('is removed beside the stacks, too, and after a refusal', () => {
+  it('is also removed from the stack folder, and after a rejected synth', () => {
     startAgain();
     const stack = (app: ClusterApp): TerraformStack => new TerraformStack(app, 'infra');
     expect(underFailure({ at: 30, how: 'kill' }, () => program('two', stack).synth()).reached).toBe(true);
@@ -225,7 +225,7 @@ describe('What a killed synth leaves', () => {
     expect(foldersBelow(at('out')).filter((path) => path.includes('.kvorum-run-'))).toEqual([]);
   });
 
-  it('is named when it cannot be removed', () => {
+  it('is reported if it cannot be removed', () => {
     killMidway();
     const run = runFolders()[0]!;
     jest.spyOn(fs, 'rmSync').mockImplementation(() => {
@@ -240,7 +240,7 @@ describe('What a killed synth leaves', () => {
     expect(runFolders()).toEqual([]);
   });
 
-  it('is told once, and not of a synth that ended', () => {
+  it('is reported once, and not after a completed synth', () => {
     killMidway();
     expect(stderrOf(() => program('two').synth())).toMatch(CUT);
     expect(stderrOf(() => program('two').synth())).toBe('');
@@ -248,7 +248,7 @@ describe('What a killed synth leaves', () => {
 });
 
 describe('A change that fails', () => {
-  it('gives a coded error, leaves no temporary file, and the next synth is whole', () => {
+  it('gives a coded error, leaves no temporary file, and the next synth is complete', () => {
     for (let i = 1; ; i++) {
       startAgain();
       const how = i % 2 === 0 ? 'ENOSPC' : 'EIO';
@@ -262,7 +262,7 @@ describe('A change that fails', () => {
     }
   });
 
-  it('because another file system is mounted there leads to a copy', () => {
+  it('because of a mount point falls back to a copy', () => {
     startAgain();
     const isMove = (method: string, path: string): boolean => method === 'renameSync' && /\d\.tmp$/.test(path);
     for (let i = 1; underFailure({ at: i, how: 'EXDEV', counts: isMove }, () => program('two').synth()).reached; i++) {

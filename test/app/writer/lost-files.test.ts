@@ -40,7 +40,7 @@ function fillDiskAt(n: number): void {
 }
 
 describe('a full disk', () => {
-  test.each([1, 2, 3, 4])('at file %p leaves an old file where a folder is needed, and one below a new file', (n) => {
+  test.each([1, 2, 3, 4])('at file %p keeps old files that were to be replaced by a folder or a file', (n) => {
     program(['d/old.txt', 'e/old.txt']).synth();
     const before = textsBelow(folder());
     fillDiskAt(n);
@@ -50,7 +50,7 @@ describe('a full disk', () => {
     expect(textsBelow(folder())).toEqual(before);
   });
 
-  test('at the list changes nothing either', () => {
+  test('while writing the file list changes nothing either', () => {
     program(['a']).synth();
     const before = textsBelow(folder());
     fillDiskAt(Object.keys(before).length + 1);
@@ -60,8 +60,8 @@ describe('a full disk', () => {
   });
 });
 
-describe('a file and a folder change places', () => {
-  test('and the folders of the program are known as its own afterwards', () => {
+describe('a file and a folder swap places', () => {
+  test("and the program's folders are recorded as its own afterwards", () => {
     program(['d/old.txt', 'e/old.txt']).synth();
     program(['d/old.txt/deep/inner', 'e']).synth();
     expect(readFileSync(at('kvorum.out/d/old.txt/deep/inner'), 'utf8')).toBe('d/old.txt/deep/inner');
@@ -72,7 +72,7 @@ describe('a file and a folder change places', () => {
     expect(entriesOf(at('kvorum.out'))).toEqual(['.written.json', 'report.json']);
   });
 
-  test('also when the old folder is empty', () => {
+  test('even if the old folder is empty', () => {
     program(['e/f/old.txt', 'keep']).synth();
     fs.unlinkSync(at('kvorum.out/e/f/old.txt'));
     program(['e', 'keep']).synth();
@@ -96,7 +96,7 @@ test.each(['.written.json/x', '.written-secrets.json/x', '.Written.json/x'])(
   },
 );
 
-test('an old file that cannot be removed is seen before anything is written', () => {
+test('an old file that cannot be removed is detected before anything is written', () => {
   program(['d/old.txt']).synth();
   const before = textsBelow(folder());
   jest.spyOn(fs, 'accessSync').mockImplementation((path) => {
@@ -106,8 +106,8 @@ test('an old file that cannot be removed is seen before anything is written', ()
   expect(textsBelow(folder())).toEqual(before);
 });
 
-describe('output folders that are in each other', () => {
-  test('two files of one place are refused, whichever folder they belong to', () => {
+describe('nested output folders', () => {
+  test('two files at the same location are rejected, whichever folder they belong to', () => {
     const app = program(['dist/c.k8s.yaml'], { outdir: at('out/dist'), kvorumOutdir: at('out') });
     const error = errorOf(() => app.synth());
     expect([error.code, error.path]).toEqual(['KV1505', 'f0']);
@@ -115,13 +115,13 @@ describe('output folders that are in each other', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('a stack and a file too', () => {
+  test('a stack and a file at the same location are rejected', () => {
     const app = program(['tf/manifest.json'], { terraformOutdir: at('kvorum.out/tf') });
     new TerraformStack(app, 'infra');
     expect(codesOf(() => app.synth())).toEqual(['KV1505']);
   });
 
-  test('other files may lie there, and a file that moves from one to the other is not taken for old', () => {
+  test('other files are allowed, and a file that moves between the folders is not treated as stale', () => {
     const props = { outdir: at('out/dist'), kvorumOutdir: at('out') };
     const app = new ClusterApp(props);
     new OutputFile(app, 'f', { path: 'dist/c.k8s.yaml', content: 'old' });
@@ -130,14 +130,14 @@ describe('output folders that are in each other', () => {
     expect(pathsBelow(at('out'))).toEqual(['.written.json', 'dist/c.k8s.yaml', 'notes', 'report.json']);
   });
 
-  test('links do not hide it', () => {
+  test('symlinks do not hide a conflict', () => {
     mkdirSync(at('dist'));
     symlinkSync('dist', at('kvorum.out'));
     expect(codesOf(() => program([]).synth())).toContain('KV1540');
     expect(entriesOf(at('dist'))).toEqual([]);
   });
 
-  test('links to different folders are no fault', () => {
+  test('symlinks to different folders are accepted', () => {
     for (const name of ['disk', 'other']) mkdirSync(at(name));
     symlinkSync('disk', at('dist'));
     symlinkSync('other', at('kvorum.out'));
@@ -146,7 +146,7 @@ describe('output folders that are in each other', () => {
   });
 });
 
-describe('two apps of one program', () => {
+describe('two apps in one program', () => {
   beforeEach(() => (ProcessWrites.isKept = true));
   afterEach(() => (ProcessWrites.isKept = false));
 
@@ -160,7 +160,7 @@ describe('two apps of one program', () => {
     expect(textsBelow(folder())).toEqual(before);
   });
 
-  test('may share the folder of the files, may write the same, and one app may synthesize many times', () => {
+  test('may share the files folder, write identical files, and be synthesized repeatedly', () => {
     const app = program([], {}, 'a');
     app.synth();
     configMap(new Chart(app, 'later'), 'y');
@@ -172,7 +172,7 @@ describe('two apps of one program', () => {
     expect([entriesOf(at('dist')), entriesOf(at('dist2'))]).toEqual([['a.k8s.yaml'], ['b.k8s.yaml']]);
   });
 
-  test('the same for apps that are no ClusterApp', () => {
+  test('behave the same if they are not ClusterApps', () => {
     const write = (path: string): void => {
       const root = new Construct(undefined as never, '');
       new OutputFile(root, 'f', { path, content: '' });
@@ -185,7 +185,7 @@ describe('two apps of one program', () => {
 });
 
 describe('a file that no synth wrote', () => {
-  test('is replaced with a warning, once for a folder', () => {
+  test('is replaced, with one warning per folder', () => {
     mkdirSync(at('kvorum.out'));
     writeFileSync(at('kvorum.out/report.json'), 'my own');
     writeFileSync(at('kvorum.out/notes'), 'my own');
@@ -195,7 +195,7 @@ describe('a file that no synth wrote', () => {
     expect(stderrOf(() => program(['notes']).synth())).toBe('');
   });
 
-  test('is no matter of a warning when it holds the same, or another app of the folder wrote it', () => {
+  test('causes no warning if its content is the same, or another app in the folder wrote it', () => {
     program(['notes', 'key']).synth();
     fs.rmSync(at('kvorum.out/.written.json'));
     expect(stderrOf(() => program(['notes', 'key']).synth())).toBe('');
@@ -203,7 +203,7 @@ describe('a file that no synth wrote', () => {
     expect(stderrOf(() => program([], shared, 'other').synth())).toBe('');
   });
 
-  test('is not spoken of when nothing is written', () => {
+  test('is not reported when nothing is written', () => {
     mkdirSync(at('kvorum.out'));
     writeFileSync(at('kvorum.out/key'), 'my own');
     const app = program([]);
@@ -234,13 +234,13 @@ describe('the working folder', () => {
   });
 });
 
-test('a path that is too long with its folder is refused before anything is written', () => {
+test('a path that is too long together with its folder is rejected before anything is written', () => {
   const path = Array.from({ length: 41 }, () => 'x'.repeat(100)).join('/');
   expect(codesOf(() => program([path]).synth())).toEqual(['KV1401']);
   expect(existsSync(at('dist'))).toBe(false);
 });
 
-test.each([0o022, 0o077])('folders are for whom the umask %p lets read the files', (mask) => {
+test.each([0o022, 0o077])('folder modes follow the umask %p', (mask) => {
   const before = process.umask(mask);
   try {
     program(['d/e/f']).synth();

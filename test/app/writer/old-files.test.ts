@@ -41,8 +41,8 @@ function others(): string[] {
   return pathsBelow(folder()).filter((path) => !/\/(report\.json|\.written.*)$/.test(path));
 }
 
-describe('a file of an earlier synth that is no longer produced', () => {
-  test('is removed, with the folders that were made for it', () => {
+describe('a file from an earlier synth that is no longer produced', () => {
+  test('is removed, with the folders created for it', () => {
     synth({ charts: ['a', 'b'], files: { 'prod/hosts/m0/x.ign': '1', 'prod/y': '2' } });
     expect(synth({ charts: ['b'], files: { 'prod/y': '2' } })).toBe('');
     expect(others()).toEqual(['dist/b.k8s.yaml', 'kvorum.out/prod/y']);
@@ -52,7 +52,7 @@ describe('a file of an earlier synth that is no longer produced', () => {
     expect(entriesOf(at('dist'))).toEqual([]);
   });
 
-  test('is removed many synths later, and folders are still known as ours', () => {
+  test('is removed many synths later, and its folders are still tracked', () => {
     synth({ files: { 'prod/a': '1', 'prod/b': '1' } });
     synth({ files: { 'prod/a': '2', 'prod/b': '1' } });
     synth({ files: { 'prod/b': '2' } });
@@ -61,7 +61,7 @@ describe('a file of an earlier synth that is no longer produced', () => {
     expect(entriesOf(at('kvorum.out'))).toEqual(['.written.json', 'report.json']);
   });
 
-  test('is left alone with a warning when it was changed since, and from then on is not ours', () => {
+  test('is kept with a warning if it was modified, and is no longer tracked', () => {
     synth({ charts: ['a', 'b'] });
     writeFileSync(at('dist/a.k8s.yaml'), 'edited by hand');
     const printed = synth({ charts: ['b'] });
@@ -87,21 +87,21 @@ describe('a file of an earlier synth that is no longer produced', () => {
     expect(entriesOf(at('elsewhere'))).toEqual(['c']);
   });
 
-  test('that is gone already is no trouble', () => {
+  test('is ignored if it is already gone', () => {
     synth({ charts: ['a'] });
     rmSync(at('dist'), { recursive: true });
     expect(synth({ charts: ['b'] })).toBe('');
     expect(others()).toEqual(['dist/b.k8s.yaml']);
   });
 
-  test('is removed when it holds a secret too, and left when that was changed', () => {
+  test('is also removed if it contains a secret, unless it was modified', () => {
     synth({ files: { key: SecretValue.unsafePlainText('hunter2'), other: SecretValue.unsafePlainText('hunter3') } });
     writeFileSync(at('kvorum.out/other'), 'edited by hand');
     expect(synth({})).toContain(at('kvorum.out/other'));
     expect(entriesOf(at('kvorum.out'))).toEqual(['.written.json', 'other', 'report.json']);
   });
 
-  test('does not take a folder with it that was there before, nor one that others use', () => {
+  test('is removed without its folder if that existed before or has other files', () => {
     mkdirSync(at('kvorum.out/theirs'), { recursive: true });
     synth({ files: { 'theirs/a': '1', 'ours/b': '1', 'ours/c/d': '1' } });
     writeFileSync(at('kvorum.out/ours/notes'), 'mine');
@@ -110,7 +110,7 @@ describe('a file of an earlier synth that is no longer produced', () => {
     expect(entriesOf(at('kvorum.out/ours'))).toEqual(['notes']);
   });
 
-  test('gives way when its place is needed as a folder, or that of its folder as a file', () => {
+  test('is removed if its path becomes a folder, or its folder becomes a file', () => {
     synth({ files: { a: '1', 'b/c': '1' } });
     expect(synth({ files: { 'a/x': '1', b: '1' } })).toBe('');
     expect(textsBelow(at('kvorum.out'))).toMatchObject({ 'a/x': '1', b: '1' });
@@ -118,7 +118,7 @@ describe('a file of an earlier synth that is no longer produced', () => {
   });
 });
 
-test('what nobody wrote down is never removed', () => {
+test('untracked files are never removed', () => {
   mkdirSync(at('dist'));
   writeFileSync(at('dist/old.k8s.yaml'), 'mine');
   synth({ charts: ['a'] });
@@ -126,7 +126,7 @@ test('what nobody wrote down is never removed', () => {
   expect(others()).toEqual(['dist/old.k8s.yaml']);
 });
 
-test('files in a folder that the program no longer writes to stay', () => {
+test('files stay in a folder that the program no longer writes to', () => {
   synth({ charts: ['a'] });
   synth({ charts: ['a'], dist: 'manifests' });
   expect(others()).toEqual(['dist/a.k8s.yaml', 'manifests/a.k8s.yaml']);
@@ -134,8 +134,8 @@ test('files in a folder that the program no longer writes to stay', () => {
   expect(others()).toEqual(['dist/b.k8s.yaml', 'manifests/a.k8s.yaml']);
 });
 
-describe('two apps beside each other, which share the folder of files', () => {
-  test('leave the files of each other alone', () => {
+describe('two sibling apps that share the files folder', () => {
+  test("leave each other's files alone", () => {
     synth({ charts: ['a'], files: { 'prod/hosts': '1', 'prod/old': '1' }, dist: 'prod' });
     synth({ charts: ['a'], files: { 'staging/hosts': '1' }, dist: 'staging' });
     expect(synth({ charts: ['b'], files: { 'prod/hosts': '2' }, dist: 'prod' })).toBe('');
@@ -166,10 +166,10 @@ describe('two apps beside each other, which share the folder of files', () => {
   });
 });
 
-describe('the list of what was written', () => {
+describe('the list of written files', () => {
   const list = (): string => at('kvorum.out/.written.json');
 
-  test('names folders and files relative to itself, sorted, and is the same everywhere', () => {
+  test('has sorted relative paths, and is the same everywhere', () => {
     synth({ charts: ['b', 'a'], files: { 'x/y': '1' } });
     expect(JSON.parse(readFileSync(list(), 'utf8'))).toEqual({
       version: 1,
@@ -188,7 +188,7 @@ describe('the list of what was written', () => {
     expect(readFileSync(list(), 'utf8')).not.toContain(folder());
   });
 
-  test('keeps the hashes of files with secrets apart, readable by their owner alone', () => {
+  test('keeps the hashes of secret files separately, readable only by the owner', () => {
     synth({ files: { key: SecretValue.unsafePlainText('hunter2'), open: '1' } });
     expect(readFileSync(list(), 'utf8')).not.toContain('"key"');
     expect(readFileSync(at('kvorum.out/.written-secrets.json'), 'utf8')).toContain('"key"');
@@ -204,7 +204,7 @@ describe('the list of what was written', () => {
     ['with a path that leads out', '{"version":1,"apps":{"../dist":{"../dist":{"files":{"../mine":"00"}}}}}'],
     ['with a folder that leads out', '{"version":1,"apps":{"../dist":{".":{"files":{},"made":["../../x"]}}}}'],
     ['with folders that are no list', '{"version":1,"apps":{"../dist":{".":{"files":{},"made":7}}}}'],
-  ])('that is %s leads to a warning, and nothing is removed', (_, text) => {
+  ])('that is %s causes a warning, and nothing is removed', (_, text) => {
     synth({ charts: ['a', 'b'] });
     writeFileSync(list(), text);
     expect(synth({ charts: ['b'] })).toContain('warning KV1551: ');
@@ -212,7 +212,7 @@ describe('the list of what was written', () => {
     expect(synth({ charts: ['b'] })).toBe('');
   });
 
-  test('of a newer version of the library stays as it is, and so do the files', () => {
+  test('from a newer library version is left unchanged, and so are the files', () => {
     synth({ charts: ['a'] });
     const newer = readFileSync(list(), 'utf8').replace('"version": 1', '"version": 2');
     writeFileSync(list(), newer);
@@ -221,7 +221,7 @@ describe('the list of what was written', () => {
     expect(others()).toEqual(['dist/a.k8s.yaml']);
   });
 
-  test('that is a folder is refused before the first write', () => {
+  test('that is a folder is rejected before the first write', () => {
     mkdirSync(list(), { recursive: true });
     const app = new ClusterApp({ outdir: at('dist') });
     configMap(new Chart(app, 'a'), 'x');
@@ -229,7 +229,7 @@ describe('the list of what was written', () => {
     expect(others()).toEqual([]);
   });
 
-  test('that was edited to name a file of somebody else removes it only when its hash fits', () => {
+  test('that was edited to include an unrelated file removes it only if its hash matches', () => {
     synth({ charts: ['a'] });
     writeFileSync(at('dist/mine.yaml'), 'mine');
     const edited = readFileSync(list(), 'utf8').replace('"a.k8s.yaml":', '"mine.yaml": "00", "a.k8s.yaml":');
@@ -238,7 +238,7 @@ describe('the list of what was written', () => {
     expect(others()).toEqual(['dist/a.k8s.yaml', 'dist/mine.yaml']);
   });
 
-  test('that cannot be read leads to a warning', () => {
+  test('that cannot be read causes a warning', () => {
     synth({ charts: ['a'] });
     chmodSync(list(), 0o000);
     const printed = synth({ charts: ['b'] });
@@ -247,7 +247,7 @@ describe('the list of what was written', () => {
   });
 });
 
-describe('temporary files of releases without run folders', () => {
+describe('temporary files from releases without run folders', () => {
   /** A file as a synth of such a release wrote it beside its target, of a process that has exited or not. */
   function leave(path: string, hoursAgo: number): void {
     writeFileSync(at(path), 'a secret');

@@ -8,7 +8,7 @@ import { runFolder } from './run-folder';
 const folder = runFolder();
 
 describe('A folder that an earlier synth filled', () => {
-  it.each([100, 400])('looks at each of %d files a few times, however many folders there are', (count) => {
+  it.each([100, 400])('accesses each of %d files only a few times, however many folders there are', (count) => {
     let looks = 0;
     const paths = Array.from({ length: count }, (_, i) => `host-${i}/motd`);
     const files = paths.map((path): FileToWrite => {

@@ -58,7 +58,7 @@ function startedOf(pid: number): string {
 const pidOfDead = (): number => spawnSync('true').pid;
 const onLinux = process.platform === 'linux' ? test : test.skip;
 
-describe('a lock of a process that runs', () => {
+describe('a lock held by a running process', () => {
   let other: ReturnType<typeof spawn>;
   beforeEach(() => (other = spawn('sleep', ['60'], { stdio: 'ignore' })));
   afterEach(async () => {
@@ -128,7 +128,7 @@ describe('a lock is taken over', () => {
     expect(foldersBelow(folder())).toEqual(['dist', 'kvorum.out']);
   }
 
-  test('of a process that is gone', () => expectTakenOver(nameOf({ pid: pidOfDead(), started: '1' })));
+  test('from a process that is gone', () => expectTakenOver(nameOf({ pid: pidOfDead(), started: '1' })));
 
   onLinux('of a process whose number another one has by now', () =>
     expectTakenOver(nameOf({ pid: process.ppid, started: '1' })),
@@ -136,12 +136,12 @@ describe('a lock is taken over', () => {
 
   onLinux('of a process of our own number that was started earlier', () => expectTakenOver(nameOf({ started: '1' })));
 
-  test('of this thread, which writes in one go', () => expectTakenOver(nameOf({})));
+  test('from this thread, which writes synchronously', () => expectTakenOver(nameOf({})));
 });
 
-describe('a lock that nobody here can judge', () => {
+describe('a lock whose owner cannot be checked', () => {
   test.each([['another host', { host: 'builder-7.example.org' }]])(
-    'of %s refuses, and the error says what to do',
+    'from %s blocks the synth, and the error explains what to do',
     (_, other) => {
       const name = nameOf({ pid: pidOfDead(), ...other });
       mkdirSync(at('kvorum.out', name), { recursive: true });
@@ -153,19 +153,19 @@ describe('a lock that nobody here can judge', () => {
     },
   );
 
-  test('of another thread of this process refuses', () => {
+  test('from another thread of this process blocks the synth', () => {
     mkdirSync(at('kvorum.out', nameOf({ thread: 7 })), { recursive: true });
     expect(codesOf(() => program().synth())).toEqual(['KV1549']);
   });
 
-  test('does not exist for a folder whose name is only alike', () => {
+  test('is not confused with a folder that has a similar name', () => {
     mkdirSync(at('kvorum.out/.kvorum-run-mine'), { recursive: true });
     expect(stderrOf(() => program().synth())).toBe('');
     expect(entriesOf(at('kvorum.out'))).toContain('.kvorum-run-mine');
   });
 });
 
-test('two runs of different age: the older one stays, the younger one makes room', () => {
+test('of two concurrent runs, the older one continues and the newer one backs off', () => {
   const older = RunName.ofThisThread().text;
   const younger = RunName.ofThisThread().text;
   expect(older < younger).toBe(true);
@@ -178,7 +178,7 @@ test.each(['.kvorum-run-x/file', 'deep/.KVORUM-RUN-x'])('no file may have the na
   expect(codesOf(() => app.synth())).toEqual(['KV1505']);
 });
 
-test('the folders of a refused synth are gone again', () => {
+test('the folders created by a rejected synth are removed', () => {
   const app = program();
   jest.spyOn(fs, 'accessSync').mockImplementation((path) => {
     if (String(path) === at('dist')) throw Object.assign(new Error(), { code: 'EROFS' });

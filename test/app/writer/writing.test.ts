@@ -44,7 +44,7 @@ function failing(code: string): never {
 }
 
 describe('modes', () => {
-  test.each([0o000, 0o022, 0o027, 0o077])('are those that were asked for, less the umask %p', (mask) => {
+  test.each([0o000, 0o022, 0o027, 0o077])('are the requested ones, minus the umask %p', (mask) => {
     const less = (mode: number): string => (mode & ~mask).toString(8).padStart(4, '0');
     const before = process.umask(mask);
     try {
@@ -116,7 +116,7 @@ describe('when writing fails midway', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  test('a full disk is reported with the file that had no room, not with its temporary name', () => {
+  test("a full disk is reported with the file's real name, not its temporary name", () => {
     breakFrom('writeFileSync', 1, 'ENOSPC');
     const error = errorOf(() => program().synth());
     jest.restoreAllMocks();
@@ -124,7 +124,7 @@ describe('when writing fails midway', () => {
     expect(error.message).not.toContain('.tmp');
   });
 
-  test('an earlier output stays as it was when the disk is full', () => {
+  test('the earlier output is unchanged when the disk is full', () => {
     program().synth();
     const before = [textsBelow(folder()), modesBelow(folder())];
     breakFrom('writeFileSync', 4, 'ENOSPC');
@@ -133,7 +133,7 @@ describe('when writing fails midway', () => {
     expect([textsBelow(folder()), modesBelow(folder())]).toEqual(before);
   });
 
-  test('the error says what was written and what was not, and no temporary file is left', () => {
+  test('the error lists what was and was not written, and no temporary file is left', () => {
     program().synth();
     breakFrom('renameSync', 3, 'EIO');
     const error = errorOf(() => program('two').synth());
@@ -160,8 +160,8 @@ describe('when writing fails midway', () => {
   });
 });
 
-describe('before the first write it is refused', () => {
-  test('that an output folder is a file, or has one above it', () => {
+describe('the synth fails before the first write', () => {
+  test('if an output folder or one of its parents is a file', () => {
     writeFileSync(at('dist'), 'mine');
     expect(codesOf(() => program().synth())).toEqual(['KV1541']);
     writeFileSync(at('file'), 'mine');
@@ -171,7 +171,7 @@ describe('before the first write it is refused', () => {
     expect(textsBelow(folder())).toEqual({ dist: 'mine', file: 'mine' });
   });
 
-  test('that a file is to stand where a folder or a pipe is', () => {
+  test('if a file would replace a folder or a pipe', () => {
     mkdirSync(at('dist/prod.k8s.yaml'), { recursive: true });
     spawnSync('mkfifo', [at('dist/tools.k8s.yaml')]);
     mkdirSync(at('kvorum.out'));
@@ -181,7 +181,7 @@ describe('before the first write it is refused', () => {
     expect(entriesOf(at('kvorum.out'))).toEqual(['prod']);
   });
 
-  test('that a link leads out of the output folder, be it a file, a folder, or to nowhere', () => {
+  test('if a symlink points outside the output folder, to a file, a folder or nothing', () => {
     mkdirSync(at('dist'));
     mkdirSync(at('elsewhere'));
     mkdirSync(at('kvorum.out'));
@@ -196,13 +196,13 @@ describe('before the first write it is refused', () => {
     expect(existsSync(at('nowhere'))).toBe(false);
   });
 
-  test('that an output folder is a link to nowhere', () => {
+  test('if an output folder is a dangling symlink', () => {
     symlinkSync(at('nowhere'), at('dist'));
     expect(codesOf(() => program().synth())).toEqual(['KV1541']);
     expect(existsSync(at('nowhere'))).toBe(false);
   });
 
-  test('that a folder cannot be written to, also where the user of the tests can write everywhere', () => {
+  test('if a folder is not writable, even when the tests run as root', () => {
     jest.spyOn(fs, 'accessSync').mockImplementation((path) => {
       if (String(path) === at('dist')) failing('EROFS');
     });
@@ -212,14 +212,14 @@ describe('before the first write it is refused', () => {
     expect(entriesOf(folder())).toEqual(['dist']);
   });
 
-  test('that a name is longer than the file system takes', () => {
+  test('if a name is too long for the file system', () => {
     const app = program('one', (root) => new OutputFile(root, 'long', { path: 'x'.repeat(300), content: '' }));
     expect(codesOf(() => app.synth())).toEqual(['KV1401']);
     expect(entriesOf(folder())).toEqual([]);
   });
 });
 
-describe('links that stay inside', () => {
+describe('symlinks within the output folder', () => {
   test('are followed as folders and replaced as files', () => {
     mkdirSync(at('kvorum.out/real'), { recursive: true });
     symlinkSync('real', at('kvorum.out/prod'));
@@ -240,7 +240,7 @@ describe('links that stay inside', () => {
   });
 });
 
-test('what others keep in the output folders is left alone', () => {
+test('unrelated files in the output folders are left alone', () => {
   for (const path of ['dist', 'kvorum.out/prod', 'kvorum.out/other']) mkdirSync(at(path), { recursive: true });
   const foreign = { 'dist/mine.yaml': 'a', 'kvorum.out/prod/notes.txt': 'b', 'kvorum.out/other/x': 'c' };
   for (const [path, text] of Object.entries(foreign)) writeFileSync(at(path), text);
@@ -249,7 +249,7 @@ test('what others keep in the output folders is left alone', () => {
   expect(textsBelow(folder())).toMatchObject(foreign);
 });
 
-test('a file written by somebody else at the same time is never half of ours', () => {
+test('a file written concurrently by another process is never mixed with ours', () => {
   const rename = fs.renameSync;
   jest.spyOn(fs, 'renameSync').mockImplementation((from, to) => {
     if (String(to).endsWith('prod.k8s.yaml')) writeFileSync(to, 'somebody else');
