@@ -80,11 +80,11 @@ describe('an infrastructure', () => {
       { hosts: [...masters, { name: 'm1', role: 'worker', address }] },
       ['KV2003 infrastructure'],
     ],
-  ])('that gives %s', (_what, plan, expected) => {
+  ])('that returns %s', (_what, plan, expected) => {
     expect(of(plan)).toEqual(expected);
   });
 
-  it('may know no host, or hosts without addresses', () => {
+  it('may have no hosts, or hosts without addresses', () => {
     const make = (hosts: readonly object[]) =>
       cluster({
         distribution: new Deckhouse({ release }),
@@ -111,11 +111,11 @@ describe('an endpoint', () => {
     [{ parts: [{ parts: [] }] }, ['KV2008 endpoint.bindEndpoint.parts[0].host']],
     [{ parts: [{ host: 'm1' }] }, ['KV2008 endpoint.bindEndpoint.parts[0].parts']],
     [{ parts: [{ host: 'm9', parts: [] }] }, ['KV2008 endpoint.bindEndpoint.parts']],
-  ])('that gives %j', (fields, expected) => {
+  ])('that returns %j', (fields, expected) => {
     expect(of(fields)).toEqual(expected);
   });
 
-  it('that keeps its promise passes', () => {
+  it('that follows the contract is accepted', () => {
     const endpoint = { name: 'e', bindEndpoint: () => plan };
     expect(cluster({ distribution: new Deckhouse({ release }), endpoint }).endpoint).toEqual(plan);
   });
@@ -127,16 +127,16 @@ describe('a distribution', () => {
     [{ machines: 5 }, ['KV2008 distribution.bindDistribution.machines']],
     [{ steps: 5 }, ['KV2008 distribution.bindDistribution.steps']],
     [{ machines: [], defaultChild: 5 }, ['KV2008 distribution.bindDistribution.defaultChild']],
-  ])('that gives %j', (plan, expected) => {
+  ])('that returns %j', (plan, expected) => {
     expect(said({ distribution: { name: 'odd', serves: [], bindDistribution: () => plan } })).toEqual(expected);
   });
 
-  it('that says which options it serves says it in a list', () => {
+  it('must declare its supported options as a list', () => {
     const distribution = { name: 'odd', serves: 'audit', bindDistribution: () => ({}) };
     expect(said({ distribution })).toEqual(['KV2503 distribution']);
   });
 
-  it('that throws is named with what it said', () => {
+  it('that throws is reported with its message', () => {
     const distribution = {
       name: 'odd',
       serves: [],
@@ -153,7 +153,7 @@ describe('a distribution', () => {
   });
 });
 
-it('all that is wrong with the props comes in one error', () => {
+it('all problems with the props are reported in one error', () => {
   expect(
     said({ replicas: 2, infrastructure: {}, endpoint: 5, etcd: { backup: 5, external: 'etcd' }, audit: {}, colour: 1 }),
   ).toEqual([
@@ -167,7 +167,7 @@ it('all that is wrong with the props comes in one error', () => {
   ]);
 });
 
-it('all that is wrong with the parts of a Deckhouse cluster comes in one error', () => {
+it('all problems with the parts of a Deckhouse cluster are reported in one error', () => {
   const distribution = new Deckhouse({
     release,
     global: { highAvailability: 'yes' } as never,
@@ -183,29 +183,29 @@ it('all that is wrong with the parts of a Deckhouse cluster comes in one error',
   expect(paths).toEqual(['prod/global', 'prod/control-plane-manager', 'prod/node-manager', 'prod/master']);
 });
 
-describe('parts of hosts', () => {
+describe('host parts', () => {
   const masters = [1, 2, 3].map((i) => ({ name: `m${i}`, address: `10.0.0.${i}` }));
 
-  it('are refused where the distribution prepares its hosts by itself', () => {
+  it('are rejected if the distribution prepares its own hosts', () => {
     const infrastructure = new ExistingHosts({ masters, os: MachineOs.altContainer(), parts: [new Hostname()] });
     expect(said({ distribution: new Deckhouse({ release }), infrastructure })).toEqual(
       Array(3).fill('KV2206 infrastructure'),
     );
   });
 
-  it('need no operating system to be refused', () => {
+  it('are rejected even without an operating system', () => {
     const infrastructure = new ExistingHosts({ masters, parts: [new Hostname()] });
     expect(said({ distribution: new Deckhouse({ release }), infrastructure })).toEqual(
       Array(3).fill('KV2206 infrastructure'),
     );
   });
 
-  it('may be none', () => {
+  it('may be omitted', () => {
     const infrastructure = new ExistingHosts({ masters, os: MachineOs.altContainer() });
     expect(() => cluster({ distribution: new Deckhouse({ release }), infrastructure })).not.toThrow();
   });
 
-  it('labels of a host are refused by Deckhouse, which labels groups', () => {
+  it('host labels are rejected for Deckhouse, which labels groups', () => {
     const labelled = masters.map((host) => ({ ...host, labels: { rack: 'a' } }));
     const infrastructure = new ExistingHosts({ masters: labelled });
     expect(said({ distribution: new Deckhouse({ release }), infrastructure })).toEqual(
@@ -214,11 +214,11 @@ describe('parts of hosts', () => {
   });
 });
 
-describe('what was refused leaves no trace', () => {
+describe('a rejected construct leaves no trace', () => {
   const ssh = { user: 'ops', privateKey: SecretValue.fromEnv('SSH_KEY') };
   const three = [1, 2, 3].map((i) => ({ name: `m${i}`, address: `10.0.0.${i}` }));
 
-  it('of a cluster, so that a second try with the same strategies can be made', () => {
+  it('of a cluster, so that a retry with the same strategies works', () => {
     const app = ClusterApp.forTesting();
     const infrastructure = new ExistingHosts({ masters: three, ssh });
     const bad = new Deckhouse({ release, masters: { cri: { type: 'Bogus' as never } } });
@@ -229,14 +229,14 @@ describe('what was refused leaves no trace', () => {
     expect(app.render().map((f) => f.path)).toContain('prod-secrets.k8s.yaml');
   });
 
-  it('of the files of dhctl', () => {
+  it('of the dhctl files', () => {
     const chart = new Chart(new App(), 'c');
     expect(() => new DhctlConfiguration(chart, 'dhctl', { release, cluster: {} as never })).toThrow('KV1202');
     expect(chart.node.children).toEqual([]);
   });
 });
 
-it('the id of the chart with the secrets may be taken, which is said', () => {
+it('a conflict with the id of the secrets chart is reported', () => {
   const app = ClusterApp.forTesting();
   new Chart(app, 'prod-secrets');
   const infrastructure = new ExistingHosts({

@@ -21,7 +21,7 @@ const settings = (props: object): any =>
 const extender = { service: { name: 'near-storage', namespace: 'scheduling' }, ca: CERTIFICATE };
 
 describe('etcd', () => {
-  it('is backed up as the program says', () => {
+  it('is backed up as configured', () => {
     const backup = { schedule: '30 2 * * *', hostPath: '/backup/etcd' };
     expect(settings({ etcd: { backup } }).etcd.backup).toEqual({
       enabled: true,
@@ -31,7 +31,7 @@ describe('etcd', () => {
     expect(settings({}).etcd.backup).toEqual({ enabled: true });
   });
 
-  it('gives way to the settings of the module', () => {
+  it('options are overridden by the module settings', () => {
     const distribution = new Deckhouse({
       release: DeckhouseRelease.V1_76,
       controlPlaneManager: { etcd: { backup: { hostPath: '/mnt/etcd' } } },
@@ -54,11 +54,11 @@ describe('etcd', () => {
     [{ backups: {} }, ['KV1201 etcd.backups']],
     [{ backup: { path: '/x' } }, ['KV1201 etcd.backup.path']],
     [{ backup: { schedule: 5 } }, ['KV1203 etcd.backup.schedule']],
-  ])('refuses %j', (etcd, expected) => {
+  ])('rejects %j', (etcd, expected) => {
     expect(refusals(() => cluster({ etcd }))).toEqual(expected);
   });
 
-  it('is of a version that the release decides', () => {
+  it('has its version set by the release', () => {
     const version = (release: DeckhouseRelease): string => release.etcdVersion.version;
     expect([DeckhouseRelease.V1_66, DeckhouseRelease.V1_70].map(version)).toEqual(['3.5', '3.5']);
     expect([DeckhouseRelease.V1_71, DeckhouseRelease.V1_78].map(version)).toEqual(['3.6', '3.6']);
@@ -66,14 +66,14 @@ describe('etcd', () => {
 });
 
 describe('the scheduler', () => {
-  it('has the extenders that the program names', () => {
+  it('has the configured extenders', () => {
     const found = manifestOf(objects({ scheduler: [extender] }), 'KubeSchedulerWebhookConfiguration', 'scheduler');
     expect(found).toMatchObject({ webhooks: [{ failurePolicy: 'Ignore' }] });
     expect(cluster({ scheduler: [extender] }).deckhouse.schedulerExtenders).toBeDefined();
     expect(objects({ scheduler: [] }).map((o) => o.kind)).not.toContain('KubeSchedulerWebhookConfiguration');
   });
 
-  it('refuses what is no extender', () => {
+  it('rejects an invalid extender', () => {
     expect(refusals(() => cluster({ scheduler: [{ ...extender, ca: 'junk' }] }))).toEqual(['KV1206 extenders[0].ca']);
     expect(refusals(() => cluster({ scheduler: extender }))).toEqual(['KV1203 scheduler']);
   });

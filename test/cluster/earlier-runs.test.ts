@@ -45,8 +45,8 @@ function writtenEarlier(lock: string): string {
 
 const BEGUN = '2026-12-01T10:00:00Z scale-masters 0123456789abcdef\n2026-12-01T10:00:01Z begins join-master-1\n';
 
-describe('a runbook that was begun before an update of the library', () => {
-  it('keeps its script until it finishes, and counts then', () => {
+describe('a runbook started before a library update', () => {
+  it('keeps its script until it finishes, and is then accepted', () => {
     const lock = adopted(ofKubeadm(1), folder());
     const earlier = writtenEarlier(lock);
     writeFileSync(runbook('scale-masters.journal'), BEGUN);
@@ -71,7 +71,7 @@ describe('a runbook that was begun before an update of the library', () => {
     expect(accept(lock).err).toContain('belongs to another plan');
   });
 
-  it('keeps its script when the program takes the change back', () => {
+  it('keeps its script when the program reverts the change', () => {
     const lock = adopted(ofKubeadm(1), folder());
     writtenEarlier(lock);
     writeFileSync(runbook('scale-masters.journal'), BEGUN);
@@ -83,7 +83,7 @@ describe('a runbook that was begun before an update of the library', () => {
   });
 });
 
-it('a run that has only made a backup holds nothing up', () => {
+it('a run that has only made a backup blocks nothing', () => {
   const lock = adopted(ofKubeadm(1), folder());
   writtenEarlier(lock);
   writeFileSync(runbook('scale-masters.journal'), BEGUN.replace('join-master-1', 'backup'));
@@ -91,7 +91,7 @@ it('a run that has only made a backup holds nothing up', () => {
   expect(readFileSync(runbook('scale-masters.sh'), 'utf8')).not.toContain('# written earlier');
 });
 
-it('a plan that nobody can read is written again', () => {
+it('an unreadable plan is rewritten', () => {
   const lock = adopted(ofKubeadm(1), folder());
   writtenEarlier(lock);
   writeFileSync(runbook('scale-masters.journal'), BEGUN);
@@ -103,7 +103,7 @@ it('a plan that nobody can read is written again', () => {
 it.each([
   ['preview/kvorum.out', 'preview/kvorum.out/prod/runbooks'],
   ['/srv/kvorum.out', 'kvorum.out/prod/runbooks'],
-])('runbooks in %s are named by a path that is the same on every machine', (kvorumOutdir, shown) => {
+])('runbooks in %s are shown with a path that is the same on every machine', (kvorumOutdir, shown) => {
   const app = ClusterApp.forTesting({ kvorumOutdir });
   expect(new EarlierRuns({ chart: new Chart(app, 'prod'), folder: 'prod' }).shownFolder).toBe(shown);
 });

@@ -39,7 +39,7 @@ const userDataOf = (cluster: MultiMasterCluster, master: string): string => {
   return stack.resource.terraform_data.vm.input.user_data;
 };
 
-describe('one machine config a host', () => {
+describe('one machine config per host', () => {
   it('has the parts of infrastructure, endpoint, distribution and program, in this order', () => {
     const infrastructure = new Lab({ parts: [new Text('nic', '/etc/nic', 'eth0\n')], workers: 1 });
     const cluster = lab({ infrastructure });
@@ -57,7 +57,7 @@ describe('one machine config a host', () => {
     expect(cluster.machines.map(({ host }) => host)).toEqual(['master0', 'master1', 'master2', 'worker0']);
   });
 
-  it('is two files below the folder of the cluster', () => {
+  it("is two files in the cluster's folder", () => {
     const paths = filesOf(lab()).map(({ path }) => path);
     expect(paths.filter((path) => path.includes('master0.'))).toEqual([
       'lab/hosts/master0/master0.bu',
@@ -65,13 +65,13 @@ describe('one machine config a host', () => {
     ]);
   });
 
-  it('takes any part until the synth', () => {
+  it('accepts parts until the synth', () => {
     const cluster = lab();
     cluster.machine('master2').add(new SwapSpace({ device: BlockDevice.of('/dev/disk/by-id/swap') }));
     expect(textOf(cluster, 'lab/hosts/master2/master2.bu')).toContain('/dev/disk/by-id/swap');
   });
 
-  it('refuses parts of two strategies that contradict each other, on all hosts in one error', () => {
+  it('rejects conflicting parts from two strategies, in one error for all hosts', () => {
     const parts = [new Text('mine', '/etc/keepalived/keepalived.conf', 'by hand\n')];
     const errors = errorsOf(() => lab({ infrastructure: new Lab({ parts }) }));
     expect(errors.map(({ code, path }) => `${code} ${path}`)).toEqual(
@@ -81,12 +81,12 @@ describe('one machine config a host', () => {
     expect(errors[0]?.message).toContain('keepalived-conf');
   });
 
-  it('is asked for by the name of its host', () => {
+  it('is looked up by host name', () => {
     const [error] = errorsOf(() => lab().machine('master7'));
     expect([error?.code, error?.allowed]).toEqual(['KV2208', 'master0, master1, master2, worker0']);
   });
 
-  it('needs the operating system of the host', () => {
+  it("needs the host's operating system", () => {
     const infrastructure = new Lab({ os: undefined as never });
     // The lab has a default of its own, so the host is changed behind its back.
     const bindHosts = infrastructure.bindHosts.bind(infrastructure);
@@ -105,7 +105,7 @@ describe('the Ignition text', () => {
     expect(JSON.parse(text)).toMatchObject({ ignition: { version: '3.2.0' } });
   });
 
-  it('has what the program has added after the machines were bound', () => {
+  it('includes parts added after the machines were bound', () => {
     const cluster = lab();
     cluster.machine('master0').add(new Text('motd', '/etc/motd', 'lab\n'));
     expect(userDataOf(cluster, 'master0')).toContain('/etc/motd');
@@ -118,7 +118,7 @@ describe('the Ignition text', () => {
     expect(filesOf(cluster).find((f) => f.path.endsWith('master0.ign'))?.mode).toBe(0o600);
   });
 
-  it('that was taken before the last part is refused at synth', () => {
+  it('that was read before the last part was added is rejected at synth', () => {
     const cluster = lab();
     cluster.machine('master0').ignition();
     cluster.machine('master0').add(new Text('motd', '/etc/motd', 'lab\n'));
@@ -145,7 +145,7 @@ describe('the first master', () => {
         )?.[0] ?? '',
     );
 
-  it('is the first that the infrastructure names', () => {
+  it('is the first one that the infrastructure lists', () => {
     expect(commands(lab())).toEqual(['init', 'join', 'join', 'join']);
   });
 
@@ -153,14 +153,14 @@ describe('the first master', () => {
     expect(commands(lab({ firstMaster: 'master2' }))).toEqual(['join', 'join', 'init', 'join']);
   });
 
-  it('is a master', () => {
+  it('must be a master', () => {
     const [error] = errorsOf(() => lab({ firstMaster: 'worker0' }));
     expect([error?.code, error?.allowed]).toEqual(['KV2202', 'master0, master1, master2']);
   });
 });
 
 describe('addresses', () => {
-  it('that are known after apply flow to who can wait for them', () => {
+  it('that are known after apply are passed to strategies that accept tokens', () => {
     const cluster = lab({
       infrastructure: new Lab({ address: afterApply }),
       endpoint: new OutsideAddress('10.9.0.100'),
@@ -172,7 +172,7 @@ describe('addresses', () => {
   it.each<[string, (i: number, stack: Construct) => HostAddress]>([
     ['known after apply', afterApply],
     ['none', () => HostAddress.NONE],
-  ])('that are %s are refused by who needs them now', (words, address) => {
+  ])('that are %s are rejected by strategies that need them at synth', (words, address) => {
     const [error] = errorsOf(() => lab({ infrastructure: new Lab({ address }) }));
     expect([error?.code, error?.given, error?.fix]).toEqual([
       'KV2201',
@@ -210,7 +210,7 @@ describe('a cluster that fails late', () => {
     expect(app.node.children.map(({ node }) => node.id)).toEqual(['network']);
   });
 
-  it('also takes a stack back that a strategy made without the context', () => {
+  it('also removes a stack that a strategy created without the context', () => {
     const app = ClusterApp.forTesting();
     const infrastructure = new Lab();
     infrastructure.bindMachines = ({ chart }) => {
@@ -225,7 +225,7 @@ describe('a cluster that fails late', () => {
     ['a name', 'lab', (app: ClusterApp) => app],
     ['a number, which comes before all names', '5', (app: ClusterApp) => app],
     ['a place in an older construct', 'lab', (app: ClusterApp) => app.node.findChild('network') as Construct],
-  ])('keeps what was there before and takes back what came since: %s', (_, id, scopeOf) => {
+  ])('keeps what was there before and removes what was added since: %s', (_, id, scopeOf) => {
     const app = ClusterApp.forTesting();
     for (const before of ['network', '7', 'storage']) new TerraformStack(app, before);
     const infrastructure = new Lab();
@@ -257,10 +257,10 @@ describe('a cluster that fails late', () => {
   });
 });
 
-describe('an option that the distribution does not serve', () => {
+describe('an option that the distribution does not support', () => {
   const external = new EtcdConnection({ endpoints: ['https://10.0.0.1:2379'] });
 
-  it('is refused, each by its name, with the distribution that supports it', () => {
+  it('is rejected by name, with the distribution that supports it', () => {
     const errors = errorsOf(() =>
       lab({
         audit: AuditPolicy.recommended(),
@@ -276,7 +276,7 @@ describe('an option that the distribution does not serve', () => {
     ]);
   });
 
-  it('is passed on to one that supports it', () => {
+  it('is passed to a distribution that supports it', () => {
     const distribution = new ToyKubeadm({ serves: ['endpoint', 'audit', 'etcd.external'] });
     const bind = jest.spyOn(distribution, 'bindDistribution');
     const audit = AuditPolicy.recommended();
@@ -285,8 +285,8 @@ describe('an option that the distribution does not serve', () => {
   });
 });
 
-describe('strategies that cannot work together', () => {
-  it('are refused before anything is made', () => {
+describe('incompatible strategies', () => {
+  it('are rejected before anything is created', () => {
     const endpoint = Object.assign(new Keepalived('10.9.0.100'), {
       conflicts: () => [{ message: 'the network of the lab carries no VRRP', property: 'endpoint' }],
     });
@@ -298,14 +298,14 @@ describe('strategies that cannot work together', () => {
 });
 
 describe('the steps', () => {
-  it('of all plans come in one order, each after the one before', () => {
+  it('of all plans form one sequence, each after the previous one', () => {
     expect(lab().steps.map(({ id, after }) => [id, after])).toEqual([
       ['machines', []],
       ['join', ['machines']],
     ]);
   });
 
-  it('are phases of the report', () => {
+  it('are phases in the report', () => {
     const { phases } = JSON.parse(textOf(lab(), 'report.json')) as { phases: readonly Record<string, unknown>[] };
     const steps = phases.filter(({ kind }) => kind === 'step');
     expect(steps.map(({ path, dependsOn, applies }) => ({ path, dependsOn, applies }))).toEqual([
@@ -330,7 +330,7 @@ describe('the steps', () => {
       'an argument of a command must be a single line, or a file',
     ],
     ['a place that is none', { where: 'moon' }, 'the place of the step is unknown'],
-  ])('are refused with %s', (_what, fields, message) => {
+  ])('are rejected with %s', (_what, fields, message) => {
     const infrastructure = new Lab();
     infrastructure.bindMachines = () => ({
       steps: [
@@ -347,7 +347,7 @@ describe('the steps', () => {
   });
 });
 
-describe('names of hosts', () => {
+describe('host names', () => {
   const named = (name: string, distribution: ToyKubeadm): (() => unknown) => {
     const infrastructure = new Lab();
     const bindHosts = infrastructure.bindHosts.bind(infrastructure);
@@ -358,14 +358,14 @@ describe('names of hosts', () => {
     return () => lab({ infrastructure, distribution });
   };
 
-  it('are labels, unless the distribution takes more', () => {
+  it('must be DNS labels, unless the distribution allows more', () => {
     const [error] = errorsOf(named('m0.example.com', new ToyKubeadm()));
     expect([error?.code, error?.given, error?.fix]).toEqual(['KV2210', 'm0.example.com', 'name the host m0']);
     expect(named('m0.example.com', Object.assign(new ToyKubeadm(), { hostNames: 'subdomain' as const }))).not.toThrow();
   });
 });
 
-it('the objects of the distribution are in the chart of the cluster', () => {
+it("the distribution's objects are in the cluster's chart", () => {
   expect(Testing.synth(lab())).toEqual([
     {
       apiVersion: 'v1',
@@ -376,22 +376,22 @@ it('the objects of the distribution are in the chart of the cluster', () => {
   ]);
 });
 
-it('the cluster warns of nothing when distribution and infrastructure are named', () => {
+it('the cluster has no warnings when distribution and infrastructure are set', () => {
   const app = ClusterApp.forTesting();
   lab({}, app);
   expect(stderrOf(() => app.synth())).toBe('');
 });
 
-it('what belongs to Deckhouse is refused', () => {
+it('Deckhouse-specific features are rejected', () => {
   expect(() => lab().deckhouse).toThrow('KV2502');
 });
 
-it('an operating system can be said for each host', () => {
+it('an operating system can be set per host', () => {
   const cluster = lab({ infrastructure: new Lab({ os: MachineOs.flatcar({ release: '3815.2.0' }) }) });
   expect(cluster.machine('master0').toButane().variant).toBe('flatcar');
 });
 
-it('options of groups are refused by a distribution without groups, and not lost', () => {
+it('group options are rejected by a distribution without groups, not dropped', () => {
   const masters = [0, 1, 2].map((i) => ({ name: `m${i}`, address: `10.0.0.1${i}` }));
   const make = (groups: Readonly<Record<string, HostGroup>>) => () =>
     new MultiMasterCluster(ClusterApp.forTesting(), 'lab', {

@@ -65,7 +65,7 @@ const cluster = (props: Partial<MultiMasterClusterProps>) =>
   new MultiMasterCluster(ClusterApp.forTesting(), 'old', { replicas: 3, ...props });
 const release = DeckhouseRelease.V1_76;
 
-it('three former strategies make a cluster', () => {
+it('three legacy strategies make a cluster', () => {
   const made = cluster({ distribution: new Toy(), infrastructure: new Rack(), endpoint: new Floating() });
   expect(made.hosts.hosts.map(({ address }) => address.ifFixed)).toEqual(['10.9.0.1', '10.9.0.2', '10.9.0.3']);
   expect(made.endpoint?.certSans).toEqual(['10.9.0.100', '10.9.0.1', '10.9.0.2', '10.9.0.3']);
@@ -76,14 +76,14 @@ it('three former strategies make a cluster', () => {
   );
 });
 
-it('a former infrastructure works with a distribution of today, and gets its hosts back as it named them', () => {
+it('a legacy infrastructure works with a current distribution, and gets its hosts back under its own names', () => {
   const infrastructure = new Rack();
   cluster({ distribution: new Deckhouse({ release }), infrastructure });
   expect(infrastructure.bound?.hosts.hosts[0]).toEqual({ name: 'm0', role: 'master', address: '10.9.0.1' });
   expect(infrastructure.bound?.distribution.machineConfigs).toEqual([]);
 });
 
-it('a host of a former infrastructure may have no address', () => {
+it('a host of a legacy infrastructure may have no address', () => {
   const infrastructure = {
     name: 'a cloud',
     bindHosts: () => ({ hosts: [{ name: 'm0', role: 'master' as const }] }),
@@ -93,7 +93,7 @@ it('a host of a former infrastructure may have no address', () => {
   expect(hosts.hosts[0]?.address).toBe(HostAddress.NONE);
 });
 
-it('a former distribution gets the options of its time, and no others', () => {
+it('a legacy distribution gets only the legacy options', () => {
   const masters = [0, 1, 2].map((i) => ({ name: `m${i}`, address: `10.9.0.${i + 1}` }));
   const make = (props: Partial<MultiMasterClusterProps>) => () =>
     cluster({ distribution: new Toy(), infrastructure: new ExistingHosts({ masters }), ...props });

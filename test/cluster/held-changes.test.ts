@@ -27,7 +27,7 @@ describe('a change that waits for its runbook', () => {
     expect(countOf(changed(onHosts({ masters: 1 }), adopted(onHosts(), folder())).app)).toBe(2);
   });
 
-  it('leaves masters in the manifests that another selector finds', () => {
+  it('leaves masters that another selector matches in the manifests', () => {
     const masters = {
       labelSelector: { matchExpressions: [{ key: 'node-group', operator: 'DoesNotExist' }] },
     } as const;
@@ -58,14 +58,14 @@ describe('a change that waits for its runbook', () => {
     expect(manifests(changed(ofRelease(DeckhouseRelease.V1_77, ['b.example.org']), lock).app)).toContain('b.example');
   });
 
-  it('does not keep the cluster from the channel that brings the release', () => {
+  it('does not hold back the channel that delivers the release', () => {
     const ofChannel = (release: DeckhouseRelease, releaseChannel: 'Stable' | 'EarlyAccess'): Program =>
       onHosts({ release, deckhouse: { deckhouse: { releaseChannel } } });
     const lock = adopted(ofChannel(DeckhouseRelease.V1_75, 'Stable'), folder());
     expect(manifests(changed(ofChannel(DeckhouseRelease.V1_76, 'EarlyAccess'), lock).app)).toContain('EarlyAccess');
   });
 
-  it('leaves a worker in the manifests, and the count of its group', () => {
+  it("leaves a worker and its group's count in the manifests", () => {
     const lock = adopted(onHosts({ workers: workersOf(2) }), folder());
     const documentsOf = (program: Program): readonly string[] => {
       const { app } = changed(program, lock);
@@ -77,7 +77,7 @@ describe('a change that waits for its runbook', () => {
     expect(readdirSync(join(app.kvorumOutdir, 'prod/runbooks/remove-nodes'))).toEqual(['01-NodeGroup-worker.yaml']);
   });
 
-  it('names a value once that two runbooks hold back', () => {
+  it('reports a value once if two runbooks hold it back', () => {
     const byHand = workersOf(1).map((host) => ({ ...host, bootstrapped: true }));
     const lock = adopted(onHosts({ masters: 1, workers: byHand }), folder());
     const { text } = changed(onHosts({ workers: workersOf(1) }), lock);
@@ -142,7 +142,7 @@ describe('a change that waits for its runbook', () => {
     expect(printed()).toContain('run kvorum.out/prod/runbooks/scale-masters.md');
   });
 
-  it('is written at once where the program takes it into its own hands', () => {
+  it('is written immediately if the program acknowledges it', () => {
     const program: Program = (app) => {
       onHosts({ masters: 1 })(app);
       Findings.of(app.node.findChild('prod')).acknowledge('KV8512', 'the masters are gone already');
@@ -154,13 +154,13 @@ describe('a change that waits for its runbook', () => {
     ['the number of masters', 3, { masters: 1 }, 'run kvorum.out/prod/runbooks/scale-masters.md'],
     ['their image', 3, { cloud: { masters: newImage } }, 'run kvorum.out/prod/runbooks/rebuild-masters.md'],
     ['the image of a single one', 1, { cloud: { masters: newImage } }, 'dhctl would delete the only master'],
-  ])('in a cloud has a runbook for %s, where dhctl does it', (_, masters, change, fix) => {
+  ])('in a cloud has a runbook for %s, where dhctl applies it', (_, masters, change, fix) => {
     const { app } = changed(inCloud({ masters, ...change }), adopted(inCloud({ masters }), folder()));
     expect(printed()).toContain(fix);
     expect(manifests(app).includes('highAvailability: true')).toBe(masters === 3);
   });
 
-  it('has a runbook for this image, and not for the one before', () => {
+  it('has a runbook for the new image, not the previous one', () => {
     const { app } = changed(inCloud({ cloud: { masters: newImage } }), adopted(inCloud(), folder()));
     const { runbooks } = JSON.parse(outputOf(app, 'prod/plan.json')) as { runbooks: Record<string, string> };
     const script = outputOf(app, 'prod/runbooks/rebuild-masters.sh');
@@ -168,7 +168,7 @@ describe('a change that waits for its runbook', () => {
     expect(script).toContain(`plan=${runbooks['rebuild-masters']}\n`);
   });
 
-  it('has its new form beside the runbook, in the order in which it is applied', () => {
+  it('has its new manifests next to the runbook, in apply order', () => {
     const { app } = changed(onHosts(), adopted(onHosts({ masters: 1 }), folder()));
     expect(readdirSync(join(app.kvorumOutdir, 'prod/runbooks/scale-masters'))).toEqual([
       '01-ModuleConfig-global.yaml',
@@ -199,7 +199,7 @@ describe('the plan of an object', () => {
     expect(changed(withFile('b'), adopted(withFile('a'), folder())).text.includes('effect unknown')).toBe(isUnknown);
   });
 
-  it('asks for reboots after another mode of the Pod network', () => {
+  it('requires reboots after a change of the Pod network mode', () => {
     const lock = adopted(onHosts({ deckhouse: { cni: Cni.cilium({ tunnelMode: 'VXLAN' }) } }), folder());
     const { text } = changed(onHosts({ deckhouse: { cni: Cni.cilium({ tunnelMode: 'Disabled' }) } }), lock);
     expect(text).toMatch(/tunnelMode .*rebooted all nodes/);

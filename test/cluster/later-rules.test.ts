@@ -77,7 +77,7 @@ it.each(Object.entries(PROGRAMS))('%s is a warning, and the program is written',
   expect(stderrOf(() => app.synth())).toContain(`warning ${code} [`);
 });
 
-it('the zone of a host on Deckhouse, which makes no label of it, is any text', () => {
+it("a host's zone can be any string on Deckhouse, which does not use it as a label", () => {
   const masters = [{ name: 'm0', address: '10.0.0.10', zone: 'DC 1 / row 3' }];
   const made = cluster(ClusterApp.forTesting(), { infrastructure: new ExistingHosts({ masters }) });
   expect(made.hosts.hosts[0]).toMatchObject({ zone: 'DC 1 / row 3', bootstrapped: true });

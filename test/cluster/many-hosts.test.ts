@@ -15,7 +15,7 @@ const hosts = (prefix: string, count: number): ShapeHost[] =>
 test.each<[string, (worker: string) => string]>([
   ['workers', () => 'worker'],
   ['groups with a worker each', (worker) => `of-${worker}`],
-])('a cluster takes as much more work as it has more %s', (_, groupOf) => {
+])('the work for a cluster grows linearly with the number of %s', (_, groupOf) => {
   const synth = (size: number): void => {
     const workers = hosts('w', size).map((host) => ({ ...host, group: groupOf(host.name) }));
     const app = ClusterApp.forTesting();
@@ -34,7 +34,7 @@ test.each<[string, (worker: string) => string]>([
   expect(growth(synth)).toBeLessThan(11);
 });
 
-test('an upgrade takes as much more work as there are more workers', () => {
+test('the work for an upgrade grows linearly with the number of workers', () => {
   const upgrade = (size: number): void => {
     const shape = ClusterShape.kubeadm({
       ...{ kubernetes: '1.34', etcd: EtcdVersion.V3_6, endpoint: 'api.example.org:6443' },

@@ -199,7 +199,7 @@ test.each(MISTAKES)('%s', (_, make, expected) => {
   expect(stack.split('\n').find((line) => /^ +at /.test(line))).toContain('mistakes.test.ts');
 });
 
-test('3: the compiler names the values of replicas', () => {
+test('3: the compiler lists the allowed values of replicas', () => {
   const text =
     "import type { MultiMasterClusterProps } from 'kvorum';\nexport const props: MultiMasterClusterProps = { replicas: 4 };\n";
   const [fault = ''] = validateType([{ page: 'mistake', line: 1, text, language: 'ts', fails: true, shown: [] }]);
@@ -207,7 +207,7 @@ test('3: the compiler names the values of replicas', () => {
   for (const value of ['1', '3', '5', '7', '"2+arbiter"']) expect(fault).toContain(value);
 });
 
-test('none of them is made: the cluster is written', () => {
+test('without any of the mistakes, the cluster is written', () => {
   expect(() => synth({})).not.toThrow();
 });
 
@@ -216,7 +216,7 @@ test('a plain cdk8s.App without secrets is written', () => {
   expect(() => synth({ app, hosts: { ssh: undefined } })).not.toThrow();
 });
 
-test('a program for tests is told nothing of secrets that it does not read', () => {
+test('a test program gets no errors about secrets that it does not read', () => {
   const app = ClusterApp.forTesting();
   const mistake = { app, cluster: { replicas: 4 }, hosts: { ssh: ssh(SecretValue.fromEnv(MISSING)) } };
   expect(errorOf(() => cluster(mistake)).all.map(({ code }) => code)).toEqual(['KV2001']);

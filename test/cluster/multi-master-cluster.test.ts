@@ -16,17 +16,17 @@ const ssh = { user: 'ubuntu', privateKey: SecretValue.fromEnv('SSH_KEY') };
 
 silentStderr();
 
-describe('MultiMasterCluster with no more than replicas', () => {
+describe('MultiMasterCluster with only replicas', () => {
   const cluster = (): MultiMasterCluster => new MultiMasterCluster(Testing.app(), 'prod', { replicas: 3 });
 
-  it('is a chart, and its default child is the group of the masters', () => {
+  it('is a chart, and its default child is the master group', () => {
     const prod = cluster();
     expect(Chart.isChart(prod)).toBe(true);
     expect(ApiObject.of(prod).kind).toBe('NodeGroup');
     expect(ApiObject.of(prod).name).toBe('master');
   });
 
-  it('makes the module configs and a complete group of static masters for 1.76', () => {
+  it('creates the module configs and a complete group of static masters for 1.76', () => {
     const objects = manifestsOf(cluster());
     expect(objects.map((o) => `${o.kind} ${o.metadata.name}`)).toEqual([
       'ModuleConfig global',
@@ -67,7 +67,7 @@ describe('MultiMasterCluster with no more than replicas', () => {
     ]);
   });
 
-  it('refuses a second group of a name', () => {
+  it('rejects a second group with the same name', () => {
     expect(refusalsWithPath(() => cluster().deckhouse.addNodeGroup('master'))).toEqual(['KV3006 prod name']);
   });
 });
@@ -93,7 +93,7 @@ describe('the number of masters', () => {
     expect(refusalsWithPath(() => new MultiMasterCluster(new App(), 'prod', { replicas: Number('3') }))).toEqual([]);
   });
 
-  it('2+arbiter makes the group of the arbiter, from 1.75', () => {
+  it('2+arbiter creates the arbiter group, from 1.75', () => {
     const prod = new MultiMasterCluster(Testing.app(), 'prod', { replicas: '2+arbiter' });
     expect(manifestOf(manifestsOf(prod), 'NodeGroup', 'arbiter').spec.nodeTemplate).toEqual({
       labels: { 'node.deckhouse.io/etcd-arbiter': '' },
@@ -136,7 +136,7 @@ describe('existing hosts', () => {
     expect(manifestOf(objects, 'NodeGroup', 'worker').spec.staticInstances.count).toBe(1);
   });
 
-  it('credentials are in a chart beside the cluster, whose file only its owner can read', () => {
+  it('credentials are in a sibling chart, whose file only its owner can read', () => {
     const app = ClusterApp.forTesting();
     make(app);
     const files = app.render();
@@ -147,25 +147,25 @@ describe('existing hosts', () => {
     expect(files.find((f) => f.path === 'prod/dhctl/config.yml')?.mode).toBe(0o600);
   });
 
-  it('the whole cluster but its secrets can be synthesized under a plain app', () => {
+  it('the whole cluster except its secrets can be synthesized under a plain app', () => {
     expect(manifestsOf(make(Testing.app())).length).toBeGreaterThan(5);
   });
 
-  it('the program is refused when replicas and hosts do not agree', () => {
+  it('the program is rejected when replicas and hosts do not match', () => {
     const app = ClusterApp.forTesting();
     expect(refusalsWithPath(() => make(app, { masters: three.slice(0, 2) }))).toEqual([
       'KV2002 prod infrastructure.masters',
     ]);
   });
 
-  it('nothing is raised for a cluster that names everything', () => {
+  it('a fully specified cluster has no findings', () => {
     const app = ClusterApp.forTesting();
     make(app);
     expect(stderrOf(() => app.synth())).toBe('');
   });
 });
 
-describe('Yandex Cloud by dhctl', () => {
+describe('Yandex Cloud with dhctl', () => {
   const make = (app: App, masters: object = {}, arbiter?: object): MultiMasterCluster =>
     new MultiMasterCluster(app, 'prod', {
       replicas: arbiter === undefined ? 3 : '2+arbiter',
@@ -182,7 +182,7 @@ describe('Yandex Cloud by dhctl', () => {
       }),
     });
 
-  it('the masters are made by dhctl, as many as replicas says', () => {
+  it('dhctl creates as many masters as replicas specifies', () => {
     const app = ClusterApp.forTesting();
     make(app);
     const config = app.render().find((f) => f.path === 'prod/dhctl/config.yml')?.text;
@@ -192,7 +192,7 @@ describe('Yandex Cloud by dhctl', () => {
     expect(manifests).toContain('nodeType: CloudPermanent');
   });
 
-  it('properties that masters or the arbiter do not have are refused, and not lost', () => {
+  it('properties that masters or the arbiter do not support are rejected, not dropped', () => {
     const machine = { instanceClass: { cores: 2, memory: 4096, imageID: 'image' }, cores: 16 };
     const errors = errorsOf(() => make(new App(), { cores: 16, etcdDiskSizeGb: 100, zone: 'ru-central1-a' }));
     expect(errors.map(({ code, property, fix }) => `${code} ${property}: ${fix}`)).toEqual([
@@ -205,7 +205,7 @@ describe('Yandex Cloud by dhctl', () => {
 });
 
 describe('strategies', () => {
-  it('one that serves two clusters is refused', () => {
+  it('one that is used by two clusters is rejected', () => {
     const app = new App();
     const infrastructure = new ExistingHosts(hosts(...three));
     new MultiMasterCluster(app, 'a', { replicas: 3, infrastructure });
@@ -214,7 +214,7 @@ describe('strategies', () => {
     ]);
   });
 
-  it.each(['distribution', 'infrastructure', 'endpoint'])('an object that is no %s is refused', (role) => {
+  it.each(['distribution', 'infrastructure', 'endpoint'])('an object that is not a valid %s is rejected', (role) => {
     expect(refusalsWithPath(() => new MultiMasterCluster(new App(), 'prod', { replicas: 3, [role]: {} }))).toEqual([
       `KV2503 prod ${role}`,
     ]);

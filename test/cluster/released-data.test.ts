@@ -46,7 +46,7 @@ it('there are releases, and some of them have locks', () => {
 });
 
 describe.each(releases)('the files of %s', (release) => {
-  it('are known as ours: the next synth replaces them, and removes what is gone', () => {
+  it('are recognized: the next synth replaces them, and removes stale ones', () => {
     checkOut(release);
     const list = JSON.parse(readFileSync(at('kvorum.out/.written.json'), 'utf8')) as {
       apps: Record<string, Record<string, { files: Record<string, string> }>>;
@@ -64,14 +64,14 @@ describe.each(releases)('the files of %s', (release) => {
 });
 
 describe.each(withLock)('the lock of %s', (release) => {
-  it('holds the cluster as the unchanged program has it', () => {
+  it('matches the cluster of the unchanged program', () => {
     checkOut(release);
     synth(3);
     expect(said()).not.toContain('KV85');
     expect(command('plan')).toMatchObject({ code: 0, out: expect.stringContaining('nothing changes') as string });
   });
 
-  it('takes the journal of a runbook that was run before the update', () => {
+  it('accepts the journal of a runbook that was run before the update', () => {
     checkOut(release);
     synth(1);
     expect(command('plan').code).toBe(3);
@@ -80,7 +80,7 @@ describe.each(withLock)('the lock of %s', (release) => {
     expect(command('plan').code).toBe(0);
   });
 
-  it('takes it without a synth in between, too', () => {
+  it('also accepts it without a synth in between', () => {
     checkOut(release);
     expect(command('accept')).toMatchObject({ code: 0, err: '' });
     synth(1);

@@ -23,7 +23,7 @@ const configMap = (scope: Construct, id: string): void => {
 
 const printed = silentStderr();
 
-it('two clusters in one app have the same objects each, and are warned of once', () => {
+it('two clusters in one app each have the same objects, with one warning', () => {
   const app = ClusterApp.forTesting();
   cluster(app, 'eu', 1);
   cluster(app, 'us', 2);
@@ -36,7 +36,7 @@ it('two clusters in one app have the same objects each, and are warned of once',
   expect(printed()).toBe('');
 });
 
-it('an object that comes twice in one of them is refused all the same', () => {
+it('a duplicate object within one cluster is still rejected', () => {
   const app = ClusterApp.forTesting();
   const [eu, us] = [cluster(app, 'eu', 1), cluster(app, 'us', 2)];
   configMap(eu, 'one');
@@ -46,13 +46,13 @@ it('an object that comes twice in one of them is refused all the same', () => {
   expect(errorsOf(() => app.render()).map((e) => `${e.code} ${e.path}`)).toEqual(['KV1504 us/two']);
 });
 
-it('one cluster is not warned of', () => {
+it('a single cluster gets no warning', () => {
   const app = ClusterApp.forTesting();
   cluster(app, 'eu', 1);
   expect(found(app)).toEqual([]);
 });
 
-it('clusters of one id in different places have files of their own', () => {
+it('clusters with the same id in different scopes have separate files', () => {
   const app = ClusterApp.forTesting();
   for (const [region, net] of [
     ['eu', 1],
@@ -69,7 +69,7 @@ describe('the hosts of two clusters', () => {
       .filter(({ code }) => code.startsWith('KV250'))
       .map(({ code, path, given }) => `${code} ${path}: ${given}`);
 
-  it('have addresses of their own', () => {
+  it('must have distinct addresses', () => {
     const app = ClusterApp.forTesting();
     cluster(app, 'eu', 1);
     cluster(app, 'us', 1);
@@ -85,7 +85,7 @@ describe('the hosts of two clusters', () => {
     expect(found250(app)).toEqual([]);
   });
 
-  it('should have full names of their own', () => {
+  it('should have distinct full names', () => {
     const app = ClusterApp.forTesting();
     cluster(app, 'eu', 1, 'a.m');
     cluster(app, 'us', 2, 'a.m');
@@ -94,7 +94,7 @@ describe('the hosts of two clusters', () => {
     ]);
   });
 
-  it('that differ are fine, and so is a cluster that was refused before', () => {
+  it('are accepted if they differ, or if the other cluster was rejected', () => {
     const app = ClusterApp.forTesting();
     cluster(app, 'eu', 1);
     expect(() => new MultiMasterCluster(app, 'us', { replicas: 2 as never })).toThrow();
@@ -102,7 +102,7 @@ describe('the hosts of two clusters', () => {
     expect(found250(app)).toEqual([]);
   });
 
-  it('may share addresses in networks that do not know each other', () => {
+  it('may share addresses in separate networks', () => {
     const app = ClusterApp.forTesting();
     cluster(app, 'eu', 1);
     cluster(app, 'us', 1);

@@ -26,7 +26,7 @@ function synthesized(program: Program, lock: string | false = join(folder(), 'no
 }
 
 describe('without a lock, the number of masters', () => {
-  it('is compared with the last synth when it falls', () => {
+  it('is compared with the last synth when it decreases', () => {
     synthesized(onHosts());
     expect(printed()).not.toContain('KV8515');
     synthesized(onHosts({ masters: 1 }));
@@ -43,13 +43,13 @@ describe('without a lock, the number of masters', () => {
     expect(printed()).not.toContain('KV8515');
   });
 
-  it("is nobody's business where the program compares nothing", () => {
+  it('is not checked if the program disables the comparison', () => {
     synthesized(onHosts(), false);
     synthesized(onHosts({ masters: 1 }), false);
     expect(printed()).not.toContain('KV8515');
   });
 
-  it('is fine when a lock guards the cluster, and the output before cannot be read', () => {
+  it('is not checked if a lock guards the cluster, or the previous output is unreadable', () => {
     const lock = adopted(onHosts(), folder());
     synthesized(onHosts(), lock);
     synthesized(onHosts({ masters: 1 }), lock);
@@ -68,13 +68,13 @@ describe('a lock with clusters that the program does not have', () => {
   };
   const elsewhere = { 'master-0': '10.9.0.10', 'master-1': '10.9.0.11', 'master-2': '10.9.0.12' };
 
-  it('is that of several programs', () => {
+  it('may be shared by several programs', () => {
     const lock = adopted(onHosts(), folder());
     expect(codes(onHosts({ id: 'test', addresses: elsewhere, workers: [] }), lock)).toEqual([]);
     expect(codes(() => undefined, lock)).toEqual([]);
   });
 
-  it('has a cluster of the program under another name when the masters are the same', () => {
+  it('detects a renamed cluster if the masters are the same', () => {
     const lock = adopted(onHosts(), folder());
     expect(codes(onHosts({ id: 'production' }), lock)).toHaveLength(1);
     expect(codes(onHosts({ id: 'production', cluster: { moved: { prod: 'production' } } }), lock)).toEqual([]);

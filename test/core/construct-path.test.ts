@@ -16,19 +16,19 @@ const MAKERS: readonly (readonly [string, (scope: any, id: any) => unknown])[] =
 ];
 
 describe.each(MAKERS)('%s', (_name, make) => {
-  it.each([undefined, null, 0, 'app', {}, [], { node: {} }])('refuses the scope %p', (scope) => {
+  it.each([undefined, null, 0, 'app', {}, [], { node: {} }])('rejects the scope %p', (scope) => {
     expect(errorOf(() => make(scope, 'a')).code).toBe('KV1007');
   });
 
-  it.each([undefined, null, 0, '', {}, Symbol('a')])('refuses an id that is no text', (id) => {
+  it.each([undefined, null, 0, '', {}, Symbol('a')])('rejects an id that is not a string', (id) => {
     expect(errorOf(() => make(new Chart(new App(), 'c'), id)).code).toBe('KV1008');
   });
 
-  it.each(['__proto__', 'constructor', 'toString'])('refuses the id %s, which every object has', (id) => {
+  it.each(['__proto__', 'constructor', 'toString'])('rejects the id %s, which every object inherits', (id) => {
     expect(errorOf(() => make(new Chart(new App(), 'c'), id)).code).toBe('KV1008');
   });
 
-  it('refuses an id that a sibling has, and accepts a free one', () => {
+  it("rejects a sibling's id, and accepts an unused one", () => {
     const chart = new Chart(new App(), 'c');
     make(chart, 'a');
     expect(errorOf(() => make(chart, 'a')).code).toBe('KV1008');

@@ -1,6 +1,6 @@
 import { version } from '../../package.json';
 import { LIBRARY_VERSION } from '../../lib/core/version';
 
-it('the library knows the version of its package', () => {
+it('the library version matches the package version', () => {
   expect(LIBRARY_VERSION).toBe(version);
 });

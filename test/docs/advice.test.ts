@@ -41,7 +41,7 @@ function moduleOf(code: string): string {
   return Object.keys(MODULES).find((module) => name in MODULES[module]!) ?? `no module has ${name}`;
 }
 
-describe('what errors name as an example', () => {
+describe('an example in an error message', () => {
   it('is found', () => {
     expect(examples.length).toBeGreaterThan(5);
     expect(examples).toContain('MachineOs.altContainer()');

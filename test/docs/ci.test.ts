@@ -121,7 +121,7 @@ describe.each(pipelines)('%s', (_name, scripts) => {
     expect(diff()).toContain('\n-replicas: 1\n+replicas: 3\n');
   });
 
-  it('succeeds without one', () => {
+  it('succeeds without a change', () => {
     clone(program('replicas: 3\n'), program('replicas: 3\n'));
     expect(run(scripts)).toMatchObject({ status: 0 });
     expect(diff()).toBe('');
@@ -152,7 +152,7 @@ describe.each(pipelines)('%s', (_name, scripts) => {
   it.each([
     ['fails', "throw new Error('refused');", 'refused'],
     ['writes nothing', '', 'preview'],
-  ])('fails when the program of the merge request %s', (_what, head, said) => {
+  ])("fails when the merge request's program %s", (_what, head, said) => {
     clone(program('replicas: 1\n'), head);
     const { status, stderr } = run(scripts);
     expect(status).not.toBe(0);
@@ -160,11 +160,11 @@ describe.each(pipelines)('%s', (_name, scripts) => {
   });
 });
 
-describe('what people see', () => {
+describe('what reviewers see', () => {
   const summary = (): string => readFileSync(join(folder, 'summary.md'), 'utf8');
   const scripts = pipelines[1]?.[1] ?? [];
 
-  it('GitLab keeps the diff, also of a job that fails, and neither manifests nor files', () => {
+  it('GitLab keeps the diff, even for a failed job, but not manifests or files', () => {
     expect(gitlab.synth.artifacts).toMatchObject({ when: 'always', paths: ['plan.txt', 'output.diff'] });
   });
 
@@ -173,7 +173,7 @@ describe('what people see', () => {
     expect(upload?.with?.path).toBe('output.diff');
   });
 
-  it('the summary of GitHub is a fenced block, whatever the manifests hold', () => {
+  it('the GitHub summary is a fenced block, whatever the manifests contain', () => {
     clone(program('a: |\n  ```\n  text\nb: 1\n'), program('a: |\n  ```\n  text\nb: 2\n'));
     expect(run(scripts)).toMatchObject({ status: 0 });
     expect(summary()).toMatch(/^No lock guards the cluster yet\. .*\n`/);
@@ -181,7 +181,7 @@ describe('what people see', () => {
     expect(summary().match(/^ {0,3}`{6,}/gm)).toHaveLength(2);
   });
 
-  it('and no longer than it may be', () => {
+  it('the GitHub summary stays within the size limit', () => {
     clone(program('a: 1\n'), program('b: 1 # of many\n'.repeat(100_000)));
     expect(run(scripts)).toMatchObject({ status: 0 });
     expect(diff().length).toBeGreaterThan(1024 ** 2);

@@ -22,14 +22,14 @@ const codes = ['lib/deckhouse', 'lib/machine'].flatMap((module) =>
     }),
 );
 
-describe('the guide for contributors', () => {
+describe('the contributor guide', () => {
   it('its topics do not overlap', () => {
     expect(topics.length).toBeGreaterThan(10);
     const bounds = topics.flatMap(({ from, to }) => [from, to]);
     expect(bounds).toEqual(bounds.toSorted((a, b) => a - b));
   });
 
-  it('every code of deckhouse and machine is in a file of its topic', () => {
+  it("every deckhouse and machine code is in its topic's file", () => {
     expect(codes.length).toBeGreaterThan(100);
     const strangers = codes.filter(
       ({ file, code }) => !topics.some(({ from, to, files }) => from <= code && code <= to && files.includes(file)),
@@ -37,12 +37,12 @@ describe('the guide for contributors', () => {
     expect(strangers).toEqual([]);
   });
 
-  it('and every file that it names is there', () => {
+  it('every topic file that it mentions exists', () => {
     const files = topics.flatMap((topic) => topic.files);
     expect(files.filter((file) => !codes.some((code) => code.file === file))).toEqual([]);
   });
 
-  it('the scripts, files and folders that it names are there', () => {
+  it('the scripts, files and folders that it mentions exist', () => {
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
     const named = [...text.matchAll(/npm run ([\w:]+)/g)].map(([, name = '']) => name);
     expect(named.length).toBeGreaterThan(4);

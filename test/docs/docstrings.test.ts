@@ -13,12 +13,12 @@ function descendants(node: ts.Node): ts.Node[] {
 }
 
 describe('comments', () => {
-  it('are looked for in every file', () => {
+  it('are checked in every file', () => {
     expect(sources.every((source) => source !== undefined)).toBe(true);
     expect(members.length).toBeGreaterThan(200);
   });
 
-  it('stand at every exported interface, class, type and property', () => {
+  it('exist for every exported interface, class, type and property', () => {
     const declared = sources.flatMap((source) =>
       source.statements.filter(
         (s): s is ts.InterfaceDeclaration | ts.ClassDeclaration | ts.TypeAliasDeclaration =>
@@ -31,7 +31,7 @@ describe('comments', () => {
     expect([...bare, ...members.filter((m) => m.text === '').map((m) => m.owner)]).toEqual([]);
   });
 
-  it('say the default of every optional property, and of no other', () => {
+  it('state the default of every optional property, and of no other', () => {
     expect(members.filter((m) => m.isOptional && m.defaults.join('') === '').map((m) => m.owner)).toEqual([]);
     expect(members.filter((m) => !m.isOptional && m.defaults.length > 0).map((m) => m.owner)).toEqual([]);
   });
@@ -49,7 +49,7 @@ function releasesOf({ since, until }: Availability): string[] {
 }
 
 describe('releases', () => {
-  it('are looked for in every table', () => {
+  it('are checked in every schema', () => {
     const named = sources
       .flatMap(descendants)
       .filter(
@@ -67,7 +67,7 @@ describe('releases', () => {
     expect(entries.filter((e) => releasesOf(e.field).length > 0).length).toBeGreaterThan(20);
   });
 
-  it.each(['Since', 'Until'] as const)('%s: the comment says what the table says', (word) => {
+  it.each(['Since', 'Until'] as const)('%s: the comment matches the schema', (word) => {
     const key = word === 'Since' ? 'since' : 'until';
     const differ = entries.filter(({ text, field }) => said(text, word) !== field[key]);
     expect(
@@ -75,7 +75,7 @@ describe('releases', () => {
     ).toEqual([]);
   });
 
-  it('of single values are named in the comment', () => {
+  it('of individual values are listed in the comment', () => {
     const missing = entries.flatMap(({ owner, text, field: { shape } }) => {
       const availability = Object.entries(shape.type === 'enum' ? (shape.availability ?? {}) : {});
       // A set that moves with nearly every release, such as that of Kubernetes versions, would fill the comment.
@@ -87,7 +87,7 @@ describe('releases', () => {
     expect(missing).toEqual([]);
   });
 
-  it('the default of the platform is in the comment', () => {
+  it('the Deckhouse default is in the comment', () => {
     const missing = entries.filter(({ field, defaults }) => {
       const { platformDefault } = field;
       return platformDefault !== undefined && !defaults.join(' ').toLowerCase().includes(platformDefault.toLowerCase());

@@ -19,11 +19,11 @@ describe('relative links', () => {
     expect(pages.flatMap((page) => linksOf(read(page))).length).toBeGreaterThan(80);
   });
 
-  it('lead to files, and to headings where they name one', () => {
+  it('point to existing files and headings', () => {
     expect(pages.flatMap((page) => deadLinks(ROOT, page))).toEqual([]);
   });
 
-  it('that are dead are found, and code is none', () => {
+  it('are detected if dead, and are ignored in code', () => {
     const text =
       '# One `two`: three\n\n[a](docs) [b](nothing.md) `[c](no.md)` [d](#one-two-three) [e](#no) [f](https://x.y)\n';
     expect(deadLinks(ROOT, 'README.md', text)).toEqual(['README.md: nothing.md', 'README.md: #no']);

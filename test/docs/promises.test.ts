@@ -7,7 +7,7 @@ describe('SECURITY.md', () => {
   const security = readFileSync(join(root, 'SECURITY.md'), 'utf8');
   const promises = security.split('\n').filter((line) => /^\|.*`test\//.test(line));
 
-  it.each(promises.map((line) => [line.split('|')[1]!.trim(), line]))('names a test that is there: %s', (_, line) => {
+  it.each(promises.map((line) => [line.split('|')[1]!.trim(), line]))('refers to an existing test: %s', (_, line) => {
     for (const [, file, title] of line.matchAll(/`(test\/[^`]+)`(?:: "([^"]+)")?/g)) {
       expect([file, existsSync(join(root, file!))]).toEqual([file, true]);
       if (title !== undefined) expect(readFileSync(join(root, file!), 'utf8')).toContain(title);

@@ -8,7 +8,7 @@ const readme = readFileSync(join(__dirname, '../../README.md'), 'utf8');
 const first = (language: string): string => blocksOf(readme).find((block) => block.language === language)?.text ?? '';
 
 describe('README.md', () => {
-  it('its program writes the YAML that it shows, but for the comments', () => {
+  it('its program writes the YAML that it shows, except for the comments', () => {
     const { files, error } = runProgram(first('ts'), 'testing');
     const shown = first('yaml').replaceAll(/ #.*$/gm, '');
     expect(error).toBeUndefined();
@@ -16,7 +16,7 @@ describe('README.md', () => {
     expect(files.get('dist/prod.k8s.yaml')).toContain(shown);
   });
 
-  it('the error that it shows is the one that the program gives when a master is forgotten', () => {
+  it('the error that it shows matches the real error for a missing master', () => {
     const program = first('ts');
     const broken = program.replace(/.*master-2.*\n/, '');
     expect(broken).not.toBe(program);
@@ -24,7 +24,7 @@ describe('README.md', () => {
     expect(runProgram(broken, 'real').error).toBe(shown);
   });
 
-  it('its two commands are scripts of the package', () => {
+  it('its two commands are package scripts', () => {
     const { scripts } = JSON.parse(readFileSync(join(__dirname, '../../package.json'), 'utf8')) as {
       scripts: Record<string, string>;
     };

@@ -21,7 +21,7 @@ describe.each(['README.md', 'existing-clusters.md', ...GUIDES])('the translation
     expect(blocksOf(russian).map(({ text }) => text)).toEqual(blocksOf(english).map(({ text }) => text));
   });
 
-  it('would be known to lag after a change', () => {
+  it('would be detected as outdated after a change', () => {
     expect(lags(russian, `${english}More.\n`)).toBe(true);
   });
 
@@ -60,7 +60,7 @@ describe('codes', () => {
     [{ KVORUM_LANG: 'auto', LANG: 'ru_RU.UTF-8' }, true],
     [{ KVORUM_LANG: 'auto', LANG: 'ru_RU.UTF-8', LC_ALL: 'C' }, false],
     [{ LANG: 'ru_RU.UTF-8' }, false],
-  ])('with %j have Russian in errors: %s', (env, isRussian) => {
+  ])('with %j errors are in Russian: %s', (env, isRussian) => {
     jest.replaceProperty(process, 'env', env);
     expect(errorOf(() => Ipv4.parse('10.0.0')).message.includes('не является адресом IPv4')).toBe(isRussian);
   });

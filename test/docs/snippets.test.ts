@@ -42,23 +42,23 @@ const programs = [
   ...programsOf('docs/existing-clusters.md', wayIn),
 ];
 
-describe('the pages of the constructs', () => {
-  it('are there', () => {
+describe('the construct pages', () => {
+  it('exist', () => {
     expect(pages.length).toBeGreaterThan(15);
   });
 
-  it('hold programs that compile, the README too', () => {
+  it('contain programs that compile, as does the README', () => {
     expect(validateType([...programs, ...readmePrograms()])).toEqual([]);
   });
 
   it.each(programs.map((program) => [`${program.page}:${program.line}`, program] as const))(
-    '%s does what the page says',
+    '%s behaves as documented',
     (_place, program) => {
       expect(liesOf(program)).toEqual([]);
     },
   );
 
-  it('name codes that exist', () => {
+  it('mention only codes that exist', () => {
     const named = pages.flatMap((page) => [...read(page).matchAll(/\bKV\d{4}\b/g)].map(([code]) => `${page}: ${code}`));
     expect(named.length).toBeGreaterThan(50);
     expect(named.filter((place) => findingType(place.slice(-6)) === undefined)).toEqual([]);
@@ -72,7 +72,7 @@ describe('the pages of the constructs', () => {
     expect(links.filter(([page, to]) => !existsSync(join(ROOT, dirname(page), to)))).toEqual([]);
   });
 
-  it('are all in the list of README.md', () => {
+  it('are all listed in README.md', () => {
     const list = read(`${FOLDER}/README.md`);
     expect(
       constructs
@@ -87,7 +87,7 @@ function readmePrograms() {
   return programsOf('README.md', first);
 }
 
-describe('a page that lies is found out', () => {
+describe('an incorrect page is detected', () => {
   const program = `import { ClusterApp, OutputFile } from 'kvorum';
 
 const app = new ClusterApp();
@@ -99,11 +99,11 @@ app.synth();
   const lies = (...blocks: readonly string[]) =>
     programsOf('page.md', `# Title\n\n${blocks.join('\n')}`).flatMap(liesOf);
 
-  it('and one that does not lie is not', () => {
+  it('and a correct page passes', () => {
     expect(lies(fence('ts', program), fence('yaml', 'two: 2\n'))).toEqual([]);
   });
 
-  it('by YAML that no file holds', () => {
+  it('by YAML that is in no output file', () => {
     expect(lies(fence('ts', program), fence('yaml', 'two: 3\n'))).toEqual([
       'page.md:12: no file that the program writes holds this:\ntwo: 3\n',
     ]);
@@ -113,7 +113,7 @@ app.synth();
     expect(lies(fence('ts', program), fence('yaml', '2\n'))).toHaveLength(1);
   });
 
-  it('by a program that fails, and one that does not', () => {
+  it('by a program that fails or succeeds unexpectedly', () => {
     expect(lies(fence('ts', failing.replace('// fails\n', '')))[0]).toMatch(
       /^page\.md:4: the program fails:\nKvorumError: KV1301/,
     );
@@ -122,12 +122,12 @@ app.synth();
     );
   });
 
-  it('by an error that is another one, or is not shown', () => {
+  it('by an error that differs or is not shown', () => {
     expect(lies(fence('ts', failing), fence('text', 'KV1302: something else\n'))).toHaveLength(1);
     expect(lies(fence('ts', failing))).toHaveLength(1);
   });
 
-  it('and its messages can be written again', () => {
+  it('and its messages can be regenerated', () => {
     const page = `${fence('ts', failing)}${fence('text', 'KV1302: something else\nand more\n')}the end\n`;
     const updated = withMessages('page.md', page);
     expect(programsOf('page.md', updated).flatMap(liesOf)).toEqual([]);
@@ -141,7 +141,7 @@ app.synth();
     expect(lies(fence('ts', warns))[0]).toContain('the page does not show what is printed:\nwarning KV1004');
   });
 
-  it('by a block without a program, or of another language', () => {
+  it('by a block without a program, or in another language', () => {
     expect(() => lies(fence('yaml', 'a: 1\n'))).toThrow('page.md:4: no program stands above');
     expect(() => lies(fence('', 'a: 1\n'))).toThrow('page.md:4: no such language');
   });

@@ -21,7 +21,7 @@ function staleRanges(text: string): readonly string[] {
   });
 }
 
-it('every range of versions is the one that the library knows', () => {
+it("every version range matches the library's", () => {
   const files = ['README.md', 'CONTRIBUTING.md', ...['docs', 'lib'].flatMap(below)];
   const stale = files.flatMap((file) =>
     readFileSync(join(ROOT, file), 'utf8')
@@ -31,7 +31,7 @@ it('every range of versions is the one that the library knows', () => {
   expect(stale).toEqual([]);
 });
 
-it('notices one that ends too early, or begins too early', () => {
+it('detects a range that ends or begins too early', () => {
   const [oldest, newest] = [Math.min(...releases), Math.max(...releases)];
   expect(staleRanges(`Deckhouse 1.${oldest} to 1.${newest}, and \`V1_${oldest}\` to \`V1_${newest}\``)).toEqual([]);
   expect(staleRanges(`Deckhouse 1.${oldest} to 1.${newest - 1}`)).toHaveLength(1);

@@ -101,7 +101,7 @@ describe('the examples', () => {
     ['kubeadm-libvirt', libvirtProgram],
     ['kubeadm-yandex', kubeadmYandexProgram],
     ['machine-config', machineConfigProgram],
-  ])('%s writes what its golden output says', (example, program) => {
+  ])('%s matches its golden output', (example, program) => {
     const app = ClusterApp.forTesting();
     program(app);
     const all = Object.entries(rendered(app));
@@ -111,7 +111,7 @@ describe('the examples', () => {
     compare(example, { ...files, [REPORT]: maskRunbookDigests(files[REPORT]!) });
   });
 
-  it('etcd-restore writes what its golden output says, in a plain app', () => {
+  it('etcd-restore matches its golden output, in a plain app', () => {
     const outdir = newFolder();
     try {
       const app = new App({ outdir });
@@ -124,7 +124,7 @@ describe('the examples', () => {
     }
   });
 
-  it('yandex-machines writes what its golden output says, in an app of cdktf', () => {
+  it('yandex-machines matches its golden output, in a cdktf app', () => {
     const outdir = newFolder();
     try {
       const app = new TerraformApp({ outdir, stackTraces: false });

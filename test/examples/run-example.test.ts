@@ -17,11 +17,11 @@ describe('scripts/run-example.mjs', () => {
     .sort();
   const list = `Examples that run here: ${examples.join(', ')}.\n`;
 
-  it.each(['quick', '../examples/quick-start', ''])('says which examples there are when there is no %j', (name) => {
+  it.each(['quick', '../examples/quick-start', ''])('lists the examples if %j does not exist', (name) => {
     expect(runExample(name)).toEqual({ status: 2, stderr: `run-example: there is no example ${name}.\n${list}` });
   });
 
-  it('says where the one that is a package of its own is explained', () => {
+  it('points to the instructions for the example that is a separate package', () => {
     expect(runExample('platform-repo')).toEqual({
       status: 2,
       stderr: `run-example: platform-repo is a package of its own: examples/platform-repo/README.md says how it is run.\n${list}`,

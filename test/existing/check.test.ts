@@ -146,28 +146,28 @@ it.each(FORMS)('a manifest with %s', (_, isRead, write) => {
   expect(codes).toMatch(isRead ? /^error KV1204 \d+:13$/ : /KV9002/);
 });
 
-it('leaves a kind alone that another group spells in its own way', () => {
+it('ignores a kind that another group spells differently', () => {
   expect(places({ 'a.yaml': 'apiVersion: example.com/v1\nkind: Secrets\nmetadata: { name: a }\n' })).toEqual([]);
 });
 
 it.each([
   ['it is a tab', GROUP.replace('  name', '\tname'), GROUP.replace('  name', '  `name')],
   ['carriage return alone', `${GROUP}---\n${GROUP}`.replaceAll('\n', '\r'), `${GROUP}...\r\nmore: 1\r\n---\r\n`],
-])('names a cause that nobody can see: %s', (cause, invisible, visible) => {
+])('reports an invisible cause: %s', (cause, invisible, visible) => {
   expect(check({ 'a.yaml': invisible }).err).toContain(cause);
   const { err } = check({ 'a.yaml': visible });
   expect(err).toMatch(/KV900[24]/);
   expect(err).not.toContain(cause);
 });
 
-it('reads objects in JSON that follow each other', () => {
+it('reads concatenated JSON objects', () => {
   const objects = [moduleConfig('upmeter', { enabled: true }), moduleConfig('loki', { enabled: 1 })];
   expect(places({ 'a.json': objects.map((one) => JSON.stringify(one)).join('\n') })).toEqual([
     expect.stringMatching(/KV1203 2:/),
   ]);
 });
 
-it('finds faults inside base64, and says where', () => {
+it('finds problems inside base64, and reports their position', () => {
   const { err } = check({
     'a.yaml': stream(systemSecret('audit-policy', 'audit-policy.yaml', POLICY.replace('Metadata', 'All'))),
   });
@@ -175,8 +175,8 @@ it('finds faults inside base64, and says where', () => {
   expect(err).toContain('1 error,');
 });
 
-describe('all files are one cluster', () => {
-  it('a sound one has no findings', () => {
+describe('all files are checked as one cluster', () => {
+  it('a valid cluster has no findings', () => {
     const { code, err } = check({ 'a.yaml': stream(...PLATFORM, INSTALL) }, '--level', 'warning');
     expect(err).toContain(
       'Assumed to exist in the cluster: SSHCredentials/nodes\nChecked 11 documents in 1 file: 0 errors, 0 warnings',
@@ -184,7 +184,7 @@ describe('all files are one cluster', () => {
     expect(code).toBe(0);
   });
 
-  it('an address is taken in another file', () => {
+  it('an address is already used in another file', () => {
     const { err } = check({
       'a.yaml': stream(...PLATFORM),
       'b/c.yml': stream(staticInstance('web-1', '10.7.0.20', 'web')),
@@ -192,7 +192,7 @@ describe('all files are one cluster', () => {
     expect(err).toMatch(/c\.yml:8:12: error .*web-0 \(a\.yaml\) has the same address/);
   });
 
-  it('--exists names what only the cluster has', () => {
+  it('--exists declares objects that exist only in the cluster', () => {
     const files = {
       'a.yaml': GROUP,
       'b.yaml': stream(
@@ -208,14 +208,14 @@ describe('all files are one cluster', () => {
     ['100', '78', ['error KV6151 8:3']],
     ['110', '77', ['warning KV6104 9:3']],
     ['50', '77', ['warning KV6152 9:3']],
-  ])('a peer of keepalived with priority %s and id %s', (priority, id, expected) => {
+  ])('a keepalived peer with priority %s and id %s', (priority, id, expected) => {
     expect(places({ 'a.conf': KEEPALIVED, 'b.conf': KEEPALIVED.replace('110', priority).replace('77', id) })).toEqual(
       expected,
     );
   });
 });
 
-it('infers the release, and says how', () => {
+it('infers the release, and explains how', () => {
   const files = { 'a.yaml': stream(moduleConfig('node-manager', { version: 3, settings: { instancePrefix: 'a' } })) };
   expect(check(files)).toMatchObject({
     code: 0,
@@ -224,7 +224,7 @@ it('infers the release, and says how', () => {
   expect(check(files, '--deckhouse', '1.76').code).toBe(1);
 });
 
-it('names once what it leaves alone, and survives a loop of links', () => {
+it('reports skipped input once, and survives a symlink loop', () => {
   symlinkSync('.', join(folder(), 'loop'));
   const { code, err } = check({
     'a.yaml': stream(d8('v1', 'Widget', 'a', {}), d8('v1', 'Widget', 'b', {})),
@@ -239,7 +239,7 @@ it('names once what it leaves alone, and survives a loop of links', () => {
   );
 });
 
-it('reports a broken link beside the faults of other files', () => {
+it('reports a broken link along with the problems in other files', () => {
   symlinkSync('nowhere', join(folder(), 'a.yaml'));
   expect(places({ 'b.yaml': GROUP.replace('Static', 'x') })).toEqual(['error KV9001 1:1', 'error KV1204 6:13']);
 });
@@ -272,7 +272,7 @@ it.each([
 it.each([
   d8('v1', 'SealedSecret', 'a', { encryptedData: { password: 'AgBy3i4' } }),
   d8('v1', 'Widget', 'a', { secretName: 'tls', script: 'PASSWORD="$(cat /run/key)"', password: '<secret:env:A>' }),
-])('takes nothing in a $kind for a secret', (one) => {
+])('treats nothing in a $kind as a secret', (one) => {
   expect(places({ 'a.yaml': stream(one) })).toEqual([]);
 });
 
@@ -304,7 +304,7 @@ it.each([
   expect(check({ 'a.conf': KEEPALIVED.replace('77', '51') }, ...args.split(' ')).code).toBe(code);
 });
 
-it('fails on empty input, and lets nobody acknowledge what the platform refuses', () => {
+it('fails on empty input, and does not allow acknowledging what the platform rejects', () => {
   expect(check({ 'a.yaml': '' }).code).toBe(1);
   expect(check({ 'a.yaml': GROUP.replace('Static', 'x') }, '--acknowledge', 'KV1204=no').code).toBe(64);
 });

@@ -67,7 +67,7 @@ it('prefers the whole cluster, then layer 1, then Manifests', () => {
   });
 });
 
-it('warns of the objects that it adds, and switches no auditing on', () => {
+it('warns about the objects that it adds, and does not enable auditing', () => {
   const { subjects, project } = imported({ 'a.yaml': GROUP }, '--master', 'a=10.7.0.1');
   expect(subjects('added')).toEqual(['control-plane-manager', 'global', 'master']);
   expect(project['kvorum.lock.json']).not.toContain('10.111.0.0');
@@ -94,14 +94,14 @@ it('finds an arbiter', () => {
 it.each([
   ['no masters', {}, 'the input does not list the masters'],
   ['two masters', { 'nodes.yaml': stream(...MASTER_NODES.slice(1)) }, 'cannot have this number of masters'],
-])('with %s, gives every object back in a chart, and says why', (_, more, reason) => {
+])('with %s, reproduces every object in a chart, and explains why', (_, more, reason) => {
   const { obstacle, subjects, project } = imported({ ...more, 'a.yaml': stream(...PLATFORM) });
   expect(obstacle).toContain(reason);
   expect(subjects('equal')).toHaveLength(PLATFORM.length);
   expect(project['kvorum.lock.json']).toBeUndefined();
 });
 
-it('passes on an object that the library refuses', () => {
+it('passes through an object that the library rejects', () => {
   const { program, notes, subjects } = imported({ ...NODES, 'a.yaml': `${GROUP}  newField: 1\n` });
   expect(program).toContain("unchecked: ['NodeGroup/web']");
   expect(notes).toContain('NodeGroup/web is passed on unchecked: KV1201');
@@ -116,7 +116,7 @@ it('acknowledges advice that the cluster does not follow', () => {
   expect([obstacle, program]).toEqual([undefined, expect.stringContaining("acknowledge('KV3907'")]);
 });
 
-it('takes the flags that all static Pods have, and names the others', () => {
+it('imports the flags common to all static Pods, and reports the others', () => {
   const pod = (name: string, ...more: readonly string[]) => ({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -168,19 +168,19 @@ it.each([
   expect(entriesOf(folder())).toEqual(['old']);
 });
 
-it('says why it imports no machine config', () => {
+it('explains why it imports no machine config', () => {
   const { code, err } = start({ 'a.bu': 'variant: fcos\nversion: 1.5.0\n' });
   expect(code).toBe(1);
   expect(err).toMatch(/machine configs, .*a\.bu/);
 });
 
-it('leaves a folder alone that is in use', () => {
+it('does not touch a folder that is in use', () => {
   const used = put(join(folder(), 'prod'), { 'cluster.ts': 'mine' });
   expect(start({ 'a.yaml': GROUP }).code).toBe(1);
   expect(textsBelow(used)).toEqual({ 'cluster.ts': 'mine' });
 });
 
-it('does not take a kubeadm cluster for Deckhouse because of a Secret with a policy', () => {
+it('does not mistake a kubeadm cluster for Deckhouse because of a Secret with a policy', () => {
   const { program, subjects } = imported({ ...NODES, 'a.yaml': KUBEADM, 'b.yaml': stream(PLATFORM.at(-1)!) });
   expect([program, subjects('equal')]).toEqual([expect.stringContaining('new ExistingKubeadm'), ['audit-policy']]);
 });
@@ -194,7 +194,7 @@ describe('an object with several definitions', () => {
       .map(({ result, subject, reasons }: any) => `${result}: ${subject}: ${reasons}`.replaceAll(old('/'), ''));
   const ENVIRONMENTS = { 'prod/a.yaml': widget(1), 'same/a.yaml': widget(1), 'stage/a.yaml': widget(2) };
 
-  it('is the first one, and the report names both', () => {
+  it('uses the first one, and the report lists both', () => {
     const { out, project, notes, subjects } = imported(ENVIRONMENTS);
     expect(project['manifests/widget-a.yaml']).toContain('size: 1');
     expect(subjects('equal')).toEqual(['a']);
@@ -204,7 +204,7 @@ describe('an object with several definitions', () => {
     expect(notes).toContain('import the files of each cluster separately');
   });
 
-  it('is the other one if its folder is named first', () => {
+  it('uses the other one if its folder is given first', () => {
     const all = put(old(''), ENVIRONMENTS);
     expect(kvorum('import', old('stage'), all, '--into', join(folder(), 'prod')).code).toBe(0);
     expect(textsBelow(join(folder(), 'prod'))['manifests/widget-a.yaml']).toContain('size: 2');
@@ -225,7 +225,7 @@ describe('an object with several definitions', () => {
     expect(leftOut(out)).toEqual([expect.stringContaining('remove that one from the file')]);
   });
 
-  it('gives a whole cluster, with the version of the definition that was taken', () => {
+  it('gives a whole cluster, with the version from the chosen definition', () => {
     const { obstacle, program } = imported({ ...NODES, 'a.yaml': KUBEADM, 'b.yaml': KUBEADM.replace('34.1', '33.1') });
     expect([obstacle, program]).toEqual([undefined, expect.stringContaining("'1.34.1'")]);
   });

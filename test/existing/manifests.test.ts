@@ -23,7 +23,7 @@ beforeEach(() => {
 const script = (content: string) =>
   d8('v1alpha1', 'NodeGroupConfiguration', 'a.sh', { bundles: ['*'], nodeGroups: ['*'], content });
 
-it('gives every object back, as its class where there is one', () => {
+it('returns every object, as its typed class if there is one', () => {
   const older = { ...staticInstance('web-1', '10.7.0.21', 'web'), apiVersion: 'deckhouse.io/v1alpha1' };
   const namesake = {
     apiVersion: 'example.com/v1',
@@ -65,7 +65,7 @@ it('finds an object only if it is unique', () => {
   for (const name of ['a', 'b']) expect(codesOf(() => manifests.find('Widget', name))).toEqual(['KV9009']);
 });
 
-it('throws all errors with their lines, leaves nothing behind, and passes on what is unchecked', () => {
+it('throws all errors with their lines, leaves nothing behind, and passes unchecked objects through', () => {
   const wrong = GROUP.replace('Static', 'x');
   expect(refusals(() => Manifests.fromYaml(chart, 'all', `${wrong}---\na: b: c\n`))).toEqual([
     'KV9002 <text>:8:5',
@@ -81,17 +81,17 @@ it.each([
   ['KV9008', `${GROUP}sops: { mac: x }\n`],
   ['KV9008', stream(d8('v1', 'Widget', 'a', { password: '<secret:file:a>' }))],
   ['KV9009', ''],
-])('refuses with %s (%#)', (code, yaml) => {
+])('rejects input with %s (%#)', (code, yaml) => {
   expect(codesOf(() => Manifests.fromYaml(chart, 'all', yaml))).toEqual([code]);
 });
 
-it('refuses paths that it cannot read', () => {
+it('rejects paths that it cannot read', () => {
   expect(codesOf(() => Manifests.fromFiles(chart, 'all', [join(folder(), 'none')]))).toEqual(['KV9001']);
   expect(codesOf(() => Manifests.fromFiles(chart, 'all', 'a' as never))).toEqual(['KV1203']);
   expect(codesOf(() => existingFile(folder()))).toEqual(['KV9001']);
 });
 
-it('says that it leaves out a document of dhctl', () => {
+it('reports that it skips a dhctl document', () => {
   expect(Manifests.fromYaml(chart, 'all', `${GROUP}---\n${stream(INSTALL)}`).objects).toHaveLength(1);
   expect(findingsOf(app).map(({ code }) => code)).toEqual(['KV9010']);
 });

@@ -45,7 +45,7 @@ function least(expression: RegExp, text: PumpedText, length: number): number {
   return Math.min(timeOf(expression, text, length), timeOf(expression, text, length));
 }
 
-test('the time of each regular expression grows as the text does, on the texts that are the worst for it', () => {
+test('every regular expression runs in linear time on its worst-case input', () => {
   const expressions = expressionsOfLibrary();
   expect(expressions.length).toBeGreaterThan(300);
   expect(expressions.flatMap(({ expression, file }) => slowness(expression)?.concat(` in ${file}`) ?? [])).toEqual([]);
@@ -57,10 +57,10 @@ test.each([
   [/^([^\n]+?)@[^\n]+?\.service$/, ' ms with'],
   [/\/+$/, ' ms with'],
   [/^a*a*$/, ' ms with'],
-])('which is told of %p', (expression, how) => {
+])('the check flags %p', (expression, how) => {
   expect(slowness(expression)).toContain(how);
 });
 
-test.each([/^[a-z]+(?:\.[a-z]+)*$/, /(?<!\/)\/+$/, /^a*b*$/])('and not of %p', (expression) => {
+test.each([/^[a-z]+(?:\.[a-z]+)*$/, /(?<!\/)\/+$/, /^a*b*$/])('the check does not flag %p', (expression) => {
   expect(slowness(expression)).toBeUndefined();
 });

@@ -34,7 +34,7 @@ const ELSEWHERE = [
   'DeckhouseArchiveCopy',
 ];
 
-it('there is one for every construct and every part of a machine', () => {
+it('there is a program for every construct and every machine part', () => {
   const classes = Object.entries({
     ...root,
     ...deckhouse,

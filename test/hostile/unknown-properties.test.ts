@@ -29,7 +29,7 @@ function isLost({ props, around, make }: (typeof PROGRAMS)[number], place: Place
   }
 }
 
-test.each(PROGRAMS)('$name loses no property that it does not know', (program) => {
+test.each(PROGRAMS)('$name does not silently drop unknown properties', (program) => {
   const good: unknown = program.props();
   const places = placesOf(good).slice(program.isTakenApart === true ? 1 : 0);
   const objects = places.filter((place) => isPlain(valueAt(good, place)) && !OF_ANY_CLASS.includes(place.join('.')));

@@ -23,7 +23,7 @@ afterEach(() => {
 
 let written = 0;
 
-test.each(PROGRAMS)('$name tells nobody of a secret, wherever it is put', ({ props, around, make }) => {
+test.each(PROGRAMS)('$name never leaks a secret, wherever it is put', ({ props, around, make }) => {
   const good: unknown = props();
   const texts = placesOf(good).filter((place) => typeof valueAt(good, place) === 'string');
   const tried = [undefined, ...texts].flatMap((place) => {
@@ -39,6 +39,6 @@ test.each(PROGRAMS)('$name tells nobody of a secret, wherever it is put', ({ pro
   expect(tried).toEqual([]);
 });
 
-test('many of these programs are written', () => {
+test('many of these programs synthesize successfully', () => {
   expect(written).toBeGreaterThan(PROGRAMS.length / 2);
 });

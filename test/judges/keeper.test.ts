@@ -22,7 +22,7 @@ describe('the keeper', () => {
     removeFolder(folder);
   });
 
-  it('ends its programs and removes its folder when its owner closes it', async () => {
+  it('stops its programs and removes its folder when its owner closes it', async () => {
     const keeper = spawn(process.execPath, [keeperFile, folder], { stdio: ['pipe', 'ignore', 'inherit'] });
     const gone = once(keeper, 'exit');
     for (const name of ['a', 'b']) {
@@ -37,7 +37,7 @@ describe('the keeper', () => {
     expect(existsSync(folder)).toBe(false);
   });
 
-  it('ends its programs and removes its folder when its owner is killed', async () => {
+  it('stops its programs and removes its folder when its owner is killed', async () => {
     const owner = `
       const { spawn } = require('node:child_process');
       const keeper = spawn(process.execPath, ${JSON.stringify([keeperFile, folder])}, {

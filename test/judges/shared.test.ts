@@ -33,7 +33,7 @@ describe('a conformance suite', () => {
     removeFolder(folder);
   });
 
-  it('runs where everything is there, and finds it', () => {
+  it('runs if all requirements are present, and locates them', () => {
     provide('shared/upstream/deckhouse/README.md');
     provide('judges/bin/etcd', 0o755);
     provide('judges/bin/cdk8s', 0o755);
@@ -44,7 +44,7 @@ describe('a conformance suite', () => {
     expect(module.judge('etcd')).toBe(join(folder, 'judges/bin/etcd'));
   });
 
-  it('is skipped where something is missing, with one line that says what and how to get it', () => {
+  it('is skipped if something is missing, with one line on what it is and how to get it', () => {
     provide('judges/bin/etcd', 0o755);
     expect(declare(load())).toEqual(['skip name', expect.stringContaining('it no upstream/deckhouse')]);
     expect(written()).toBe(
@@ -53,7 +53,7 @@ describe('a conformance suite', () => {
     );
   });
 
-  it('fails instead where conformance is required', () => {
+  it('fails instead if conformance is required', () => {
     process.env.KVORUM_CONFORMANCE = 'required';
     expect(declare(load())).toEqual([
       'describe name',
@@ -73,7 +73,7 @@ describe('a conformance suite', () => {
     expect(declare(load())).toEqual(['skip name', 'it unavailable: etcd']);
   });
 
-  it('does not take a file that cannot be executed for a program', () => {
+  it('does not treat a non-executable file as a program', () => {
     provide('judges/bin/etcd', 0o644);
     expect(load().missingOf({ judges: ['etcd'] })).toBe('no etcd: run scripts/judges.sh etcd');
     expect(() => load().judge('etcd')).toThrow('etcd is missing: run scripts/judges.sh etcd');
@@ -88,7 +88,7 @@ describe('a conformance suite', () => {
     expect(load().judge('kubectl')).toBe(join(folder, 'path/kubectl'));
   });
 
-  it('looks for programs below XDG_CACHE_HOME where no folder is named', () => {
+  it('looks for programs in XDG_CACHE_HOME if no folder is set', () => {
     delete process.env.KVORUM_JUDGES;
     process.env.XDG_CACHE_HOME = join(folder, 'cache');
     provide('cache/kvorum-judges/bin/etcd', 0o755);

@@ -29,8 +29,8 @@ function broken(files: Readonly<Record<string, string>>): string[] {
 
 const TYPE = 'export interface X {\n  readonly x: string;\n}\n';
 
-describe('the rules of modules', () => {
-  test('hold for imports of types as for all others', () => {
+describe('the module rules', () => {
+  test('also apply to type imports', () => {
     expect(
       broken({
         'lib/core/type.ts': "import type { X } from '../deckhouse/x';\nexport type Y = X;\n",
@@ -58,7 +58,7 @@ describe('the rules of modules', () => {
     ).toEqual([]);
   });
 
-  test('refuse a folder that does not are in the table', () => {
+  test('reject a folder that is not in the table', () => {
     expect(
       broken({
         'lib/core/x.ts': TYPE,
@@ -75,17 +75,17 @@ describe('the rules of modules', () => {
   });
 });
 
-describe('the rule of circles', () => {
+describe('the import cycle rule', () => {
   const VALUES = {
     'lib/core/a.ts': "import { b } from './b';\nexport const a = (): unknown => b;\n",
     'lib/core/b.ts': "import { a } from './a';\nexport const b = (): unknown => a;\n",
   };
 
-  test('finds a circle of values', () => {
+  test('finds a cycle of value imports', () => {
     expect(broken(VALUES)).toEqual(['no-circular: lib/core/a.ts → lib/core/b.ts']);
   });
 
-  test('finds a circle that one import of a type closes', () => {
+  test('finds a cycle closed by one type import', () => {
     expect(
       broken({
         ...VALUES,
@@ -94,7 +94,7 @@ describe('the rule of circles', () => {
     ).toEqual(['no-circular: lib/core/a.ts → lib/core/b.ts']);
   });
 
-  test('finds a circle of types alone, over three files', () => {
+  test('finds a type-only cycle across three files', () => {
     expect(
       broken({
         'lib/core/a.ts': "import type { B } from './b';\nexport interface A {\n  readonly b: B;\n}\n",
@@ -104,7 +104,7 @@ describe('the rule of circles', () => {
     ).toEqual(['no-circular: lib/core/a.ts → lib/core/b.ts']);
   });
 
-  test('takes no fault in files that share what they import', () => {
+  test('accepts files that share imports', () => {
     expect(
       broken({
         'lib/core/a.ts': "import type { C } from './c';\nimport type { B } from './b';\nexport type A = B | C;\n",

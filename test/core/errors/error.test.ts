@@ -24,7 +24,7 @@ function newConstruct(): Construct {
 }
 
 describe('an error', () => {
-  test('says its code, where it is, what is wrong, what was given, what is allowed and what to change', () => {
+  test('shows its code, location, problem, given value, allowed values and fix', () => {
     const error = new KvorumError(kind, newConstruct(), {
       message: 'the count is even',
       property: 'replicas',
@@ -52,7 +52,7 @@ describe('an error', () => {
     expect(error).toBeInstanceOf(Error);
   });
 
-  test('says what to change in the words of its code, when it has none of its own', () => {
+  test("falls back to its code's fix if it has none of its own", () => {
     const error = new KvorumError(kind, undefined, { message: 'no' });
     expect(error.message).toBe('KV1234: no\n  change:  do it the other way');
     expect([error.path, error.property, error.given, error.allowed]).toEqual(['', '', '', '']);
@@ -60,7 +60,7 @@ describe('an error', () => {
     expect(error.all).toEqual([error]);
   });
 
-  test('says nothing of a change when nobody knows one: an explanation is none', () => {
+  test('shows no fix if none is known, and does not use the explanation as one', () => {
     const { fix, ...bare } = kind;
     expect(fix).not.toBe('');
     const error = new KvorumError(bare, undefined, { message: 'no' });
@@ -68,7 +68,7 @@ describe('an error', () => {
     expect(error.fix).toBe('');
   });
 
-  test('is known as one across copies of the library', () => {
+  test('is recognized across copies of the library', () => {
     expect(KvorumError.isKvorumError(new KvorumError(kind, 'x', { message: 'no' }))).toBe(true);
     const copy = Object.assign(new Error(), { [Symbol.for('kvorum/KvorumError')]: true });
     expect(KvorumError.isKvorumError(copy)).toBe(true);
@@ -76,13 +76,13 @@ describe('an error', () => {
       expect(KvorumError.isKvorumError(other)).toBe(false);
   });
 
-  test('can be placed once, when it does not know where it stands', () => {
+  test('can be given a location once, if it has none', () => {
     const placed = new KvorumError(kind, undefined, { message: 'no', given: 'x' }).locatedAt(newConstruct());
     expect([placed.path, placed.given]).toEqual(['prod', 'x']);
     expect(placed.locatedAt('elsewhere')).toBe(placed);
   });
 
-  test('turns into plain facts for reports', () => {
+  test('converts to plain data for reports', () => {
     expect(JSON.parse(JSON.stringify(new KvorumError(kind, 'prod', { message: 'no', given: 'x' })))).toEqual({
       code: 'KV1234',
       path: 'prod',
@@ -94,7 +94,7 @@ describe('an error', () => {
     });
   });
 
-  test('prints its message once, and then the frames of the user alone', () => {
+  test("prints its message once, and then only the user's stack frames", () => {
     const error = new KvorumError(kind, 'prod', { message: 'no' });
     expect(error.stack!.split('\n')[0]).toBe('KvorumError: KV1234 [prod]: no');
     expect(error.stack).toContain('error.test');
@@ -102,13 +102,13 @@ describe('an error', () => {
     expect(inspect(error).match(/KV1234/g)).toHaveLength(1);
   });
 
-  test('prints no frame of what the runtime has built in', () => {
+  test('prints no stack frames from runtime internals', () => {
     const [error] = [1].flatMap((x) => [x].map(() => new KvorumError(kind, 'prod', { message: 'no' })));
     expect(error!.stack).toContain('error.test');
     expect(error!.stack).not.toContain('(<anonymous>)');
   });
 
-  test('bears a program that shows stacks in a way of its own', () => {
+  test('works in a program with custom stack trace formatting', () => {
     const before = Object.getOwnPropertyDescriptor(Error, 'prepareStackTrace');
     Error.prepareStackTrace = (_, sites) => sites;
     try {
@@ -122,13 +122,13 @@ describe('an error', () => {
     }
   });
 
-  test('leaves the stack limit of the program as it was', () => {
+  test("leaves the program's stack trace limit unchanged", () => {
     const before = Error.stackTraceLimit;
     new KvorumError(kind, 'prod', { message: 'no' });
     expect(Error.stackTraceLimit).toBe(before);
   });
 
-  test('has no stack where the program wants none', () => {
+  test('has no stack if the program disables stack traces', () => {
     const before = Error.stackTraceLimit;
     Error.stackTraceLimit = 0;
     try {
@@ -146,7 +146,7 @@ describe('many errors', () => {
     KvorumError,
   ];
 
-  test('are one that carries them all, and says how many', () => {
+  test('are combined into one error that shows their count', () => {
     const joined = joinErrors([a, b]);
     expect(joined.all).toEqual([a, b]);
     expect(joined.message).toBe(
@@ -155,7 +155,7 @@ describe('many errors', () => {
     expect([joined.code, joined.path]).toEqual(['KV1234', 'a']);
   });
 
-  test('have a former name, under which they can be used as a list', () => {
+  test('can be used as a list under their former name', () => {
     const { errors } = joinErrors([a, b]);
     expect([errors.length, errors[1], errors.map((e) => e.path), errors.filter((e) => e === b)]).toEqual([
       ...[2, b, ['a', 'b'], [b]],
@@ -165,18 +165,18 @@ describe('many errors', () => {
     expect(inspect(joinErrors([a, b])).match(/\[a\]: at a/g)).toHaveLength(1);
   });
 
-  test('that are very many are all carried, and the first are printed', () => {
+  test('are all kept even if very many, and the first ones are printed', () => {
     const joined = joinErrors(Array<KvorumError>(60).fill(a));
     expect(joined.all).toHaveLength(60);
     expect(joined.message.match(/KV1234/g)).toHaveLength(50);
     expect(joined.message).toContain('\nand 10 more');
   });
 
-  test('that carry others are taken apart', () => {
+  test('are flattened if nested', () => {
     expect(joinErrors([joinErrors([a, b]), a]).all).toEqual([a, b, a]);
   });
 
-  test('that are but one are that one, and none is a fault of the library', () => {
+  test('a single error is returned as is, and an empty list is a library bug', () => {
     expect(joinErrors([a])).toBe(a);
     expect(() => joinErrors([])).toThrow('there is no error to join');
   });
@@ -209,7 +209,7 @@ describe('an uncaught error', () => {
     return stderr;
   };
 
-  test('prints its message first, and no line of the library', () => {
+  test('prints its message first, and no library stack frames', () => {
     const stderr = print(1);
     const lines = stderr.split('\n').filter((line) => line.trim() !== '');
     expect(lines[0]).toBe('KvorumError: KV1234 [prod]: fault 0');
@@ -217,7 +217,7 @@ describe('an uncaught error', () => {
     expect(stderr).not.toContain('throw error');
   });
 
-  test.each([1, 2, 3])('prints its message and nothing else when it carries %d', (count) => {
+  test.each([1, 2, 3])('prints only its message when it contains %d', (count) => {
     const lines = print(count)
       .split('\n')
       .filter((line) => line.trim() !== '' && !/^ {4}at |^Node\.js v/.test(line));
@@ -230,7 +230,7 @@ describe('an uncaught error', () => {
   });
 });
 
-test('jest prints an error that fails a test once, and says nothing of circles', () => {
+test('jest prints an error that fails a test once, and reports no circular structure', () => {
   const folder = newFolder();
   try {
     writeFileSync(join(folder, 'package.json'), '{}');

@@ -11,8 +11,8 @@ beforeEach(() => (root = new Construct(undefined as never, '')));
 
 const codes = (): string[] => collectFindings(root).errors.map((e) => e.code);
 
-describe('findings of plain JavaScript', () => {
-  test.each([[undefined], [null], [{}], [{ node: {} }], ['app']])('there are none of %p', (scope) => {
+describe('findings from plain JavaScript', () => {
+  test.each([[undefined], [null], [{}], [{ node: {} }], ['app']])('are not available for %p', (scope) => {
     expect(errorOf(() => Findings.of(scope as never)).code).toBe('KV1007');
   });
 
@@ -23,7 +23,7 @@ describe('findings of plain JavaScript', () => {
     ['no details', OWN, undefined],
     ['a message that is no text', OWN, { message: Symbol('x') }],
     ['something given that is no text', OWN, { message: 'x', given: 7 }],
-  ])('with %s are refused at once', (_, kind, details) => {
+  ])('with %s are rejected immediately', (_, kind, details) => {
     expect(errorOf(() => Findings.of(root).report(kind as never, details as never)).code).toBe('KV1203');
     expect(codes()).toEqual([]);
   });
@@ -33,7 +33,7 @@ describe('findings of plain JavaScript', () => {
     ['no list', OWN],
     ['a list of nothing', [undefined]],
     ['a finding of nowhere', [{ type: OWN, scope: 'root', details: { message: 'x' } }]],
-  ])('a check that returns %s has given up', (_, found) => {
+  ])('a check that returns %s counts as failed', (_, found) => {
     Findings.of(root).addCheck(() => found as never);
     Findings.of(root).addCheck(() => [{ type: OWN, scope: root, details: { message: 'still heard' } }]);
     expect(codes()).toEqual(['KV1006']);
@@ -44,7 +44,7 @@ describe('findings of plain JavaScript', () => {
     expect(errorOf(() => Findings.of(root).addCheck(undefined as never)).code).toBe('KV1203');
   });
 
-  test('a check that adds a check is told so, and ends', () => {
+  test('a check that adds a check gets an error, and terminates', () => {
     const check = (): [] => {
       Findings.of(root).addCheck(check);
       return [];
@@ -54,38 +54,38 @@ describe('findings of plain JavaScript', () => {
     expect(codes()).toEqual(['KV1009']);
   });
 
-  test('very many are borne', () => {
+  test('very many findings are handled', () => {
     const many = Array.from({ length: 150_000 }, () => ({ type: OWN, scope: root, details: { message: 'x' } }));
     Findings.of(root).addCheck(() => many);
     expect(collectFindings(root).warnings).toHaveLength(150_000);
   });
 });
 
-describe('a code of somebody else', () => {
-  test('can be acknowledged, also before it is reported', () => {
+describe('a third-party code', () => {
+  test('can be acknowledged, even before it is reported', () => {
     Findings.of(root).acknowledge('SHOP-1', 'a lab');
     Findings.of(root).report(OWN, { message: 'no team' });
     const { warnings, acknowledged } = collectFindings(root);
     expect([warnings, acknowledged.map((a) => [a.type.code, a.reason])]).toEqual([[], [['SHOP-1', 'a lab']]]);
   });
 
-  test('that is never reported is an acknowledgement of nothing', () => {
+  test('that is never reported makes its acknowledgement unused', () => {
     Findings.of(root).acknowledge('SHOP-2', 'a lab');
     expect(collectFindings(root).warnings.map((w) => w.type.code)).toEqual(['KV1004']);
   });
 
-  test('that is an error without being advice stays one', () => {
+  test('that is a non-advisory error stays an error when acknowledged', () => {
     Findings.of(root).acknowledge('SHOP-1', 'a lab');
     Findings.of(root).report({ ...OWN, level: 'error' }, { message: 'no team' });
     expect(codes()).toEqual(['SHOP-1']);
   });
 
-  test.each([[''], [undefined], [7], ['KV31O1'], ['kv0000']])('%p is none', (code) => {
+  test.each([[''], [undefined], [7], ['KV31O1'], ['kv0000']])('%p is not a valid code', (code) => {
     expect(errorOf(() => Findings.of(root).acknowledge(code as never, 'why')).code).toBe('KV1001');
   });
 });
 
-test('what a code means cannot be changed by a program', () => {
+test("a program cannot change a code's meaning", () => {
   const kind = findingType('KV1006')! as { advice?: boolean };
   expect(() => (kind.advice = true)).toThrow(TypeError);
   expect(errorOf(() => Findings.of(root).acknowledge('KV1006', 'why')).code).toBe('KV1002');
@@ -97,8 +97,8 @@ test('what a code means cannot be changed by a program', () => {
   expect(codes()).toEqual(['KV1006']);
 });
 
-describe('a kind that was made by hand', () => {
-  test.each([['KV3311'], ['kv3311'], ['KV9999']])('cannot have a code of the library: %s', (code) => {
+describe('a custom kind', () => {
+  test.each([['KV3311'], ['kv3311'], ['KV9999']])('cannot use a library code: %s', (code) => {
     const forged = { ...OWN, code };
     expect(() => Findings.of(root).report(forged, { message: 'x' })).toThrow(
       `KV1010: a finding type defined outside this library has the code ${code}\n  given:   "${code}"\n` +
@@ -108,7 +108,7 @@ describe('a kind that was made by hand', () => {
     expect(codes()).toEqual(['KV1010']);
   });
 
-  test('has a code of its own, and a kind of the library passes', () => {
+  test('is accepted with its own code, and so is a library kind', () => {
     Findings.of(root).report({ ...OWN, code: 'KVASS-1', level: 'error' }, { message: 'x' });
     Findings.of(root).report(findingType('KV1006')!, { message: 'x' });
     expect(codes()).toEqual(['KVASS-1', 'KV1006']);

@@ -42,8 +42,8 @@ beforeEach(() => {
   worker = new Construct(prod, 'worker');
 });
 
-describe('the registry of codes', () => {
-  test('knows every kind by its code, in order', () => {
+describe('the code registry', () => {
+  test('lists every kind by its code, in order', () => {
     expect(findingType('KV1490')).toBe(warning);
     expect(findingType('KV0000')).toBeUndefined();
     const codes = findingTypes().map((k) => k.code);
@@ -51,7 +51,7 @@ describe('the registry of codes', () => {
     expect(new Set(codes).size).toBe(codes.length);
   });
 
-  test('refuses a code that is taken, malformed or of another module', () => {
+  test('rejects a code that is taken, malformed or from another module', () => {
     expect(() => define('KV1490', 'warning')).toThrow('defined twice');
     for (const code of ['KV1500', 'KV999', 'KV12345', 'XX1200', 'kv1200']) {
       expect(() => define(code, 'error')).toThrow('outside the range');
@@ -59,7 +59,7 @@ describe('the registry of codes', () => {
     expect(() => defineFinding('nowhere', { ...platform, code: 'KV1493' })).toThrow('outside the range');
   });
 
-  test('gives each module numbers of its own', () => {
+  test('gives each module its own number range', () => {
     const sorted = [...CODE_RANGES].sort((a, b) => a.from - b.from);
     sorted.slice(1).forEach((range, i) => expect(range.from).toBeGreaterThan(sorted[i]!.to));
   });
@@ -83,7 +83,7 @@ describe('an acknowledgement', () => {
     ]);
   });
 
-  test('does not reach what is next to it or above', () => {
+  test('does not apply to siblings or parents', () => {
     Findings.of(prod).report(warning, { message: 'look' });
     Findings.of(worker).acknowledge('KV1490', 'not here');
     const { warnings } = collectFindings(root);
@@ -100,7 +100,7 @@ describe('an acknowledgement', () => {
     expect(unused!.details.given).toBe('KV1491');
   });
 
-  test('is refused for what the platform itself refuses, for unknown codes, and without a reason', () => {
+  test('is rejected for what the platform itself rejects, for unknown codes, and without a reason', () => {
     const findings = Findings.of(prod);
     expect(errorOf(() => findings.acknowledge('KV1492', 'please')).code).toBe('KV1002');
     expect(errorOf(() => findings.acknowledge('KV9999', 'please')).code).toBe('KV1001');
@@ -111,7 +111,7 @@ describe('an acknowledgement', () => {
 });
 
 describe('collecting', () => {
-  test('asks every check once and sorts what it found by level', () => {
+  test('runs every check once and sorts the findings by level', () => {
     let asked = 0;
     Findings.of(worker).addCheck(() => {
       asked++;
@@ -126,14 +126,14 @@ describe('collecting', () => {
     expect(warnings.map(formatWarning)).toEqual(['warning KV1490 [prod/worker]: look\n  change:  look']);
   });
 
-  test('takes in findings that the caller made, and they can be acknowledged like all others', () => {
+  test("includes the caller's findings, which can be acknowledged like all others", () => {
     const extra = [{ type: advice, scope: worker, details: { message: 'from outside' } }];
     expect(collectFindings(root, extra).errors.map((e) => e.code)).toEqual(['KV1491']);
     Findings.of(prod).acknowledge('KV1491', 'known');
     expect(collectFindings(root, extra).errors).toEqual([]);
   });
 
-  test('takes in the validations of any construct, with its path', () => {
+  test('includes the validations of any construct, with its path', () => {
     worker.node.addValidation({ validate: () => ['too small', 'too slow'] });
     prod.node.addValidation({
       validate: () => {
@@ -147,7 +147,7 @@ describe('collecting', () => {
     ]);
   });
 
-  test('goes on when a check gives up', () => {
+  test('continues when a check throws', () => {
     Findings.of(prod).addCheck(() => {
       throw new KvorumError(platform, undefined, { message: 'thrown' });
     });
@@ -176,7 +176,7 @@ describe('under a plain cdk8s.App', () => {
     expect(() => Testing.synth(chart)).toThrow('KV1492 [prod]: refused');
   });
 
-  test('warnings are printed once, and acknowledged ones and advice are silent', () => {
+  test('warnings are printed once, and acknowledged warnings and advice are not printed', () => {
     const { app, chart } = program();
     Findings.of(chart).report(warning, { message: 'look' });
     const other = new Chart(app, 'other');
@@ -191,7 +191,7 @@ describe('under a plain cdk8s.App', () => {
     expect(printed).toBe('warning KV1490 [prod]: look\n  change:  look\n');
   });
 
-  test('a check that gives up stops it too', () => {
+  test('a check that throws also stops the synth', () => {
     const { app, chart } = program();
     Findings.of(chart).addCheck(() => {
       throw new KvorumError(platform, undefined, { message: 'thrown' });
@@ -200,8 +200,8 @@ describe('under a plain cdk8s.App', () => {
   });
 });
 
-describe('the former name of a type, kind', () => {
-  test('is taken from checks, and can be read of what is found', () => {
+describe('kind, the former name of type', () => {
+  test('is accepted from checks, and can be read from findings', () => {
     Findings.of(prod).addCheck(() => [{ kind: warning, scope: worker, details: { message: 'noticed' } }]);
     Findings.of(prod).addCheck(() => [{ kind: advice, scope: prod, details: { message: 'advised' } }]);
     Findings.of(prod).acknowledge(advice.code, 'so be it');
@@ -210,7 +210,7 @@ describe('the former name of a type, kind', () => {
     expect([warnings[0]?.kind, acknowledged[0]?.kind, errors]).toEqual([warning, advice, []]);
   });
 
-  test('is no way around the form of a finding', () => {
+  test('does not bypass the validation of a finding', () => {
     Findings.of(prod).addCheck(() => [{ kind: 'KV1490' as never, scope: worker, details: { message: 'noticed' } }]);
     expect(collectFindings(root).errors.map(({ code }) => code)).toEqual(['KV1006']);
   });

@@ -42,7 +42,7 @@ describe('a value in an error', () => {
     ]);
   });
 
-  it('is never a secret', () => {
+  it('never reveals a secret', () => {
     expect(show(SecretValue.unsafePlainText('hunter2'))).toBe('<secret:plain-text>');
   });
 
@@ -58,7 +58,7 @@ describe('a value in an error', () => {
   });
 });
 
-describe('the path of a property', () => {
+describe('a property path', () => {
   it.each([
     ['', 'spec', 'spec'],
     ['spec', 'cri', 'spec.cri'],
@@ -76,7 +76,7 @@ describe('the path of a property', () => {
   });
 });
 
-describe('a guess', () => {
+describe('a suggestion', () => {
   const known = ['cri', 'kubelet', 'nodeType', 'nodeTemplate', 'chaos'];
   it.each([
     ['nodetype', 'nodeType'],
@@ -101,11 +101,11 @@ describe('a guess', () => {
     ['cores', ['zones'], undefined],
     ['lables', ['labels'], 'labels'],
     ['fornt', ['front'], 'front'],
-  ])('for %s of %j is a typing mistake, and no other version or thing', (word, candidates, expected) => {
+  ])('for %s among %j only corrects typos, and is never another version or name', (word, candidates, expected) => {
     expect(findClosest(word, candidates)).toBe(expected);
   });
 
-  it('is made of the candidates, and a candidate is its own', () => {
+  it('is one of the candidates, and a candidate matches itself', () => {
     fc.assert(
       fc.property(fc.string({ maxLength: 20 }), (word) => [undefined, ...known].includes(findClosest(word, known))),
       runs(100),

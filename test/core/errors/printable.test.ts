@@ -19,7 +19,7 @@ const HOSTILE = [
   '\ufeff',
 ];
 
-describe('what a terminal acts upon, and what nobody sees', () => {
+describe('terminal control characters and invisible characters', () => {
   it.each(HOSTILE.map((text) => [JSON.stringify(toPrintable(text)), text]))('%s is escaped', (_name, text) => {
     const shown = [
       show(`a${text}b`),
@@ -38,13 +38,13 @@ describe('what a terminal acts upon, and what nobody sees', () => {
     },
   );
 
-  it('line breaks, letters of all scripts and joined characters stay', () => {
+  it('line breaks, letters of all scripts and joined characters are kept', () => {
     const text = 'Привет\nmañana 你好 👨‍👩‍👧 نیم‌فاصله';
     expect(toPrintable(text)).toBe(text);
     expect(serializeDocument({ text })).not.toContain('\\u');
   });
 
-  it('half of a character is escaped', () => {
+  it('a lone surrogate is escaped', () => {
     expect(toPrintable('a\ud800b')).toBe('a\\ud800b');
   });
 });

@@ -31,16 +31,16 @@ test.each([
   'a\0b',
   undefined,
   7,
-])('the path %j is refused', (path) => expect(refused({ path })).toEqual(['KV1401']));
+])('the path %j is rejected', (path) => expect(refused({ path })).toEqual(['KV1401']));
 
 test.each(['a', 'prod/dhctl/config.yml', '.hidden', '..a', 'a..', 'имя', 'with space', 'ab:c'])(
-  'the path %j is taken',
+  'the path %j is accepted',
   (path) => {
     expect(make({ path }).path).toBe(path);
   },
 );
 
-test.each([0, 0o200, 0o1755, -1, 1.5, Number.NaN, '0644'])('the mode %p is refused', (mode) => {
+test.each([0, 0o200, 0o1755, -1, 1.5, Number.NaN, '0644'])('the mode %p is rejected', (mode) => {
   expect(refused({ mode })).toEqual(['KV1402']);
 });
 
@@ -50,25 +50,25 @@ test.each([
   ['a\ud800', 'the path holds half of a surrogate pair'],
   [undefined, 'the path is missing'],
   [7, 'the path is a number'],
-])('what is wrong with the path %j is said as it is', (path, words) => {
+])('the error for the path %j states the exact problem', (path, words) => {
   expect(() => make({ path })).toThrow(words);
 });
 
-test('half of a character is refused in a text, a whole one is taken', () => {
+test('a lone surrogate in a string is rejected, and a pair is accepted', () => {
   expect(refused({ content: 'a\udc00b' })).toEqual(['KV1403']);
   expect(refused({ content: 'a\u{1f600}b', path: '\u{1f600}' })).toEqual([]);
 });
 
-test('what is given is named by its type', () => {
+test('the given value is described by its type', () => {
   expect(() => make({ content: undefined })).toThrow('given:   missing');
   expect(() => make({ content: new Map() })).toThrow('given:   an instance of Map');
 });
 
-test('a content that is made later needs a function', () => {
+test('lazy content requires a function', () => {
   expect(() => FileContent.lazy('text' as never)).toThrow('KV1203');
 });
 
-test('props that cannot be read, or are none, are refused, and nothing is left in the tree', () => {
+test('unreadable or invalid props are rejected, and nothing is left in the tree', () => {
   const throwing = {
     get path(): string {
       throw new Error('no path today');
@@ -88,11 +88,11 @@ test('props that cannot be read, or are none, are refused, and nothing is left i
   }
 });
 
-test.each([0o400, 0o600, 0o644, 0o755, 0o777])('the mode %p is taken', (mode) => {
+test.each([0o400, 0o600, 0o644, 0o755, 0o777])('the mode %p is accepted', (mode) => {
   expect(make({ mode }).mode).toBe(mode);
 });
 
-test('content is text, bytes, a secret, or made later; everything else is refused', () => {
+test('content must be a string, bytes, a secret or lazy', () => {
   const secret = SecretValue.unsafePlainText('x');
   expect(make({ content: 'text' })._produce()).toBe('text');
   expect(make({ content: secret })._produce()).toBe(secret);
@@ -103,7 +103,7 @@ test('content is text, bytes, a secret, or made later; everything else is refuse
   for (const content of [undefined, 7, {}, ['a'], () => 'x']) expect(refused({ content })).toEqual(['KV1403']);
 });
 
-test('content that is made later is made at the synth, not before', () => {
+test('lazy content is produced at synth, not before', () => {
   const produce = jest.fn(() => 'late');
   const file = make({ content: FileContent.lazy(produce) });
   expect(produce).not.toHaveBeenCalled();
@@ -111,7 +111,7 @@ test('content that is made later is made at the synth, not before', () => {
   expect(produce).toHaveBeenCalledTimes(1);
 });
 
-test('all faults of one file come in one error, with its path', () => {
+test('all problems of one file are reported in one error, with its path', () => {
   try {
     new OutputFile(root, 'bad', { path: '/x', mode: 0, content: 7 as never });
     throw new Error('nothing was thrown');
@@ -125,7 +125,7 @@ test('all faults of one file come in one error, with its path', () => {
   }
 });
 
-test('a file is known as one across copies of the library', () => {
+test('a file is recognized across copies of the library', () => {
   expect(OutputFile.isOutputFile(make({}))).toBe(true);
   for (const other of [root, undefined, null, {}]) expect(OutputFile.isOutputFile(other)).toBe(false);
 });

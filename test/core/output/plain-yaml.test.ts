@@ -85,7 +85,7 @@ function goldenDocuments(): readonly { readonly text: string; readonly document:
   );
 }
 
-describe('The writer of plain values', () => {
+describe('The plain value writer', () => {
   it.each(TEXTS.map((t) => [JSON.stringify(t), t] as const))('writes %s as the library does', (_, given) => {
     compare({ text: given, list: [given, [given]], deeper: { text: given, after: 1 } });
     if (given === '<<') return;
@@ -98,7 +98,7 @@ describe('The writer of plain values', () => {
     expect(written.filter(Boolean).length).toBeGreaterThan(COUNT / 10);
   });
 
-  it('writes every document of the examples, and needs no library for it', () => {
+  it('writes every example document without the library', () => {
     const documents = goldenDocuments();
     expect(documents.length).toBeGreaterThan(20);
     for (const { text, document } of documents) {
@@ -107,14 +107,14 @@ describe('The writer of plain values', () => {
     }
   });
 
-  it('writes most texts by itself', () => {
+  it('writes most strings without the library', () => {
     const unknown = TEXTS.filter((t) => toPlainYaml({ t }) === undefined);
     expect(unknown).toEqual([
       ...TEXTS.filter((t) => /[^\t\n\x20-\x7e\P{C}]|[\u2028\u2029]|^[ \n]*\n[ \n]*$|\n\s*[ \t]\n*$/u.test(t)),
     ]);
   });
 
-  it('writes an object that occurs twice twice, also where the library writes the rest', () => {
+  it('writes a repeated object in full each time, even if the library writes the rest', () => {
     const twice = { a: [1] };
     const text = 'x:\n  a:\n    - 1\nz:\n  a:\n    - 1\n';
     expect(toPlainYaml({ x: twice, z: twice })).toBe(text);
@@ -126,7 +126,7 @@ describe('The writer of plain values', () => {
     expect(serializeDocument({ a: [other] })).toBe(Yaml.stringify({ a: [other] }));
   });
 
-  it('leaves to the library what holds itself, and what is very deep', () => {
+  it('leaves circular and very deep values to the library', () => {
     const loop: Record<string, unknown> = {};
     loop.a = [loop];
     expect(toPlainYaml(loop)).toBeUndefined();
@@ -137,14 +137,14 @@ describe('The writer of plain values', () => {
     expect(serializeDocument(deep)).toBe(Yaml.stringify(deep));
   });
 
-  it('quotes the key << in place of merging what it holds', () => {
+  it('quotes the key << instead of merging its value', () => {
     expect(serializeDocument({ a: { '<<': 'v', b: '<<' } })).toBe('a:\n  "<<": v\n  b: <<\n');
     expect(serializeDocument({ '<<': { a: new Date(0) } })).toBe(
       '{\n  "<<": {\n    "a": "1970-01-01T00:00:00.000Z"\n  }\n}\n',
     );
   });
 
-  it('keeps keys that mean something to JavaScript', () => {
+  it('keeps keys that are special in JavaScript', () => {
     const document = JSON.parse('{"__proto__":{"a":1},"constructor":1}') as object;
     expect(serializeDocument(document)).toBe('__proto__:\n  a: 1\nconstructor: 1\n');
   });

@@ -48,7 +48,7 @@ function read(text: string): unknown {
 }
 
 describe('YAML', () => {
-  it.each(TEXTS)('%j comes back as it was', (text) => {
+  it.each(TEXTS)('%j survives a round trip', (text) => {
     expect(read(toYaml({ text, list: [text], rest: { [`k${text}`]: 1 } }))).toEqual({
       text,
       list: [text],
@@ -56,7 +56,7 @@ describe('YAML', () => {
     });
   });
 
-  it.each(UNPRINTABLE)('%j, which YAML cannot hold as it is, is written as JSON', (text) => {
+  it.each(UNPRINTABLE)('%j, which YAML cannot represent verbatim, is written as JSON', (text) => {
     const document = toYaml({ text, rest: { [text]: 'x' } });
     expect(read(toYaml({ [text]: 1 }))).toEqual({ [text]: 1 });
     expect(document).toMatch(/^\{\n/);
@@ -64,17 +64,17 @@ describe('YAML', () => {
     expect(read(document)).toEqual({ text, rest: { [text]: 'x' } });
   });
 
-  it('is that of cdk8s for everything else', () => {
+  it('matches cdk8s for everything else', () => {
     const document = { apiVersion: 'v1', list: [1, true, null], text: 'x: y' };
     expect(serializeDocument(document)).toBe(Yaml.stringify(document));
   });
 
-  it('writes values that occur twice twice', () => {
+  it('writes repeated values in full each time', () => {
     const twice = { a: [1] };
     expect(toYaml({ x: twice, z: twice })).toBe('x:\n  a:\n    - 1\nz:\n  a:\n    - 1\n');
   });
 
-  it('holds for the manifests of an app', () => {
+  it("is written the same way in an app's manifests", () => {
     const app = new ClusterApp();
     const chart = new Chart(app, 'prod');
     new ApiObject(chart, 'Banner', {
@@ -87,7 +87,7 @@ describe('YAML', () => {
   });
 });
 
-describe('strings that Kubernetes would misread in the style of cdk8s', () => {
+describe('strings that Kubernetes would misread if written as cdk8s does', () => {
   it.each([
     ['\tsmall\ncpu\n', 'a: |2\n  \tsmall\n  cpu\n'],
     ['0X1F', 'a: "0X1F"\n'],

@@ -54,7 +54,7 @@ interface Way {
 const WAY_FIELDS = { by: optional(text()), from: optional(text()), to: optional(text()) };
 const ONE_WAY = object<Way>(WAY_FIELDS, [exactlyOneOf('from', 'to')]);
 
-describe('a table', () => {
+describe('a schema', () => {
   it.each<[string, AnySchema, unknown]>([
     ['text', text({ pattern: /^a/, minLength: 1, maxLength: 3 }), 'abc'],
     ['whole number', integer({ min: 0, max: 10, multipleOf: 5 }), 10],
@@ -79,7 +79,7 @@ describe('a table', () => {
     ['none of a choice that is free', object<Way>(WAY_FIELDS, [atMostOneOf('from', 'to')]), {}],
     ['lazy value', SAMPLE, Lazy.any({ produce: () => 1 })],
     ['lazy value of a field', SAMPLE, { name: Lazy.any({ produce: () => 1 }) }],
-  ])('takes a %s', (_what, shape, value) => {
+  ])('accepts a %s', (_what, shape, value) => {
     expect(check(shape, value)).toEqual([]);
   });
 
@@ -127,21 +127,21 @@ describe('a table', () => {
     ],
     ['a field of a later release', SAMPLE, { name: 'a', fresh: 'b' }, 'KV1207 spec.fresh'],
     ['a field of an earlier release', SAMPLE, { name: 'a', old: 'b' }, 'KV1208 spec.old'],
-  ])('refuses %s', (_what, shape, value, expected) => {
+  ])('rejects %s', (_what, shape, value, expected) => {
     expect(check(shape, value)[0]).toBe(expected);
   });
 
-  it('ends on an object that holds itself', () => {
+  it('terminates on a circular object', () => {
     const value: Record<string, unknown> = {};
     value.self = value;
     expect(check(json(), value)).toEqual(['KV1203 spec.self']);
   });
 
-  it('names every fault, in the order of the value', () => {
+  it('reports every problem, in input order', () => {
     expect(check(SAMPLE, { size: 'a', nam: 1 }, '')).toEqual(['KV1203 size', 'KV1201 nam', 'KV1202 name']);
   });
 
-  it('says what is allowed, in the units of the field', () => {
+  it("shows what is allowed, in the field's units", () => {
     expect(details(SAMPLE, { name: 'a', size: 11 })).toMatchObject({ given: '11 GB', allowed: '1 to 10 GB' });
     expect(details(SAMPLE, { name: 24 })).toMatchObject({
       message: 'the value is a number',
@@ -162,7 +162,7 @@ describe('a table', () => {
     );
   });
 
-  it('knows values and fields by release and by version of the settings', () => {
+  it('checks values and fields by release and settings version', () => {
     const shape = oneOf(['A', 'B', 'C'], { A: { until: '1.5' }, C: { since: '1.6' } });
     expect(['A', 'B', 'C'].map((v) => check(shape, v)[0])).toEqual(['KV1208 spec', undefined, 'KV1207 spec']);
     const settings = object<{ a?: string; b?: string }>({
@@ -173,7 +173,7 @@ describe('a table', () => {
     expect([faults(2), faults(3), faults()]).toEqual([['KV1207 b'], ['KV1208 a'], []]);
   });
 
-  it('does not ask for a required field that the release does not know', () => {
+  it('does not require a field that the release does not support', () => {
     const shape = object<{ a: string }>({ a: required(text(), { since: '1.6' }) });
     expect([check(shape, {}, 'spec', target(5)), check(shape, {}, 'spec', target(6))]).toEqual([[], ['KV1202 spec.a']]);
   });
@@ -185,7 +185,7 @@ describe('a table', () => {
   });
 });
 
-describe('what may be a secret in the wrong place', () => {
+describe('a possible secret in the wrong place', () => {
   const KEY = '-----BEGIN KEY-----';
   const credentials = object<{ readonly password: SecretValue | string }>({ password: required(secret()) });
   const printed = (shape: AnySchema, value: unknown): string =>
@@ -205,13 +205,13 @@ describe('what may be a secret in the wrong place', () => {
     expect(printed(shape, value)).not.toContain('BEGIN');
   });
 
-  test('other values are', () => {
+  test('other values are printed', () => {
     expect(printed(list(text()), '10.0.0.10')).toContain('10.0.0.10');
     expect(printed(SAMPLE, 'a-name')).toContain('a-name');
   });
 });
 
-test('of very many faults the first are told, and how many more there are', () => {
+test('with very many problems, the first ones and the remaining count are reported', () => {
   const faults = checkSchema(list(integer()), Array<string>(100_000).fill('x'), 'spec', target(5));
   expect(faults).toHaveLength(51);
   expect(faults[50]).toEqual({

@@ -17,7 +17,7 @@ const KNOWN = object<Partial<Known>>({ labels: OBJECT, hosts: LIST, path: TEXT, 
 const read = (props: unknown): Known => copyProps('c/x', props as Known, KNOWN);
 const said = (props: object): string[] => refusals(() => read(props));
 
-it('props of an unknown name are refused, all at once, with a guess', () => {
+it('unknown props are rejected, all at once, with a suggestion', () => {
   expect(said({ lables: 1, 'a b': 1, constructor: 1, labels: {} })).toEqual([
     'KV1201 lables',
     'KV1201 "a b"',
@@ -31,7 +31,7 @@ it('props of an unknown name are refused, all at once, with a guess', () => {
   });
 });
 
-it('props of another type are refused, and their value is not shown', () => {
+it('props of the wrong type are rejected, and their value is not shown', () => {
   expect(said({ labels: [], hosts: {}, path: 1, enabled: 'yes' })).toEqual([
     'KV1203 labels',
     'KV1203 hosts',
@@ -43,19 +43,19 @@ it('props of another type are refused, and their value is not shown', () => {
   expect(error?.message).not.toContain('hunter2');
 });
 
-it('what fits, and what is not given, passes', () => {
+it('valid and omitted props are accepted', () => {
   const fits = { labels: {}, hosts: [], path: 'a', enabled: false, release: new Date(0) };
   expect(read(fits)).toEqual(fits);
   expect([read({ labels: undefined, hosts: null }), read(undefined), read(null)]).toEqual([{}, {}, {}]);
 });
 
-it('lazy values are refused where a construct reads its props at once', () => {
+it('lazy values are rejected if a construct reads its props immediately', () => {
   const late = Lazy.any({ produce: () => true });
   expect(said({ path: late, enabled: late })).toEqual(['KV1203 path', 'KV1203 enabled']);
   expect(said({ release: late })).toEqual([]);
 });
 
-describe('props that are checked by their table alone', () => {
+describe('props that are checked only by their schema', () => {
   interface Props {
     readonly name: string;
     readonly created?: Date;
@@ -69,7 +69,7 @@ describe('props that are checked by their table alone', () => {
   });
   const refused = (props: unknown): string[] => refusals(() => checkProps('c/x', TABLE, props as Props));
 
-  it('are refused with all faults in one error, instances too', () => {
+  it('are rejected with all problems in one error, including instances', () => {
     const wrong = { name: 'too long', created: 'hunter2', dates: [new Date(0), 1], creatd: 1 };
     expect(refused(wrong)).toEqual(['KV1205 name', 'KV1203 created', 'KV1203 dates[1]', 'KV1201 creatd']);
     const errors = errorsOf(() => checkProps('c/x', TABLE, wrong as unknown as Props));
@@ -78,7 +78,7 @@ describe('props that are checked by their table alone', () => {
     expect(errors[3]).toMatchObject({ allowed: 'name, created, dates', fix: 'did you mean created?' });
   });
 
-  it('are refused when they are missing, or of another type', () => {
+  it('are rejected if missing or of the wrong type', () => {
     expect([undefined, null, 'x', new Date(0)].flatMap(refused)).toEqual(Array(4).fill('KV1203'));
   });
 
@@ -97,7 +97,7 @@ describe('props that are checked by their table alone', () => {
     expect(reads).toBe(1);
   });
 
-  it('are validated further only when the table finds none', () => {
+  it('are validated further only if the schema check passes', () => {
     const validate = jest.fn(() => [problem(CORE.wrongFormat, 'name', 'not this one')]);
     expect(codesOf(() => checkProps('', TABLE, { name: 'too long' }, validate))).toEqual(['KV1205']);
     expect(validate).not.toHaveBeenCalled();

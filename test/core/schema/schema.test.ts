@@ -29,19 +29,19 @@ const parts = optional(list(object<{ at: number }>({ at: required(integer()) }))
 
 const DISK = object<Disk>({ name, kind, size, labels, parts });
 
-it('a table has the fields of its interface, and is plain data', () => {
+it('a schema has the fields of its interface, and is plain data', () => {
   const fields: FieldsOf<Disk> = { name, kind, size, labels, parts };
   expect(DISK).toEqual({ type: 'object', fields });
 });
 
-it('a field holds what is said about it, and nothing that is not', () => {
+it('a field has only the attributes that were declared', () => {
   const notes = { since: '1.71', until: '1.77', settings: [1, 2], instead: 'b', platformDefault: '3' } as const;
   const field: AnyField = optional(flag(), notes);
   expect(field).toEqual({ ...notes, shape: { type: 'boolean' }, required: false });
   expect(required(json())).toEqual({ shape: { type: 'json' }, required: true });
 });
 
-it('shapes hold their options', () => {
+it('schemas keep their options', () => {
   expect(decimal({ min: 1, unit: 'GB' })).toEqual({ type: 'number', integer: false, min: 1, unit: 'GB' });
   expect(list(text(), { unique: true })).toEqual({ type: 'list', item: { type: 'string' }, unique: true });
   expect(map(text(), { maxLength: 3 })).toEqual({

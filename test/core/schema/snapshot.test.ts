@@ -27,7 +27,7 @@ describe('a snapshot', () => {
     expect([snapshot(given, ''), reads]).toEqual([{ a: 1 }, 1]);
   });
 
-  it('leaves out what counts as absent, but not from lists, where the place counts', () => {
+  it('omits absent values, except in lists, where position matters', () => {
     expect(snapshot({ a: null, b: undefined, c: [null, undefined, 1], d: { e: null } }, '')).toEqual({
       c: [null, undefined, 1],
       d: {},
@@ -46,7 +46,7 @@ describe('a snapshot', () => {
     for (const key of Object.keys(kept) as (keyof typeof kept)[]) expect(copy[key]).toBe(kept[key]);
   });
 
-  it('takes an object twice, as long as it does not hold itself', () => {
+  it('accepts a repeated object unless it is circular', () => {
     const shared = { a: 1 };
     expect(snapshot({ b: shared, c: [shared, shared] }, '')).toEqual({ b: { a: 1 }, c: [{ a: 1 }, { a: 1 }] });
   });
@@ -60,7 +60,7 @@ describe('a snapshot', () => {
     ]);
   });
 
-  it('is what JSON makes of JSON', () => {
+  it('equals a JSON round trip for JSON values', () => {
     const json = fc
       .jsonValue()
       .map((value) => JSON.parse(JSON.stringify({ value }, (_, v: unknown) => (v === null ? 1 : v))) as unknown);
@@ -70,7 +70,7 @@ describe('a snapshot', () => {
     );
   });
 
-  it('gives a copy or an error with a code of anything at all', () => {
+  it('returns a copy or throws a coded error for any input', () => {
     fc.assert(
       fc.property(
         fc.anything({ withBigInt: true, withMap: true, withNullPrototype: true, withSparseArray: true }),
@@ -81,7 +81,7 @@ describe('a snapshot', () => {
   });
 });
 
-describe('no snapshot is made of', () => {
+describe('a snapshot rejects', () => {
   const loop: { a: unknown[] } = { a: [] };
   loop.a.push({ b: loop });
   const getter = {
@@ -114,7 +114,7 @@ describe('no snapshot is made of', () => {
     expect(fault(value)).toBe(expected);
   });
 
-  it('but of the 100th level', () => {
+  it('but accepts 100 levels of nesting', () => {
     expect(fault(Array.from({ length: 100 }).reduce((inner) => [inner], 1 as unknown))).toBe('');
   });
 });

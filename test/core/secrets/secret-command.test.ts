@@ -19,7 +19,7 @@ function appWith(command: readonly string[]): ClusterApp {
 }
 
 describe('a secret from a command', () => {
-  it('is read once, by the synth alone, and its arguments stay text', () => {
+  it('is read once, only by the synth, and its arguments are passed literally', () => {
     const calls = join(folder(), 'calls');
     const app = appWith(['sh', '-c', 'echo called >> "$0"; printf %s "$1"', calls, '$HOME; hunter']);
     expect(app.render().find(({ path }) => path === 'plain')?.text).toMatch(/^<secret:command:sh-[0-9a-f]{8}>$/);
@@ -41,7 +41,7 @@ describe('a secret from a command', () => {
     expect(entriesOf(folder())).toEqual([]);
   });
 
-  it.each([['vault read'], [[]], [['']], [['vault', 1]]])('is not made of %j', (command) => {
+  it.each([['vault read'], [[]], [['']], [['vault', 1]]])('rejects %j', (command) => {
     expect(codesOf(() => SecretValue.fromCommand(command as never))).toEqual(['KV1203']);
   });
 });

@@ -24,8 +24,8 @@ const SHAPE = object<Outer>({
 
 const GIVEN = { name: 'a', word: 'a', keys: [{ key: SecretValue.unsafePlainText('b') }, {}, { key: null }] };
 
-describe('secret fields of a table', () => {
-  it('become secrets, wherever they stand', () => {
+describe('secret fields of a schema', () => {
+  it('become secrets at any position', () => {
     const wrapped = wrapSecrets(SHAPE, GIVEN);
     expect(collectSecrets(SHAPE, wrapped).map((s) => s._resolve())).toEqual(['a', 'b']);
     expect(replaceSecrets(SHAPE, wrapped, () => '***')).toEqual({
@@ -36,13 +36,13 @@ describe('secret fields of a table', () => {
     expect(GIVEN.word).toBe('a');
   });
 
-  it('are checked when they are resolved, with what is next to them', () => {
+  it('are checked when they are resolved, together with their sibling fields', () => {
     const [word] = collectSecrets(SHAPE, wrapSecrets(SHAPE, { name: 'a', word: SecretValue.unsafePlainText('other') }));
     const errors = errorsOf(() => word?._resolve());
     expect(errors.map((e) => [e.code, e.allowed])).toEqual([['KV1103', 'the name once more']]);
   });
 
-  it('are checked at once when they are in the program, without showing them', () => {
+  it('are checked immediately if given as plain text, without being shown', () => {
     const faults = validateLiteralSecret(SHAPE, { name: 'a', word: 'other' }, 'spec');
     expect(faults.map((f) => `${f.type.code} ${f.details.property}: ${f.details.allowed}`)).toEqual([
       'KV1103 spec.word: the name once more',
@@ -51,7 +51,7 @@ describe('secret fields of a table', () => {
     expect(validateLiteralSecret(SHAPE, GIVEN, 'spec')).toEqual([]);
   });
 
-  it('leave alone what does not fit the table', () => {
+  it('leave values that do not match the schema unchanged', () => {
     for (const value of [undefined, 1, 'a', [], { keys: 'a' }]) expect(wrapSecrets(SHAPE, value)).toEqual(value);
   });
 });

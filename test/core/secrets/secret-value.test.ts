@@ -63,7 +63,7 @@ describe('a secret from a file', () => {
     expect(missing.message).not.toContain(homedir());
   });
 
-  test('is missing, empty, or unreadable, each with its own words', () => {
+  test('has distinct errors for a missing, empty or unreadable file', () => {
     mkdirSync(join(folder, 'dir'));
     writeFileSync(join(folder, 'empty'), '');
     writeFileSync(join(folder, 'large'), Buffer.alloc(1024 * 1024 + 1, 'x'));
@@ -82,14 +82,14 @@ describe('a secret from a file', () => {
   });
 });
 
-test('a plain text must not be empty', () => {
+test('a plain text secret must not be empty', () => {
   expect(SecretValue.unsafePlainText('x')._resolve()).toBe('x');
   for (const value of ['', undefined])
     expect(errorOf(() => SecretValue.unsafePlainText(value as never)).code).toBe('KV1101');
 });
 
-describe('a secret in another form', () => {
-  test('is changed step by step, each from the one before', () => {
+describe('a transformed secret', () => {
+  test('applies each step to the result of the previous one', () => {
     const secret = SecretValue.fromEnv(NAME)
       .transformed('upper', (v) => v.toUpperCase())
       .base64();
@@ -98,7 +98,7 @@ describe('a secret in another form', () => {
     expect(SecretValue.unsafePlainText('ключ').base64()._resolve()).toBe('0LrQu9GO0Yc=');
   });
 
-  test('is refused without a word of the value when it is not what its reader needs', () => {
+  test('is rejected without showing the value if it has the wrong format', () => {
     const secret = SecretValue.fromEnv(NAME).transformed('key', () => ({ expected: 'a private key' }));
     const error = errorOf(() => secret._resolve());
     expect([error.code, error.allowed]).toEqual(['KV1103', 'a private key']);
@@ -114,7 +114,7 @@ describe('a secret in another form', () => {
     expect([error.code, error.allowed]).toEqual(['KV1103', '']);
   });
 
-  test('can be made of several, and shows the placeholders of all', () => {
+  test('can combine several secrets, and shows all their placeholders', () => {
     const secret = SecretValue.combine(
       [SecretValue.fromEnv(NAME), SecretValue.unsafePlainText('b')],
       ([a, b]) => `${a!}:${b!}`,
@@ -124,14 +124,14 @@ describe('a secret in another form', () => {
     expect(secret.source).toBe(`env:${NAME}+plain-text`);
   });
 
-  test('has a placeholder also when it can be made of values only', () => {
+  test('has a placeholder even if its function works only on real values', () => {
     const secret = SecretValue.combine([SecretValue.fromEnv(NAME)], ([v]) =>
       String((JSON.parse(v!) as { a: string }).a),
     );
     expect(secret.placeholder).toBe(`<secret:env:${NAME}>`);
   });
 
-  test('misses its parts as they do', () => {
+  test("reports a missing part with that part's error", () => {
     delete process.env[NAME];
     expect(errorOf(() => SecretValue.combine([SecretValue.fromEnv(NAME)], ([v]) => v!)._resolve()).code).toBe('KV1101');
   });
@@ -157,20 +157,20 @@ test('a secret never turns into its value by accident', () => {
   }
 });
 
-test('a secret is known as one across copies of the library, and nothing else is', () => {
+test('a secret is recognized across copies of the library, and nothing else is', () => {
   expect(SecretValue.isSecretValue(SecretValue.fromEnv(NAME))).toBe(true);
   for (const other of ['<secret:env:X>', {}, null, undefined, { source: 'env:X' }])
     expect(SecretValue.isSecretValue(other)).toBe(false);
 });
 
-test('whoever resolves it as cdk8s does is told that only ClusterApp keeps secrets', () => {
+test('resolving it as cdk8s does reports that only ClusterApp supports secrets', () => {
   expect(errorOf(() => SecretValue.fromEnv(NAME).resolve()).code).toBe('KV1104');
 });
 
-describe('what a function makes of a secret', () => {
+describe('a secret derived by a function', () => {
   const secret = SecretValue.unsafePlainText('hunter2');
 
-  test.each([[undefined], [{}], [5], [Promise.resolve('x')], [null], ['']])('is refused when it is %p', (made) => {
+  test.each([[undefined], [{}], [5], [Promise.resolve('x')], [null], ['']])('is rejected when it is %p', (made) => {
     for (const value of [
       secret.transformed('step', () => made as never),
       SecretValue.combine([secret], () => made as never),
@@ -178,18 +178,18 @@ describe('what a function makes of a secret', () => {
       expect(errorOf(() => value._resolve()).code).toBe('KV1103');
   });
 
-  test('is refused without the value that it quotes', () => {
+  test('is rejected without the value that the error quotes', () => {
     const error = errorOf(() => secret.transformed('step', (v) => ({ expected: `no ${v}` }))._resolve());
     expect(error.message).not.toContain('hunter2');
   });
 
-  test('has a placeholder that is known as one, whatever the function does', () => {
+  test('has a recognizable placeholder, whatever the function does', () => {
     for (const change of [(v: string) => v.toUpperCase(), (v: string) => v.slice(3), () => 'x', () => 7 as never]) {
       expect(SecretValue.combine([secret], ([v]) => change(v!)).placeholder).toBe('<secret:plain-text>');
     }
   });
 
-  test('must be a function, of secrets', () => {
+  test('requires a function and secrets as arguments', () => {
     for (const call of [
       () => SecretValue.combine(undefined as never, () => 'x'),
       () => SecretValue.combine([], () => 'x'),
@@ -202,19 +202,19 @@ describe('what a function makes of a secret', () => {
   });
 });
 
-test('what every object inherits is no environment variable', () => {
+test('an inherited object property is not an environment variable', () => {
   for (const name of ['toString', 'constructor', '__proto__'])
     expect(errorOf(() => SecretValue.fromEnv(name)._resolve()).code).toBe('KV1101');
 });
 
-test('white space alone is no secret', () => {
+test('white space alone is not a secret', () => {
   process.env[NAME] = ' ';
   expect(errorOf(() => SecretValue.fromEnv(NAME)._resolve()).code).toBe('KV1101');
   writeFileSync(join(folder, 'key'), '\n');
   expect(errorOf(() => SecretValue.fromFile(join(folder, 'key'))._resolve()).code).toBe('KV1101');
 });
 
-test('a file that is no text in UTF-8 would lose bytes and is refused; one with a byte order mark is kept as it is', () => {
+test('a file that is not valid UTF-8 is rejected, and a byte order mark is kept', () => {
   writeFileSync(join(folder, 'key'), Buffer.from([0x61, 0xff, 0xfe]));
   expect(errorOf(() => SecretValue.fromFile(join(folder, 'key'))._resolve()).message).toMatch(/^KV1102: .*UTF-8/);
   writeFileSync(join(folder, 'key'), '\ufeffключ');

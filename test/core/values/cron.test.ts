@@ -11,11 +11,11 @@ describe('CronSchedule', () => {
     '0 0 29 2 *',
     '0 0 31 2 1',
     '0 0 30/1 2,4 *',
-  ])('takes %s', (text) => {
+  ])('accepts %s', (text) => {
     expect([CronSchedule.isValid(text), CronSchedule.parse(text).toString()]).toEqual([true, text]);
   });
 
-  it('leaves out what is between the fields', () => {
+  it('drops extra white space between the fields', () => {
     expect(CronSchedule.parse(' 0   0\t* * * ').toString()).toBe('0 0 * * *');
   });
 
@@ -36,7 +36,7 @@ describe('CronSchedule', () => {
     ['0 0 31 2 *', 'none of its months has such a day'],
     ['0 0 31 4,6-9/3 *', 'none of its months has such a day'],
     [5, 'it is not a string'],
-  ])('refuses %j: %s', (text, fault) => {
+  ])('rejects %j: %s', (text, fault) => {
     expect([
       CronSchedule.fault(text),
       CronSchedule.isValid(text),
@@ -54,7 +54,7 @@ describe('CronSchedule', () => {
     ['@dayly', 'it has 1 fields instead of five'],
     ['0 0 ?? * *', 'its day of month is not 1 to 31'],
     [5, 'it is not a string'],
-  ])('a CronJob takes %j: %s', (text, fault) => {
+  ])('a CronJob accepts %j: %s', (text, fault) => {
     expect(CronSchedule.faultInCronJob(text)).toBe(fault);
   });
 

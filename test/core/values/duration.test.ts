@@ -17,7 +17,7 @@ describe('Duration', () => {
   });
 
   it.each([[''], ['10'], ['5m1h'], ['1.5h'], ['500ms'], ['1h 5m'], ['-1s'], ['1d'], ['1s\n'], [5]])(
-    'refuses %j',
+    'rejects %j',
     (text) => {
       expect([Duration.isValid(text), codesOf(() => Duration.parse(text as string))]).toEqual([false, ['KV1305']]);
     },

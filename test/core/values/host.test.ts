@@ -22,7 +22,7 @@ describe('an IPv6 address', () => {
   // The form leaves out zones, and IPv4 addresses at the end.
   const plain = (text: string): boolean => isIPv6(text) && !/[%.]/.test(text);
 
-  it('is one where Node says so', () => {
+  it('is valid exactly when Node accepts it', () => {
     const all = texts();
     expect(all.filter((text) => IPV6_FORM.pattern.test(text))).toEqual(all.filter(plain));
     expect(all.filter(plain).length).toBeGreaterThan(100);
@@ -39,7 +39,7 @@ describe('an IPv6 address', () => {
     ]);
   });
 
-  it('is the same in each way of writing it', () => {
+  it('is equal in every notation', () => {
     expect(isSameHost('fd00::1', 'FD00:0:0::0001')).toBe(true);
     expect(isSameHost('fd00::1', 'fd00::2')).toBe(false);
     expect(isSameHost('a', 'a')).toBe(true);
@@ -57,6 +57,6 @@ it.each([
   ['fd00:::1', false],
   ['a_b', false],
   ['a:2379', false],
-])('%s is the address of a host: %s', (text, is) => {
+])('%s is a host address: %s', (text, is) => {
   expect(HOST_FORM.pattern.test(text)).toBe(is);
 });

@@ -8,7 +8,7 @@ const network = fc
   .tuple(address, fc.integer({ min: 0, max: 32 }))
   .map(([a, prefix]) => Cidr.lenient(`${a}/${prefix}`)!);
 
-it('every address is its own text, in the order of its number', () => {
+it('every address round-trips as a string, and sorts by its number', () => {
   fc.assert(
     fc.property(address, address, (a, b) => {
       const [one, other] = [Ipv4.parse(a), Ipv4.parse(b)];
@@ -22,7 +22,7 @@ it('every address is its own text, in the order of its number', () => {
   );
 });
 
-it('what host bits are left out of is canonical, and holds the address', () => {
+it('a network with its host bits cleared is canonical, and contains the address', () => {
   fc.assert(
     fc.property(address, fc.integer({ min: 0, max: 32 }), (a, prefix) => {
       const meant = Cidr.lenient(`${a}/${prefix}`)!;
@@ -46,7 +46,7 @@ it('two networks overlap, in either order, exactly when one contains the other',
   );
 });
 
-it('the parts of a network cover it without a gap, and have nothing in common', () => {
+it('the parts of a network cover it without gaps or overlaps', () => {
   fc.assert(
     fc.property(network, fc.integer({ min: 1, max: 8 }), (whole, more) => {
       fc.pre(whole.prefix + more <= 32);
@@ -63,7 +63,7 @@ it('the parts of a network cover it without a gap, and have nothing in common', 
   );
 });
 
-it('any text is a network, an address, or refused, and never more', () => {
+it('any string is either a network, an address, or rejected', () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
       expect(Ipv4.isValid(text) && Cidr.isValid(text)).toBe(false);

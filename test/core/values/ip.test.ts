@@ -3,7 +3,7 @@ import { ADDRESS_OR_NETWORK_FORM, IPV4_FORM, NETWORK_FORM } from '../../../lib/c
 import { codesOf, errorsOf } from '../../support/errors';
 
 describe('Ipv4', () => {
-  it.each(['0.0.0.0', '10.0.0.10', '255.255.255.255', '1.20.199.249'])('takes %s', (text) => {
+  it.each(['0.0.0.0', '10.0.0.10', '255.255.255.255', '1.20.199.249'])('accepts %s', (text) => {
     expect(Ipv4.isValid(text)).toBe(true);
     expect(Ipv4.parse(text).toString()).toBe(text);
   });
@@ -20,18 +20,18 @@ describe('Ipv4', () => {
     [''],
     [7],
     [undefined],
-  ])('refuses %j', (text) => {
+  ])('rejects %j', (text) => {
     expect(Ipv4.isValid(text)).toBe(false);
     expect(codesOf(() => Ipv4.parse(text as never))).toEqual(['KV1301']);
   });
 
-  it('knows its number', () => {
+  it('converts to a number', () => {
     expect([Ipv4.parse('0.0.1.0').toNumber(), Ipv4.parse('255.255.255.255').toNumber()]).toEqual([256, 4294967295]);
   });
 });
 
 describe('Cidr', () => {
-  it.each(['0.0.0.0/0', '10.0.0.0/8', '10.128.0.0/9', '192.168.1.4/30', '1.2.3.4/32'])('takes %s', (text) => {
+  it.each(['0.0.0.0/0', '10.0.0.0/8', '10.128.0.0/9', '192.168.1.4/30', '1.2.3.4/32'])('accepts %s', (text) => {
     const network = Cidr.parse(text);
     expect([Cidr.isValid(text), network.toString()]).toEqual([true, text]);
   });
@@ -46,12 +46,12 @@ describe('Cidr', () => {
     [' 10.0.0.0/8'],
     [''],
     [null],
-  ])('refuses %j', (text) => {
+  ])('rejects %j', (text) => {
     expect([Cidr.isValid(text), Cidr.lenient(text)]).toEqual([false, undefined]);
     expect(codesOf(() => Cidr.parse(text as never))).toEqual(['KV1302']);
   });
 
-  it('refuses host bits, and names the network that was meant', () => {
+  it('rejects host bits, and suggests the intended network', () => {
     const [error] = errorsOf(() => Cidr.parse('10.1.2.3/16'));
     expect([error?.code, error?.allowed]).toEqual(['KV1302', '10.1.0.0/16']);
     expect(Cidr.lenient('10.1.2.3/16')?.toString()).toBe('10.1.0.0/16');
@@ -75,7 +75,7 @@ describe('Cidr', () => {
     expect([...inside, network.size, network.network.toString()]).toEqual([false, true, true, false, 4, '10.0.0.0']);
   });
 
-  it('is split into parts of one size', () => {
+  it('is split into equal parts', () => {
     expect(Cidr.parse('10.0.0.0/16').split(18).map(String)).toEqual([
       '10.0.0.0/18',
       '10.0.64.0/18',
@@ -92,13 +92,13 @@ describe('Cidr', () => {
     expect(codesOf(() => Cidr.parse('10.0.0.0/16').split(prefix))).toEqual(['KV1307']);
   });
 
-  it('is not split into more parts than anybody can want', () => {
+  it('is not split into an excessive number of parts', () => {
     expect(errorsOf(() => Cidr.parse('10.0.0.0/8').split(25)).map((e) => e.allowed)).toEqual(['/9 to /24']);
     expect(codesOf(() => Cidr.parse('10.0.0.0/32').split(33))).toEqual(['KV1307']);
   });
 });
 
-describe('the forms of tables', () => {
+describe('the schema formats', () => {
   it.each<[string, boolean, boolean, boolean]>([
     ['10.0.0.1', true, false, true],
     ['10.0.0.1/24', false, true, true],

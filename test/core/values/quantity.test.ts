@@ -21,11 +21,11 @@ describe('Quantity', () => {
     ]);
   });
 
-  it.each([['1K'], ['1 Gi'], ['Gi'], [''], ['1Gi\n'], ['1,5'], ['0x1'], [1]])('refuses %j', (text) => {
+  it.each([['1K'], ['1 Gi'], ['Gi'], [''], ['1Gi\n'], ['1,5'], ['0x1'], [1]])('rejects %j', (text) => {
     expect([Quantity.isValid(text), codesOf(() => Quantity.parse(text as string))]).toEqual([false, ['KV1304']]);
   });
 
-  it('compares amounts, not texts', () => {
+  it('compares amounts, not strings', () => {
     const compare = (a: string, b: string): number => Math.sign(Quantity.parse(a).compare(Quantity.parse(b)));
     expect([compare('1Gi', '1024Mi'), compare('1G', '1Gi'), compare('1', '999m')]).toEqual([0, -1, 1]);
   });
