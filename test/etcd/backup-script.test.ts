@@ -72,7 +72,7 @@ describe('the restore drill', () => {
     return runStep('count');
   }
 
-  it('takes a backup in the current format', async () => {
+  it('accepts a backup in the current format', async () => {
     expect(await check({ version: 1, seconds })).toEqual(SUCCESS);
     expect(existsSync(at('snapshot.db'))).toBe(true);
   });

@@ -33,7 +33,7 @@ const podOf = (job: any) => job.spec.jobTemplate.spec.template.spec;
 const stepsOf = (job: any) => [...podOf(job).initContainers, ...podOf(job).containers].map((c: any) => c.name);
 
 describe('EtcdBackup', () => {
-  it('is one CronJob that runs one Pod at a time, once, and not forever', () => {
+  it('is one CronJob that runs one Pod at a time, without retries and with a deadline', () => {
     const [job, ...more] = objectsOf();
     expect(more).toEqual([]);
     expect(job).toMatchObject({
@@ -51,7 +51,7 @@ describe('EtcdBackup', () => {
     expect(ApiObject.of(construct)).toBe(construct.resource);
   });
 
-  it('runs where the files are, and can do little else there', () => {
+  it('runs on a node that has the files, with minimal privileges', () => {
     const pod = podOf(objectsOf({ node: 'master-0' })[0]);
     expect(pod).toMatchObject({
       nodeSelector: { 'node-role.kubernetes.io/control-plane': '', 'kubernetes.io/hostname': 'master-0' },
@@ -97,7 +97,7 @@ describe('EtcdBackup', () => {
     expect(stepsOf(objectsOf(props)[0])).toEqual(steps);
   });
 
-  it('has a drill when one is asked for', () => {
+  it('has a restore drill on request', () => {
     const [, drill] = objectsOf({ drill: {} });
     expect(drill).toMatchObject({ metadata: { name: 'etcd-backup-drill' }, spec: { schedule: '0 3 * * 0' } });
     expect(stepsOf(drill)).toEqual(['fetch', 'check', 'restore', 'serve', 'count']);
@@ -112,7 +112,7 @@ describe('EtcdBackup', () => {
     });
   });
 
-  it('takes the tool that the version restores with', () => {
+  it('uses the restore tool of the etcd version', () => {
     const tools = EtcdVersion.all().map((version) => {
       const { initContainers } = podOf(objectsOf({ version, image: 'registry.example.com/etcd:a1' })[0]);
       return initContainers.find((c: any) => c.name === 'restore').command[0];
@@ -120,7 +120,7 @@ describe('EtcdBackup', () => {
     expect(tools).toEqual(['etcdctl', 'etcdutl', 'etcdutl', 'etcdutl']);
   });
 
-  it('is refused with everything that is wrong, and leaves no trace', () => {
+  it('is rejected with all problems at once, and leaves no trace', () => {
     const wrong = {
       image: 1,
       toolImage: '',
@@ -151,7 +151,7 @@ describe('EtcdBackup', () => {
     expect(refused({ ...PROPS, name: 'x'.repeat(46) }).map(codeAndProperty)).toEqual([]);
   });
 
-  it.each([undefined, null, 'x', 3])('does not crash at %p', (props) => {
+  it.each([undefined, null, 'x', 3])('does not crash on %p', (props) => {
     expect(refused(props).map(codeAndProperty)).toEqual(['KV1203']);
   });
 
@@ -174,11 +174,11 @@ describe('EtcdBackup', () => {
     [{ offCluster: undefined, drill: {} }, 'KV4525 node'],
     [{ controlPlaneFiles: {} }, 'KV4530 controlPlaneFiles'],
     [{ keepDays: 0 }, 'KV1205 keepDays'],
-  ])('is refused with %j', (props, code) => {
+  ])('is rejected with %j', (props, code) => {
     expect(refused({ ...PROPS, ...props }).map(codeAndProperty)).toEqual([code]);
   });
 
-  it('says why a folder is refused', () => {
+  it('explains why a folder is rejected', () => {
     expect(refused({ ...PROPS, hostPath: '/var/lib/etcd/backup' })[0]?.message).toMatch(
       /^KV4521 \[etcd\/etcd-backup hostPath\]: \/var\/lib\/etcd cannot hold backups\n {2}given: {3}"\/var\/lib\/etcd\/backup"/,
     );
@@ -196,22 +196,22 @@ describe('EtcdBackup', () => {
     [{ endpoint: 'https://[fd00::1]:2379' }],
     [{ endpoint: 'https://etcd-0.example.org:2379' }],
     [{ endpoint: 'https://127.0.0.1:2379', hostNetwork: true }],
-  ])('is not refused with %j', (props) => {
+  ])('accepts %j', (props) => {
     expect(refused({ ...PROPS, ...props }).map(codeAndProperty)).toEqual([]);
   });
 
-  it('says which time zone may be meant', () => {
+  it('suggests a time zone for a misspelled one', () => {
     expect(refused({ ...PROPS, timeZone: 'Europe/Moskow' })[0]?.message).toContain('did you mean Europe/Moscow?');
   });
 
-  it('finds the member of its node by IPv6, too', () => {
+  it("finds its node's member over IPv6, too", () => {
     const save = (props: object) =>
       podOf(objectsOf(props)[0]).initContainers.find((c: any) => c.name === 'save').command;
     expect(save({})).toContain('--endpoints=https://$(HOST_IP):2379');
     expect(save({ ipFamily: 'IPv6' })).toContain('--endpoints=https://[$(HOST_IP)]:2379');
   });
 
-  it.each(['/run/etcd', '/tmp', '/dev/shm/backups', '/var/run/x'])('warns of backups in %s', (hostPath) => {
+  it.each(['/run/etcd', '/tmp', '/dev/shm/backups', '/var/run/x'])('warns about backups in %s', (hostPath) => {
     const app = ClusterApp.forTesting();
     const backup = new EtcdBackup(new Chart(app, 'etcd'), 'etcd-backup', { ...PROPS, hostPath });
     expect(stderrOf(() => app.synth())).toContain('KV4528 [etcd/etcd-backup hostPath]');
@@ -232,11 +232,11 @@ describe('EtcdBackup', () => {
       );
     });
 
-    it('when they leave the cluster as they are', () => {
+    it('when they leave the cluster unencrypted', () => {
       expect(warnings({ offCluster: rclone })).toContain('warning KV4523 [etcd/etcd-backup encryption]');
     });
 
-    it('when the image of restic may have no shell for its script', () => {
+    it('when the restic image may have no shell for its script', () => {
       const restic = (image: string) => warnings({ offCluster: new ResticRepository({ image, secretName: 'r' }) });
       expect(restic('registry.example.com/restic-only:0.18.0')).toContain(
         'warning KV4531 [etcd/etcd-backup offCluster]',
@@ -244,7 +244,7 @@ describe('EtcdBackup', () => {
       expect(restic('registry.example.com/mirror/restic/restic:0.18.0')).not.toContain('KV4531');
     });
 
-    it('of a patch level with known faults, by the version or by the tag', () => {
+    it('about a patch release with known bugs, given by version or by tag', () => {
       const image = 'registry.k8s.io/etcd:3.5.2-0';
       const says = 'warning KV4505 [etcd/etcd-backup version]: in etcd 3.5.2 a member that is killed under load';
       expect(warnings({ version: EtcdVersion.V3_5, image })).toContain(says);
@@ -252,7 +252,7 @@ describe('EtcdBackup', () => {
       expect(warnings({ version: EtcdVersion.V3_5, image: 'registry.k8s.io/etcd:3.5.26-0' })).toBe('');
     });
 
-    it.each([[{}], [{ offCluster: rclone, encryption: new AgeEncryption(age) }]])('and not with %j', (props) => {
+    it.each([[{}], [{ offCluster: rclone, encryption: new AgeEncryption(age) }]])('but not with %j', (props) => {
       expect(warnings(props)).toBe('');
     });
   });
@@ -265,7 +265,7 @@ describe('EtcdBackup', () => {
   });
 });
 
-describe('what encrypts and copies', () => {
+describe('encryption and off-cluster copies', () => {
   it.each([
     [() => new ResticRepository({ image: 'restic/restic', secretName: 'r' }), 'KV4502 [image]: the image lacks a tag'],
     [() => new ResticRepository({ image: 'restic/restic:1', secretName: '-' }), 'KV1206 [secretName]'],
@@ -279,11 +279,11 @@ describe('what encrypts and copies', () => {
       () => new AgeEncryption({ image: 'a:latest', recipients: age.recipients }),
       'KV4502 [image]: the tag of the image',
     ],
-  ])('%s is refused', (make, says) => {
+  ])('%s is rejected', (make, says) => {
     expect(make).toThrow(says);
   });
 
-  it('a private key is refused and never shown', () => {
+  it('a private key is rejected and never shown', () => {
     const recipients = ['AGE-SECRET-KEY-1QQQQ'];
     expect(() => new AgeEncryption({ image: 'a:1', recipients })).toThrow('KV4526 [recipients[0]]');
     expect(() => new AgeEncryption({ image: 'a:1', recipients })).not.toThrow('1QQQQ');

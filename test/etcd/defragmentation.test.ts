@@ -34,7 +34,7 @@ describe('EtcdDefragmentation', () => {
     expect(env).toContainEqual({ name: 'MINIMUM_UNUSED', value: '30' });
   });
 
-  it('has alerts when they are asked for', () => {
+  it('has alerts on request', () => {
     const [, rule] = objectsOf({ alerts: { labels: { release: 'monitoring' } } }) as any[];
     expect(rule).toMatchObject({
       apiVersion: 'monitoring.coreos.com/v1',
@@ -51,13 +51,13 @@ describe('EtcdDefragmentation', () => {
     [{ minimumUnused: 0 }, 'KV1205 minimumUnused'],
     [{ name: 'x'.repeat(53) }, 'KV1205 name'],
     [{ alerts: { labels: { 'a b': 'c' } } }, 'KV1206 alerts.labels key'],
-  ])('is refused with %j', (props, code) => {
+  ])('is rejected with %j', (props, code) => {
     const given = { toolImage, ...props };
     expect(refusedBy((chart) => new EtcdDefragmentation(chart, 'x', given)).map(codeAndProperty)).toEqual([code]);
   });
 
   it.each([{}, { schedule: '@weekly', ipFamily: 'IPv6', minimumUnused: 50 }] as const)(
-    'is not refused with %j',
+    'accepts %j',
     (props) => {
       expect(refusedBy((chart) => new EtcdDefragmentation(chart, 'x', { toolImage, ...props }))).toEqual([]);
     },
@@ -65,7 +65,7 @@ describe('EtcdDefragmentation', () => {
 });
 
 describe('EtcdAlerts', () => {
-  it('is a PrometheusRule for the members that there are', () => {
+  it('is a PrometheusRule for the given number of members', () => {
     const chart = new Chart(new App(), 'etcd', { namespace: 'monitoring' });
     new EtcdAlerts(chart, 'etcd', { members: 5, job: 'kube-etcd', labels: { release: 'monitoring' } });
     const [rule, ...more] = manifestsOf(chart) as any[];
@@ -86,7 +86,7 @@ describe('EtcdAlerts', () => {
     [{ members: 2 }, 'KV1204 members'],
     [{ members: 3, job: 'a"} or vector(1)' }, 'KV1206 job'],
     [undefined, 'KV1203'],
-  ])('is refused with %j', (props, code) => {
+  ])('is rejected with %j', (props, code) => {
     const make = (chart: Chart) => new EtcdAlerts(chart, 'etcd', props as EtcdAlertsProps);
     expect(refusedBy(make).map(codeAndProperty)).toEqual([code]);
   });

@@ -20,7 +20,7 @@ const PROPS: ExternalEtcdProps = {
 const refused = (props: object): readonly KvorumError[] => errorsOf(() => new ExternalEtcd({ ...PROPS, ...props }));
 
 describe('ExternalEtcd', () => {
-  it('gives every member its own addresses, and the addresses of all in one place only', () => {
+  it('gives every member its own addresses, and lists all addresses in only one place', () => {
     const etcd = new ExternalEtcd(PROPS);
     const [, second] = etcd.members;
     const args = second!.arguments;
@@ -42,7 +42,7 @@ describe('ExternalEtcd', () => {
     expect(others).toEqual([expect.stringMatching(/^--initial-cluster=/)]);
   });
 
-  it('tells the API server of all members', () => {
+  it('gives the API server the endpoints of all members', () => {
     const { connection } = new ExternalEtcd(PROPS);
     expect(connection.apiServerFlags).toEqual([
       '--etcd-servers=https://10.0.0.20:2379,https://10.0.0.21:2379,https://10.0.0.22:2379',
@@ -58,7 +58,7 @@ describe('ExternalEtcd', () => {
     });
   });
 
-  it('behind a load balancer, tells of it, and of the SAN that every member needs', () => {
+  it('behind a load balancer, gives its endpoint and the SAN that every member needs', () => {
     const etcd = new ExternalEtcd({ ...PROPS, loadBalancer: { host: 'etcd.example.com' } });
     expect(etcd.connection.endpoints).toEqual(['https://etcd.example.com:2379']);
     expect(etcd.members.map((m) => m.serverSans)).toEqual([
@@ -97,7 +97,7 @@ describe('ExternalEtcd', () => {
     expect(states.map((s) => s?.split('=')[1])).toEqual(['new', 'new', 'existing']);
   });
 
-  it('knows the flags of the version', () => {
+  it('uses the flags of the etcd version', () => {
     const flags = EtcdVersion.all().map((version) =>
       new ExternalEtcd({ ...PROPS, version }).members[0]!.arguments.at(-1),
     );
@@ -109,7 +109,7 @@ describe('ExternalEtcd', () => {
     ]);
   });
 
-  it('makes a file for each member', () => {
+  it('writes a file for each member', () => {
     const files = (form: MemberForm) => {
       const app = ClusterApp.forTesting();
       new ExternalEtcd({ ...PROPS, form }).addFiles(new Chart(app, 'prod'), 'prod/etcd');
@@ -130,7 +130,7 @@ describe('ExternalEtcd', () => {
     expect(Testing.synth(chart)).toEqual([]);
   });
 
-  it.each([2, 4, 6, 8, 9])('refuses %i members', (count) => {
+  it.each([2, 4, 6, 8, 9])('rejects %i members', (count) => {
     const errors = refused({ members: members(count) });
     expect(errors.map(codeAndProperty)).toEqual(['KV4541 members']);
     expect(errors[0]?.message).toContain(
@@ -138,7 +138,7 @@ describe('ExternalEtcd', () => {
     );
   });
 
-  it.each([1, 3, 5, 7])('takes %i members', (count) => {
+  it.each([1, 3, 5, 7])('accepts %i members', (count) => {
     expect(refused({ members: members(count) }).map(codeAndProperty)).toEqual([]);
   });
 
@@ -162,11 +162,11 @@ describe('ExternalEtcd', () => {
       'KV4545 members[2].serverCertificate',
     ],
     [[], 'KV1205 members'],
-  ])('refuses the members %j', (given, code) => {
+  ])('rejects the members %j', (given, code) => {
     expect(refused({ members: given }).map(codeAndProperty)).toEqual([code]);
   });
 
-  it('takes declared SANs that are enough', () => {
+  it('accepts declared SANs that are sufficient', () => {
     const declared = (serverSans: readonly string[]) => [
       ...members(2),
       { name: 'e', address: '10.0.0.30', serverSans },
@@ -194,15 +194,15 @@ describe('ExternalEtcd', () => {
     [{ clientPort: 2380 }, 'KV1209'],
     [{ quotaBytes: 2 ** 40 }, 'KV1205 quotaBytes'],
     [{ loadBalancer: { host: 'https://etcd' } }, 'KV1206 loadBalancer.host'],
-  ])('is refused with %j', (props, code) => {
+  ])('is rejected with %j', (props, code) => {
     expect(refused(props).map(codeAndProperty)).toEqual([code]);
   });
 
-  it.each([undefined, null, 3, 'x', []])('does not crash at %p', (props) => {
+  it.each([undefined, null, 3, 'x', []])('does not crash on %p', (props) => {
     expect(() => new ExternalEtcd(props as never)).toThrow('KV1203');
   });
 
-  it('warns of a single member, and not of three', () => {
+  it('warns about a single member, but not about three', () => {
     const printed = (count: number): string => {
       const app = ClusterApp.forTesting();
       new ExternalEtcd({ ...PROPS, members: members(count) }).addFiles(new Chart(app, 'lab'), 'lab/etcd');
@@ -213,10 +213,10 @@ describe('ExternalEtcd', () => {
   });
 });
 
-describe('the unit of a member', () => {
+describe("a member's unit", () => {
   const [member] = new ExternalEtcd({ ...PROPS, token: 'lab-1', dataDir: '/var/lib/etcd@a=1' }).members;
 
-  it('has its directives in one order, its command one argument a line', () => {
+  it('has its directives in a fixed order, and one argument per line', () => {
     const lines = member!.systemdUnit('/opt/etcd=3/etcd').split('\n');
     expect(lines.filter((line) => !line.startsWith('  --'))).toEqual([
       '[Unit]',
@@ -245,11 +245,11 @@ describe('the unit of a member', () => {
   });
 
   // systemd: "Executable name contains special characters", and `$$` stays as it is in the name of a program.
-  it.each(['/opt/et"cd', '/opt/et$cd', 'bin/etcd', '/opt/../etcd'])('has no program %s', (program) => {
+  it.each(['/opt/et"cd', '/opt/et$cd', 'bin/etcd', '/opt/../etcd'])('rejects the binary path %s', (program) => {
     expect(() => member!.systemdUnit(program)).toThrow('KV5661');
   });
 
-  it('quotes a program whose path has a blank', () => {
+  it('quotes a binary path that contains a space', () => {
     expect(member!.systemdUnit('/opt/etcd 3/etcd')).toContain('\nExecStart="/opt/etcd 3/etcd" \\\n');
     expect(member!.systemdUnit('/opt/%v/etcd')).toContain('\nExecStart=/opt/%%v/etcd \\\n');
   });
@@ -266,17 +266,17 @@ describe('EtcdConnection', () => {
     ['https://10.0.0.20:99999', 'KV4546 [endpoints[0]]: the endpoint is not an https URL with a host and a port'],
     ['https://10.0.0.20:2379/', 'KV4546 [endpoints[0]]: the endpoint is not an https URL with a host and a port'],
     ['https://a,https://b:1', 'KV4546 [endpoints[0]]: the endpoint is not an https URL with a host and a port'],
-  ])('refuses %s', (endpoint, says) => {
+  ])('rejects %s', (endpoint, says) => {
     expect(refusedEndpoints(endpoint)).toEqual([says]);
   });
 
-  it('refuses none, and the same twice', () => {
+  it('rejects an empty list and duplicates', () => {
     expect(refusedEndpoints()).toEqual([expect.stringContaining('KV1205')]);
     expect(refusedEndpoints('https://a:1', 'https://a:1')).toEqual([expect.stringContaining('KV1209')]);
   });
 
   it.each(['https://10.0.0.20:2379', 'https://etcd.example.com:443', 'https://[fd00::1]:2379'])(
-    'takes %s',
+    'accepts %s',
     (endpoint) => {
       expect(refusedEndpoints(endpoint)).toEqual([]);
     },

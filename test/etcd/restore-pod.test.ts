@@ -31,7 +31,7 @@ describe('EtcdRestorePod', () => {
     expect(ApiObject.of(construct)).toBe(construct.resource);
   });
 
-  it('can touch nothing of the cluster', () => {
+  it('has no access to the cluster', () => {
     const { spec } = podOf();
     expect(spec).toMatchObject({
       automountServiceAccountToken: false,
@@ -59,7 +59,7 @@ describe('EtcdRestorePod', () => {
     expect(listens).toEqual(['--listen-client-urls=http://127.0.0.1:2379', '--listen-peer-urls=http://127.0.0.1:2380']);
   });
 
-  it('takes what it is told', () => {
+  it('applies the given options', () => {
     const { metadata, spec } = podOf({
       name: 'lookup',
       namespace: 'recovery',
@@ -75,12 +75,12 @@ describe('EtcdRestorePod', () => {
     expect(spec.containers[0].image).toBe(PROPS.image);
   });
 
-  it('skips the hash only when it is told', () => {
+  it('skips the hash check only on request', () => {
     expect(podOf().spec.initContainers[0].command).not.toContain('--skip-hash-check');
     expect(podOf({ copiedDatabase: true }).spec.initContainers[0].command).toContain('--skip-hash-check');
   });
 
-  it('is refused with everything that is wrong, and leaves no trace', () => {
+  it('is rejected with all problems at once, and leaves no trace', () => {
     const codes = refused({ image: 'x y', snapshotPath: 'backup/../x', lifetime: '0s', node: 'a' }).map(
       codeAndProperty,
     );
@@ -88,7 +88,7 @@ describe('EtcdRestorePod', () => {
   });
 
   it.each([undefined, null, 7, 'x', [], { ...PROPS, version: '3.6' }, { ...PROPS, nodeName: 3 }])(
-    'does not crash at %p',
+    'does not crash on %p',
     (props) => {
       expect(refused(props).map((e) => e.code)).toEqual([expect.stringMatching(/^KV12/)]);
     },
@@ -100,7 +100,7 @@ describe('EtcdRestorePod', () => {
     ['quay.io/coreos/etcd:latest', 'KV4502: the tag of the image is latest'],
     ['quay.io/coreos/etcd:v3.5.30', 'KV4503: the image contains etcd 3.5, and the version is 3.6'],
     ['registry.k8s.io/etcd:3.4.13-0', 'KV4503: the image contains etcd 3.4, and the version is 3.6'],
-  ])('refuses the image %s', (image, says) => {
+  ])('rejects the image %s', (image, says) => {
     const [error] = refused({ ...PROPS, image });
     expect(error?.message.replace(/ \[.*\]/, '')).toContain(says);
     expect(refused({ ...PROPS, restoreImage: image }).map((e) => e.property)).toEqual(['restoreImage']);
@@ -110,18 +110,18 @@ describe('EtcdRestorePod', () => {
     'quay.io/coreos/etcd:v3.6.1',
     'registry.example.com:5000/deckhouse/etcd:abc123',
     'etcd@sha256:' + '0'.repeat(64),
-  ])('takes the image %s', (image) => {
+  ])('accepts the image %s', (image) => {
     expect(refused({ ...PROPS, image })).toEqual([]);
   });
 
   it.each(['snapshot.db', '/a/../b', '/a/./b', '/a//b', '/a/', '/', "/a'b", '/a b', '/a\nb', '/a$(HOME)'])(
-    'refuses the path %j',
+    'rejects the path %j',
     (snapshotPath) => {
       expect(refused({ ...PROPS, snapshotPath }).map((e) => e.code)).toEqual(['KV1206']);
     },
   );
 
-  it('is refused in kube-system, until somebody says why', () => {
+  it('is rejected in kube-system unless a reason is given', () => {
     const app = ClusterApp.forTesting();
     const chart = new Chart(app, 'etcd', { namespace: 'kube-system' });
     const pod = new EtcdRestorePod(chart, 'restore', PROPS);
@@ -132,13 +132,13 @@ describe('EtcdRestorePod', () => {
     expect(app.render().length).toBeGreaterThan(0);
   });
 
-  it('is not refused elsewhere', () => {
+  it('is accepted in other namespaces', () => {
     const app = ClusterApp.forTesting();
     new EtcdRestorePod(new Chart(app, 'etcd', { namespace: 'recovery' }), 'restore', PROPS);
     expect(app.render().length).toBeGreaterThan(0);
   });
 
-  it('takes its id for its name, and says when it is none', () => {
+  it('uses its id as its name, and rejects an invalid one', () => {
     const chart = new Chart(new App(), 'etcd');
     expect(() => new EtcdRestorePod(chart, 'Restore Pod', PROPS)).toThrow('KV1206 [etcd/Restore Pod name]');
   });

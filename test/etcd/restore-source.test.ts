@@ -42,7 +42,7 @@ describe('a path that is not a snapshot yet', () => {
     ['/var/lib/etcd', 'save a snapshot with etcdctl'],
     ['/var/lib/etcd/member/snap/db', 'save a snapshot with etcdctl'],
     ['/b/member/snap/db', 'set `copiedDatabase: true`'],
-  ])('%s is refused, and the error says how it becomes one', (snapshotPath, fix) => {
+  ])('%s is rejected, and the error explains how to get a snapshot from it', (snapshotPath, fix) => {
     const [error, ...more] = refused({ ...ON_NODE, snapshotPath });
     expect([error?.code, more]).toEqual(['KV4512', []]);
     expect(error?.message).toContain(fix);
@@ -53,7 +53,7 @@ describe('a path that is not a snapshot yet', () => {
     ['/b/snapshot.tar.xz.age', '--output /b/snapshot.tar.xz /b/snapshot.tar.xz.age`, and name /b/snapshot.tar.xz\n'],
     ['/var/lib/etcd/member/snap/db', 'save a snapshot with etcdctl'],
     ['/var/lib/etcd/etcd-20260801T060000Z', 'save a snapshot with etcdctl'],
-  ])('%s is refused in any case', (snapshotPath, fix) => {
+  ])('%s is always rejected', (snapshotPath, fix) => {
     const [error, ...more] = refused({ ...ON_NODE, snapshotPath, toolImage, encryption });
     expect([error?.code, more]).toEqual(['KV4512', []]);
     expect(`${error?.message}\n`).toContain(fix);
@@ -65,7 +65,7 @@ describe('a path that is not a snapshot yet', () => {
     { snapshotPath: '/var/lib/etcd/etcd-backup.tar.gz', toolImage },
     { snapshotPath: '/b/snapshot.db.age', encryption },
     { snapshotPath: FOLDER, toolImage },
-  ])('is not %j', (props) => {
+  ])('is accepted with %j', (props) => {
     expect(refused({ ...ON_NODE, ...props })).toEqual([]);
   });
 });
@@ -75,7 +75,7 @@ describe('the source of a restore Pod', () => {
     [{}, 'KV1213'],
     [{ snapshotPath: '/b/s.db', offCluster, backupName: 'etcd-backup', toolImage }, 'KV1212 KV1212'],
     [{ snapshotPath: '/b/s.db', backupName: 'etcd-backup' }, 'KV1212'],
-  ])('is exactly one: %j', (source, codes) => {
+  ])('must be exactly one: %j', (source, codes) => {
     const errors = refused({ ...ON_NODE, ...source });
     expect(errors.map((error) => error.code).join(' ')).toBe(codes);
     expect(errors[0]?.message).toMatch(/snapshotPath/);
@@ -89,7 +89,7 @@ describe('the source of a restore Pod', () => {
       ['KV4513 encryption.identitySecretName'],
     ],
     [{ offCluster, backupName: 'x', toolImage: 'busybox' }, ['KV4502 toolImage']],
-  ])('has what it needs, unlike %j', (source, codes) => {
+  ])('is rejected if it is incomplete: %j', (source, codes) => {
     expect(refused({ ...POD, ...source }).map(codeAndProperty)).toEqual(codes);
   });
 
@@ -101,12 +101,12 @@ describe('the source of a restore Pod', () => {
     [{ snapshotPath: FOLDER, toolImage }, ['check', 'unpack']],
     [{ snapshotPath: FOLDER, toolImage, encryption }, ['check', 'decrypt', 'unpack']],
     [{ offCluster, backupName: 'x', toolImage }, ['fetch', 'check', 'unpack']],
-  ])('%j takes the steps %j', (source, steps) => {
+  ])('%j has the steps %j', (source, steps) => {
     const { initContainers } = specOf({ ...('offCluster' in source ? {} : { nodeName: 'master-0' }), ...source });
     expect(initContainers.map((c: { name: string }) => c.name)).toEqual([...steps, 'restore']);
   });
 
-  it('on the node is mounted alone and read-only, and never reaches the store that is served', () => {
+  it('on the node is mounted separately and read-only, and is never exposed to the served store', () => {
     const { volumes, initContainers, containers } = specOf({
       nodeName: 'm',
       snapshotPath: FOLDER,
@@ -125,7 +125,7 @@ describe('the source of a restore Pod', () => {
     expect(withKey.map((c: any) => c.name)).toEqual(['decrypt']);
   });
 
-  it('off the cluster needs no node: the scheduler finds a healthy one', () => {
+  it('outside the cluster needs no node: the scheduler picks a healthy one', () => {
     const remote = new RcloneRemote({
       image: 'docker.io/rclone/rclone:1.70.0',
       secretName: 'r',
@@ -144,7 +144,7 @@ describe('the source of a restore Pod', () => {
     expect(specOf({ ...source, nodeName: 'worker-1' }).nodeName).toBe('worker-1');
   });
 
-  it('gives texts of the user to scripts as variables', () => {
+  it('passes user strings to scripts as variables', () => {
     const [unpack] = specOf({ nodeName: 'm', snapshotPath: '/b/strange=name.tgz', toolImage }).initContainers;
     expect(unpack.command.join(' ')).not.toContain('strange');
     expect(unpack.env).toContainEqual({ name: 'GIVEN', value: '/b/strange=name.tgz' });

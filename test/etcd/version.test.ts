@@ -6,22 +6,22 @@ describe('EtcdVersion', () => {
     ['v3.5.30', '3.5'],
     ['3.5.24-0', '3.5'],
     ['3.6.16+dfsg-1', '3.6'],
-  ])('takes %s', (text, version) => {
+  ])('accepts %s', (text, version) => {
     expect(EtcdVersion.of(text).version).toBe(version);
   });
 
   it.each(['', '3', '3.3', '3.8', '2.5', '3.50', '03.5', '3.5.x', 'latest', '3.5\n', undefined, 3.5])(
-    'refuses %p',
+    'rejects %p',
     (text) => {
       expect(() => EtcdVersion.of(text as string)).toThrow('KV4501');
     },
   );
 
-  it('says what is allowed', () => {
+  it('lists the allowed values in the error', () => {
     expect(() => EtcdVersion.of('3.8')).toThrow(/given: {3}"3\.8"\n {2}allowed: 3\.4, 3\.5, 3\.6, 3\.7\n/);
   });
 
-  it('knows its patch level where it was given', () => {
+  it('has a patch level if one was given', () => {
     const [V3_5_24, V3_5_9] = [EtcdVersion.of('3.5.24-0'), EtcdVersion.of('v3.5.9')];
     expect([V3_5_24.patch, EtcdVersion.V3_5.patch]).toEqual([24, undefined]);
     expect(
@@ -29,13 +29,13 @@ describe('EtcdVersion', () => {
     ).toEqual([...[true, false, true, false, true]]);
   });
 
-  it('knows the faults of patch levels, where one was given', () => {
+  it('lists the known bugs of its patch level, if one was given', () => {
     const count = (version: string) => EtcdVersion.of(version).knownFaults.length;
     const versions = ['3.5', '3.5.0', '3.5.2', '3.5.3', '3.5.20', '3.5.25', '3.5.26', '3.4.21', '3.4.22', '3.6.0'];
     expect(versions.map(count)).toEqual([0, 2, 3, 2, 1, 1, 0, 1, 0, 0]);
   });
 
-  it('compares by number', () => {
+  it('compares numerically', () => {
     expect(EtcdVersion.all().map((v) => v.version)).toEqual(['3.4', '3.5', '3.6', '3.7']);
     expect(EtcdVersion.V3_4.compare(EtcdVersion.V3_6)).toBeLessThan(0);
     expect(EtcdVersion.of('3.6.1').compare(EtcdVersion.V3_6)).toBe(0);
@@ -44,7 +44,7 @@ describe('EtcdVersion', () => {
     expect(() => EtcdVersion.V3_6.isAtLeast('x')).toThrow('KV4501');
   });
 
-  it('is known from another copy of the library', () => {
+  it('is recognized across copies of the library', () => {
     expect(EtcdVersion.isEtcdVersion(EtcdVersion.V3_5)).toBe(true);
     expect([undefined, null, '3.5', {}].map((x) => EtcdVersion.isEtcdVersion(x))).toEqual([false, false, false, false]);
   });
@@ -59,7 +59,7 @@ describe('restoreCommand', () => {
   };
   const options = { snapshot: '/s.db', dataDir: '/new', member };
 
-  it('never lets etcdctl restore on 3.5 and later', () => {
+  it('never restores with etcdctl on 3.5 and later', () => {
     expect(EtcdVersion.all().map((version) => restoreCommand(version, options)[0])).toEqual([
       'etcdctl',
       'etcdutl',
@@ -68,7 +68,7 @@ describe('restoreCommand', () => {
     ]);
   });
 
-  it('raises the revision with both flags, and refuses to on 3.4', () => {
+  it('bumps the revision with both flags, and rejects that on 3.4', () => {
     const bumped = restoreCommand(EtcdVersion.V3_5, { ...options, bumpRevision: 1e9 });
     expect(bumped.slice(-2)).toEqual(['--bump-revision=1000000000', '--mark-compacted']);
     expect(() => restoreCommand(EtcdVersion.V3_4, { ...options, bumpRevision: 1 })).toThrow('KV4504');
@@ -76,7 +76,7 @@ describe('restoreCommand', () => {
   });
 });
 
-test('flags that came with a patch level', () => {
+test('flags that were added in a patch release', () => {
   expect(['3.4.26', '3.4.27', '3.5.9', '3.5.10'].map((one) => EtcdVersion.of(one).bumpsRevision)).toEqual([
     false,
     true,

@@ -16,7 +16,7 @@ it('renews the token while a planned host is missing', () => {
   expect(run('echo m1 w10')).toBe('start --no-block kvorum-token.service\n');
 });
 
-it('stops its timer once all hosts have joined, but not if the API does not answer', () => {
+it('stops its timer once all hosts have joined, but not if the API does not respond', () => {
   expect(run('echo m1 other w1')).toBe('disable --now kvorum-await-joins.timer\n');
   expect(run('false')).toBe('');
 });

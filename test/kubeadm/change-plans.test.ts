@@ -19,7 +19,7 @@ const version = (text: string): { readonly kubernetesVersion: KubernetesVersion 
   kubernetesVersion: KubernetesVersion.of(text),
 });
 
-test('another version comes with its runbook, for the cluster as it is deployed', () => {
+test('a version change gets a runbook for the cluster as deployed', () => {
   const lock = adopted(ofKubeadm(3, version('1.35.0')), folder());
   const { app, code } = changed(ofKubeadm(3, version('1.36.3')), lock);
   expect(code).toBe(3);
@@ -30,7 +30,7 @@ test('another version comes with its runbook, for the cluster as it is deployed'
   expect(outputOf(app, 'lab/runbooks/upgrade-kubernetes.md')).toContain('from Kubernetes 1.35.0 to 1.36.3');
 });
 
-test('hosts that have downloaded their programs get the new ones from the runbook', () => {
+test('hosts with downloaded binaries get the new ones from the runbook', () => {
   const hash = '0'.repeat(64);
   const programs = KubernetesPrograms.download({
     baseUrl: 'https://mirror.example.org/bin',
@@ -41,7 +41,7 @@ test('hosts that have downloaded their programs get the new ones from the runboo
   expect(outputOf(app, 'lab/runbooks/upgrade-kubernetes.sh')).toContain('/opt/bin/kubelet');
 });
 
-test('kubeadm does not ask for a CoreDNS that the cluster does not have', () => {
+test('kubeadm does not require CoreDNS if the cluster has none', () => {
   const lock = adopted(ofKubeadm(3, { ...version('1.35.0'), coreDns: false }), folder());
   const { app } = changed(ofKubeadm(3, { ...version('1.36.3'), coreDns: false }), lock);
   expect(outputOf(app, 'lab/runbooks/upgrade-kubernetes.sh')).toContain('CoreDNSMigration');
@@ -54,7 +54,7 @@ test('a new version and more masters: a runbook each', () => {
   expect(outputOf(app, 'lab/runbooks/scale-masters.sh')).toContain('join');
 });
 
-describe('an etcd on machines of its own', () => {
+describe('an external etcd', () => {
   const pem = SecretValue.fromEnv('PEM');
   const etcdClient = { ca: pem, certificate: pem, key: pem };
   const withMembers = (...numbers: readonly number[]): Program => withSettings({}, ...numbers);
@@ -69,7 +69,7 @@ describe('an etcd on machines of its own', () => {
     expect(outputOf(app, 'lab/runbooks/status.sh')).toContain('https://10.150.0.21:2379');
   });
 
-  test('other members are named with the runbook for them', () => {
+  test('a change of members is listed with its runbook', () => {
     const lock = adopted(withMembers(21, 22, 23), folder());
     const { app, code, text } = changed(withMembers(21, 22, 24), lock);
     expect([code, text]).toEqual([3, expect.stringContaining('change-etcd-servers')]);
@@ -80,7 +80,7 @@ describe('an etcd on machines of its own', () => {
     expect(script).toContain('https://10.150.0.21:2379,https://10.150.0.22:2379,https://10.150.0.24:2379');
   });
 
-  test('new settings wait for new members: they would bring their list to all API servers at once', () => {
+  test('new settings wait for the member change, or they would switch all API servers at once', () => {
     const lock = adopted(withMembers(21, 22, 23), folder());
     const settings = { extraArgs: { scheduler: { v: '4' } } };
     const runbook = 'lab/runbooks/reconfigure-control-plane.sh';
@@ -90,7 +90,7 @@ describe('an etcd on machines of its own', () => {
     expect(outputOf(app, 'lab/runbooks/change-etcd-servers.sh')).toContain('https://10.150.0.24:2379');
   });
 
-  test('another order of the same members changes nothing', () => {
+  test('reordering the members changes nothing', () => {
     expect(changed(withMembers(22, 21), adopted(withMembers(21, 22), folder()))).toMatchObject({ code: 0 });
   });
 });

@@ -21,7 +21,7 @@ data:
     { "Network": "${network}", "Backend": { "Type": "vxlan" } }
 `;
 
-describe('the manifest of a Pod network', () => {
+describe('a Pod network manifest', () => {
   it.each([
     ['a path in the image', '/usr/share/k8s/flannel/kube-flannel.yml'],
     ['an object', OBJECT],
@@ -45,7 +45,7 @@ describe('the manifest of a Pod network', () => {
     expect(make(manifest)).toEqual([expected]);
   });
 
-  it('says where the fault is', () => {
+  it('reports the location of a problem', () => {
     expect(() => ClusterNetwork.manifest(`${OBJECT}---\nkind: Secret\n`, { podSubnet })).toThrow(
       'kubectl would not apply it: apiVersion is missing, in document 2',
     );
@@ -60,7 +60,7 @@ describe('a chart as the Pod network', () => {
   }
   const check = (chart: Chart) => refusals(() => ClusterNetwork.chart(chart, { podSubnet }));
 
-  it("is applied by the first master, also if it is in the cluster's app", () => {
+  it("is applied by the first master, even if it is in the cluster's app", () => {
     const app = ClusterApp.forTesting();
     const network = ClusterNetwork.chart(chartWith('ConfigMap', { data: { ipam: 'kubernetes' } }, app), { podSubnet });
     const config = lab(app, kubeadm({ network })).machine('master01').toButane();

@@ -58,7 +58,7 @@ function written(secrets: ClusterSecrets): Readonly<Record<string, string>> {
   }
 }
 
-it('reads what the command has made', () => {
+it('reads the secrets that the command has generated', () => {
   const token = files['bootstrap-token']!.trim();
   expect(written(ClusterSecrets.fromDirectory(lab))).toEqual({
     'kubernetesCa.certificate': files['pki/ca.crt'],
@@ -74,7 +74,7 @@ it('reads what the command has made', () => {
   });
 });
 
-it('reads them from the environment', () => {
+it('reads secrets from the environment', () => {
   const names = Object.keys(files).map((file) => [file, `LAB_${NAMES[file]}`] as const);
   for (const [file, name] of names) process.env[name] = files[file];
   try {
@@ -84,7 +84,7 @@ it('reads them from the environment', () => {
   }
 });
 
-it('is found out when a file is missing, spoilt, or belongs to another', () => {
+it('detects a file that is missing, corrupt or mismatched', () => {
   const spoilt = join(root, 'spoilt');
   cpSync(lab, spoilt, { recursive: true });
   rmSync(join(spoilt, 'pki/sa.pub'));
@@ -108,7 +108,7 @@ it('is found out when a file is missing, spoilt, or belongs to another', () => {
   ]);
 });
 
-it('shows where they come from, and no value', () => {
+it('shows where the secrets come from, but no value', () => {
   for (const path of ['~/.kvorum/lab', '~/.kvorum/lab/', '~/.kvorum//lab']) {
     expect(ClusterSecrets.fromDirectory(path).source).toBe('file:~/.kvorum/lab');
   }
@@ -120,21 +120,21 @@ it('shows where they come from, and no value', () => {
   );
 });
 
-it.each(['', 'a\0b', undefined])('refuses the folder %j', (path) => {
+it.each(['', 'a\0b', undefined])('rejects the folder %j', (path) => {
   expect(errorOf(() => ClusterSecrets.fromDirectory(path!)).code).toBe('KV1106');
 });
 
-it.each(['', '1LAB', 'LAB-X', undefined])('refuses the prefix %j', (prefix) => {
+it.each(['', '1LAB', 'LAB-X', undefined])('rejects the prefix %j', (prefix) => {
   expect(errorOf(() => ClusterSecrets.fromEnv(prefix!)).code).toBe('KV1106');
 });
 
-it('is known from another copy of the library', () => {
+it('is recognized across copies of the library', () => {
   expect([ClusterSecrets.fromEnv('LAB'), {}, null].map((x) => ClusterSecrets.isClusterSecrets(x))).toEqual([
     ...[true, false, false],
   ]);
 });
 
-it('a file that is missing is made by a command, and others are not', () => {
+it('suggests the command that generates a missing file, but not for other secrets', () => {
   const fixes = (secret: SecretValue) => {
     const app = new ClusterApp({ outdir: join(root, 'dist'), kvorumOutdir: join(root, 'out') });
     new OutputFile(app, 'secret', { path: 'secret', content: secret });

@@ -17,7 +17,7 @@ function dropIn(config: ButaneConfig, unit: string): string {
   return unitOf(config, unit)?.dropins?.[0]?.contents ?? '';
 }
 
-it('names what the kubelet and other units need', () => {
+it('exposes what the kubelet and other units need', () => {
   const [crio, containerd] = [ContainerRuntime.crio(), ContainerRuntime.containerd({ version: '2.1' })];
   expect([crio.name, crio.unit, crio.socket]).toEqual(['CRI-O', 'crio.service', 'unix:///var/run/crio/crio.sock']);
   expect([containerd.name, containerd.unit, containerd.socket]).toEqual([
@@ -45,7 +45,7 @@ plugin_dirs = ["/opt/cni/bin", "/usr/libexec/cni"]
   expect(fileOf(config, '/etc/containers/registries.conf.d/50-mirrors.conf')).toBeUndefined();
 });
 
-it('takes the pause image from where the others come from', () => {
+it('pulls the pause image from the same registry as the other images', () => {
   const config = bound(ContainerRuntime.crio(), { imageRepository: 'registry.lab.internal/k8s' });
   expect(textOf(config, '/etc/crio/crio.conf.d/50-kubernetes.conf')).toContain(
     '"registry.lab.internal/k8s/pause:3.10.2"',
@@ -61,14 +61,14 @@ it.each([
   for (const line of [...lines, 'SystemdCgroup = true']) expect(text).toContain(line);
 });
 
-it('makes the unit of Flatcar read it, and leaves those of others alone', () => {
+it("points Flatcar's containerd unit at the config, and leaves other systems' units alone", () => {
   const path = '/etc/systemd/system/containerd.service.d/10-use-custom-config.conf';
   const runtime = ContainerRuntime.containerd({ version: '2.1' });
   expect(textOf(bound(runtime, {}, MachineOs.flatcar({ release: '4230.2.0' })), path)).toContain('ExecStart=\n');
   expect(fileOf(bound(runtime), path)).toBeUndefined();
 });
 
-it('asks mirrors first', () => {
+it('tries mirrors first', () => {
   const mirrors = [
     { registry: 'docker.io', mirror: 'mirror.lab.internal:5000', plainHttp: true },
     { registry: 'docker.io', mirror: 'harbor.lab.internal/hub' },
@@ -98,7 +98,7 @@ it('reaches the cluster without the proxy', () => {
   expect(dropIn(bound(ContainerRuntime.crio(), { noProxy }), 'crio.service')).not.toContain('PROXY');
 });
 
-describe('refuses', () => {
+describe('rejects', () => {
   it.each<[string, object, string[]]>([
     [
       'a mirror that is a URL',

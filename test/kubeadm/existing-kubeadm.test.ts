@@ -54,7 +54,7 @@ describe('a kubeadm cluster on hosts without Ignition', () => {
       { audit },
     );
 
-  it('keeps the audit policy where the masters have it', () => {
+  it('keeps the audit policy at its existing path on the masters', () => {
     const files = filesOf(mounted('/audit/'));
     expect(files['prod/kubeadm/masters/srv/audit/policy.yaml']).toBe(audit.toYaml());
     expect(files[CONFIG]).not.toContain('audit-log');
@@ -67,14 +67,14 @@ describe('a kubeadm cluster on hosts without Ignition', () => {
       byHand({ apiServer: { extraArgs: { 'cloud-provider': 'external' } } }),
     ],
     ['KV6616 distribution.featureGates.Other', byHand({ featureGates: { Other: true } })],
-  ])('is refused with %s', (refusal, program) => {
+  ])('is rejected with %s', (refusal, program) => {
     expect(refusals(() => filesOf(program))).toEqual([refusal]);
   });
 
   it.each([
     ['/data/etcd', false],
     ['/var/lib/etcd/', true],
-  ])('with the data of etcd in %s has runbooks: %s', (dataDir, hasRunbooks) => {
+  ])('with the etcd data in %s has runbooks: %s', (dataDir, hasRunbooks) => {
     const app = ClusterApp.forTesting();
     expect('prod/runbooks/status.sh' in filesOf(byHand({ localEtcd: { dataDir } }), app)).toBe(hasRunbooks);
     expect(foundOf(app, 'KV6690')).toHaveLength(hasRunbooks ? 0 : 1);
@@ -99,12 +99,12 @@ describe('its plan', () => {
     expect(outputOf(app, `prod/runbooks/${runbook}.sh`)).not.toContain('/etc/kvorum/patches');
   });
 
-  it('issues the certificate again for other names', () => {
+  it('reissues the certificate when its names change', () => {
     const { app } = planOf(byHand({ apiServer: { certSANs: ['api.example.org'] } }));
     expect(outputOf(app, 'prod/runbooks/reconfigure-control-plane.sh')).toContain('phase certs apiserver');
   });
 
-  it.each(Object.entries(SETTINGS))('names %s', (name, value) => {
+  it.each(Object.entries(SETTINGS))('lists a change of %s', (name, value) => {
     expect(planOf(byHand({ [name]: value }))).toMatchObject({ code: 3, text: expect.stringContaining(name) });
   });
 

@@ -164,7 +164,7 @@ it.each<[string, Program]>([
   expect(unit?.contents).toContain(`ExecStart=${command}`);
 });
 
-it("the runtime's proxy reaches the downloads and the balancer's pull", () => {
+it("the runtime's proxy is used for the downloads and the balancer's image pull", () => {
   const runtime = ContainerRuntime.containerd({ version: '2.1', proxy: { url: 'http://gate.example.org:3128' } });
   const proxied = (program: Program) =>
     configOf({ ...program, runtime })
@@ -186,7 +186,7 @@ it.each([
   expect(fullImageName(image)).toBe(expected);
 });
 
-it('the kubelet of Fedora CoreOS survives swap that an update turns on', () => {
+it('the kubelet on Fedora CoreOS still runs if an update turns on swap', () => {
   const patch = (program: Program) =>
     textOf(configOf(program), '/etc/kvorum/patches/kubeletconfiguration-os+merge.json');
   expect(JSON.parse(patch(FEDORA)!)).toEqual({ failSwapOn: false });
@@ -222,7 +222,7 @@ describe('a Kubernetes version that is newer than the library', () => {
     expect([codesOf('1.99.0'), codesOf('1.37.0')]).toEqual([['KV6512'], []]);
   });
 
-  it('may have flags that the library does not know', () => {
+  it('may have flags that are unknown to the library', () => {
     expect(codesOf('1.99.0', { extraArgs })).toEqual(['KV1214', 'KV6512']);
     expect(refusals(() => codesOf('1.37.0', { extraArgs }))).toHaveLength(1);
   });

@@ -44,21 +44,21 @@ beforeAll(() => {
   expect(kvorum(...accept)).toMatchObject({ code: 0 });
 });
 
-test('the lock has digests of them, and no key', () => {
+test('the lock has digests of the keys, not the keys', () => {
   const lock = readFileSync(at('kvorum.lock.json'), 'utf8');
   expect(lock).toMatch(/"keys": \{\n *"encryption-key": "[0-9a-f]{12}",\n *"pki\/ca.crt": "[0-9a-f]{12}"/);
   expect(lock).not.toContain(readFileSync(at('secrets/encryption-key'), 'utf8').trim());
   expect(statSync(at('1/kvorum.out/lab/keys.json')).mode & 0o777).toBe(0o600);
 });
 
-test('the same keys are taken, also with another line end', () => {
+test('the same keys are accepted, even with other line endings', () => {
   const key = readFileSync(at('secrets/encryption-key'), 'utf8');
   writeFileSync(at('secrets/encryption-key'), key.trim());
   expect(() => synth()).not.toThrow();
   writeFileSync(at('secrets/encryption-key'), key);
 });
 
-test('another key is refused, and the message says where the right one is', () => {
+test('a different key is rejected, and the message says where the right one is', () => {
   const key = readFileSync(at('secrets/encryption-key'), 'utf8');
   const other = randomBytes(32).toString('base64');
   writeFileSync(at('secrets/encryption-key'), `${other}\n`);
@@ -76,7 +76,7 @@ test.each([
   ['the CA', 'pki/ca.crt', 'pki/ca.key'],
   ['the CA of etcd', 'pki/etcd/ca.crt', 'pki/etcd/ca.key'],
   ['the keys of service accounts', 'pki/sa.pub', 'pki/sa.key'],
-])('%s of another cluster is refused', (_, ...files) => {
+])('%s of another cluster is rejected', (_, ...files) => {
   const other = at(`other-${runs}`);
   expect(kvorum('secrets', 'init', other).code).toBe(0);
   cpSync(at('secrets'), at(`mixed-${runs}`), { recursive: true });
@@ -86,7 +86,7 @@ test.each([
   expect(fix).toContain(`/etc/kubernetes/${files[0]} of a master`);
 });
 
-test('a change that somebody accepts who cannot read the keys keeps their digests', () => {
+test('accepting a change without access to the keys keeps their digests', () => {
   const app = ClusterApp.forTesting({ lock: at('kvorum.lock.json') });
   lab(app, kubeadm({ phase: 'steady', secrets: ClusterSecrets.fromDirectory(at('secrets')) }));
   app.synth();

@@ -16,7 +16,7 @@ const of = (...extenders: readonly object[]): KubeSchedulerConfiguration =>
 const written = (...extenders: readonly object[]) =>
   (load(of(...extenders).toYaml()) as { extenders: Record<string, unknown>[] }).extenders;
 
-it('is the configuration of the scheduler with its extenders', () => {
+it('is the scheduler configuration with its extenders', () => {
   expect(load(of(extender()).toYaml())).toEqual({
     apiVersion: 'kubescheduler.config.k8s.io/v1',
     kind: 'KubeSchedulerConfiguration',
@@ -41,7 +41,7 @@ it('is the configuration of the scheduler with its extenders', () => {
   });
 });
 
-it('writes what is said, and leaves out calls that are switched off', () => {
+it('writes the given options, and omits disabled verbs', () => {
   const managedResources = [{ name: 'example.com/gpu', ignoredByScheduler: true }];
   const said = { url: 'https://10.96.0.50:8443/s', failurePolicy: 'Fail', timeoutSeconds: 3, bindVerb: 'bind' };
   const [first] = written(
@@ -59,7 +59,7 @@ it('writes what is said, and leaves out calls that are switched off', () => {
   expect(first).not.toHaveProperty('weight');
 });
 
-it('says what kubeadm needs, and can be written to the output folder', () => {
+it('provides what kubeadm needs, and can be written to the output folder', () => {
   const configuration = new KubeSchedulerConfiguration({ extenders: [extender()], hostPath: '/etc/kubernetes/s.yaml' });
   expect(configuration.extraArgs).toEqual([{ name: 'config', value: '/etc/kubernetes/s.yaml' }]);
   expect(configuration.extraVolumes).toEqual([
@@ -76,7 +76,7 @@ it('says what kubeadm needs, and can be written to the output folder', () => {
   expect(app.render().find((f) => f.path === 'lab/scheduler.yaml')?.text).toBe(configuration.toYaml());
 });
 
-describe('refuses', () => {
+describe('rejects', () => {
   it.each<[string, readonly object[], string[]]>([
     ['no extender', [], ['KV1202 extenders']],
     ['an unknown field', [extender({ urlPrefix: 'x' })], ['KV1201 extenders[0].urlPrefix']],
@@ -103,14 +103,14 @@ describe('refuses', () => {
     expect(refusals(() => of(...extenders))).toEqual(expected);
   });
 
-  it('a path that is none, and props that are none', () => {
+  it('an invalid path, and invalid props', () => {
     const make = (props: object) => (): unknown => new KubeSchedulerConfiguration(props as never);
     expect(refusals(make({ extenders: [extender()], hostPath: 'etc/x' }))).toEqual(['KV1206 hostPath']);
     expect(refusals(make({ extenders: [extender()], path: '/x' }))).toEqual(['KV1201 path']);
     expect(codesOf(make({ extenders: 5 }))).toEqual(['KV1203']);
   });
 
-  it('nothing that is near it', () => {
+  it('no similar valid input', () => {
     const managedResources = [{ name: 'example.com/gpu' }, { name: 'example.com/fpga' }];
     expect(() => of(extender({ bindVerb: 'b', managedResources }), extender({ bindVerb: '' }))).not.toThrow();
   });

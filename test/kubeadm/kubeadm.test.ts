@@ -26,8 +26,8 @@ function textOf(cluster: MultiMasterCluster, host: string, path: string): string
   return contents !== undefined && 'inline' in contents ? contents.inline : undefined;
 }
 
-describe('in bootstrap', () => {
-  it('the first master makes the cluster, and every other host joins', () => {
+describe('in the bootstrap phase', () => {
+  it('the first master creates the cluster, and every other host joins', () => {
     const cluster = lab(ClusterApp.forTesting());
     expect(unitsOf(cluster, 'master01')).toEqual([
       'kvorum-token.service',
@@ -57,7 +57,7 @@ describe('in bootstrap', () => {
     ]);
   });
 
-  it('a master waits until the cluster has forgotten the machine before, a worker does not', () => {
+  it('a master waits until its previous machine is removed from the cluster, a worker does not', () => {
     const cluster = lab(ClusterApp.forTesting());
     const asks = ['master01', 'master02', 'worker01'].map((host) =>
       textOf(cluster, host, '/etc/kvorum/join.sh')?.includes(`get node ${host} `),
@@ -72,15 +72,15 @@ describe('in bootstrap', () => {
     expect(textOf(cluster, 'master01', '/etc/kvorum/join.sh')).toContain('until ready https://10.150.0.162:6443;');
   });
 
-  it('says so until the phase is changed', () => {
+  it('a finding is reported until the phase is changed', () => {
     const app = ClusterApp.forTesting();
     lab(app);
     expect(found(app)).toEqual(['KV6607 lab distribution.phase']);
   });
 });
 
-describe('in steady', () => {
-  it('no host makes a cluster, and all wait for the endpoint', () => {
+describe('in the steady phase', () => {
+  it('no host creates a cluster, and all wait for the endpoint', () => {
     const app = ClusterApp.forTesting();
     const cluster = lab(app, kubeadm({ phase: 'steady' }));
     for (const { name } of [...MASTERS, ...WORKERS]) {
@@ -101,7 +101,7 @@ describe('in steady', () => {
   });
 });
 
-describe('options of the cluster', () => {
+describe('cluster options', () => {
   it('the audit policy: file, flags and volumes on every master, and none on workers', () => {
     const cluster = lab(ClusterApp.forTesting(), kubeadm(), { audit: AuditPolicy.recommended() });
     const configuration = textOf(cluster, 'master01', '/etc/kvorum/kubeadm.yaml');
@@ -112,14 +112,14 @@ describe('options of the cluster', () => {
     expect(textOf(cluster, 'worker01', '/etc/kubernetes/audit/policy.yaml')).toBeUndefined();
   });
 
-  it('the backup of etcd, with the image that the release runs', () => {
+  it("the etcd backup, with the release's etcd image", () => {
     const app = ClusterApp.forTesting();
     lab(app, kubeadm({ toolImage: 'curlimages/curl:8.10.1' }), { etcd: { backup: {} } });
     const manifest = app.render().find(({ path }) => path === 'lab.k8s.yaml');
     expect(String(manifest?.text)).toContain('registry.k8s.io/etcd:3.6.8-0');
   });
 
-  it('an etcd outside the cluster, with a certificate of its own', () => {
+  it('an external etcd, with its own certificate', () => {
     const external = new EtcdConnection({ endpoints: ['https://10.150.0.20:2379'] });
     const pem = (name: string) => SecretValue.fromEnv(name);
     const etcdClient = { ca: pem('ETCD_CA'), certificate: pem('ETCD_CERT'), key: pem('ETCD_KEY') };
@@ -130,7 +130,7 @@ describe('options of the cluster', () => {
     expect(textOf(cluster, 'master02', '/etc/kvorum/pki/etcd/ca.key')).toBeUndefined();
   });
 
-  it('any part, until the synth', () => {
+  it('any machine part can be added until synth', () => {
     const cluster = lab(ClusterApp.forTesting());
     cluster.machine('master02').add(new LoginUser({ name: 'admin', admin: true }));
     expect(
@@ -142,7 +142,7 @@ describe('options of the cluster', () => {
   });
 });
 
-describe('a cluster is refused', () => {
+describe('a cluster is rejected', () => {
   const endpoints = ['https://10.150.0.20:2379'];
   const external = new EtcdConnection({ endpoints });
   const pem = SecretValue.fromEnv('PEM');
@@ -216,7 +216,7 @@ describe('a cluster is refused', () => {
     expect(refusals(make)).toEqual(['KV6603 replicas']);
   });
 
-  it('but not with what comes close to it', () => {
+  it('but not with similar valid props', () => {
     const distribution = kubeadm({
       serviceSubnet: '10.151.0.0/16',
       extraArgs: { apiServer: { 'event-ttl': '2h' }, kubelet: { v: '3' } },
@@ -235,7 +235,7 @@ describe('a cluster is refused', () => {
 });
 
 describe('findings', () => {
-  it('a host without a clock service', () => {
+  it('a host without time synchronization', () => {
     const app = ClusterApp.forTesting();
     const cluster = lab(app, kubeadm({ phase: 'steady' }), { infrastructure: hosts({ parts: [] }) });
     expect(found(app)).toEqual(['KV6609 lab']);
@@ -243,7 +243,7 @@ describe('findings', () => {
     expect(found(app)).toEqual([]);
   });
 
-  it('two clusters with the same secrets, unless one of them was refused', () => {
+  it('two clusters with the same secrets, unless one of them was rejected', () => {
     const app = ClusterApp.forTesting();
     const steady = () => kubeadm({ phase: 'steady' });
     expect(refusals(() => lab(app, steady(), { firstMaster: 'nobody' }))).not.toEqual([]);
@@ -254,13 +254,13 @@ describe('findings', () => {
   });
 });
 
-describe('flags that the API server does not take beside the file for anonymous requests', () => {
+describe('API server flags that conflict with the file for anonymous requests', () => {
   const oidc = { 'oidc-issuer-url': 'https://id.example.org', 'oidc-client-id': 'kubernetes' };
   const extraArgs = { apiServer: { 'anonymous-auth': 'true', ...oidc } };
   const make = (version: string) => () =>
     lab(ClusterApp.forTesting(), kubeadm({ extraArgs, kubernetesVersion: KubernetesVersion.of(version) }));
 
-  it('are refused from 1.34, which has the file', () => {
+  it('are rejected from 1.34, which uses the file', () => {
     expect(refusals(make('1.34.4'))).toEqual([
       'KV6605 extraArgs.apiServer.anonymous-auth',
       'KV6605 extraArgs.apiServer.oidc-issuer-url',

@@ -14,7 +14,7 @@ const bound = (programs: KubernetesPrograms, os = MachineOs.altContainer()) =>
 const flatcar = MachineOs.flatcar({ release: '4593.2.5' });
 const LIST = '/etc/kvorum/downloads/kubernetes.list';
 
-it('of the image need nothing but their unit', () => {
+it('binaries in the OS image need only their unit', () => {
   const programs = KubernetesPrograms.inImage();
   expect(programs.directory).toBe('/usr/bin');
   const config = bound(programs);
@@ -22,7 +22,7 @@ it('of the image need nothing but their unit', () => {
   expect(unitOf(config, 'kubelet.service')).toEqual({ name: 'kubelet.service', enabled: true });
 });
 
-it('are downloaded with their hashes, and have a unit', () => {
+it('downloaded binaries have hashes and a unit', () => {
   const programs = KubernetesPrograms.download({ baseUrl, sha256 });
   expect(programs.directory).toBe('/opt/bin');
   const config = bound(programs);
@@ -51,7 +51,7 @@ WantedBy=multi-user.target
 `);
 });
 
-it('come as an image that is laid over /usr', () => {
+it('binaries can come as an image that is overlaid on /usr', () => {
   const programs = KubernetesPrograms.sysext({ url: 'https://mirror.lab.internal/kubernetes-v1.36.3.raw', sha256: a });
   expect(programs.directory).toBe('/usr/bin');
   const config = bound(programs);
@@ -77,7 +77,7 @@ it.each([
 it.each([
   ['Ignition, for a scheme that curl lacks', 's3://bucket/bin', flatcar],
   ['the installer', baseUrl, MachineOs.debian({ release: '13' })],
-])('are fetched by %s', (_, url, os) => {
+])('binaries are fetched by %s', (_, url, os) => {
   const config = bound(KubernetesPrograms.download({ baseUrl: url, sha256 }), os);
   expect(fileOf(config, '/opt/bin/kubelet')).toMatchObject({
     mode: 0o755,
@@ -86,7 +86,7 @@ it.each([
   expect(unitOf(config, 'kvorum-download.service')).toBeUndefined();
 });
 
-it("come from Flatcar's bakery, with your checksum or the published one", () => {
+it("binaries come from Flatcar's bakery, with the user's checksum or the published one", () => {
   const release = 'https://github.com/flatcar/sysext-bakery/releases/download/kubernetes-v1.36.3';
   expect(textOf(bound(KubernetesPrograms.bakery({ sha256: { amd64: a } }), flatcar), LIST)).toBe(
     `extension amd64 /opt/extensions/kubernetes.raw ${release}/kubernetes-v1.36.3-x86-64.raw ${a}\n` +
@@ -96,7 +96,7 @@ it("come from Flatcar's bakery, with your checksum or the published one", () => 
   expect([codes(flatcar), codes(MachineOs.altContainer())]).toEqual([[], ['KV5659']]);
 });
 
-it('are labelled for SELinux on Fedora CoreOS only', () => {
+it('binaries are labelled for SELinux on Fedora CoreOS only', () => {
   const unit = (os: MachineOs) =>
     unitOf(bound(KubernetesPrograms.download({ baseUrl, sha256 }), os), 'kubelet.service');
   expect(unit(MachineOs.fedoraCoreOs({ ignition: '2.20.0' }))?.contents).toContain(
@@ -105,7 +105,7 @@ it('are labelled for SELinux on Fedora CoreOS only', () => {
   expect(unit(flatcar)?.contents).not.toContain('chcon');
 });
 
-it('are those of the version of the cluster', () => {
+it("binaries match the cluster's version", () => {
   const of = (url: string) => KubernetesPrograms.download({ baseUrl: url, sha256 });
   expect(refusals(() => of('https://m.lab/v1.35.4/bin')._parts(version))).toEqual(['KV6531 programs']);
   for (const url of ['https://m.lab/v1.36.3/bin/', 'https://10.1.36.2/kubernetes', 'https://m.lab/kubernetes']) {
@@ -118,11 +118,11 @@ it.each<[string, object, string[]]>([
   ['a hash that is missing', { baseUrl, sha256: { kubeadm: a, kubelet: b } }, ['KV1202 sha256.kubectl']],
   ['a URL that nothing fetches', { baseUrl: 'ftp://x', sha256 }, ['KV5645 baseUrl']],
   ['an unknown prop', { baseUrl, sha256, version: '1' }, ['KV1201 version']],
-])('refuse %s', (_, props, expected) => {
+])('rejects %s', (_, props, expected) => {
   expect(refusals(() => KubernetesPrograms.download(props as KubernetesDownloadProps))).toEqual(expected);
 });
 
-it('are known from another copy of the library', () => {
+it('is recognized across copies of the library', () => {
   expect([KubernetesPrograms.inImage(), {}, null].map((x) => KubernetesPrograms.isKubernetesPrograms(x))).toEqual([
     ...[true, false, false],
   ]);

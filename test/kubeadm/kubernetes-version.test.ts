@@ -8,7 +8,7 @@ const NEWEST = Math.max(...Object.keys(KUBERNETES).map(Number));
 
 const of = (version: string) => KubernetesVersion.of(version);
 
-it.each(['1.36.3', 'v1.36.3'])('takes %s', (text) => {
+it.each(['1.36.3', 'v1.36.3'])('accepts %s', (text) => {
   const version = of(text);
   expect([version.version, version.tag, version.minor, version.patch, String(version)]).toEqual([
     ...['1.36.3', 'v1.36.3', 36, 3, '1.36.3'],
@@ -17,19 +17,19 @@ it.each(['1.36.3', 'v1.36.3'])('takes %s', (text) => {
 });
 
 it.each(['', '1.36', 'v1.36', '1.36.x', '1.36.3-rc.0', '1.36.03', '1.36.3\n', '2.0.0', undefined, 1.36])(
-  'refuses %p for want of a patch level',
+  'rejects %p, which has no patch level',
   (text) => {
     expect(() => of(text as string)).toThrow('KV6510');
   },
 );
 
-it('refuses a version that is too old, with the reason', () => {
+it('rejects a version that is too old, with the reason', () => {
   const error = errorOf(() => of('1.30.14'));
   const reason = 'its kubeadm does not read kubeadm.k8s.io/v1beta4, in which configurations are written';
   expect([error.code, sentence(error), error.allowed]).toEqual(['KV6511', reason, '1.31 and later']);
 });
 
-it('treats a later version like the newest that it knows', () => {
+it('treats a later version like the newest known one', () => {
   expect([NEWEST - 1, NEWEST, NEWEST + 1].map((minor) => of(`1.${minor}.0`).knownMinor)).toEqual([
     NEWEST - 1,
     NEWEST,
@@ -37,7 +37,7 @@ it('treats a later version like the newest that it knows', () => {
   ]);
 });
 
-it('knows the etcd of each version', () => {
+it('has the etcd version of each release', () => {
   expect(Object.keys(ETCD_OF_KUBERNETES)).toEqual(Object.keys(KUBERNETES));
 });
 
@@ -58,7 +58,7 @@ it('lists the images as kubeadm does', () => {
   ]);
 });
 
-it('knows that patches of one minor run different versions of etcd', () => {
+it('patch releases of one minor version can have different etcd versions', () => {
   const etcdOf = (version: string) => of(version).images().at(-1)?.split(':')[1];
   expect(['1.33.0', '1.33.5', '1.33.6', '1.33.13'].map(etcdOf)).toEqual([
     ...['3.5.21-0', '3.5.21-0', '3.5.24-0', '3.5.24-0'],
@@ -68,14 +68,14 @@ it('knows that patches of one minor run different versions of etcd', () => {
   ]);
 });
 
-it('says what a version insists on', () => {
+it('has the requirements of each version', () => {
   expect(of('1.34.4')).toMatchObject({ refusesCgroupV1: false, mountsFlexVolumes: true });
   expect(of('1.35.4')).toMatchObject({ refusesCgroupV1: true, mountsFlexVolumes: true });
   expect(of('1.36.3')).toMatchObject({ refusesCgroupV1: true, mountsFlexVolumes: false });
   expect(of('1.36.3').featureGates[0]).toEqual({ name: 'NodeLocalCRISocket', enabledByDefault: true, locked: true });
 });
 
-it('is known from another copy of the library', () => {
+it('is recognized across copies of the library', () => {
   expect([of('1.36.3'), '1.36.3', null, {}].map((x) => KubernetesVersion.isKubernetesVersion(x))).toEqual([
     ...[true, false, false, false],
   ]);

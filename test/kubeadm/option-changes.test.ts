@@ -35,7 +35,7 @@ test.each<readonly [Props, string, string]>([
   [{ auditLog: { maxAge: 181 } }, 'reconfigure-control-plane', 'value: "181"'],
   [{ folders: ['/run/konnectivity'] }, 'reconfigure-control-plane', 'hostPath: /run/konnectivity'],
   [{ encryptionKeyNumber: 2 }, 'rotate-encryption-key', 'wanted=(key2 key1)'],
-])('%j needs %s, also with a lock from before the option', (props, runbook, line) => {
+])('%j needs %s, even with a lock that predates the option', (props, runbook, line) => {
   const lock = adopted(program(), folder());
   edit(lock, (text) => text.replace(/"(?:certSANs|auditLog|folders|encryptionKeyNumber)",/g, ''));
   const { code, text, app } = changed(program(props), lock);
@@ -54,14 +54,14 @@ test.each([
   expect(existsSync(join(app.kvorumOutdir, 'lab/runbooks/update-masters.sh'))).toBe(what === 'reboots');
 });
 
-test('defaults that are written out, and another order of names, change nothing', () => {
+test('explicit defaults and reordered names change nothing', () => {
   const lock = adopted(program({ certSANs: ['a', 'b'] }), folder());
   expect(changed(program({ certSANs: ['b', 'a'], auditLog: { maxAge: 30 }, encryptionKeyNumber: 1 }), lock).code).toBe(
     0,
   );
 });
 
-test('a master that is rebuilt during a rotation has both keys, and afterwards the lock knows the new one', () => {
+test('a master that is rebuilt during a rotation has both keys, and afterwards the lock records the new one', () => {
   const at = (path: string): string => join(folder(), path);
   const command = (...words: readonly string[]): unknown =>
     kvorum(...words, '--lock', at('lock.json'), '--output', at('out')).code;

@@ -42,7 +42,7 @@ const onMasters = (part: (i: number) => IMachinePart): Hosts => ({
   masters: MASTERS.map((host, i) => ({ ...host, parts: [part(i)] })),
 });
 
-describe('files of the API server', () => {
+describe('API server files', () => {
   const authentication = (anonymous: string): ApiServerFile & { content: string } => ({
     flag: 'authentication-config',
     path: '/etc/kubernetes/own.yaml',
@@ -63,19 +63,19 @@ describe('files of the API server', () => {
     expect(codesOf(() => secret._resolve())).toEqual(codes.map(() => 'KV1103'));
   });
 
-  it('the CA of an OIDC provider is a flag only where there is no file for authentication', () => {
+  it("an OIDC provider's CA is a flag only if there is no authentication file", () => {
     const files = [{ flag: 'oidc-ca-file', path: '/etc/kubernetes/oidc.crt', content: 'x' }];
     expect(errorOf(() => cluster({ files })).message).toMatch(/KV6605[^]*issuer.certificateAuthority/);
     const apiServer = { 'oidc-issuer-url': 'https://sso.example.org', 'oidc-client-id': 'kubernetes' };
     expect(said({ files, extraArgs: { apiServer }, kubernetesVersion: KubernetesVersion.of('1.33.4') })).toEqual([]);
   });
 
-  it('flags of authorization exclude its file', () => {
+  it('authorization flags conflict with the authorization file', () => {
     const extraArgs = { apiServer: { 'authorization-mode': 'Node,RBAC' } };
     expect([said({ extraArgs }), said({ extraArgs, files: AUTHORIZATION_FILES })]).toEqual([[], ['KV6605']]);
   });
 
-  it('and so they do if the file is named by a flag', () => {
+  it('they also conflict if the file is given by a flag', () => {
     const apiServer = { 'authorization-config': '/etc/pki/authorization.yaml' };
     expect(said({ extraArgs: { apiServer } })).toEqual([]);
     expect(said({ extraArgs: { apiServer: { ...apiServer, 'authorization-mode': 'RBAC' } } })).toEqual(['KV6605']);
@@ -97,7 +97,7 @@ describe('files of the API server', () => {
     expect(said({ files, kubernetesVersion: KubernetesVersion.of(version) })).toEqual(codes);
   });
 
-  it('one without a flag is written and mounted', () => {
+  it('a file without a flag is written and mounted', () => {
     const { path, content } = AUTHORIZATION_FILES[1];
     const made = cluster({ files: AUTHORIZATION_FILES });
     expect(fileOf(made, 'master03', path)).toBe(content);
@@ -117,7 +117,7 @@ describe('files of the API server', () => {
     [{ files: admission('{ configuration: { imagePolicy: { kubeConfigFile: /etc/hook/a.yaml } } }') }, '/etc/hook'],
     [{ files: admission('{ name: EventRateLimit, path: limits.yaml }') }, '/etc/admission'],
     [{ extraArgs: { apiServer: { 'audit-webhook-config-file': '/etc/hook/a.yaml' } } }, '/etc/hook'],
-  ])('a path that the Pod lacks is named, %#', (props, folder) => {
+  ])('a path that is not mounted in the Pod is reported, %#', (props, folder) => {
     expect([said(props), said({ ...props, folders: [folder] })]).toEqual([['KV6624'], []]);
   });
 });
@@ -130,7 +130,7 @@ test('anonymous requests can be turned off for the kubelet, but not for the API 
   ]);
 });
 
-test('more names are in the certificate, and a URL is none', () => {
+test('extra names are added to the certificate, and a URL is rejected', () => {
   expect(fileOf(cluster({ certSANs: ['*.tunnel.example.org', '203.0.113.7'] }), 'master01')).toMatch(
     /certSANs:\n(?: +- .*\n)+.*tunnel.*\n.*203.0.113.7/,
   );
@@ -140,7 +140,7 @@ test('more names are in the certificate, and a URL is none', () => {
 describe('the audit log', () => {
   const auditLog = { maxAge: 180, maxBackups: 200 };
 
-  it('is kept as long as the program says', () => {
+  it('is kept for the configured time', () => {
     expect(fileOf(cluster({ auditLog }), 'master01')).toMatch(/maxage\s+value: "180"[^]*maxbackup\s+value: "200"/);
     expect(errorOf(() => cluster({ extraArgs: { apiServer: { 'audit-log-maxage': '180' } } })).message).toContain(
       'set auditLog',
@@ -148,7 +148,7 @@ describe('the audit log', () => {
     expect(codesOf(() => lab(ClusterApp.forTesting(), kubeadm({ auditLog })))).toEqual(['KV6629']);
   });
 
-  it('needs a disk of its own when it is large', () => {
+  it('needs its own disk if it is large', () => {
     const disk = new DataDisk({
       name: 'log',
       device: BlockDevice.byId('virtio-log'),
@@ -166,11 +166,11 @@ describe('the audit log', () => {
   });
 });
 
-test.each(ETCD_FLAGS)('etcd with %j is refused: %s', (etcd, isRefused) => {
+test.each(ETCD_FLAGS)('etcd with %j is rejected: %s', (etcd, isRefused) => {
   expect(said({ extraArgs: { etcd } })).toEqual(isRefused ? ['KV6623'] : []);
 });
 
-describe('a flag of etcd', () => {
+describe('an etcd flag', () => {
   const props = (version: string, flag: string): Props => ({
     kubernetesVersion: KubernetesVersion.of(version),
     extraArgs: { etcd: { [flag]: '1m' } },
@@ -180,14 +180,14 @@ describe('a flag of etcd', () => {
     ['1.33.4', 'corrupt-check-time', 'experimental-corrupt-check-time'],
     ['1.37.0', 'experimental-corrupt-check-time', 'corrupt-check-time'],
     ['1.36.3', 'corupt-check-time', 'corrupt-check-time'],
-  ])('that Kubernetes %s lacks, %s, is refused in favour of %s', (version, wrong, right) => {
+  ])('that Kubernetes %s lacks, %s, is rejected in favour of %s', (version, wrong, right) => {
     expect(errorOf(() => cluster(props(version, wrong)))).toMatchObject({ code: 'KV6618', fix: `write ${right}` });
     expect(said(props(version, right))).toEqual([]);
   });
 });
 
 describe('networks', () => {
-  it.each(SUBNETS)('%j is refused: %s', ({ serviceSubnet, podSubnet }, isRefused) => {
+  it.each(SUBNETS)('%j is rejected: %s', ({ serviceSubnet, podSubnet }, isRefused) => {
     expect(said({ serviceSubnet, network: ClusterNetwork.none({ podSubnet }) }).includes('KV6620')).toBe(isRefused);
   });
 
@@ -216,7 +216,7 @@ describe('networks', () => {
 });
 
 describe('the kubelet', () => {
-  it('has the settings of all hosts, and those of its own', () => {
+  it("has the cluster-wide settings and its host's own", () => {
     const made = cluster(
       { kubelet: { maxPods: 50, podPidsLimit: 4096 } },
       { workers: [{ ...WORKERS[0]!, kubelet: { maxPods: 200 } }] },
@@ -242,7 +242,7 @@ describe('the kubelet', () => {
     [{ cpuManagerPolicy: 'static', kubeReserved: { cpu: '500m' } }, false],
     [{ evictionSoft: { 'memory.available': '1Gi' } }, true],
     [{ evictionSoft: { 'memory.available': '1Gi' }, evictionSoftGracePeriod: { 'memory.available': '1m' } }, false],
-  ])('%j is refused: %s', (kubelet, isRefused) => expect(said({ kubelet })).toEqual(isRefused ? ['KV6625'] : []));
+  ])('%j is rejected: %s', (kubelet, isRefused) => expect(said({ kubelet })).toEqual(isRefused ? ['KV6625'] : []));
 
   it.each([
     [{ maxPod: 1 }, 'KV1201'],
@@ -254,20 +254,20 @@ describe('the kubelet', () => {
     expect([said({ kubelet }), said({}, { workers: [{ ...WORKERS[0]!, kubelet }] })]).toEqual([[code], [code]]);
   });
 
-  it('counts flags in', () => {
+  it('is validated together with its flags', () => {
     const extraArgs = { kubelet: { 'enforce-node-allocatable': 'pods,kube-reserved' } };
     expect(said({ extraArgs })).toEqual(['KV6625']);
     expect(said({ extraArgs, kubelet: { kubeReservedCgroup: '/kube.slice' } })).toEqual(['KV6626']);
     expect(said({ extraArgs, kubelet: { kubeReservedCgroup: '/system.slice' } })).toEqual([]);
   });
 
-  it('reads the values of flags as those of fields', () => {
+  it('has its flag values validated like fields', () => {
     const of = (threshold: string): readonly string[] =>
       said({ extraArgs: { kubelet: { 'eviction-hard': `nodefs.available<10%,memory.available<${threshold}` } } });
     expect([of('500MB'), of('500Mi')]).toEqual([['KV6625'], []]);
   });
 
-  it('gets the kernel parameters that it insists on', () => {
+  it('gets the kernel parameters that it requires', () => {
     const kubelet = { protectKernelDefaults: true };
     expect(fileOf(cluster({ kubelet }), 'worker01', '/etc/sysctl.d/90-kubelet-parameters.conf')).toContain(
       'vm.overcommit_memory = 1\nkernel.panic = 10\n',
@@ -284,7 +284,7 @@ describe('the kubelet', () => {
   });
 });
 
-test('a host may have its full name, as long as that fits into a label', () => {
+test('a host may use its full name if that fits in a label', () => {
   const named = (domain: string): Hosts => ({
     masters: MASTERS.map((host) => ({ ...host, name: `${host.name}.${domain}` })),
   });
@@ -315,21 +315,21 @@ describe('taints', () => {
     expect([said(props, all), said(props)]).toEqual([['KV6605'], []]);
   });
 
-  it('that the API server would refuse', () => {
+  it('that the API server would reject are reported', () => {
     const of = (...taints: readonly unknown[]): readonly string[] =>
       said({}, { workers: [{ ...WORKERS[0]!, taints: taints as never }] });
     expect([of(taint, taint), of({ ...taint, effect: 'Never' }), of(null).length]).toEqual([['KV2004'], ['KV1204'], 1]);
   });
 });
 
-describe('reboots of masters for updates', () => {
+describe('master reboots for updates', () => {
   const contains = { ...OWN_IMAGE, crio: true, cniPlugins: '/usr/libexec/cni' };
   const flatcar = { os: MachineOs.flatcar({ release: '4230.2.0', contains }) };
   const fcos = { os: MachineOs.fedoraCoreOs({ ignition: '2.20.0', contains }) };
   const window = { day: 'Sat', start: '23:30' } as const;
   const ZINCATI = '/etc/zincati/config.d/90-reboots.toml';
 
-  it.each([flatcar, fcos])('are not left open on $os.name', (system) => {
+  it.each([flatcar, fcos])('must be configured on $os.name', (system) => {
     expect([undefined, 'runbook' as const, window].map((masterReboots) => said({ masterReboots }, system))).toEqual([
       ['KV6627'],
       [],
@@ -366,7 +366,7 @@ describe('reboots of masters for updates', () => {
   it.each([
     ['00:40', ['KV6627']],
     ['00:45', []],
-  ])('windows of parts meet over the end of the week: Monday %s', (start, codes) => {
+  ])('windows are checked for overlap across the end of the week: Monday %s', (start, codes) => {
     const windows: readonly RebootWindow[] = [{ ...window, day: 'Sun' }, { day: 'Mon', start }, window];
     expect(said({}, { ...flatcar, ...onMasters((i) => new UpdateReboots({ window: windows[i]! })) })).toEqual(codes);
   });
@@ -386,7 +386,7 @@ describe('reboots of masters for updates', () => {
   });
 });
 
-test('a preview is JSON, however long a file with a secret is', () => {
+test('a preview is valid JSON, however long a file with a secret is', () => {
   for (const length of [10, 1500, 4000]) {
     const made = cluster({ extraArgs: { apiServer: { 'service-account-issuer': `https://${'x'.repeat(length)}` } } });
     const text = String(made.machine('master01').ignition());

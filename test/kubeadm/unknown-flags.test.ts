@@ -56,7 +56,7 @@ test.each<[string, string, KubeadmExtraArgs, RegExp]>([
     { apiServer: { 'enable-admission-plugins': 'PodTopologyLabels' } },
     /no admission plugin PodTopologyLabels: it was added in 1.33/,
   ],
-])('%s is refused', (_, version, extraArgs, message) => {
+])('%s is rejected', (_, version, extraArgs, message) => {
   expect(faultsOf(version, extraArgs)).toEqual([expect.stringMatching(message)]);
 });
 
@@ -65,6 +65,6 @@ test.each<[string, KubeadmExtraArgs]>([
   ['1.34.4', { kubelet: { 'pod-infra-container-image': 'registry.example.org/pause:3.10', v: '4' } }],
   ['1.37.2', { apiServer: { 'audit-webhook-mode': 'batch', 'enable-admission-plugins': 'NodeRestriction' } }],
   ['1.31.14', { controllerManager: { 'concurrent-rc-syncs': '5' }, scheduler: { 'kube-api-qps': '100' } }],
-])('what %s has is taken', (version, extraArgs) => {
+])('flags that exist in %s are accepted', (version, extraArgs) => {
   expect(faultsOf(version, extraArgs)).toEqual([]);
 });

@@ -55,7 +55,7 @@ test.each(['bootstrap', 'steady'] as const)('in %s each host has the secrets of 
   });
 });
 
-test('what is next to the config of a host shows no more, and nobody else can read it', () => {
+test("the files next to a host's config contain no other secrets, and only the owner can read them", () => {
   const files = synth('bootstrap');
   const modes = modesBelow(join(folder(), 'out'));
   for (const [path, names] of files) {

@@ -40,7 +40,7 @@ function adaptProgram(file: string): void {
   writeFileSync(file, program);
 }
 
-describeConformance('the program of kvorum init on stock Debian', { judges: labJudges() }, () => {
+describeConformance('the program from kvorum init on stock Debian', { judges: labJudges() }, () => {
   let repo: EmptyRepo;
   let project: string;
   let home: string;

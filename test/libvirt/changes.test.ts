@@ -72,7 +72,7 @@ it.each<[string, Props, readonly string[]]>([
   expect([rowsOf(accepted), accepted['runbooks/change-machines.sh']]).toEqual([[], undefined]);
 });
 
-it('a change of the hardware does not hide one of the config', () => {
+it('a hardware change does not hide a config change', () => {
   const rows = rowsOf(filesOf(changed({ ...masters({ cores: 4 }), dns: ['10.150.0.2'] })));
   expect(rows.filter((row) => row.includes('master01'))).toEqual([
     'machine master01 cores: change-machines',
@@ -90,7 +90,7 @@ it.each<[string, Props, Props]>([
   expect(errorOf(() => filesOf(changed(after, lockOf(before)))).all.map((error) => error.property)).toContain(property);
 });
 
-it('hosts keep their names and hypervisors when one before them leaves, which is retired only afterwards', () => {
+it('hosts keep their names and hypervisors when an earlier host leaves, which is retired only afterwards', () => {
   const fewer = workers({ addresses: ['10.150.0.172', '10.150.0.173'] });
   const cluster = changed(fewer);
   expect(placesOf(cluster)).toMatch(/master03@node5 worker02@node4 worker03@node5$/);
@@ -149,7 +149,7 @@ describe('the runbook change-machines', () => {
   );
 });
 
-it('on Debian, the network is recorded although it is in no file of the machine config', () => {
+it('on Debian, the network is recorded although no machine config file contains it', () => {
   const debian = (changes: Props, app: ClusterApp) =>
     filesOf(cloudCluster(app, new LibvirtHosts({ ...ON_LIBVIRT, ...changes })));
   const lock = join(folder(), 'kvorum.lock.json');

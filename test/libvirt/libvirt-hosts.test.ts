@@ -29,12 +29,12 @@ describe('hosts', () => {
     expect(ownFindings(cluster)).toEqual([]);
   });
 
-  it('make room for one that the program places', () => {
+  it('are spread around a host that the program places explicitly', () => {
     const cluster = clusterOf({ workers: undefined, hosts: { master03: { hypervisor: 'node3' } } });
     expect(placesOf(cluster)).toBe('master01@node4 master02@node5 master03@node3');
   });
 
-  it('have the same MAC address in their domain, their network and the name of their interface', () => {
+  it('have the same MAC address in their domain, their network and their interface name', () => {
     const files = filesOf(clusterOf({ hosts: { master02: { mac: '52:54:00:AB:CD:EF' } } }, { runbooks: false }));
     expect(files['libvirt/master02.xml']).toContain("<mac address='52:54:00:ab:cd:ef'/>");
     expect(files['hosts/master02/master02.bu']!.match(/MACAddress=52:54:00:ab:cd:ef/g)).toHaveLength(2);
@@ -54,7 +54,7 @@ describe('hosts', () => {
     expect(files['hosts/master02/kubeadm.yaml']).not.toMatch(/storage|tier/);
   });
 
-  it('of Flatcar get their config under its name, and their disk where containerd needs it', () => {
+  it("with Flatcar get their config under Flatcar's name, and their disk where containerd needs it", () => {
     const distribution = kubeadm({ runtime: ContainerRuntime.containerd({ version: '1.7.20' }) });
     const cluster = clusterOf({ os: MachineOs.flatcar({ release: '3815.2.0' }) }, { distribution, runbooks: false });
     expect(filesOf(cluster)['libvirt/worker01.xml']).toContain("name='opt/org.flatcar-linux/config'");
@@ -86,7 +86,7 @@ it.each<[string, Props]>([
   ['KV7507 infrastructure.replacing', { replacing: 'master04' }],
   ['KV7508 infrastructure.retired', { retired: ['worker01'] }],
   ['KV2002 infrastructure.masters', masters({ addresses: ['10.150.0.161'] })],
-])('refuses with %s', (expected, changes) => {
+])('rejects props with %s', (expected, changes) => {
   expect(refusals(() => clusterOf(changes))).toEqual([expected]);
 });
 
@@ -100,7 +100,7 @@ it.each<[string, Props]>([
   ['masters.memory', masters({ memory: 8 })],
   ['masters.extraDisks', masters({ extraDisks: { etcd: 5 } })],
   ['cpu', { cpu: "a'/><b" }],
-])('refuses the form of %s', (property, changes) => {
+])('rejects a malformed %s', (property, changes) => {
   expect(refusals(() => clusterOf(changes))).toEqual([expect.stringContaining(` ${property}`)]);
 });
 
@@ -118,14 +118,14 @@ it.each<[string, Props]>([
   expect(ownFindings(clusterOf(changes))).toEqual([]);
 });
 
-it('BOOT.md says how to look at each host, and says nothing of libvirt for other hosts', () => {
+it('BOOT.md explains how to inspect each host, and does not mention libvirt for other hosts', () => {
   expect(filesOf(clusterOf())['BOOT.md']).toContain(
     "virsh -c 'qemu+ssh://root@10.150.0.4/system' screenshot lab-worker02",
   );
   expect(filesOf(clusterOf({}, { infrastructure: hosts() }))['BOOT.md']).not.toContain('libvirt');
 });
 
-it('refuses Deckhouse', () => {
+it('rejects Deckhouse', () => {
   const distribution = new Deckhouse({ release: DeckhouseRelease.DEFAULT });
   expect(codesOf(() => clusterOf({}, { distribution, endpoint: undefined }))).toEqual(['KV2205']);
 });
@@ -137,7 +137,7 @@ it.each([
   [5, hypervisors(4), 'KV7502', '3 of 5 masters: no other could fail'],
   [7, hypervisors(6), 'KV7502', '5 of 7 masters: only 1 more could fail'],
 ] as const)(
-  'says what the loss of a hypervisor costs that several of %i masters share',
+  'reports the impact of losing a hypervisor that several of %i masters share',
   (replicas, list, code, cost) => {
     const addresses = Array.from({ length: replicas }, (_, i) => `10.150.0.${161 + i}`);
     const found = ownFindings(clusterOf({ hypervisors: list, ...masters({ addresses }) }, { replicas }));
@@ -171,7 +171,7 @@ it.each([
   [undefined, 5, []],
   ['8589934592', undefined, ['KV2212 infrastructure.masters.etcdDiskSize']],
   ['8589934592', 17, []],
-])('the quota %s of etcd on a disk of %s GiB: %j', (quota, etcdDiskSize, expected) => {
+])('an etcd quota of %s on a disk of %s GiB: %j', (quota, etcdDiskSize, expected) => {
   const distribution = kubeadm({ extraArgs: { etcd: quota === undefined ? {} : { 'quota-backend-bytes': quota } } });
   const found = findingsOf(clusterOf(masters({ etcdDiskSize }), { distribution }).node.root);
   expect(found.filter(({ code }) => code === 'KV2212').map(codeAndProperty)).toEqual(expected);

@@ -25,8 +25,8 @@ HOST
 }
 `);
 
-describe('a file for bash', () => {
-  it('gives a step its question and its commands, each with its place', () => {
+describe('a bash file', () => {
+  it('gives a step its check and its commands, each with where it runs', () => {
     expect(FILE.step('copied', { name: 'motd', lines: '' })).toEqual({
       kind: 'copied',
       question: `on "$1" << 'HOST'\ntest -e /etc/motd\nHOST`,
@@ -39,17 +39,17 @@ describe('a file for bash', () => {
     });
   });
 
-  it('a comment stands for lines, which may be none', () => {
+  it('a placeholder comment is replaced by zero or more lines', () => {
     expect(withValues('a\n  # @more@\nb', { more: '  c\n  d' })).toBe('a\n  c\n  d\nb');
     expect(withValues('a\n  # @more@\nb', { more: '' })).toBe('a\nb');
   });
 
-  it('a value or a function that is not there is an error of the developer', () => {
+  it('a missing value or function is a developer error', () => {
     expect(() => FILE.step('copied', { name: 'motd' })).toThrow('there is no value for @lines@');
     expect(() => FILE.step('moved')).toThrow('there is no function is_moved for bash');
   });
 
-  it('a step runs lines on its own host, or on one that works', () => {
+  it('a step runs commands on its own host, or on a working one', () => {
     const elsewhere = new BashFile(`do_stop() {\n  on "$other" << 'HOST'\ntrue\nHOST\n}\n`);
     expect(() => elsewhere.commandsOf('do_stop')).toThrow('not: on "$other"');
   });
@@ -58,7 +58,7 @@ describe('a file for bash', () => {
 const library = resolve(__dirname, '../../lib');
 const sources = readdirSync(library, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.sh'));
 
-it('a question is headed by the title of its step, or by a sentence', () => {
+it("a check is headed by its step's title, or by a sentence", () => {
   const heads = sources.flatMap((file) =>
     [...readFileSync(join(library, file), 'utf8').matchAll(/^# (.*)\nis_\w+\(\) \{$/gm)].map(([, head = '']) => head),
   );
@@ -67,7 +67,7 @@ it('a question is headed by the title of its step, or by a sentence', () => {
   expect(titles.filter((title) => RU[title] === undefined)).toEqual([]);
 });
 
-it('what a step does has its question, or is done by another step', () => {
+it('every action has a check, or is run by another step', () => {
   const named = (pattern: RegExp): readonly string[] =>
     sources.flatMap((file) =>
       [...readFileSync(join(library, file), 'utf8').matchAll(pattern)].map(([, kind = '']) => kind),

@@ -290,7 +290,7 @@ describe.each(Object.entries(CASES))('%s', (_, one) => {
   // Steps without an effect are checks of programs.
   const relevant = steps.filter(({ effects }) => effects.length > 0);
 
-  test('as it is, it can be run', () => {
+  test('the undamaged plan can be run', () => {
     expect(gapOf(steps)).toBeUndefined();
   });
 
@@ -308,7 +308,7 @@ describe.each(Object.entries(CASES))('%s', (_, one) => {
   );
 });
 
-describe('a plan gives nobody up who comes back', () => {
+describe('a plan does not give up a master that comes back', () => {
   const shape = kubeadmShape(3);
   const cluster = clusterOf(shape);
   const recovery = (Operation.recoverQuorum().plan(shape) as Plan).steps;
@@ -321,7 +321,7 @@ describe('a plan gives nobody up who comes back', () => {
     ['broken manifest', 'lost'],
     ['damaged log', undefined],
     ['failed disk', undefined],
-  ])('not two masters of three with this: %s', (ailment, step) => {
+  ])('two of three masters with: %s', (ailment, step) => {
     const ailing = { 'master-2': [ailment], 'master-3': [ailment] };
     const { gap } = prove(recovery, initialSituation(cluster, [], ailing), ['$survivor'], survivor);
     expect([gap?.step, gap?.reason ?? '']).toEqual([step, expect.stringContaining(step === undefined ? '' : ailment)]);
@@ -330,13 +330,13 @@ describe('a plan gives nobody up who comes back', () => {
   test.each<readonly [Ailment, string | undefined]>([
     ['full disk', 'remove'],
     ['damaged log', undefined],
-  ])('nor a single one with this: %s', (ailment, step) => {
+  ])('a single master with: %s', (ailment, step) => {
     const { steps } = Operation.replaceMaster().plan(shape) as Plan;
     const situation = initialSituation(cluster, [], { 'master-3': [ailment] });
     expect(prove(steps, situation, THREE, { $dead: ['master-3'], $lost: [] }).gap?.step).toBe(step);
   });
 
-  test('what is stopped stays so, although a copy of its manifest is there', () => {
+  test('a stopped component stays stopped, even if a copy of its manifest exists', () => {
     const copied = { 'master-1': ['copied manifest'] } as const;
     const situation = initialSituation(cluster, ['master-2', 'master-3'], copied);
     expect(prove(recovery, situation, ['$survivor'], survivor).gap).toBeUndefined();

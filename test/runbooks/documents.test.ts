@@ -22,7 +22,7 @@ test('documents and script have the same steps, in the same order', () => {
   expect(blocksOf(plan.markdown('en'))).toEqual(blocksOf(plan.markdown('ru')));
 });
 
-test('each command of a document is one of the script', () => {
+test('each command in a document is also in the script', () => {
   const script = plan.script();
   for (const { commands } of plan.steps) {
     for (const command of commands) {
@@ -31,7 +31,7 @@ test('each command of a document is one of the script', () => {
   }
 });
 
-test('commands of a document name their host: only scripts have arguments', () => {
+test('commands in a document name their host: only scripts have arguments', () => {
   const away = Operation.scaleMasters({ to: ['master-1'] }).plan(kubeadmShape(3)) as Plan;
   expect(away.markdown()).toContain('kubectl drain master-3 --ignore-daemonsets');
   expect(plan.markdown()).toContain('kubectl delete node "$dead"');
@@ -40,7 +40,7 @@ test('commands of a document name their host: only scripts have arguments', () =
   }
 });
 
-test('a document explains the host of a step, and no variable that the commands set', () => {
+test("a document explains a step's host, but no variable that the commands set", () => {
   const repair = (Operation.repairApiServer().plan(kubeadmShape(3)) as Plan).markdown();
   expect(repair).toContain('- `master`: the master whose API server does not start');
   expect(repair).toContain('policy=$(');
@@ -66,7 +66,7 @@ test('a Russian document explains its variables in Russian', () => {
   expect(lines.filter((line) => !/[а-я]{3}/.test(line))).toEqual([]);
 });
 
-test('a document has the first line for each host on which something is typed', () => {
+test('a document has a setup line for each host on which commands are run', () => {
   const workers = [{ name: 'worker-1', address: '10.0.0.31' }];
   const linesOf = (operation: Operation): string =>
     [...(operation.plan(deckhouseShape(1, { workers })) as Plan).markdown().matchAll(/^\| (\S+) \| `host=/gm)]
@@ -78,7 +78,7 @@ test('a document has the first line for each host on which something is typed', 
   expect(linesOf(Operation.backUp())).toBe('master-1');
 });
 
-test.each([kubeadmShape(1), kubeadmShape(5), etcdShape(3)])('no text is left open', (shape) => {
+test.each([kubeadmShape(1), kubeadmShape(5), etcdShape(3)])('no runbook has an unfilled value', (shape) => {
   for (const { name, text } of runbooksOf(shape)) {
     const content = text();
     expect([name, /undefined|\[object|NaN/.exec(content)]).toEqual([name, null]);
@@ -86,14 +86,14 @@ test.each([kubeadmShape(1), kubeadmShape(5), etcdShape(3)])('no text is left ope
   }
 });
 
-test('a document tells what a person has to do from what a person has to see', () => {
+test('a document distinguishes what the operator must do from what they must check', () => {
   const sections = plan.markdown('en').split(/^### /m).slice(1);
   const labels = sections.map((section) => /^\*\*(Your task|Expected result):/m.exec(section)?.[1]);
   expect(labels).toEqual(plan.steps.map(({ isByHand }) => (isByHand === true ? 'Your task' : 'Expected result')));
   expect(labels).toContain('Your task');
 });
 
-test('a document says where the cluster has no member to spare', () => {
+test('a document warns where the cluster has no member to spare', () => {
   const two = Operation.scaleMasters({ to: ['master-1'] }).plan(kubeadmShape(3)) as Plan;
   expect(two.markdown()).toContain(
     'members 2, alive 2, needed 2, spare 0 **No failure can be tolerated now: do not restart any other master.**',
@@ -102,7 +102,7 @@ test('a document says where the cluster has no member to spare', () => {
   expect(restore.markdown()).toContain('**The cluster is unavailable.**');
 });
 
-test('with other members of an external etcd the API servers need another list', () => {
+test('when the members of an external etcd change, the API servers need a new list', () => {
   const endOf = (shape: ClusterShape): readonly boolean[] =>
     [Operation.replaceMaster(), Operation.scaleMasters({ to: hosts(5) })].map((operation) =>
       (operation.plan(shape) as Plan).markdown().includes('change-etcd-servers'),
@@ -112,7 +112,7 @@ test('with other members of an external etcd the API servers need another list',
   expect(endOf(kubeadmShape(3))).toEqual([false, false]);
 });
 
-test('the script ends its journal with the digest of the plan', () => {
+test("the script ends its journal with the plan's digest", () => {
   expect(plan.script()).toContain(`plan=${plan.hash}\n`);
   expect(plan.script()).toContain('note "END $plan"');
 });
@@ -120,7 +120,7 @@ test('the script ends its journal with the digest of the plan', () => {
 test.each([
   [EtcdVersion.V3_4, 'Stop every API server of this etcd before'],
   [EtcdVersion.V3_6, 'API servers may run on'],
-])('who restores an external etcd %s reads what becomes of its API servers', (version, words) => {
+])('the restore document for an external etcd %s explains what to do with the API servers', (version, words) => {
   const plan = planOf(Operation.restoreCluster(), etcdShape(3, version));
   expect(plan.markdown()).toContain(words);
   expect(planOf(Operation.restoreCluster(), kubeadmShape(3)).markdown()).not.toContain(words);

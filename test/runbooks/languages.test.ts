@@ -30,27 +30,27 @@ const texts = new Set([
   ...bash.flatMap((lines) => extractBashMessages(lines).map(({ en }) => en)),
 ]);
 
-test('a text is a literal: nobody could look for the translation of another one', () => {
+test('every message is a literal, so that its translation can be looked up', () => {
   expect(all.filter((one) => !ts.isStringLiteralLike(one)).map((one) => one.getText())).toEqual([]);
   expect(texts.size).toBeGreaterThan(400);
 });
 
-test('what bash says is a literal, too: each line of a verdict has a text that can be translated', () => {
+test('bash messages are literals, too: each line of a verdict can be translated', () => {
   const calls = bash.flatMap((lines) => lines.match(/\bfound (?:\d+|"\$\w+") \S+ .*/g) ?? []);
   expect(calls.length).toBeGreaterThan(50);
   expect(calls.filter((call) => extractBashMessages(call).length === 0 && !call.includes("'%s"))).toEqual([]);
 });
 
 describe.each(Object.entries({ ru: RU }))('%s', (_, catalogue) => {
-  test('every text is translated', () => {
+  test('every message is translated', () => {
     expect([...texts].filter((one) => catalogue[one] === undefined)).toEqual([]);
   });
 
-  test('nothing is translated that nobody says', () => {
+  test('no translation is unused', () => {
     expect(Object.keys(catalogue).filter((one) => !texts.has(one))).toEqual([]);
   });
 
-  test('a translation has the values of its text', () => {
+  test('a translation has the same placeholders as its message', () => {
     const valuesOf = (words: string): readonly string[] =>
       [...new Set(words.match(/\{\w+\}/g)), ...(words.match(/%s/g) ?? [])].sort();
     const other = Object.entries(catalogue).filter(([en, words]) => valuesOf(en).join() !== valuesOf(words).join());

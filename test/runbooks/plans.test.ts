@@ -45,7 +45,7 @@ describe.each([1, 3, 5, 7])('%i masters', (count) => {
     expect(verdict(Operation.scaleMasters({ to: hosts(to), former: 'workers' }), shape)).toBe('plan');
   });
 
-  test('with every choice of one or two lost masters only what helps is done', () => {
+  test('for any one or two lost masters, only operations that help are run', () => {
     const lossy = [...choices(names, 1), ...(count > 1 ? choices(names, 2) : [])];
     for (const dead of lossy) {
       const isLost = count - dead.length <= count / 2;
@@ -74,12 +74,12 @@ test.each([
   ],
   ['no master stays', Operation.scaleMasters({ to: hosts(3, 4) }), 'KV8109'],
   ['a lost master that nobody knows', Operation.replaceMaster({ dead: 'master-9' }), 'KV8101'],
-])('%s is refused, with the safe way', (_, operation, code) => {
+])('%s is refused, with a safe alternative', (_, operation, code) => {
   const refused = operation.plan(kubeadmShape(3));
   expect(refused).toMatchObject({ code, reason: expect.stringMatching(/\w/), instead: expect.stringMatching(/\w/) });
 });
 
-test('a master that is named as lost and is alive is not replaced', () => {
+test('a master that is named as lost but is alive is not replaced', () => {
   expect(verdict(Operation.replaceMaster({ dead: 'master-2' }), kubeadmShape(3), [])).toBe('KV8108');
   expect(verdict(Operation.replaceMaster({ dead: 'master-2' }), kubeadmShape(3), ['master-2'])).toBe('plan');
   expect(verdict(Operation.replaceMaster({ dead: 'master-2' }), kubeadmShape(5), ['master-3'])).toBe('KV8107');
@@ -95,24 +95,24 @@ test.each([
   ['an IPv6 address', { masters: [{ name: 'a', address: 'fd00::1' }] }, ['KV8003 address']],
   ['an endpoint without a port', { endpoint: 'api.example.org' }, ['KV1206 endpoint']],
   ['a name with a space', { name: 'my cluster' }, ['KV1206 name']],
-])('%s: no cluster', (_, change, expected) => {
+])('rejects a cluster with %s', (_, change, expected) => {
   expect(refusals(() => kubeadmShape(3, change))).toEqual(expected);
 });
 
-test('an external etcd has no workers and no certificates of kubeadm', () => {
+test('an external etcd has no workers and no kubeadm certificates', () => {
   expect(verdict(Operation.renewCertificates(), etcdShape(3))).toBe('KV8110');
   expect(verdict(Operation.scaleMasters({ to: ['master-1'], former: 'workers' }), etcdShape(3))).toBe('KV8110');
   expect(runbooksOf(etcdShape(3)).map(({ name }) => name)).toContain('replace-master.sh');
 });
 
-test('equal clusters have equal plans, others have others', () => {
+test('equal clusters have equal plans, and different clusters have different ones', () => {
   const hashOf = (shape: ClusterShape): string => (Operation.restartMasters().plan(shape) as Plan).hash;
   expect(hashOf(kubeadmShape(3))).toBe(hashOf(kubeadmShape(3)));
   const others = [kubeadmShape(5), kubeadmShape(3, { name: 'test' }), kubeadmShape(3, { etcd: EtcdVersion.V3_5 })];
   expect(new Set([kubeadmShape(3), ...others].map(hashOf)).size).toBe(4);
 });
 
-test('a restore makes members of their own: name, address, a new token, a raised revision', () => {
+test('a restore creates new members: own name and address, a new token, a bumped revision', () => {
   const { steps } = Operation.restoreCluster().plan(kubeadmShape(3)) as Plan;
   const text = JSON.stringify(steps.find(({ id }) => id === 'prepare')!.commands);
   for (const flag of ['--name=', '--initial-advertise-peer-urls=', '--initial-cluster-token=', '--bump-revision=']) {
@@ -128,7 +128,7 @@ test('etcd is never touched by kubeadm reset on a master', () => {
   }
 });
 
-test.each([3, 5])('%i masters: programs still read by name which master a check leaves out', (count) => {
+test.each([3, 5])('%i masters: a check still exposes the name of the master that it excludes', (count) => {
   const plan = Operation.replaceMaster().plan(kubeadmShape(count)) as Plan;
   expect(plan.steps[0]!.effects[0]).toMatchObject({ type: 'check', except: '$dead' });
 });

@@ -58,13 +58,13 @@ describe('the count of a group that adopts a node', () => {
   });
 });
 
-test('a former master keeps no backup of etcd', () => {
+test('a former master keeps no etcd backup', () => {
   const shape = deckhouseShape(3, { bootstrapped: hosts(3).map(({ name }) => name) });
   const plan = Operation.scaleMasters({ to: hosts(1), former: 'workers' }).plan(shape) as Plan;
   expect(plan.script()).toContain('\nrm -rf /var/lib/etcd/*\nrm -rf /var/lib/etcd-old\n');
 });
 
-describe('the count that a group has without a worker', () => {
+describe("a group's count after a worker is removed", () => {
   test.each([
     ['is noted', '', 'Running', 'no'],
     ['is kept by a run that goes on', 'worker 2', 'Running', 'yes'],
@@ -85,7 +85,7 @@ describe('the count that a group has without a worker', () => {
   });
 });
 
-describe('a host with data of etcd', () => {
+describe('a host with etcd data', () => {
   test.each([
     ['is emptied when it is no member', 'absent', 'Pending', 'no: data are there'],
     ['is left alone while Deckhouse makes a master of it', 'absent', 'Bootstrapping', 'yes'],
@@ -96,7 +96,7 @@ describe('a host with data of etcd', () => {
   });
 });
 
-describe('the arbiter is asked for its data', () => {
+describe("the check of the arbiter's data", () => {
   test.each([
     ['when no master serves', 'return 1', 'yes'],
     ['but not when it is only cut off from them', 'echo master-1', 'no: etcd accepts writes, so use back-up.sh'],
@@ -106,7 +106,7 @@ describe('the arbiter is asked for its data', () => {
   });
 });
 
-describe('the state of dhctl, saved before a restore', () => {
+describe('the dhctl state, saved before a restore', () => {
   test.each([
     ['a minute ago', 1, 'yes', 'yes'],
     ['days ago, while the API answers', 5000, 'yes', 'no: it is older than an hour'],
@@ -126,7 +126,7 @@ describe('the state of dhctl, saved before a restore', () => {
 test.each([
   ['old', 'yes'],
   ['new', 'no'],
-])('a state of dhctl that an earlier run has left, with --state %s: it is settled: %s', async (which, answer) => {
+])('a dhctl state left by an earlier run, with --state %s: the step is done: %s', async (which, answer) => {
   const file = join(folder(), 'dhctl.yaml');
   writeFileSync(file, '');
   const world = `which_state=${which} dhctl_state=${file}`;

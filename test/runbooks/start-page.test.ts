@@ -19,7 +19,7 @@ interface AlertRules {
 
 const PAGES = ['README.md', 'README.ru.md'] as const;
 
-test.each(Object.entries(SHAPES))('%s: it names files that are next to it, and every script', (_, shape) => {
+test.each(Object.entries(SHAPES))('%s: the start page names files that are next to it, and every script', (_, shape) => {
   const files = runbooksOf(shape);
   const names = files.map(({ name }) => name);
   for (const page of PAGES) {
@@ -54,7 +54,7 @@ test('the documentation has the same table, with all rows', () => {
   expect(page).toContain(renderSymptomTable(symptoms({ master: 'master-2' }), 'en'));
 });
 
-test('each alert names a section of it, and has a row there', () => {
+test('each alert refers to a section of the start page, and has a row there', () => {
   const chart = Testing.chart();
   new EtcdAlerts(chart, 'etcd', { members: 5 });
   new EtcdDefragmentation(chart, 'defragmentation', { toolImage: 'docker.io/curlimages/curl:8.14.1', alerts: {} });

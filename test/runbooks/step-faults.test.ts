@@ -21,7 +21,7 @@ function withStep(change: (last: Step) => Partial<Step>): unknown {
   return Plan.isRefusal(plan) ? [plan.code, plan.reason] : plan.operation;
 }
 
-describe('a plan is refused', () => {
+describe('a plan is rejected', () => {
   test.each([
     [
       'when two steps of one kind do different things: the script has one function for both',
@@ -38,7 +38,7 @@ describe('a plan is refused', () => {
     expect(withStep(() => change)).toEqual(['KV8111', reason]);
   });
 
-  test('but not when they do the same on other hosts', () => {
+  test('but not when the steps do the same on different hosts', () => {
     expect(withStep(() => ({ id: 'more', hosts: ['master-1'] }))).toBe('back-up');
   });
 });
@@ -47,7 +47,7 @@ test('the steps of a master that is named later have ids that --until can name',
   expect(withdraw({ name: '$master', address: '' }).map(({ id }) => id)).toEqual(['drain', 'balancer', 'stop-api']);
 });
 
-test.each(Object.entries(SHAPES))('%s: each script names its steps to --until', (_, cluster) => {
+test.each(Object.entries(SHAPES))('%s: each script lists its steps for --until', (_, cluster) => {
   for (const script of scriptsOf(cluster).filter((text) => text.includes('--until'))) {
     const ids = /^ids='(.*)'$/m.exec(script)![1]!.split(' ');
     const steps = [...script.matchAll(/^step (\S+) /gm)].map(([, id]) => id);
@@ -56,6 +56,6 @@ test.each(Object.entries(SHAPES))('%s: each script names its steps to --until', 
   }
 });
 
-test('a script names its steps when --until names another one', () => {
+test('a script lists its steps if --until names an unknown one', () => {
   expect(planOf(Operation.backUp(), shape).script()).toContain("ids='tools backup keys'");
 });

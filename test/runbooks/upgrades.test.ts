@@ -38,18 +38,18 @@ test.each([
   expect(Plan.isRefusal(plan) ? plan.code : 'plan').toBe(expected);
 });
 
-describe('the etcd that a new Kubernetes brings', () => {
+describe('the etcd version of a new Kubernetes release', () => {
   const minors = Object.keys(KUBERNETES).map(Number);
 
   // The one that kubeadm runs decides, and there is no second list.
-  test.each(minors.slice(1))('1.%i: the members are asked whether they can become it', (minor) => {
+  test.each(minors.slice(1))('1.%i: the members are checked for whether they can upgrade to it', (minor) => {
     const [before, after] = [minor - 1, minor].map((one) => KubernetesVersion.of(`1.${one}.0`).etcd);
     const shape = kubeadmShape(3, { kubernetes: `1.${minor - 1}`, etcd: before! });
     const ids = idsOf(planOf(Operation.upgradeKubernetes({ to: `1.${minor}.0` }), shape));
     expect([minor, ids.includes('ready')]).toEqual([minor, before!.version !== after!.version]);
   });
 
-  test('is assumed to stay with a Kubernetes that is newer than the library, and the runbook says so', () => {
+  test('is assumed unchanged for a Kubernetes that is newer than the library, and the runbook says so', () => {
     const newest = Math.max(...minors);
     const to = `1.${newest + 1}.0`;
     const plan = Operation.upgradeKubernetes({ to }).plan(kubeadmShape(3, { kubernetes: `1.${newest}` })) as Plan;
@@ -60,7 +60,7 @@ describe('the etcd that a new Kubernetes brings', () => {
   });
 });
 
-test('each kind of etcd has an upgrade of its own', () => {
+test('each kind of etcd has its own upgrade', () => {
   expect(Operation.upgradeKubernetes({ to: '1.35.1' }).plan(etcdShape(3))).toMatchObject({ code: 'KV8110' });
   const refused = Operation.upgradeEtcd({ to: EtcdVersion.V3_7 }).plan(kubeadmShape(3));
   expect(refused).toMatchObject({ code: 'KV8110', instead: 'upgrade-kubernetes' });
@@ -75,7 +75,7 @@ test.each([
   expect(refusals(() => Operation.upgradeKubernetes(props))).toEqual([expect.stringContaining(property)]);
 });
 
-test('one master gives the version, the others take it, and kubelets follow when all are new', () => {
+test('one master is upgraded first, then the others, and then the kubelets', () => {
   const shape = kubeadmShape(3, { workers: hosts(1, 4) });
   const plan = planOf(Operation.upgradeKubernetes({ to: '1.35.1', patches: '/etc/patches' }), shape);
   expect(commandsOf(plan, 'upgrade-master-1')).toContain('kubeadm upgrade apply v1.35.1 --yes --patches=/etc/patches');
@@ -87,7 +87,7 @@ test('one master gives the version, the others take it, and kubelets follow when
   expect(ids.filter((id) => id.startsWith('uncordon-'))).toHaveLength(4);
 });
 
-test('a version that brings etcd 3.6 wants members that it can take over', () => {
+test('a version with etcd 3.6 requires members that can be upgraded to it', () => {
   const before = kubeadmShape(3, { kubernetes: '1.33.8', etcd: EtcdVersion.of('3.5.24') });
   const plan = planOf(Operation.upgradeKubernetes({ to: '1.34.4' }), before);
   expect(plan.steps.find(({ id }) => id === 'ready')?.question).toContain('-lt 26');
@@ -95,7 +95,7 @@ test('a version that brings etcd 3.6 wants members that it can take over', () =>
   expect(later.steps.some(({ id }) => id === 'ready')).toBe(false);
 });
 
-test('programs are copied to their folder, or a person installs them', () => {
+test('binaries are copied to their folder, or the operator installs them', () => {
   const byHand = planOf(Operation.upgradeKubernetes({ to: '1.35.1' }), kubeadmShape(1));
   expect(byHand.steps.filter(({ isByHand }) => isByHand).map(({ id }) => id)).toEqual([
     'kubeadm',

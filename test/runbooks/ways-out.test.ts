@@ -47,7 +47,7 @@ const ALL = {
   'an etcd of five': etcdShape(5),
 };
 
-test.each(Object.entries(ALL))('%s: with up to two masters lost there is a way from each repair', (_, shape) => {
+test.each(Object.entries(ALL))('%s: with up to two masters lost, each repair leads to a plan or to manual steps', (_, shape) => {
   const names = clusterOf(shape).masterNames;
   const states = [1, 2].filter((count) => count <= names.length).flatMap((count) => choices(names, count));
   for (const dead of states) {
@@ -63,7 +63,7 @@ test.each(Object.entries(ALL))('%s: with up to two masters lost there is a way f
   }
 });
 
-test.each(Object.entries(ALL))('%s: what begins is what helps', (_, shape) => {
+test.each(Object.entries(ALL))('%s: only a repair that helps can begin', (_, shape) => {
   const { masterNames: names, hasEtcd, arbiter } = clusterOf(shape);
   for (const dead of names.length === 1 ? [] : choices(names, 1)) {
     const name = dead[0] === arbiter ? 'replace-arbiter' : 'replace-master';

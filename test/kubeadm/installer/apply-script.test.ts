@@ -193,7 +193,7 @@ describe('members', () => {
     });
   });
 
-  it('get a file that came with a later version of Kubernetes, but no other missing file of the control plane', () => {
+  it('get a file that a later Kubernetes version added, but no other missing control-plane file', () => {
     const path = '/etc/kubernetes/authentication/config.yaml';
     writeFileSync(onHost('m2', 'absent'), '');
     differ('m2', path);
@@ -214,7 +214,7 @@ describe('members', () => {
   });
 });
 
-describe('steps of runbooks', () => {
+describe('runbook steps', () => {
   const step = (states: readonly string[], ...args: readonly string[]) =>
     whilePending('scale-masters', () => apply('steady', states, '--runbook-step', ...args));
   const installed = (name: keyof typeof ADDRESSES) => readFileSync(onHost(name, 'installed'), 'utf8');
@@ -259,7 +259,7 @@ describe('steps of runbooks', () => {
     expect(check('member; kubelet ; kubeadm v1.33.4')).toBe('');
   });
 
-  it('kubeadm leaves the kubelet as it is', () => {
+  it('kubeadm leaves the kubelet unchanged', () => {
     differ('w1', '/usr/local/bin/kubeadm', '/usr/local/bin/kubelet');
     expect(step(['down', 'down', 'down', 'member; kubelet v1.33.4'], 'kubeadm', 'w1').status).toBe(0);
     expect(installed('w1')).toBe('/usr/local/bin/kubeadm\n');

@@ -12,15 +12,15 @@ function idsOf(operation: Operation, shape: ClusterShape): readonly string[] {
   return Plan.isRefusal(plan) ? [plan.code] : plan.steps.map(({ id }) => id);
 }
 
-describe('masters whose etcd runs on machines of its own', () => {
-  test.each([1, 2, 3, 4, 8])('%i of them can become any other number', (count) => {
+describe('masters with an external etcd', () => {
+  test.each([1, 2, 3, 4, 8])('%i of them can be scaled to any other number', (count) => {
     for (const to of [1, 2, 3, 4, 8].filter((one) => one !== count)) {
       const plan = Operation.scaleMasters({ to: hosts(to) }).plan(mastersAlone(count));
       expect([to, Plan.isRefusal(plan)]).toEqual([to, false]);
     }
   });
 
-  test('one of them always answers, whoever is lost: each choice of lost masters', () => {
+  test('one of them always responds, for each choice of lost masters', () => {
     const shape = mastersAlone(4);
     const names = shape.masters.map(({ name }) => name);
     const { steps } = Operation.replaceMaster().plan(shape) as Plan;
@@ -38,7 +38,7 @@ describe('masters whose etcd runs on machines of its own', () => {
     expect(Operation.restartMasters().plan(shape, { dead: ['master-1'] })).toMatchObject({ code: 'KV8107' });
   });
 
-  test('they have runbooks without a word of etcdctl', () => {
+  test('their runbooks do not mention etcdctl', () => {
     const files = runbooksOf(mastersAlone(3));
     expect(files.filter(({ name }) => /^[a-z-]+\.sh$/.test(name)).map(({ name }) => name)).toEqual([
       ...['status.sh', 'replace-master.sh', 'restart-masters.sh', 'rebuild-masters.sh', 'renew-certificates.sh'],
@@ -60,7 +60,7 @@ describe('masters whose etcd runs on machines of its own', () => {
     ['none at the end', Operation.scaleMasters({ to: [] }), 'KV8102'],
     ['no master stays', Operation.scaleMasters({ to: hosts(3, 4) }), 'KV8109'],
     ['the list that is there', Operation.changeEtcdServers({ to: [...servers(3)].reverse() }), 'KV8103'],
-  ])('%s: refused, with the safe way', (_, operation, code) => {
+  ])('%s: refused, with a safe alternative', (_, operation, code) => {
     const refused = operation.plan(mastersAlone(3));
     expect(refused).toMatchObject({ code, instead: expect.stringMatching(/\w/) });
   });
@@ -75,24 +75,24 @@ describe('masters whose etcd runs on machines of its own', () => {
   });
 });
 
-describe('other members of the external etcd', () => {
+describe('changing the members of the external etcd', () => {
   const exchange = Operation.changeEtcdServers({ to: servers(3, 2) }).plan(mastersAlone(3)) as Plan;
 
-  test('every API server knows all of them before the first one forgets any', () => {
+  test('every API server gets all members before any old one is removed', () => {
     const changes = exchange.steps.filter(({ id }) => /^(learn|use|ready|works)-/.test(id)).map(({ id }) => id);
     const each = (first: string, gate: string): readonly string[] =>
       hosts(3).flatMap(({ name }) => [`${first}-${name}`, `${gate}-${name}`]);
     expect(changes).toEqual([...each('learn', 'ready'), ...each('use', 'works')]);
   });
 
-  test('members that only come, or only go, take one round', () => {
+  test('only adding or only removing members takes one round', () => {
     for (const to of [servers(5), servers(1)]) {
       const ids = idsOf(Operation.changeEtcdServers({ to }), mastersAlone(2));
       expect(ids.filter((id) => /^(learn|use)-/.test(id))).toEqual(['use-master-1', 'use-master-2']);
     }
   });
 
-  test('an old member leaves no list while another API server does not know the new one', () => {
+  test('an old member stays in every list until all API servers have the new one', () => {
     const { steps } = exchange;
     const at = (id: string): number => steps.findIndex((step) => step.id === id);
     const move = (from: number, to: number, count: number): readonly Step[] => {
@@ -115,7 +115,7 @@ describe('other members of the external etcd', () => {
     expect(part.indexOf('clients-master-3')).toBe(part.indexOf('remove-master-3') - 1);
   });
 
-  test('there are none for masters with etcd, and none for the etcd itself', () => {
+  test('is refused for masters with local etcd, and for the etcd cluster itself', () => {
     const operation = Operation.changeEtcdServers({ to: servers(1) });
     expect([kubeadmShape(3), etcdShape(3)].map((shape) => idsOf(operation, shape))).toEqual([['KV8110'], ['KV8110']]);
   });

@@ -7,7 +7,7 @@ const workers = [{ name: 'worker-1', address: '10.0.0.21' }];
 const shape = kubeadmShape(3, { workers, joins: 'boot' });
 const to = (name: string, address = '10.0.9.1') => ({ to: [{ name, address }] });
 
-test('a master leaves etcd before its machine goes, and the others hear of it before a worker moves', () => {
+test('a master leaves etcd before its machine is removed, and the others are updated before a worker moves', () => {
   const both = { to: [...to('worker-1').to, ...to('master-2', '10.0.9.2').to] };
   expect(idsOf(planOf(Operation.moveHosts(both), shape))).toEqual([
     ...['members', 'tools', 'backup', 'kubectl'],
@@ -19,7 +19,7 @@ test('a master leaves etcd before its machine goes, and the others hear of it be
   ]);
 });
 
-test('masters without etcd only need another one that answers', () => {
+test('masters without etcd only need another master that responds', () => {
   const ids = idsOf(planOf(Operation.moveHosts(to('master-2')), mastersAlone(3)));
   expect(ids).not.toContain('remove-master-2');
   expect(ids).toContain('before-stop-api-master-2');
@@ -31,7 +31,7 @@ test.each([
   ['to the place of another one', shape, to('master-2', '10.0.0.21'), 'KV8104'],
   ['the only master', kubeadmShape(1), to('master-1'), 'KV8109'],
   ['a node of Deckhouse', deckhouseShape(3), to('master-2'), 'KV8110'],
-])('not %s', (_, cluster, props, code) => {
+])('refused: %s', (_, cluster, props, code) => {
   expect(Operation.moveHosts(props).plan(cluster)).toMatchObject({ code });
 });
 

@@ -27,7 +27,7 @@ function program(props: Partial<KubeadmProps> = {}, audit = AuditPolicy.recommen
 
 const change = (to: Program, from = program()): ChangeResult => changed(to, adopted(from, folder()));
 
-test('masters get their settings one at a time, each when the one before works', () => {
+test('masters get their settings one at a time, each after the previous one works', () => {
   const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(kubeadmShape(3)) as Plan;
   const ids = plan.steps.map(({ id }) => id);
   expect(ids.slice(ids.indexOf('configuration'))).toEqual([
@@ -36,7 +36,7 @@ test('masters get their settings one at a time, each when the one before works',
   ]);
 });
 
-test('masters whose etcd runs elsewhere get them, too, while another one answers', () => {
+test('masters with an external etcd get their settings while another master responds', () => {
   const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(mastersAlone(3)) as Plan;
   const ids = plan.steps.map(({ id }) => id);
   expect(ids.slice(ids.indexOf('settings-master-1') - 1)).toEqual(
@@ -56,14 +56,14 @@ test.each([
   expect(outputOf(app, RUNBOOK)).toContain(expected);
 });
 
-test('old manifests do not lie where a recovery looks for those that it has stopped', () => {
+test('old manifests are not kept in the folder that a recovery uses for stopped ones', () => {
   const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(kubeadmShape(3)) as Plan;
   const { commands } = plan.steps.find(({ id }) => id === 'settings-master-1')!;
   expect(JSON.stringify(commands)).toContain('kube-apiserver');
   expect(JSON.stringify(commands)).not.toContain('/etc/kubernetes/stopped');
 });
 
-test('a changed audit policy comes with the runbook', () => {
+test('the runbook delivers a changed audit policy', () => {
   const { app } = change(program({}, AuditPolicy.of([AuditRule.metadata({ namespaces: ['shop'] })])));
   expect(outputOf(app, RUNBOOK)).toMatch(/^policy='[^']*- shop/m);
 });
@@ -71,19 +71,19 @@ test('a changed audit policy comes with the runbook', () => {
 test.each<readonly [string, Partial<KubeadmProps>]>([
   ['the encryption of Secrets', { encryption: 'none' }],
   ['a flag of etcd', { extraArgs: { etcd: { 'quota-backend-bytes': '4294967296' } } }],
-])('%s is left to a person', (_, props) => {
+])('%s is left to the operator', (_, props) => {
   const { code, app } = change(program(props));
   expect([code, existsSync(join(app.kvorumOutdir, RUNBOOK))]).toEqual([3, false]);
 });
 
-test('a new version comes first, and keeps its place in the settings', () => {
+test('an upgrade comes first, and the settings keep the running version', () => {
   const { app } = change(
     program({ kubernetesVersion: KubernetesVersion.of('1.36.8'), extraArgs: { scheduler: { v: '4' } } }),
   );
   expect(outputOf(app, RUNBOOK)).toContain('/^kubernetesVersion: / { $2 = version }');
 });
 
-test('it is for kubeadm clusters, and wants their configuration', () => {
+test('the runbook requires a kubeadm cluster and its configuration', () => {
   const operation = Operation.reconfigureControlPlane({ configuration: CONFIGURATION });
   expect(operation.plan(deckhouseShape(3))).toMatchObject({ code: 'KV8110' });
   expect(refusals(() => Operation.reconfigureControlPlane({ configuration: 'kind: Pod' }))).toEqual([

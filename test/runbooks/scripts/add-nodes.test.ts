@@ -33,13 +33,13 @@ const app = ClusterApp.forTesting();
 program()(app);
 const textOf = (end: string): string => app.render().find(({ path }) => path.endsWith(end))!.text;
 
-test('they get no StaticInstance, and nobody is warned of that', () => {
+test('hosts that join by script get no StaticInstance, and no warning about that', () => {
   expect(textOf('prod.k8s.yaml')).toContain('name: edge\n');
   expect(textOf('prod.k8s.yaml')).not.toContain(AT);
   expect(foundOf(app, 'KV3009')).toEqual([]);
 });
 
-test('not masters, and not hosts that would be wiped for it', () => {
+test('joining by script is not allowed for masters, or for hosts that it would wipe', () => {
   expect(refusals(() => program({ master: { joinBy: 'script' } })(ClusterApp.forTesting()))).toContain(
     'KV2004 infrastructure.groups.master.joinBy',
   );
@@ -75,7 +75,7 @@ esac
   });
   afterEach(() => world.end());
 
-  it('runs the script once, and does not leave it there', async () => {
+  it('runs the script once, and removes it from the host', async () => {
     expect(await run()).toMatchObject({ code: 0, stderr: '' });
     expect(await run()).toMatchObject({ code: 0, stderr: '' });
     expect([world.changes, world.read(AT, 'var/lib/kvorum/bootstrap.sh')]).toEqual([[`${AT}: script`], undefined]);

@@ -38,7 +38,7 @@ function script(steps: readonly Step[], shape: ClusterShape = THREE): string {
 describe('--help', () => {
   const folder = freshFolder();
 
-  test.each(Object.entries(SHAPES))('%s: each script explains itself, and asks nobody', (_, shape) => {
+  test.each(Object.entries(SHAPES))('%s: each script prints its usage, and contacts no host', (_, shape) => {
     const path = join(folder(), 'runbook.sh');
     for (const [i, text] of scriptsOf(shape).entries()) {
       writeFileSync(path, text);
@@ -62,24 +62,24 @@ describe('--help', () => {
   });
 });
 
-describe('kubectl, when somebody chooses another context at the prompt', () => {
+describe('kubectl, when the context is switched during the prompt', () => {
   const asks = step('empty', { commands: [{ on: 'workstation', run: 'kube delete node worker-1' }], confirm: 'prod' });
   const done = 'answer grep -q worker-1 "$LAB/changes" 2> /dev/null';
   const text = script([{ ...asks, question: done }]);
   const typed = { after: 'Type prod', line: 'prod', meanwhile: () => world.chooseContext('stage') };
 
-  test('keeps to the cluster of the beginning', async () => {
+  test('keeps using the original cluster', async () => {
     expect(await world.run(text, [], typed)).toMatchObject({ code: 0 });
     expect(world.changes).toEqual(['prod: delete node worker-1']);
   });
 
-  test('takes words of its own', async () => {
+  test('can be a command with its own arguments', async () => {
     const env = { KVORUM_KUBECTL: 'env X=1 kubectl --request-timeout=9s' };
     expect(await world.run(text, [], typed, env)).toMatchObject({ code: 0 });
     expect(world.changes).toEqual(['prod: delete node worker-1']);
   });
 
-  test('does nothing to the other cluster where the command takes no copy of the kubeconfig', async () => {
+  test('does not touch the other cluster if the command ignores the kubeconfig copy', async () => {
     world.keep('elsewhere', '#!/bin/bash\nexec kubectl "${@/--kubeconfig=*/--request-timeout=1s}"\n');
     const env = { KVORUM_KUBECTL: `bash ${world.path('elsewhere')}` };
     const asked = step('asked', { question: 'kube get namespace kube-system > /dev/null\necho yes' });
@@ -92,7 +92,7 @@ describe('kubectl, when somebody chooses another context at the prompt', () => {
   });
 });
 
-test.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('the copy of the kubeconfig is gone after %s', async (signal) => {
+test.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('the kubeconfig copy is deleted after %s', async (signal) => {
   let kept: readonly string[] = [];
   const meanwhile = (): void => {
     kept = pathsBelow(world.path('tmp')).filter((path) => path.endsWith('/kubeconfig'));
@@ -120,13 +120,13 @@ describe('after a prompt', () => {
     return world.run(script(steps), [], { after: 'Type prod', line: 'prod', meanwhile });
   };
 
-  test('what was true before is asked again', async () => {
+  test('earlier checks are repeated', async () => {
     const outcome = await run(() => world.remove('home/there'));
     expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('somebody has taken it away') });
     expect(world.find('home/done')).toBeUndefined();
   });
 
-  test('a run goes on where nothing has changed, and says each step once', async () => {
+  test('a run continues if nothing has changed, and prints each step once', async () => {
     const { code, stdout } = await run(() => undefined);
     expect(code).toBe(0);
     expect(stdout.split('\n')).toEqual([
@@ -156,14 +156,14 @@ describe('another cluster at the same addresses', () => {
     expect([world.changes, entriesOf(world.path('home/.kvorum/backups/prod'))]).toEqual([[], []]);
   });
 
-  test('an operator whose hosts never had the names of the plan can say so', async () => {
+  test("the operator can declare that the hosts never had the plan's names", async () => {
     world.knowMembers(others);
     const script = planOf(Operation.backUp(), THREE).script();
     expect((await world.run(script)).stderr).toContain('If it is the right host, set KVORUM_NAMES=differ');
     expect(await world.run(script, [], undefined, { KVORUM_NAMES: 'differ' })).toMatchObject({ code: 0, stderr: '' });
   });
 
-  test('a host without a majority knows its name from its manifest', async () => {
+  test("without quorum, a host's name is read from its manifest", async () => {
     for (const { name, address } of others) {
       world.write(address, 'etc/kubernetes/stopped/etcd.yaml', `    - etcd\n    - --name=${name}\n`);
       world.remove(`disks/${address}/etcd`);
@@ -183,7 +183,7 @@ describe('another cluster at the same addresses', () => {
     ],
     ['with a lost master', () => world.power('10.0.0.2', false)],
     ['with a new machine in the place of a lost one', () => world.remove('disks/10.0.0.2/etcd')],
-  ])('is not what a cluster is taken for %s', async (_, prepare) => {
+  ])('is not wrongly detected %s', async (_, prepare) => {
     prepare();
     const outcome = await world.run(planOf(Operation.backUp(), THREE).script());
     expect([outcome.stderr, outcome.code]).toEqual(['', 0]);
@@ -192,7 +192,7 @@ describe('another cluster at the same addresses', () => {
     ]);
   });
 
-  test('an etcd is not taken for another one because its container has a name', async () => {
+  test('an etcd is not mistaken for another one because its container has a name', async () => {
     const unit = 'ExecStart=/usr/bin/docker run --name etcd quay.io/coreos/etcd:v3.6.4\n';
     for (const address of world.addresses) world.write(address, 'etc/systemd/system/etcd.service', unit);
     expect(await world.run(planOf(Operation.backUp(), etcdShape(3, EtcdVersion.V3_6)).script())).toMatchObject({
@@ -200,7 +200,7 @@ describe('another cluster at the same addresses', () => {
     });
   });
 
-  test('status.sh says so', async () => {
+  test('status.sh reports it', async () => {
     world.knowMembers(others);
     const [, status] = scripts(THREE).find(([name]) => name === 'status.sh')!;
     expect(await world.run(status)).toMatchObject({
@@ -212,7 +212,7 @@ describe('another cluster at the same addresses', () => {
 describe('back-up', () => {
   const folders = (): readonly string[] => entriesOf(world.path('home/.kvorum/backups/prod'));
 
-  test('always makes a snapshot, and other runbooks say which one they take over', async () => {
+  test('always takes a snapshot, and other runbooks report which one they reuse', async () => {
     world.keep('home/.kvorum/backups/prod/20260301T100000Z/etcd.db', 'https://10.0.0.1:2380');
     expect((await world.run(planOf(Operation.backUp(), THREE).script())).code).toBe(0);
     expect(folders()).toHaveLength(2);
@@ -222,7 +222,7 @@ describe('back-up', () => {
   });
 });
 
-test('a host that hangs is asked for a while, and the others do the work', async () => {
+test('a hanging host is tried for a limited time, and the others do the work', async () => {
   world.keep('hangs-10.0.0.1', '');
   // Only the connection that hangs gets a short limit: the others may take as long as they need.
   const timeout = 'if [[ $* = *"ssh 10.0.0.1 "* ]]; then set -- 0.1 "${@:2}"; fi\nexec /usr/bin/timeout "$@"';
@@ -238,14 +238,14 @@ describe('a host that prints a banner at each connection', () => {
   const BANNER = 'yes, this is production\n--- be careful ---\nno: really';
   const backUp = planOf(Operation.backUp(), THREE).script();
 
-  test('is understood, and its files arrive whole', async () => {
+  test('works, and its files are transferred intact', async () => {
     world.keep('banner', BANNER);
     expect(await world.run(backUp)).toMatchObject({ code: 0, stderr: '' });
     const [name = ''] = entriesOf(world.path('home/.kvorum/backups/prod'));
     expect(world.find(`home/.kvorum/backups/prod/${name}/etcd.db`)).toBe(world.find('members'));
   });
 
-  test('lets nobody else work on it meanwhile', async () => {
+  test('is still locked against other runs', async () => {
     world.keep('banner', BANNER);
     const asks = step('asks', { question: 'echo no', commands: [{ on: 'workstation', run: 'true' }], confirm: 'prod' });
     let others: readonly (number | null)[] = [];
@@ -258,14 +258,14 @@ describe('a host that prints a banner at each connection', () => {
   });
 });
 
-test.each(['node/master-1', 'yesterday', 'no\nyes'])('the answer %j is none', async (answer) => {
+test.each(['node/master-1', 'yesterday', 'no\nyes'])('the check result %j is invalid', async (answer) => {
   const question = `printf '%s\\n' '${answer}'`;
   const commands = [{ on: 'workstation', run: 'touch "$HOME/done"' }] as const;
   expect(await world.run(script([step('asked', { question, commands, seconds: 1 })]))).toMatchObject({ code: 10 });
   expect(world.find('home/done')).toBeUndefined();
 });
 
-describe('a script speaks the language of its operator', () => {
+describe("a script uses the operator's language", () => {
   const replace = planOf(Operation.replaceMaster(), THREE).script();
   const TITLE = { en: 'Every other etcd member answers', ru: 'Все остальные участники etcd отвечают' };
   const until = ['--dead', 'master-3', '--until', 'others'];
@@ -281,7 +281,7 @@ describe('a script speaks the language of its operator', () => {
     expect([code, stdout]).toEqual([0, expect.stringContaining(`ok    others: ${title}`)]);
   });
 
-  test('also where something cannot be undone', async () => {
+  test('also for an irreversible step', async () => {
     const asks = step('asks', { question: 'echo no', commands: [{ on: 'workstation', run: 'true' }], confirm: 'prod' });
     const typed = { after: 'Чтобы продолжить, введите prod:', line: 'no' };
     const outcome = await world.run(script([asks]), [], typed, { LANG: 'ru_RU.UTF-8' });
@@ -292,13 +292,13 @@ describe('a script speaks the language of its operator', () => {
 describe('the log that a run names at its end', () => {
   const fails = (question: string): string => script([step('asked', { question, seconds: 1 })]);
 
-  test('holds what a host said to the last question', async () => {
+  test("contains a host's output from the last check", async () => {
     const { stderr } = await world.run(fails("on master-1 <<< 'echo the disk is full >&2; exit 1'"));
     expect(stderr).toContain(`Command output: ${world.path('runbook.log')}`);
     expect(world.find('runbook.log')).toContain('the disk is full');
   });
 
-  test('is not named where nobody said anything', async () => {
+  test('is not named if there was no output', async () => {
     expect((await world.run(fails('echo no'))).stderr).not.toContain('Command output');
   });
 });

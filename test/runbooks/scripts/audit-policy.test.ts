@@ -31,7 +31,7 @@ const run = (...args: readonly string[]): ReturnType<StubHosts['run']> =>
 const line = (text: string): string =>
   `2026-12-22T00:20:31.5Z stderr F E1222 run.go:72] "command failed" err="${text}"\n`;
 
-test('one that refuses its policy gets another', async () => {
+test('an API server that rejects its policy gets a new one', async () => {
   world.write('10.0.0.2', LOG, line('loading audit policy file: failed decoding file'));
   const outcome = await run('--until', 'reason');
   expect([outcome.stderr, outcome.code]).toEqual(['', 0]);

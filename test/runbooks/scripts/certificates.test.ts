@@ -41,7 +41,7 @@ function endCertificates(address: string): void {
 /** What was signed and renewed, without the restarts. */
 const made = (): readonly string[] => world.changes.filter((line) => !line.includes('systemctl')).sort();
 
-test('all masters get new certificates while nobody answers, and their kubelets do', async () => {
+test('all masters and their kubelets get new certificates while none responds', async () => {
   for (const address of THREE) {
     endCertificates(address);
     world.write(address, KUBELET, `system:node:at-${address}\nended\n`);
@@ -54,7 +54,7 @@ test('all masters get new certificates while nobody answers, and their kubelets 
   expect(world.read('10.0.0.2', KUBELET)).toBe('system:node:at-10.0.0.2\nPRIVATE KEY\n');
 });
 
-test('a master with good ones is left alone, and one without power does not keep the others waiting', async () => {
+test('a master with valid certificates is left alone, and a powered-off one does not block the others', async () => {
   endCertificates('10.0.0.1');
   world.write('10.0.0.1', KUBELET, 'system:node:master-1\n');
   world.power('10.0.0.3', false);
@@ -64,7 +64,7 @@ test('a master with good ones is left alone, and one without power does not keep
   expect(made()).toEqual(['10.0.0.1: new certificates']);
 });
 
-test('where etcd runs elsewhere, the certificate of its client is left to its own CA', async () => {
+test("with an external etcd, the client certificate is left to that etcd's CA", async () => {
   const alone = planOf(Operation.renewCertificates(), mastersAlone(3)).script();
   world.write('10.0.0.1', 'etc/kubernetes/pki/apiserver-etcd-client.crt', 'ended');
   const outcome = await world.run(alone.replace('ended renew_ended 60 ', 'ended renew_ended 1 '));
@@ -90,7 +90,7 @@ describe('renew-kubelets', () => {
     expect(world.read(WORKER.address, KUBELET)).toBe('system:node:worker-1\nPRIVATE KEY\n');
   });
 
-  test('leaves a worker alone that is not Ready for another reason, and says so', async () => {
+  test('skips and reports a worker that is not Ready for another reason', async () => {
     world.keep('nodes', 'master-1 True\nworker-1 Unknown\n');
     world.write(WORKER.address, KUBELET, 'system:node:worker-1\n');
     const { code, stdout } = await run();
@@ -98,16 +98,16 @@ describe('renew-kubelets', () => {
     expect(stdout).toContain('worker-1 is not Ready, and its kubelet certificate is valid');
   });
 
-  test('names the runbook that comes first while no API server answers', async () => {
+  test('names the runbook to run first if no API server responds', async () => {
     world.keep('no-api', '');
     expect(await run()).toMatchObject({ code: 10, stderr: expect.stringContaining('renew-certificates.sh first') });
   });
 });
 
-describe('the kubeconfig of the operator', () => {
+describe("the operator's kubeconfig", () => {
   const renew = planOf(Operation.renewCertificates(), shape);
   const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false };
-  test('comes before the first step at which a lost master ends the run', () => {
+  test('is renewed before the first step at which a lost master ends the run', () => {
     const ids = renew.steps.map(({ id }) => id);
     expect(ids.slice(0, 4)).toEqual(['kubelets', 'ended', 'kubeconfig', 'members']);
   });
@@ -117,7 +117,7 @@ describe('the kubeconfig of the operator', () => {
   const kubeconfig = (certificate: string): string =>
     `current-context: prod\n    client-certificate-data: ${Buffer.from(certificate).toString('base64')}\n`;
 
-  test('has ended with the others: he gets a new one, and is told where it is', async () => {
+  test('is replaced if it has expired too, and the new path is printed', async () => {
     world.keep('home/.kube/config', kubeconfig('ended'));
     for (const address of THREE) world.write(address, 'etc/kubernetes/admin.conf', kubeconfig('new'));
     const outcome = await world.run(script);

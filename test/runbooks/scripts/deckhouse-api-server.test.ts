@@ -35,19 +35,19 @@ test.each([
   ['E1 "command failed" err="loading audit policy file: failed decoding"', [0, 3, 4]],
   ['Error: unknown flag: --log-levl', [0, 1, 2, 4]],
   ['Error: invalid argument "x" for "--v" flag: strconv', [0, 1, 2, 3]],
-])('it starts without what it refuses: %s', async (said, kept) => {
+])('the API server is started without the flags that it rejects: %s', async (said, kept) => {
   const { code, stdout } = await run(said);
   expect([code, stdout]).toEqual([0, expect.stringContaining('Correct the Secret audit-policy')]);
   expect(left()).toEqual(kept.map((i) => FLAGS[i]));
 });
 
-test('for another reason nothing is changed', async () => {
+test('nothing is changed if the API server fails for another reason', async () => {
   const { code, stderr } = await run('F1 run.go:1] "command failed" err="context deadline exceeded"');
   expect([code, stderr]).toEqual([10, expect.stringContaining('its log shows no flag error. Last line: ')]);
   expect(left()).toEqual(FLAGS);
 });
 
-test('while another one answers, its host is left alone', async () => {
+test('the host is left alone while another API server responds', async () => {
   world.keep('answers', '10.0.0.3');
   const { code, stdout } = await run('Error: unknown flag: --log-levl');
   expect([code, stdout]).toEqual([

@@ -66,7 +66,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-test('each gets another year from its own CA, with its names and uses; what is valid stays', async () => {
+test('each certificate is renewed for a year by its CA, with its names and usages; valid ones stay', async () => {
   const server = ['subjectAltName=DNS:kubernetes,IP:10.0.0.1', 'extendedKeyUsage=serverAuth'];
   const made = [
     ['apiserver.crt', 'ca', '/CN=kube-apiserver', server],
@@ -117,7 +117,7 @@ test('each gets another year from its own CA, with its names and uses; what is v
   expect(made.map(([path]) => read(`${PKI}/${path}`))).toEqual(files);
 });
 
-test('without the key of its CA a certificate stays, and the operator hears what is missing', async () => {
+test('without its CA key a certificate is not renewed, and the missing key is reported', async () => {
   make(`${PKI}/apiserver.crt`, '/CN=kube-apiserver', ['extendedKeyUsage=serverAuth'], 'ca');
   const old = read(`${PKI}/apiserver.crt`);
   world.remove(`disks/${AT}/${PKI}/ca.key`);

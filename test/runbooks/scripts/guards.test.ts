@@ -203,7 +203,7 @@ describe('restore-cluster', () => {
       world.override('uname', '-n) echo "master-${ADDRESS##*.}" ;;');
     });
 
-    it('does not begin, because the current state of dhctl would be lost', async () => {
+    it('does not begin, because the current dhctl state would be lost', async () => {
       expectStopped(await begin(args()), 'the current machines are unknown');
     });
 
@@ -230,7 +230,7 @@ describe('recover-quorum', () => {
     expectStopped(await begin(), 'may have the newest data');
   });
 
-  it('takes the survivor that the operator names', async () => {
+  it('uses the survivor that the operator names', async () => {
     stopEtcd('10.0.0.2', '10.0.0.3');
     const result = await begin(['--survivor', 'master-1'], 'prod');
     expectPassed(result);
@@ -269,7 +269,7 @@ describe('replace-master', () => {
     expect(world.read('10.0.0.3', DATA)).toBe('data');
   });
 
-  it('goes on if kubectl uses this cluster', async () => expectPassed(await step('kubectl')(DEAD)));
+  it('continues if kubectl uses this cluster', async () => expectPassed(await step('kubectl')(DEAD)));
 
   it('stops if kubectl uses another cluster', async () => {
     world.chooseContext('stage');

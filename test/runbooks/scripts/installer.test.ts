@@ -43,7 +43,7 @@ async function printed(plan: Plan, ssh: string): Promise<readonly string[]> {
   return stdout.replace(world.path('home'), '~').trim().split('\n');
 }
 
-test('they name the running release, and the masters that work and stay, in order', async () => {
+test('the installer commands name the running release and the remaining working masters, in order', async () => {
   expect(await printed(toThree(), 'ssh')).toEqual([
     'docker run --pull=always -it -v ~/.ssh/my\\ key:/tmp/key:ro registry.deckhouse.io/deckhouse/se-plus/install:v1.76.3 bash',
     'dhctl converge --ssh-agent-private-keys=/tmp/key --ssh-user=ubuntu --ssh-host=10.0.0.1 --ssh-host=10.0.0.3',
@@ -62,13 +62,13 @@ test.each([
   expect((await printed(toThree(), `ssh -J ${bastion}`))[1]).toContain(flags);
 });
 
-test('another command than ssh is not asked for its settings', async () => {
+test('a command other than ssh is not queried for its settings', async () => {
   const lines = await printed(toThree(), world.path('programs/ssh'));
   expect(lines).toEqual([expect.stringContaining('-v KEY_FILE:'), expect.stringContaining('--ssh-user=USER ')]);
   expect(world.isAsked).toBe(false);
 });
 
-test('what the API does not say is left in capitals', async () => {
+test('values that the API does not provide stay as uppercase placeholders', async () => {
   world.keep('no-api', '');
   expect(await printed(toThree(), 'ssh')).toEqual([
     expect.stringContaining('/EDITION/install:VERSION '),

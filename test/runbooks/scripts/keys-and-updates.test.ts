@@ -55,7 +55,7 @@ describe('rotate-encryption-key', () => {
     kubectl('echo "$ADDRESS: Secrets" >> "$LAB/changes"');
   });
 
-  it('drops the old key only after every Secret was written again, and goes on where it has stopped', async () => {
+  it('drops the old key only after every Secret is rewritten, and resumes where it stopped', async () => {
     kubectl('exit 1');
     expect((await run()).code).toBe(20);
     expect(world.changes).toEqual([...onAll('key1 key2'), ...onAll('key2 key1')]);

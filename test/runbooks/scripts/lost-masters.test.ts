@@ -16,24 +16,24 @@ afterEach(() => world.end());
 const until = (step: string, ...args: readonly string[]): ReturnType<StubHosts['run']> =>
   world.run(script, ['--dead', 'master-4', ...args, '--until', step]);
 
-test('a second one that is not named stops the replacement, and the operator hears how to name it', async () => {
+test('a second, unnamed lost master stops the replacement, and the message explains how to name it', async () => {
   const hint =
     'the member at 10.0.0.5 does not answer. If its master is lost permanently, too, add --lost with its name';
   expect(await until('others')).toMatchObject({ code: 10, stderr: expect.stringContaining(hint) });
 });
 
-test('with both names it begins', async () => {
+test('the replacement begins once both lost masters are named', async () => {
   expect(await until('backup', '--lost', 'master-5')).toMatchObject({ code: 0, stderr: '' });
 });
 
 test.each([
   ['master-4', '--lost: master-4 is in --dead already'],
   ['master-5,master-9', '--lost: master-9 is not one of master-1 master-2'],
-])('--lost %s is refused', async (lost, reason) => {
+])('--lost %s is rejected', async (lost, reason) => {
   expect(await until('others', '--lost', lost)).toMatchObject({ code: 10, stderr: expect.stringContaining(reason) });
 });
 
-test('one that works is not taken out of etcd', async () => {
+test('a working master is not removed from etcd', async () => {
   world.power('10.0.0.5', true);
   const outcome = await world.run(script.replace(' 120 "$lost"', ' 1 "$lost"'), [
     ...['--dead', 'master-4', '--lost', 'master-5', '--until', 'remove-others'],
@@ -52,6 +52,6 @@ test.each([
   expect(Plan.isRefusal(plan)).toBe(isRefused);
 });
 
-test('of three masters, none may be lost beside another one', () => {
+test('with three masters, no second one may be lost', () => {
   expect(planOf(Operation.replaceMaster(), kubeadmShape(3)).script()).not.toContain('--lost');
 });

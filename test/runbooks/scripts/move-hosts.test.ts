@@ -72,7 +72,7 @@ async function makeAnew({ name, from, to: address }: typeof MASTER): Promise<voi
 const BOTH = ['drain master-2', 'remove a1', 'delete master-2', 'join master-2'];
 const OF_WORKER = ['drain worker-1', 'delete worker-1', 'join worker-1'];
 
-test('one at a time, and those that stay learn the new addresses', async () => {
+test('hosts move one at a time, and the remaining ones get the new addresses', async () => {
   const [outcome] = await Promise.all([world.run(script), makeAnew(MASTER), makeAnew(WORKER)]);
   expect([outcome.stderr, outcome.code]).toEqual(['', 0]);
   expect(world.read(WORKER.to, 'etc/kvorum/discovery.conf')).toContain('token: abcdef.0123456789abcdef');
@@ -86,7 +86,7 @@ test('one at a time, and those that stay learn the new addresses', async () => {
   expect([again.stderr, again.code, world.changes]).toEqual(['', 0, [...BOTH, restart, ...OF_WORKER]]);
 });
 
-test('a run that has ended halfway goes on', async () => {
+test('an interrupted run resumes', async () => {
   expect(await world.run(script, ['--until', 'remove-master-2'])).toMatchObject({ code: 0, stderr: '' });
   expect(world.changes).toEqual(BOTH.slice(0, 2));
   const until = ['--until', 'works-master-2'];
@@ -94,11 +94,11 @@ test('a run that has ended halfway goes on', async () => {
   expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, BOTH]);
 });
 
-test('the operator hears what to type', () => {
+test('the script prints the command to run', () => {
   expect(script).toContain('../apply.sh --replace master-2');
 });
 
-test('nobody leaves while a master does not answer', async () => {
+test('no host leaves while a master does not respond', async () => {
   world.power('10.0.0.3', false);
   const outcome = await world.run(script);
   expect([outcome.code, world.changes]).toEqual([10, []]);

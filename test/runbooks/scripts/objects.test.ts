@@ -13,7 +13,7 @@ let world: StubHosts;
 beforeEach(() => (world = new StubHosts(hosts(3))));
 afterEach(() => world.end());
 
-test('the API server of the snapshot gives nobody more rights than the cluster does', () => {
+test("the snapshot's API server grants no more permissions than the cluster does", () => {
   const [started = '', ...others] = script.match(/^.*unit=kvorum-objects-api[^]*?[^\\]$/gm) ?? [];
   expect(others).toEqual([]);
   expect(started).toContain('--authorization-mode=RBAC');
@@ -38,7 +38,7 @@ test.each([
   expect(names).toEqual(created.map((name) => `secret/${name}`));
 });
 
-test('without a majority it changes nothing, and says so by its exit code', async () => {
+test('without quorum the script changes nothing, and reports that in its exit code', async () => {
   for (const address of world.addresses) world.power(address, false);
   world.keep(`${BACKUPS}/etcd.db`, 'data');
   const outcome = await world.run(script, ['--snapshot', world.path(`${BACKUPS}/etcd.db`), '--kind', 'secrets']);

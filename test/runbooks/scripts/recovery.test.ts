@@ -19,26 +19,26 @@ afterEach(() => world.end());
 const answerAt = (meanwhile: () => void): ReturnType<StubHosts['run']> =>
   world.run(script, TO_THE_FENCE, { after: 'Type prod', line: 'prod', meanwhile });
 
-test('a majority that stays lost is given up', async () => {
+test('the recovery continues if quorum is still lost', async () => {
   const outcome = await answerAt(() => undefined);
   expect(outcome.code).toBe(0);
   expect(outcome.stdout).toContain('ok    lost: Quorum is still lost\nok    fence:');
 });
 
-test('a majority that comes back at the prompt is left alone', async () => {
+test('nothing is changed if quorum returns during the prompt', async () => {
   const outcome = await answerAt(() => ['10.0.0.2', '10.0.0.3'].forEach((address) => world.power(address, true)));
   expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('etcd has quorum again') });
   expect([world.changes, world.read('10.0.0.1', 'var/lib/kvorum/recovery')]).toEqual([[], undefined]);
 });
 
-test('so is everything when a master comes back that had to have no power', async () => {
+test('nothing is changed if a master that had to stay powered off comes back', async () => {
   world.remove('disks/10.0.0.2/etcd');
   const outcome = await answerAt(() => world.power('10.0.0.2', true));
   expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('it is reachable again') });
   expect(world.changes).toEqual([]);
 });
 
-describe('masters that nobody hears because of their certificates', () => {
+describe('masters that are unreachable because of their certificates', () => {
   const ended = (): void => {
     world.addCertificates();
     for (const address of world.addresses) {
@@ -58,7 +58,7 @@ describe('masters that nobody hears because of their certificates', () => {
     expect(world.changes).toEqual([]);
   });
 
-  test('get new ones from the runbook that is named, and etcd answers again', async () => {
+  test('get new ones from the suggested runbook, and etcd responds again', async () => {
     ended();
     const renewal = planOf(Operation.renewCertificates(), kubeadmShape(3)).script();
     const renewed = (): readonly string[] => world.changes.filter((line) => line.includes('certificates')).sort();
@@ -69,7 +69,7 @@ describe('masters that nobody hears because of their certificates', () => {
     expect(renewed()).toHaveLength(3);
   });
 
-  test('are told from a lost majority with good ones', async () => {
+  test('are distinguished from lost quorum with valid certificates', async () => {
     world.write('10.0.0.1', PEER, 'good');
     expect((await answerAt(() => undefined)).code).toBe(0);
   });
@@ -80,7 +80,7 @@ describe('replace-master', () => {
   const DEAD = ['--dead', 'master-3'];
   const NOTHING = 'master-3 works: there is nothing to replace.\n';
 
-  test('leaves a master alone that works', async () => {
+  test('leaves a working master alone', async () => {
     world.power('10.0.0.2', true);
     world.power('10.0.0.3', true);
     expect(await world.run(replace, DEAD)).toMatchObject({ code: 0, stdout: NOTHING, stderr: '' });
@@ -90,7 +90,7 @@ describe('replace-master', () => {
   test.each([
     ['has not ended', '', false],
     ['has ended', 'END 0123\n', true],
-  ])('goes on with the new machine when an earlier run %s', async (_, end, isLeft) => {
+  ])('continues with the new machine when an earlier run %s', async (_, end, isLeft) => {
     world.power('10.0.0.2', true);
     world.power('10.0.0.3', true);
     world.keep(
@@ -101,7 +101,7 @@ describe('replace-master', () => {
     expect(stdout === NOTHING).toBe(isLeft);
   });
 
-  test('names the newer kubeconfig where that of the operator has ended', async () => {
+  test("names the newer kubeconfig if the operator's has expired", async () => {
     world.power('10.0.0.2', true);
     world.keep('home/.kvorum/prod.conf', 'current-context: prod\n');
     world.keep(
@@ -117,7 +117,7 @@ describe('replace-master', () => {
     );
   });
 
-  test('does not go on with a disk that has failed', async () => {
+  test('does not continue with a failed disk', async () => {
     world.power('10.0.0.2', true);
     world.write('10.0.0.3', 'var/lib/etcd/.read-only');
     world.remove('disks/10.0.0.3/etcd');
@@ -128,7 +128,7 @@ describe('replace-master', () => {
     );
   });
 
-  test('asks which cluster kubectl talks to before the member is gone', async () => {
+  test('checks which cluster kubectl uses before removing the member', async () => {
     world.power('10.0.0.2', true);
     world.chooseContext('stage');
     const { stdout } = await world.run(replace, [...DEAD, '--check']);

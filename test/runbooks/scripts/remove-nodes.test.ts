@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-test('its Pods leave first, and a second run changes nothing', async () => {
+test('a node is drained first, and a second run changes nothing', async () => {
   const done = ['drain worker-1', `${AT}: kubeadm reset --force`, 'delete worker-1'];
   expect(await world.run(script)).toMatchObject({ code: 0, stderr: '' });
   expect(world.changes).toEqual(done);
@@ -30,7 +30,7 @@ test('its Pods leave first, and a second run changes nothing', async () => {
   expect(world.changes).toEqual(done);
 });
 
-test('one that never comes back has left as soon as its node is deleted', async () => {
+test('a permanently lost host counts as removed once its node is deleted', async () => {
   world.power(AT, false);
   expect(await world.run(script)).toMatchObject({ code: 10 });
   expect(world.changes).toEqual([]);

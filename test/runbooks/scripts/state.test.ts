@@ -17,8 +17,8 @@ let world: StubHosts;
 beforeEach(() => (world = new StubHosts(hosts(3))));
 afterEach(() => world.end());
 
-describe('on a host', () => {
-  test('that of the release before is opened, and gets a number', async () => {
+describe('the state on a host', () => {
+  test('from the previous release is read, and gets a format number', async () => {
     world.write('10.0.0.1', 'var/lib/kvorum/member');
     expect((await world.run(plan.script())).code).toBe(0);
     expect(world.addresses.map((address) => world.read(address, FORMAT))).toEqual(Array(3).fill('format 1\n'));
@@ -29,7 +29,7 @@ describe('on a host', () => {
   test.each([
     ['back-up', plan.script()],
     ['recover-quorum', planOf(Operation.recoverQuorum(), kubeadmShape(3)).script()],
-  ])('%s leaves that of a newer script as it is', async (_, script) => {
+  ])("%s leaves a newer script's state unchanged", async (_, script) => {
     const before = { [FORMAT]: 'format 2\n', [MARK]: 'some other form' };
     for (const [path, text] of Object.entries(before)) world.write('10.0.0.2', path, text);
     expect(await world.run(script)).toMatchObject(newer('/var/lib/kvorum'));
@@ -38,7 +38,7 @@ describe('on a host', () => {
   });
 });
 
-test('a recovery that the release before has begun goes on with the same data', async () => {
+test('a recovery that the previous release began continues with the same data', async () => {
   for (const address of ['10.0.0.2', '10.0.0.3']) world.power(address, false);
   world.remove('disks/10.0.0.1/etcd');
   world.write('10.0.0.1', MARK, 'recovery-5\n');
@@ -53,14 +53,14 @@ describe('a journal', () => {
   const LINES = ['2026-03-01T10:00:00Z back-up 0123456789abcdef', '2026-03-01T10:00:01Z begins backup', ''].join('\n');
   const end = `\nEND ${plan.hash}\n`;
 
-  test('begins with its format, and ends with the digest of the plan', async () => {
+  test("begins with its format, and ends with the plan's digest", async () => {
     const { stdout } = await world.run(plan.script());
     expect(stdout).not.toContain('earlier run');
     const journal = world.find('runbook.journal')!;
     expect([journal.startsWith('format 1\n'), journal.endsWith(end)]).toEqual([true, true]);
   });
 
-  test('of the release before goes on, and the operator hears of the run that has not ended', async () => {
+  test('from the previous release is continued, and the unfinished run is reported', async () => {
     world.keep('runbook.journal', LINES);
     const { code, stdout } = await world.run(plan.script());
     expect(code).toBe(0);
@@ -69,7 +69,7 @@ describe('a journal', () => {
     expect([journal.startsWith(LINES), journal.endsWith(end)]).toEqual([true, true]);
   });
 
-  test('of a newer script is left as it is', async () => {
+  test('from a newer script is left unchanged', async () => {
     world.keep('runbook.journal', `format 2\n${LINES}`);
     expect(await world.run(plan.script())).toMatchObject(newer('runbook.journal'));
     expect(world.find('runbook.journal')).toBe(`format 2\n${LINES}`);
@@ -92,7 +92,7 @@ describe('a backup', () => {
     expect((await restore()).code).toBe(code);
   });
 
-  test('does not land inside of one of the same second', async () => {
+  test('is not written into another backup from the same second', async () => {
     // Each look at the clock finds it one second later.
     const date = 'echo >> "$LAB/looks"; printf "20260301T1000%02dZ\\n" "$(wc -l < "$LAB/looks")"';
     world.keep(
@@ -114,7 +114,7 @@ describe('the addresses of masters in a cloud', () => {
   const lines = hosts(3).map(({ name, address }) => `${name} ${address}\n`);
   const check = (): ReturnType<StubHosts['run']> => world.run(planOf(Operation.backUp(), shape).script(), ['--check']);
 
-  test('are found in a file of the release before while the API is silent', async () => {
+  test("are read from the previous release's file while the API is down", async () => {
     world.keep(KEPT, lines.join(''));
     world.keep('no-api', '');
     expect(await check()).toMatchObject({
@@ -123,14 +123,14 @@ describe('the addresses of masters in a cloud', () => {
     });
   });
 
-  test('get a number when the API answers', async () => {
+  test('get a format number when the API responds', async () => {
     world.keep(KEPT, lines.join(''));
     world.keep('nodes', lines.join(''));
     expect((await check()).code).toBe(0);
     expect(world.find(KEPT)).toBe(`format 1\n${lines.join('')}`);
   });
 
-  test('of a newer script are neither used nor overwritten', async () => {
+  test('from a newer script are neither used nor overwritten', async () => {
     world.keep(KEPT, `format 2\n${lines.join('')}`);
     world.keep('nodes', lines.join(''));
     expect((await check()).code).toBe(0);

@@ -20,7 +20,7 @@ const inImage = (image: string, version: string): void =>
     0o755,
   );
 
-test('those of the image are taken where the container is gone', async () => {
+test('the tools are taken from the image if the container is gone', async () => {
   world.remove('programs/etcdutl');
   inImage('1', '3.5.21');
   inImage('2', '3.6.4');
@@ -29,13 +29,13 @@ test('those of the image are taken where the container is gone', async () => {
   expect(world.read('10.0.0.1', FOUND)).toContain('3.6.4');
 });
 
-test('one of an earlier etcd is replaced', async () => {
+test('a tool from an earlier etcd version is replaced', async () => {
   world.keep(`disks/10.0.0.1/${FOUND}`, '#!/bin/sh\necho etcdutl version: 3.5.21\n', 0o755);
   expect(await world.run(backUp, UNTIL_TOOLS)).toMatchObject({ code: 0 });
   expect(world.read('10.0.0.1', FOUND)).toBeUndefined();
 });
 
-test('one that somebody has put there is kept while another program is looked for', async () => {
+test('a manually installed tool is kept while another one is looked up', async () => {
   const text = '#!/bin/sh\necho etcdutl version: 3.6.9\n';
   world.keep(`disks/10.0.0.1/${FOUND}`, text, 0o755);
   world.keep('disks/10.0.0.1/var/lib/kvorum/bin/etcdctl', '#!/bin/sh\necho etcdctl version: 3.5.21\n', 0o755);
@@ -43,20 +43,20 @@ test('one that somebody has put there is kept while another program is looked fo
   expect(world.read('10.0.0.1', FOUND)).toBe(text);
 });
 
-test('without any, the operator hears which one is missing', async () => {
+test('if a tool cannot be found, the message names it', async () => {
   world.remove('programs/etcdutl');
   inImage('1', '3.5.21');
   const stderr = expect.stringContaining('etcdutl is missing. Copy it from etcd 3.6 to') as string;
   expect(await world.run(backUp, UNTIL_TOOLS)).toMatchObject({ code: 10, stderr });
 });
 
-describe('etcdctl of etcd 3.5', () => {
+describe('etcdctl 3.5', () => {
   const shape = ClusterShape.kubeadm({
     ...{ name: 'prod', kubernetes: '1.33', etcd: EtcdVersion.V3_5, endpoint: 'api.example.org:6443' },
     masters: hosts(3),
   });
 
-  test('restores where the image has no etcdutl', async () => {
+  test('is used to restore if the image has no etcdutl', async () => {
     world.remove('programs/etcdutl');
     world.override(
       'etcdctl',

@@ -28,7 +28,7 @@ function type(...blocks: readonly string[]): string {
   return stdout + stderr;
 }
 
-describe('a backup by hand', () => {
+describe('a manual backup', () => {
   const blocks = blocksOf(planOf(Operation.backUp(), kubeadmShape(3)).markdown());
   const ofWorkstation = blocks.find((block) => block.startsWith('umask 077\ncluster='))!;
   const compare = blocks.find((block) => block.includes('does not match the original'))!;
@@ -38,7 +38,7 @@ describe('a backup by hand', () => {
     for (const name of ['etcd.db', 'kubernetes.tar']) writeFileSync(join(backups(), 'new', name), name);
   };
 
-  test('a torn copy does not become the newest good one', () => {
+  test('a truncated copy does not become the newest good backup', () => {
     copied();
     const said = type(ofWorkstation, "sums='1 2 etcd.db'", compare);
     expect(said).toContain('the checksum of the copy does not match the original');
@@ -46,7 +46,7 @@ describe('a backup by hand', () => {
     expect(readdirSync(backups())).toEqual(['new']);
   });
 
-  test('a whole one does', () => {
+  test('an intact copy becomes the newest good backup', () => {
     copied();
     type(ofWorkstation, 'sums=$(cd "$backups/new" && cksum etcd.db kubernetes.tar)', compare);
     const [made = '', ...others] = readdirSync(backups());
@@ -54,14 +54,14 @@ describe('a backup by hand', () => {
     expect(readFileSync(join(backups(), made, 'format'), 'utf8')).toMatch(/^format \d+\n$/);
   });
 
-  test('nothing runs where a variable is missing', () => {
+  test('nothing runs if a variable is missing', () => {
     copied();
     expect(type(ofWorkstation, compare)).toContain('sums: unbound variable');
     expect(readdirSync(backups())).toEqual(['new']);
   });
 });
 
-test('a block that gives up leaves the session open, and does not go on', () => {
+test('a failing block stops, and leaves the session open', () => {
   const [tools = ''] = blocksOf(planOf(Operation.backUp(), kubeadmShape(3)).markdown()).filter((block) =>
     block.includes('to /opt/bin'),
   );

@@ -37,7 +37,7 @@ const off = (...addresses: readonly string[]): void => addresses.forEach((addres
 const stopEtcd = (...addresses: readonly string[]): void =>
   addresses.forEach((address) => world.stop(address, 'etcd', 'kube-apiserver'));
 
-describe('of a host that does not answer', () => {
+describe('for a host that does not respond', () => {
   test.each<Case>([
     [
       'it says what ssh has said: the machine may work',
@@ -92,7 +92,7 @@ describe('of a host that does not answer', () => {
   ])('%s', says);
 });
 
-describe('without a majority', () => {
+describe('without quorum', () => {
   test.each<Case>([
     [
       'it names one runbook for all lost masters',
@@ -167,7 +167,7 @@ describe('without a majority', () => {
   ])('%s', says);
 });
 
-describe('of an etcd that does not run', () => {
+describe('for an etcd that is not running', () => {
   test.each<Case>([
     [
       'it says its last words, and names the runbook',
@@ -245,7 +245,7 @@ describe('of an etcd that does not run', () => {
   ])('%s', says);
 });
 
-describe('of an etcd that runs', () => {
+describe('for a running etcd', () => {
   const grow = (bytes: string): void => world.keep('fields', `"DBSize" : ${bytes}\n"DBSizeQuota" : 2147483648\n`);
   test.each<Case>([
     [
@@ -363,7 +363,7 @@ describe('of an etcd that runs', () => {
   ])('%s', says);
 });
 
-describe('of the clock of a single master', () => {
+describe("for a single master's clock", () => {
   test.each<Case>([
     [
       'it says nothing: that of this machine may be the wrong one',
@@ -440,7 +440,7 @@ describe('Deckhouse', () => {
     ],
   ])('%s', says);
 
-  test('does not know where its masters are while its API is silent', async () => {
+  test('cannot locate its masters while its API is down', async () => {
     world = new StatusHosts(deckhouseShape(3, { machines: 'cloud' }));
     world.keep('no-api', '');
     const { code, stdout } = await world.look();

@@ -115,7 +115,7 @@ test.each<Case>([
   await world.expectVerdict(4, [finding]);
 });
 
-test('a worker that is Ready is not asked', async () => {
+test('a Ready worker is not contacted', async () => {
   world = new StatusHosts(kubeadm);
   world.showNodes([...kubeadm.masters.map(({ name }) => ({ name })), { name: WORKER.name, isMaster: false }]);
   await world.expectVerdict(0, []);

@@ -28,7 +28,7 @@ async function says(_: string, change: () => void, code: number, findings: reado
   await world.expectVerdict(code, findings);
 }
 
-describe('of the whole it says', () => {
+describe('for the whole cluster it reports', () => {
   test.each<Case>([
     ['nothing, when all is as planned', () => undefined, 0, []],
     [
@@ -93,7 +93,7 @@ describe('of the whole it says', () => {
   ])('%s', says);
 });
 
-test('it says so when nothing is wrong, and only then', async () => {
+test('it reports that nothing is wrong only if that is true', async () => {
   const sentence = 'No problems found.';
   expect((await world.look()).stdout).toContain(sentence);
   world.stop('10.0.0.2', 'kube-scheduler');
@@ -120,14 +120,14 @@ describe('the command that frees a full disk', () => {
     },
   );
 
-  test('leaves the log of etcd alone where it has a folder of its own', async () => {
+  test('leaves the etcd log alone if it has its own folder', async () => {
     world.write('10.0.0.2', `${DATA}/wal/0.wal`, 'x'.repeat(9_000_000));
     world.write('10.0.0.2', `${DATA}/old.db`, 'x'.repeat(3_000_000));
     await typeFirstCommand();
     expect(entriesOf(world.path(`disks/10.0.0.2/${DATA}`))).toEqual(['member', 'wal']);
   });
 
-  test('does not name data that were moved away while etcd has no others', async () => {
+  test('does not list moved-away data if etcd has no other data', async () => {
     world.write('10.0.0.2', 'free', '12');
     world.write('10.0.0.2', `${DATA}/member/snap/db`, 'data');
     world.write('10.0.0.2', `${DATA}/replaced-1/member/snap/db`, 'x'.repeat(3_000_000));
@@ -137,7 +137,7 @@ describe('the command that frees a full disk', () => {
   });
 });
 
-describe('of a host it says', () => {
+describe('for a host it reports', () => {
   const COPY = `/${MANIFESTS}/etcd.yaml.bak`;
   test.each<Case>([
     [
@@ -241,14 +241,14 @@ describe('of a host it says', () => {
   ])('%s', says);
 });
 
-test('where the clock of this machine is wrong, too, the time comes from either master that has it right', async () => {
+test("if this machine's clock is wrong too, the time comes from either master with a correct clock", async () => {
   for (const address of world.addresses.slice(1)) world.write(address, 'clock', '-3600');
   const { code, stdout } = await world.look();
   const line = /^! master-1: its clock is 3.* ssh 10\.0\.0\.1 "date -s @\$\(ssh 10\.0\.0\.[23] 'date \+%s'\)"$/;
   expect([code, stdout.match(/^!.*/gm)]).toEqual([4, [expect.stringMatching(line)]]);
 });
 
-describe('of certificates it says', () => {
+describe('for certificates it reports', () => {
   const inside = (text: string): string => `    client-certificate-data: ${Buffer.from(text).toString('base64')}\n`;
   const ENDED = 'ends 2020-01-01 12:30 UTC\n';
   test.each<Case>([
@@ -316,7 +316,7 @@ function units(name: string, state: string, part: string, restarts: number): str
   ].join('\n');
 }
 
-describe('of programs it says', () => {
+describe('for binaries it reports', () => {
   const HAPROXY = [
     '[NOTICE]   (71) : haproxy version is 2.6.12',
     "[ALERT]    (71) : config : parsing [/etc/haproxy/haproxy.cfg:27] : unknown keyword 'leastcon'",
@@ -452,7 +452,7 @@ describe('of programs it says', () => {
   ])('%s', says);
 });
 
-describe('of the virtual address it says', () => {
+describe('for the virtual address it reports', () => {
   test.each<Case>([
     [
       'that nobody has it',
@@ -478,7 +478,7 @@ describe('of the virtual address it says', () => {
   ])('%s', says);
 });
 
-describe('of nodes it says', () => {
+describe('for nodes it reports', () => {
   const [first, second, third] = SHAPE.masters.map(({ name }): StubNode => ({ name })) as [
     StubNode,
     StubNode,
@@ -525,14 +525,14 @@ describe('of nodes it says', () => {
   ])('%s', says);
 });
 
-describe('after recover-quorum it says', () => {
+describe('after recover-quorum it reports', () => {
   const only = (master: number): string =>
     `a${master}, started, master-${master}, https://10.0.0.${master}:2380, https://10.0.0.${master}:2379, false\n`;
 
   const KEEP_OFF =
     /^! master-2: etcd has continued without this master\. .* keep it powered off .* \.\/replace-master\.sh --dead master-2$/m;
 
-  test('that masters which were given up stay off', async () => {
+  test('that abandoned masters must stay off', async () => {
     world.keep('members', only(1));
     for (const address of ['10.0.0.2', '10.0.0.3']) world.power(address, false);
     const { stdout } = await world.look();
@@ -541,7 +541,7 @@ describe('after recover-quorum it says', () => {
     expect(stdout).not.toContain('power it on');
   });
 
-  test('that one with power has to be switched off, too', async () => {
+  test('that one that is still powered on must be switched off, too', async () => {
     world.keep('members', only(1));
     world.keep('members-10.0.0.2', only(2) + only(3));
     world.power('10.0.0.3', false);
@@ -555,7 +555,7 @@ describe('after recover-quorum it says', () => {
     expect(first).toContain('split brain: master-1 and master-2 belong to different etcd clusters');
   });
 
-  test('nothing of that while a master is only off', async () => {
+  test('none of that while a master is merely off', async () => {
     world.power('10.0.0.3', false);
     expect((await world.look()).stdout).toContain('master-3 does not answer: ');
     expect((await world.look()).stdout).toContain('power it on and it will recover');
