@@ -133,7 +133,7 @@ describe('KV3102: more than 7 masters', () => {
     expect(acknowledged(app, 'KV3102')).toEqual([]);
   });
 
-  it('are not reported for 7 or fewer', () => {
+  it('are not reported below that limit', () => {
     expect(said('KV3102', (one) => masters(one, { count: 6 }))).toEqual([]);
   });
 });

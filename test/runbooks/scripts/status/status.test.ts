@@ -316,7 +316,7 @@ function units(name: string, state: string, part: string, restarts: number): str
   ].join('\n');
 }
 
-describe('for binaries it reports', () => {
+describe('for components it reports', () => {
   const HAPROXY = [
     '[NOTICE]   (71) : haproxy version is 2.6.12',
     "[ALERT]    (71) : config : parsing [/etc/haproxy/haproxy.cfg:27] : unknown keyword 'leastcon'",
