@@ -126,7 +126,7 @@ const { anything } = fc.letrec((tie) => ({
   object: fc.dictionary(fc.constantFrom(...KEYS), tie('anything'), { maxKeys: 6 }),
 }));
 
-describe('bad input is an error of the library, never a crash', () => {
+describe('bad input gives a library error, never a crash', () => {
   // Thousands of errors: to find the lines of their stacks took a third of the time.
   const limit = Error.stackTraceLimit;
   beforeAll(() => {
@@ -146,7 +146,7 @@ describe('bad input is an error of the library, never a crash', () => {
     );
   });
 
-  it('is given to every part of the module', () => {
+  it('is tested for every part of the module', () => {
     const parts = Object.entries(exported)
       .filter(([, value]) => typeof (value as { prototype?: { bind?: unknown } }).prototype?.bind === 'function')
       .map(([name]) => name);

@@ -148,7 +148,7 @@ it("unpacks the archive of the host's architecture next to other files", async (
   expect(requests).toEqual(['/amd64.tgz', '/arm64.tgz']);
 });
 
-it('merges an extension until it is merged', async () => {
+it('fails for an extension until it is merged', async () => {
   const line = `extension any ${at('opt/tool.raw')} ${base}/tool ${sha256('one')}`;
   await download([line]);
   expect(await download([line])).toMatchObject({

@@ -35,7 +35,7 @@ function list<T>(make: (i: number) => T, count = MANY): readonly T[] {
   return Array.from({ length: count }, (_, i) => make(i));
 }
 
-describe('a bad text', () => {
+describe('bad source text', () => {
   const deep = 100_000;
   it.each<readonly [string, string]>([
     ['brackets that stay open', `x: ${'['.repeat(deep)}`],
@@ -68,7 +68,7 @@ describe('a bad text', () => {
     ['a bomb of aliases that nobody reads', `${bomb(14)}`],
     ['many digits behind the point', `passwd: {users: [{name: a, uid: 1.${'1'.repeat(1_000_000)}}]}`],
     ['many cut numbers', `passwd: {users: [${list((i) => `{name: a${i}, uid: 1.5}`).join(', ')}]}`],
-  ])('that is odd, and can be read: %s', (_, text) => {
+  ])('that is unusual but readable: %s', (_, text) => {
     expect(ends(HEAD + text)).toBe(true);
   });
 
@@ -140,7 +140,7 @@ function bomb(steps: number): string {
   return `x:\n - &a0 [1, 1, 1, 1, 1, 1, 1, 1, 1]\n${lists.join('')}`;
 }
 
-describe('a ready config', () => {
+describe('a prebuilt config', () => {
   const head = '{"ignition":{"version":"3.4.0"}';
   it.each<readonly [string, string, boolean]>([
     ['brackets that stay open', `${head},"x":${'['.repeat(100_000)}`, false],
@@ -156,7 +156,7 @@ describe('a ready config', () => {
   });
 });
 
-describe('a config of many entries', () => {
+describe('a config with many entries', () => {
   const entries = (storage: object, systemd: object = {}): readonly string[] => {
     const config = { ignition: { version: '3.4.0' }, storage, systemd };
     return soon(() => Ignition.validate(config)).report.entries.map(({ message }) => message);
@@ -184,7 +184,7 @@ describe('a config of many entries', () => {
     expect(entries({ links: hard, directories: list(() => ({ path: '/b' })) }).length).toBeGreaterThan(2 * MANY);
   });
 
-  it('has more duplicates than a call has room for arguments', () => {
+  it('has more duplicates than the argument limit of a call', () => {
     const files = list(() => ({ path: '/a' }), 150_000);
     expect(entries({ files }).length).toBe(149_999);
     const { report } = soon(() => transpile({ variant: 'fcos', version: '1.5.0', storage: { files } }));

@@ -46,13 +46,13 @@ describe('MachineConfig', () => {
     );
   });
 
-  it('takes another host name and folder', () => {
+  it('accepts another host name and folder', () => {
     const machine = machineWith([new Hostname()], { host: 'm1.lab.example.org', folder: 'lab/m1' });
     expect(Object.keys(filesOf(machine))).toContain('lab/m1/m1.lab.example.org.bu');
     expect(textOf(machine.toButane(), '/etc/hostname')).toBe('m1.lab.example.org\n');
   });
 
-  it('writes Butane for people: keys in the order of its documentation, modes in octal', () => {
+  it('writes readable Butane: keys in documentation order, modes in octal', () => {
     const machine = machineWith();
     machine.addUser({ name: 'core', sshAuthorizedKeys: [KEY] });
     machine.addFile({ mode: 0o600, contents: 'hello\n', path: '/etc/motd', user: 'core', group: 0 });
@@ -87,7 +87,7 @@ describe('MachineConfig', () => {
     expect(make()).toEqual(make());
   });
 
-  it('refuses props that cannot be', () => {
+  it('rejects invalid props', () => {
     const make = (props: object, id = 'master01') =>
       refusals(() => new MachineConfig(ClusterApp.forTesting(), id, props as MachineConfigProps));
     expect(make({})).toEqual(['KV1202 os']);
@@ -101,7 +101,7 @@ describe('MachineConfig', () => {
   });
 
   describe('files', () => {
-    it('hold text, bytes, or what the machine fetches', () => {
+    it('contain text, bytes or remote content', () => {
       const machine = machineWith();
       const sha512 = createHash('sha512').update('x').digest('hex');
       machine.addFile({ path: '/opt/text', contents: 'тест\n' });
@@ -118,7 +118,7 @@ describe('MachineConfig', () => {
       expect(textOf(config, '/opt/late')).toBe('late\n');
     });
 
-    it('are refused with paths, modes and owners that cannot be', () => {
+    it('are rejected with invalid paths, modes or owners', () => {
       const add = (props: object) => refusals(() => machineWith().addFile(props as { path: string }));
       expect(add({})).toEqual(['KV1202 path']);
       for (const path of ['etc/x', '/etc//x', '/etc/../x', '/etc/./x', '/etc/x/', '/a\nb', '']) {
@@ -133,7 +133,7 @@ describe('MachineConfig', () => {
   });
 
   describe('directories and links', () => {
-    it('can make the directories above, with the same owner: those that Ignition makes by itself are root’s', () => {
+    it('can create parent directories with the same owner, which Ignition would create as root', () => {
       const machine = machineWith();
       machine.addDirectory({ path: '/home/core/.config/app', ensureParents: '/home/core', user: 'core', mode: 0o700 });
       const user = { name: 'core' };
@@ -143,7 +143,7 @@ describe('MachineConfig', () => {
       ]);
     });
 
-    it('refuse a parent that is none', () => {
+    it('reject a parent that is not an ancestor', () => {
       const add = (ensureParents: string) =>
         refusals(() => machineWith().addDirectory({ path: '/home/core/x', ensureParents }));
       expect(add('/home/other')).toEqual(['KV1206 ensureParents']);
@@ -151,7 +151,7 @@ describe('MachineConfig', () => {
       expect(add('/')).toEqual([]);
     });
 
-    it('point where they are told', () => {
+    it('point to the given target', () => {
       const machine = machineWith();
       machine.addLink({ path: '/etc/localtime', target: '../usr/share/zoneinfo/Europe/Moscow', overwrite: true });
       expect(machine.toButane().storage?.links).toEqual([
@@ -160,8 +160,8 @@ describe('MachineConfig', () => {
     });
   });
 
-  describe('parts that do not go together', () => {
-    it('are one error that names both: a path', () => {
+  describe('conflicting parts', () => {
+    it('give one error that names both: a path', () => {
       const [error, ...more] = errorsOf(() => machineWith([file('welcome', 'a'), file('warning', 'b')]));
       expect(more).toEqual([]);
       expect(error?.code).toBe('KV5621');
@@ -171,17 +171,17 @@ describe('MachineConfig', () => {
       expect(error?.given).toBe('they differ in contents');
     });
 
-    it('are one error that names the machine, where it adds something by itself', () => {
+    it('give one error that names the machine, if it adds something automatically', () => {
       const machine = machineWith([file('welcome', 'a')]);
       const [error] = errorsOf(() => machine.addLink({ path: '/etc/motd', target: '/run/motd' }));
       expect(error?.message).toContain('by the parts welcome and master01');
     });
 
-    it('are taken when they say the same', () => {
+    it('are accepted if they are identical', () => {
       expect(textOf(machineWith([file('a', 'x'), file('b', 'x')]).toButane(), '/etc/motd')).toBe('x');
     });
 
-    it('a path that is a file here and a folder there', () => {
+    it('a path that is both a file and a folder', () => {
       const below = file('inner', 'x', '/etc/motd/inner');
       for (const parts of [
         [file('outer', 'x'), below],
@@ -220,7 +220,7 @@ describe('MachineConfig', () => {
       expect(refusals(() => machineWith([user('a', 1000), user('b', 1000)]))).toEqual([]);
     });
 
-    it('a name of the hosts file', () => {
+    it('a name in the hosts file', () => {
       const hosts = (name: string, address: string) =>
         new HostsEntries({ name, entries: [{ address, names: ['api'] }] });
       const [error] = errorsOf(() => machineWith([hosts('a', '10.0.0.1'), hosts('b', '10.0.0.2')]));
@@ -239,14 +239,14 @@ describe('MachineConfig', () => {
       expect(machine.toButane()).toEqual(before);
     });
 
-    it('leave no machine behind, when they are given to its constructor', () => {
+    it('leave no machine behind when passed to its constructor', () => {
       const app = ClusterApp.forTesting();
       const parts = [file('welcome', 'a'), file('warning', 'b')];
       expect(refusals(() => new MachineConfig(app, 'm', { os: MachineOs.altContainer(), parts }))).toHaveLength(1);
       expect(app.node.children).toEqual([]);
     });
 
-    it('or have one name, or are no parts', () => {
+    it('include parts with the same name, and values that are not parts', () => {
       expect(refusals(() => machineWith([file('a', 'x'), file('a', 'x')]))).toEqual(['KV5626 part.name']);
       for (const wrong of [null, {}, { name: 'x' }, { name: 'X y', bind: () => undefined }, 'x']) {
         expect(refusals(() => machineWith([wrong as IMachinePart]))).toEqual(['KV5627 part']);
@@ -254,7 +254,7 @@ describe('MachineConfig', () => {
     });
   });
 
-  describe('parts that add up', () => {
+  describe('parts that are merged', () => {
     it('keys and groups of one user', () => {
       const machine = machineWith([
         new LoginUser({ name: 'core', sshAuthorizedKeys: [KEY], groups: ['adm'] }),
@@ -279,7 +279,7 @@ describe('MachineConfig', () => {
       });
     });
 
-    it('text at the end of one file', () => {
+    it('text appended to one file', () => {
       const appends = (name: string) => part(name, (m) => m.addFile({ path: '/etc/motd', append: [`${name}\n`] }));
       expect(fileOf(machineWith([appends('a'), file('motd', 'x'), appends('b')]).toButane(), '/etc/motd')).toEqual({
         path: '/etc/motd',
@@ -299,7 +299,7 @@ describe('MachineConfig', () => {
   });
 
   describe('addButane', () => {
-    it('takes what the other methods have no words for', () => {
+    it('accepts what the other methods cannot express', () => {
       const machine = machineWith();
       machine.addButane({
         storage: { raid: [{ name: 'data', level: 'raid1', devices: ['/dev/disk/by-id/a', '/dev/disk/by-id/b'] }] },
@@ -311,14 +311,14 @@ describe('MachineConfig', () => {
       });
     });
 
-    it('leaves what is in an item to the transpiler', () => {
+    it("leaves checking an item's content to the transpiler", () => {
       const machine = machineWith();
       machine.addButane({ storage: { files: [{ path: '/x', contents: 5 as never, append: {} as never }] } });
       const { errors } = collectFindings(machine.node.root);
       expect(errors.map((e) => e.property)).toEqual(['$.storage.files.0.contents', '$.storage.files.0.append']);
     });
 
-    it('refuses sections and lists that Butane does not have, and items without their key', () => {
+    it('rejects sections and lists that Butane does not have, and items without their key', () => {
       const add = (config: object) => refusals(() => machineWith().addButane(config));
       expect(add({ store: {} })).toEqual(['KV1201 store']);
       expect(add({ storage: { file: [] } })).toEqual(['KV1201 storage.file']);
@@ -351,14 +351,14 @@ describe('MachineConfig', () => {
       expect(rendered.map(({ mode }) => mode)).toEqual([0o644, 0o644]);
     });
 
-    it('are told apart, also where both are in the program', () => {
+    it('are distinguished, even if both are plain text in the program', () => {
       const machine = machineWith();
       machine.addFile({ path: '/a', contents: SecretValue.unsafePlainText('first') });
       const second = { path: '/a', contents: SecretValue.unsafePlainText('second') };
       expect(refusals(() => machine.addFile(second))).toEqual(['KV5621 path /a']);
     });
 
-    it('are written as they are, for the owner only', () => {
+    it('are written unchanged, readable only by the owner', () => {
       const outdir = newFolder();
       process.env.KVORUM_TEST_HASH = '$6$salt$hash';
       try {
@@ -385,7 +385,7 @@ describe('MachineConfig', () => {
       }
     });
 
-    it('are no password in clear', () => {
+    it('cannot be a clear text password', () => {
       const hashed = new LoginUser({ name: 'core', passwordHash: SecretValue.unsafePlainText('hunter2') });
       const app = new ClusterApp({ outdir: '/nonexistent' });
       new MachineConfig(app, 'm', { os: MachineOs.altContainer(), parts: [hashed] });
@@ -393,7 +393,7 @@ describe('MachineConfig', () => {
       expect(codes).toContain('KV1103');
     });
 
-    it('are refused in an app that cannot keep them', () => {
+    it('are rejected in an app that cannot protect them', () => {
       const app = new App();
       new MachineConfig(app, 'm', { os: MachineOs.altContainer() }).addFile({ path: '/a', contents: hash });
       const codes = errorsOf(() => OutputFiles.write(app, '/nonexistent')).map((e) => e.code);
@@ -402,26 +402,26 @@ describe('MachineConfig', () => {
   });
 });
 
-describe('what is only known at the end', () => {
+describe('problems found only at synth', () => {
   it('a user that cannot log in', () => {
     expect(codesFound(machineWith([new LoginUser({ name: 'admin' })]))).toEqual(['KV5765']);
     expect(codesFound(machineWith([new LoginUser({ name: 'etcd', system: true })]))).toEqual([]);
     expect(codesFound(machineWith([new LoginUser({ name: 'admin', sshAuthorizedKeys: [KEY] })]))).toEqual([]);
   });
 
-  it('a user that is root by way of dockerd', () => {
+  it('a user with root access through dockerd', () => {
     const user = (groups: readonly string[]) => new LoginUser({ name: 'admin', sshAuthorizedKeys: [KEY], groups });
     expect(codesFound(machineWith([user(['docker'])]))).toEqual(['KV5763']);
     expect(codesFound(machineWith([user(['wheel'])]))).toEqual([]);
   });
 
-  it('an owner that no part makes', () => {
+  it('an owner that no part creates', () => {
     const owned = part('owned', (m) => m.addFile({ path: '/srv/x', contents: '', user: 'etcd' }));
     expect(codesFound(machineWith([owned]))).toEqual(['KV5766']);
     expect(codesFound(machineWith([owned, new LoginUser({ name: 'etcd', system: true })]))).toEqual([]);
   });
 
-  it('a name of a device that may change', () => {
+  it('an unstable device name', () => {
     const disk = (device: string) =>
       part('disk', (m) => m.addButane({ storage: { disks: [{ device, wipe_table: true }] } }));
     expect(codesFound(machineWith([disk('/dev/sdb')]))).toEqual(['KV5701']);
@@ -429,8 +429,8 @@ describe('what is only known at the end', () => {
   });
 });
 
-describe('what the transpiler says', () => {
-  it('is said of the part that the program knows', () => {
+describe('a transpiler finding', () => {
+  it("is reported for the program's part", () => {
     const wrong = part('wrong', (m) => m.addButane({ storage: { files: [{ path: '/srv/x', mode: -1 }] } }));
     const machine = machineWith([new Hostname(), wrong]);
     const [error, ...more] = collectFindings(machine.node.root).errors;
@@ -440,13 +440,13 @@ describe('what the transpiler says', () => {
     expect(error?.property).toBe('$.storage.files.1.mode');
   });
 
-  it('is said once of a layer, and not of what merges it', () => {
+  it('is reported once for a layer, and not for the config that merges it', () => {
     const wrong = part('wrong', (m) => m.addButane({ storage: { files: [{ path: '/srv/x', mode: -1 }] } }));
     const { errors } = collectFindings(machineWith([new Hostname(), wrong], { form: 'layered' }).node.root);
     expect(errors.map((e) => e.property)).toEqual(['$.storage.files.0.mode']);
   });
 
-  it('is a warning where it is one: a mode without the zero in front', () => {
+  it('stays a warning: a mode without a leading zero', () => {
     const decimal = part('decimal', (m) => m.addFile({ path: '/srv/x', contents: '', mode: 644 }));
     const { errors, warnings } = collectFindings(machineWith([decimal]).node.root);
     expect(errors).toEqual([]);
@@ -456,8 +456,8 @@ describe('what the transpiler says', () => {
   });
 });
 
-describe('an error of a value that a part makes', () => {
-  it('is said of the machine', () => {
+describe('an error in a value that a part produces', () => {
+  it('is reported for the machine', () => {
     const unit = part('unit', (m) => m.addUnit(new SystemdUnit({ name: 'x', enabled: true })));
     const [error] = errorsOf(() => machineWith([unit]));
     expect(error?.code).toBe('KV1206');

@@ -6,7 +6,7 @@ import { errorsOf, refusals } from '../support/errors';
 const specOf = ({ variant, butane, ignitionSpec }: MachineOs) => `${variant} ${butane} ${ignitionSpec}`;
 
 describe('MachineOs', () => {
-  it('takes the newest specification that the Ignition of the image reads', () => {
+  it("uses the newest specification that the image's Ignition supports", () => {
     const specs = ['2.0.0', '2.6.0', '2.7.0', '2.14.0', '2.15.0', '2.19.9', '2.20.0', '2.26.0', '2.27.1'].map(
       (ignition) => specOf(MachineOs.fedoraCoreOs({ ignition })),
     );
@@ -23,16 +23,16 @@ describe('MachineOs', () => {
     ]);
   });
 
-  it('takes no experimental specification by itself', () => {
+  it('never selects an experimental specification automatically', () => {
     expect(specOf(MachineOs.flatcar({ ignition: '2.26.0' }))).toBe('flatcar 1.1.0 3.4.0');
   });
 
-  it('takes fcos 1.3.0 for ALT Container OS, unless its Ignition is named', () => {
+  it('uses fcos 1.3.0 for ALT Container OS, unless its Ignition version is set', () => {
     expect(specOf(MachineOs.altContainer())).toBe('fcos 1.3.0 3.2.0');
     expect(specOf(MachineOs.altContainer({ ignition: '2.15.0' }))).toBe('fcos 1.5.0 3.4.0');
   });
 
-  it('takes a specification that is named', () => {
+  it('uses an explicitly set specification', () => {
     expect(specOf(MachineOs.fedoraCoreOs({ butane: '1.2.0' }))).toBe('fcos 1.2.0 3.2.0');
     expect(specOf(MachineOs.flatcar({ butane: '1.1.0' }))).toBe('flatcar 1.1.0 3.4.0');
     expect(specOf(MachineOs.flatcar({ ignition: '2.26.0', butane: '1.2.0-experimental' }))).toBe(
@@ -40,7 +40,7 @@ describe('MachineOs', () => {
     );
   });
 
-  it('knows the first release of Flatcar that reads such configs', () => {
+  it('requires the first Flatcar release that supports such configs', () => {
     expect(specOf(MachineOs.flatcar({ release: '3185.0.0' }))).toBe('flatcar 1.0.0 3.3.0');
     expect(specOf(MachineOs.flatcar({ release: '3815.2.0', ignition: '2.15.0' }))).toBe('flatcar 1.1.0 3.4.0');
     expect(refusals(() => MachineOs.flatcar({ release: '3139.2.0' }))).toEqual(['KV1207 release']);
@@ -51,7 +51,7 @@ describe('MachineOs', () => {
     expect(refusals(() => MachineOs.flatcar({}))).toEqual(['KV5601 ignition']);
   });
 
-  it('refuses a specification that the image cannot read', () => {
+  it('rejects a specification that the image cannot read', () => {
     const [error] = errorsOf(() => MachineOs.fedoraCoreOs({ ignition: '2.14.0', butane: '1.5.0' }));
     expect(error?.code).toBe('KV5602');
     expect(error?.message).toContain('fcos 1.5.0 needs Ignition 2.15.0');
@@ -59,13 +59,13 @@ describe('MachineOs', () => {
     expect(refusals(() => MachineOs.flatcar({ ignition: '2.10.0' }))).toEqual(['KV5602 ignition']);
   });
 
-  it('refuses versions that are none', () => {
+  it('rejects invalid versions', () => {
     expect(refusals(() => MachineOs.fedoraCoreOs({ ignition: '2.20' }))).toEqual(['KV1206 ignition']);
     expect(refusals(() => MachineOs.fedoraCoreOs({ butane: '1.8.0' as '1.7.0' }))).toEqual(['KV1204 butane']);
     expect(refusals(() => MachineOs.altContainer({ init: 'systemd' } as object))).toEqual(['KV1201 init']);
   });
 
-  it('knows what the images bring along, and takes a word to the contrary', () => {
+  it('has defaults for what each image includes, which can be overridden', () => {
     const fcos = MachineOs.fedoraCoreOs({ ignition: '2.20.0' });
     expect([fcos.network, fcos.time, fcos.adminGroup, fcos.images]).toEqual([
       'NetworkManager',
@@ -87,7 +87,7 @@ describe('MachineOs', () => {
     });
   });
 
-  describe('refuses what the specification does not have yet, and says which one has it', () => {
+  describe('rejects what the specification does not support yet, and names the one that does', () => {
     it('kernel arguments', () => {
       const args = { shouldExist: ['quiet'] };
       const [error] = errorsOf(() => machineWith().addKernelArguments(args));
@@ -97,7 +97,7 @@ describe('MachineOs', () => {
       expect(refusals(() => machineWith([], { os }).addKernelArguments(args))).toEqual([]);
     });
 
-    it('fields of typed Butane, in lists of lists as well', () => {
+    it('typed Butane fields, also in nested lists', () => {
       const os = MachineOs.altContainer({ butane: '1.1.0' });
       const resize = {
         storage: { disks: [{ device: '/dev/disk/by-id/a', partitions: [{ label: 'a', resize: true }] }] },
@@ -118,7 +118,7 @@ describe('MachineOs', () => {
       expect(machine.toButane()).toMatchObject({ grub });
     });
 
-    it('what no specification of a variant has', () => {
+    it('what no specification of a variant supports', () => {
       const os = MachineOs.flatcar({ ignition: '2.26.0' });
       const mirror = { boot_device: { mirror: { devices: ['/dev/disk/by-id/a', '/dev/disk/by-id/b'] } } };
       const [error] = errorsOf(() => machineWith([], { os }).addButane(mirror));

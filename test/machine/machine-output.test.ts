@@ -70,7 +70,7 @@ describe('a layered config', () => {
     expect(files['hosts/master01/master01.bu']).toContain('          10.0.0.1 a\n          10.0.0.2 b\n');
   });
 
-  it('leaves what a part says of Ignition itself', () => {
+  it("keeps a part's own Ignition settings", () => {
     const machine = machineWith([motd], { form: 'layered' });
     machine.addButane({
       ignition: { timeouts: { http_total: 5 }, config: { merge: [{ source: 'https://example.org/x' }] } },
@@ -83,13 +83,13 @@ describe('a layered config', () => {
     ]);
   });
 
-  it('is no way around parts that contradict each other', () => {
+  it('still rejects conflicting parts', () => {
     const clash: IMachinePart = { name: 'x', bind: (m) => m.addFile({ path: '/etc/motd', contents: 'no' }) };
     expect(refusals(() => machineWith([motd, clash], { form: 'layered' }))).toEqual(['KV5621 path /etc/motd']);
   });
 });
 
-describe('the size of a config', () => {
+describe('the config size', () => {
   it.each<[MachinePlatform, number, string]>([
     ['aws', 16384, 'KV5641'],
     ['gcp', 262144, 'KV5641'],
@@ -105,7 +105,7 @@ describe('the size of a config', () => {
     expect(codesFound(machineWith([large(50000)], { platform: 'openstack' }))).toEqual(['KV5641']);
   });
 
-  it('is no matter elsewhere', () => {
+  it('is not limited elsewhere', () => {
     for (const platform of ['metal', 'vmware', undefined] as const) {
       expect(codesFound(machineWith([large(2 ** 21)], platform === undefined ? {} : { platform }))).toEqual([]);
     }
@@ -121,11 +121,11 @@ describe('the size of a config', () => {
   });
 });
 
-describe('a pointer', () => {
+describe('a pointer config', () => {
   const pointer = 'https://config.example.org/master01.ign';
   const props: Partial<MachineConfigProps> = { platform: 'aws', pointer };
 
-  it('is a small config that names where the other one lies, and its hash', () => {
+  it('is a small config with the URL and hash of the full one', () => {
     const files = filesOf(machineWith([large(20000)], props));
     const text = files['hosts/master01/master01.pointer.bu'];
     expect(text).toMatch(
@@ -133,17 +133,17 @@ describe('a pointer', () => {
     );
   });
 
-  it('is the way out of a limit', () => {
+  it('avoids a size limit', () => {
     expect(codesFound(machineWith([large(20000)], props))).toEqual([]);
   });
 
-  it('has the hash of what is written', () => {
+  it('has the hash of the written config', () => {
     const files = filesOf(machineWith([motd], props));
     const hash = createHash('sha512').update(files['hosts/master01/master01.ign']!).digest('hex');
     expect(files['hosts/master01/master01.pointer.bu']).toContain(`hash: sha512-${hash}`);
   });
 
-  it('is refused where the specification of the machine does not fetch from, and is no empty file', () => {
+  it("is rejected for a URL that the machine's specification cannot fetch, not written empty", () => {
     const found = (pointer: string, butane: FcosVersion) =>
       codesFound(machineWith([motd], { pointer, os: MachineOs.altContainer({ butane }) }));
     expect(found('gs://bucket/key', '1.1.0')).toEqual(['KV5312']);
@@ -153,7 +153,7 @@ describe('a pointer', () => {
     expect(errors.map((e) => e.property)).toEqual(['pointer']);
   });
 
-  it('is refused where Ignition does not fetch from', () => {
+  it('is rejected for a URL that Ignition cannot fetch', () => {
     expect(refusals(() => machineWith([], { pointer: 'master01.ign' }))).toEqual(['KV5645 pointer']);
   });
 });
@@ -165,7 +165,7 @@ describe('the Butane text', () => {
       'x',
     );
 
-  it('has modes in octal, with the zero in front that makes them so', () => {
+  it('has modes in octal, with a leading zero', () => {
     expect(text('', 0o644)).toContain('mode: 0644\n');
     expect(text('', 0o7)).toContain('mode: 0007\n');
     expect(text('', 0o1777)).toContain('mode: 01777\n');
@@ -177,13 +177,13 @@ describe('the Butane text', () => {
     );
   });
 
-  it('quotes what a reader would take for something else', () => {
+  it('quotes strings that a parser would read as another type', () => {
     expect(text('0644')).toContain('inline: "0644"');
     expect(text('yes')).toContain('inline: "yes"');
     expect(text('a: b')).toContain('inline: "a: b"');
   });
 
-  it('quotes a text that YAML cannot hold as it is, and leaves the rest as it is', () => {
+  it('quotes a string that YAML cannot represent verbatim, and leaves the rest unchanged', () => {
     for (const [odd, quoted] of [
       ['\u0085', '"\\u0085"'],
       ['\u001b[1m\u007f "Привет 😀"\n', '"\\u001b[1m\\u007f \\"Привет 😀\\"\\n"'],

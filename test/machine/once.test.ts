@@ -34,12 +34,12 @@ describe('the transpiler', () => {
   beforeAll(() => (process.env.MACHINE_TOKEN = 'hunter2'));
   afterAll(() => delete process.env.MACHINE_TOKEN);
 
-  it('runs once a machine', () => {
+  it('runs once per machine', () => {
     expect(runs([new Hostname(), motd])).toBe(1);
     expect(runs([new Hostname(), motd], { platform: 'qemu' })).toBe(1);
   });
 
-  it('does not run again for the values of secrets', () => {
+  it('does not run again for secret values', () => {
     const outdir = newFolder();
     const app = new ClusterApp({ outdir: join(outdir, 'dist') });
     const os = MachineOs.altContainer();
@@ -51,12 +51,12 @@ describe('the transpiler', () => {
     removeFolder(outdir);
   });
 
-  it('runs once for each layer, for what merges them, and for all of it as one', () => {
+  it('runs once per layer, once for the merging config, and once for the combined config', () => {
     expect(runs([new Hostname(), motd], { form: 'layered' })).toBe(4);
     expect(runs([motd], { form: 'layered' })).toBe(3);
   });
 
-  it('runs once for a small config beside the large one', () => {
+  it('runs once for a small config in addition to the large one', () => {
     expect(runs([motd], { pointer: 'https://example.org/x.ign' })).toBe(2);
   });
 
@@ -98,7 +98,7 @@ describe('what a part adds', () => {
     ]);
   });
 
-  it('is asked of every machine where it may differ', () => {
+  it('is computed per machine if it may differ', () => {
     expect(bindsOf(new Hostname(), [os, os])).toBe(2);
     const [first, second] = machines(new Hostname(), [os, os]);
     expect(first!.toButane()).not.toEqual(second!.toButane());
@@ -113,7 +113,7 @@ describe('what a part adds', () => {
     expect(numbers.map((files) => files?.[0]?.contents?.inline)).toEqual(['0', '1']);
   });
 
-  it('is not kept from one machine to the next', () => {
+  it('does not leak from one machine to the next', () => {
     const part = new KernelModules({ modules: ['overlay'] });
     const [first, second] = machines(part, [os, os]);
     const before = second!.toButane();
@@ -122,7 +122,7 @@ describe('what a part adds', () => {
     expect(second!.toButane()).toEqual(before);
   });
 
-  it('is recorded once for every part of the module, but for the one that asks for the host', () => {
+  it('is recorded once for every part of the module, except the one that depends on the host', () => {
     const parts = Object.entries(exported)
       .filter(([, value]) => typeof (value as { prototype?: { bind?: unknown } }).prototype?.bind === 'function')
       .map(([name]) => name);

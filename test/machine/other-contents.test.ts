@@ -21,7 +21,7 @@ function both(
   return [withOtherContents(transpile(before, NEVER).json ?? '', before, after), transpile(after, NEVER).json];
 }
 
-describe('a config that differs from a transpiled one in texts of its files', () => {
+describe('a config that differs from a transpiled one in its file contents', () => {
   it.each([
     ['short ones', ['<secret:a>', 'same'], ['a&b <c> "d"', 'same']],
     ['two that looked alike', ['<secret:plain-text>', '<secret:plain-text>'], ['one', 'two']],
@@ -39,7 +39,7 @@ describe('a config that differs from a transpiled one in texts of its files', ()
     ['a user', configOf(['a']), configOf(['b'], { passwd: { users: [{ name: 'core', password_hash: 'x' }] } })],
     ['a file', configOf(['a']), configOf(['a', 'b'])],
     ['a specification without base64', configOf(['a'], { version: '1.0.0' }), configOf(['b'], { version: '1.0.0' })],
-  ])('is transpiled when there is more: %s', (_, before, after) => {
+  ])('is transpiled if more than that differs: %s', (_, before, after) => {
     expect(both(before, after)[0]).toBeUndefined();
   });
 });

@@ -31,8 +31,8 @@ const unit = (name: string) =>
 const dropIn = (name: string) =>
   part(name, (m) => m.addDropIn(new SystemdDropIn({ of: 'x.service', name: 'y', unit: { Description: 'x' } })));
 
-describe('a path of one part', () => {
-  it.each(['flat', 'layered'] as const)('does not go over a link of another one: %s', (form) => {
+describe("a part's path", () => {
+  it.each(['flat', 'layered'] as const)("cannot go through another part's link: %s", (form) => {
     for (const parts of [
       [link('alias', '/etc/app'), file('config', '/etc/app/config')],
       [file('config', '/etc/app/config'), link('alias', '/etc/app')],
@@ -49,7 +49,7 @@ describe('a path of one part', () => {
     ).toEqual([]);
   });
 
-  it('is not the unit of another one', () => {
+  it("cannot be another part's unit file", () => {
     const own = file('own', '/etc/systemd/system/x.service');
     const [error] = errorsOf(() => machineWith([unit('service'), own]));
     expect(error?.code).toBe('KV5621');
@@ -64,7 +64,7 @@ describe('a path of one part', () => {
     expect(refusals(() => machineWith([unit('service'), dropIn('change')]))).toEqual([]);
   });
 
-  it('is checked with ten times the work among ten times as many', () => {
+  it('is checked in linear time', () => {
     const many = (count: number) =>
       part('many', (m) => {
         for (let i = 0; i < 10 * count; i++) m.addFile({ path: `/srv/${i % 100}/${i}`, contents: '' });
@@ -72,7 +72,7 @@ describe('a path of one part', () => {
     expect(growth((count) => machineWith([many(count)]))).toBeLessThan(15);
   });
 
-  it('is no root, and no half of a character', () => {
+  it('cannot be the root, or contain a lone surrogate', () => {
     const machine = machineWith();
     expect(refusals(() => machine.addFile({ path: '/', contents: '' }))).toEqual(['KV1206 path']);
     expect(refusals(() => machine.addFile({ path: '/\ud800', contents: '' }))).toEqual(['KV1206 path']);
@@ -82,7 +82,7 @@ describe('a path of one part', () => {
   });
 });
 
-describe('what is only wrong with all parts together', () => {
+describe('a problem that only appears when all parts are combined', () => {
   it('is found in a layered config too', () => {
     const disk = part('disk', (m) =>
       m.addButane({
@@ -99,7 +99,7 @@ describe('what is only wrong with all parts together', () => {
   });
 });
 
-describe('two parts do not', () => {
+describe('two parts cannot', () => {
   it('mask a unit and use it', () => {
     const masked = part('masked', (m) => m.addUnit(new SystemdUnit({ name: 'x.service', masked: true })));
     const enabled = part('enabled', (m) => m.addUnit(new SystemdUnit({ name: 'x.service', enabled: true })));
@@ -116,7 +116,7 @@ describe('two parts do not', () => {
     expect(refusals(() => machineWith([masked, dropIn('change')]))).toEqual([]);
   });
 
-  it('give one number to two users, or two groups', () => {
+  it('give the same ID to two users or two groups', () => {
     const user = (name: string, uid: number) => part(name, (m) => m.addUser({ name, uid, system: true }));
     const [error] = errorsOf(() => machineWith([user('a', 500), user('b', 500)]));
     expect(error?.code).toBe('KV5625');
@@ -131,7 +131,7 @@ describe('two parts do not', () => {
     ]);
   });
 
-  it('label partitions of two disks alike: they are found by the label', () => {
+  it('give partitions on two disks the same label, which identifies them', () => {
     const disk = (name: string, label: string) =>
       part(name, (m) => m.addDisk({ device: BlockDevice.byId(name), partitions: [{ label }] }));
     const [error] = errorsOf(() => machineWith([disk('a', 'data'), disk('b', 'data')]));
@@ -150,7 +150,7 @@ describe('two parts do not', () => {
     expect(both('net/ipv4/conf/eth0.1/forwarding', 'net.ipv4.conf.eth0.1.forwarding')).toEqual([]);
   });
 
-  it('lose what is written to the end of the hosts file', () => {
+  it('lose what is appended to the hosts file', () => {
     const machine = machineWith([
       new HostsEntries({ entries: [{ address: '10.0.0.1', names: ['a'] }] }),
       part('more', (m) => m.addFile({ path: '/etc/hosts', append: ['fd00::2 b\n'] })),
@@ -161,7 +161,7 @@ describe('two parts do not', () => {
   });
 });
 
-describe('what is hidden once units have mounted', () => {
+describe('content hidden by mount units', () => {
   const disk = new DataDisk({
     device: BlockDevice.byId('virtio-data'),
     mountPoint: '/var/mnt/data',
@@ -169,7 +169,7 @@ describe('what is hidden once units have mounted', () => {
   });
   const findings = (path: string) => codesFound(machineWith([disk, file('own', path)]));
 
-  it('is what is below the place of a binding', () => {
+  it("includes what is below a binding's mount point", () => {
     const { errors } = collectFindings(machineWith([disk, file('own', '/var/lib/containers/x')]).node.root);
     expect(errors.map((e) => e.code)).toEqual(['KV5705']);
     expect(errors[0]?.message).toContain(
@@ -177,25 +177,25 @@ describe('what is hidden once units have mounted', () => {
     );
   });
 
-  it('is not what lies on the disk, where Ignition mounts it, or beside', () => {
+  it('excludes what is on the disk when Ignition mounts it, or next to it', () => {
     expect(findings('/var/mnt/data/containers/x')).toEqual([]);
     expect(findings('/var/lib/containers2/x')).toEqual([]);
     expect(findings('/var/lib/x')).toEqual([]);
   });
 
-  it('is what lies where the system mounts at every boot', () => {
+  it('includes what is below a path that the system mounts at every boot', () => {
     for (const path of ['/run/x/y', '/proc/x', '/sys/x', '/dev/x']) expect(findings(path)).toEqual(['KV5705']);
     expect(findings('/runs/x')).toEqual([]);
   });
 
-  it('is no mount point below another one: systemd makes it', () => {
+  it('excludes a nested mount point, which systemd creates', () => {
     const outer = { device: BlockDevice.byId('a'), name: 'outer', mountPoint: '/var/mnt/a' };
     const bindings = [{ from: 'lib', to: '/var/lib/app' }];
     const inner = new DataDisk({ device: BlockDevice.byId('b'), name: 'inner', mountPoint: '/var/lib/app/b' });
     expect(codesFound(machineWith([new DataDisk({ ...outer, bindings }), inner]))).toEqual([]);
   });
 
-  it('follows from the name of a unit, which can be read back', () => {
+  it('is derived from the unit name, which can be unescaped', () => {
     const segment = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 8 }).filter((text) => {
       return !/[/\0]/.test(text) && text !== '.' && text !== '..' && Buffer.from(text).toString() === text;
     });
@@ -209,7 +209,7 @@ describe('what is hidden once units have mounted', () => {
   });
 });
 
-describe('a directory within a home that Ignition would make for root', () => {
+describe('a directory in a home that Ignition would create as root', () => {
   const home = (more: Partial<MachineUser>, add: (machine: IMachine) => void) =>
     codesFound(
       machineWith(
@@ -221,14 +221,14 @@ describe('a directory within a home that Ignition would make for root', () => {
     );
   const config = { path: '/home/bob/.config/app/x', user: 'bob', contents: '' };
 
-  it('is warned of', () => {
+  it('gets a warning', () => {
     expect(home({}, (m) => m.addFile(config))).toEqual(['KV5768']);
     expect(home({ homeDir: '/srv/bob' }, (m) => m.addFile({ ...config, path: '/srv/bob/.config/x' }))).toEqual([
       'KV5768',
     ]);
   });
 
-  it('is not, where a part makes it, or the file is of root', () => {
+  it('gets no warning if a part creates it, or root owns the file', () => {
     const parents = { path: '/home/bob/.config/app', ensureParents: '/home/bob', user: 'bob' };
     expect(
       home({}, (m) => {
@@ -241,7 +241,7 @@ describe('a directory within a home that Ignition would make for root', () => {
     expect(home({ homeDir: '/srv/bob' }, (m) => m.addFile(config))).toEqual([]);
   });
 
-  it('is not, where Ignition writes keys as the user', () => {
+  it('gets no warning if Ignition writes keys there as the user', () => {
     const ssh = { path: '/home/bob/.ssh/config', user: 'bob', contents: '' };
     expect(home({}, (m) => m.addFile(ssh))).toEqual([]);
     expect(home({ sshAuthorizedKeys: [], system: true }, (m) => m.addFile(ssh))).toEqual(['KV5768']);

@@ -43,7 +43,7 @@ describe('RemoteContent', () => {
     [{ url: 'http://example.org/x', sha512, headers: { Cookie: SecretValue.fromEnv('COOKIE') } }, ['KV5649']],
     [{ url: 'http://example.org/x', sha512, headers: { 'X-Node': 'a' } }, []],
     [{ url: URL, sha512, headers: { Cookie: SecretValue.fromEnv('COOKIE') } }, []],
-  ])('warns of what can go wrong with %j', (props, codes) => {
+  ])('warns about the risks of %j', (props, codes) => {
     expect(codesFound(machineOf(props))).toEqual(codes);
     const appended = machineWith();
     appended.addFile({ path: '/opt/x', append: [RemoteContent.of(props)] });
@@ -63,17 +63,17 @@ describe('RemoteContent', () => {
     [{ url: URL, sha512, headers: { 'X-A': 'a', 'x-a': 'b' } }, ['KV1209 headers.x-a']],
     [{ url: URL, sha512, headers: { 'X A': 'a' } }, ['KV1206 headers key']],
     [{ url: URL, sha512, headers: { 'X-A': 'a\r\nX-B: b' } }, ['KV1206 headers.X-A']],
-  ])('with %j is refused for %j', (props, codes) => {
+  ])('with %j is rejected for %j', (props, codes) => {
     expect(refused(props)).toEqual(codes);
   });
 
-  it('does not show a secret that was given as text', () => {
+  it('does not show a secret that was given as a string', () => {
     const make = () => RemoteContent.of({ url: URL, sha512, headers: { Authorization: 'Bearer abc' } });
     expect(make).toThrow('KV5648');
     expect(make).not.toThrow('abc');
   });
 
-  it('does not send a secret that no header can hold', () => {
+  it('does not send a secret that is not a valid header value', () => {
     const folder = newFolder();
     try {
       const app = new ClusterApp({ outdir: join(folder, 'dist'), kvorumOutdir: join(folder, 'files') });

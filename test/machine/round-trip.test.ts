@@ -41,8 +41,8 @@ const text = fc.array(line, { maxLength: 5 }).map((lines) => lines.join('\n'));
 const file = fc.record({ contents: text, mode: fc.constantFrom(0o600, 0o644, 0o755, 0o440) });
 const bytes = fc.uint8Array({ maxLength: 40 });
 
-describe('the Butane text of a machine, transpiled', () => {
-  it('gives the Ignition config that is written beside it: the example', () => {
+describe("a machine's Butane text, transpiled", () => {
+  it('equals the Ignition config written next to it: the example', () => {
     const app = ClusterApp.forTesting();
     const [machine] = program(app);
     const files = filesOf(machine!);
@@ -58,7 +58,7 @@ describe('the Butane text of a machine, transpiled', () => {
   });
 
   it.each<FcosImageOptions>([{ butane: '1.0.0' }, { butane: '1.3.0' }, { butane: '1.7.0' }])(
-    'gives the Ignition config that is written beside it: any texts, bytes and modes, for %j',
+    'equals the Ignition config written next to it: any strings, bytes and modes, for %j',
     (options) => {
       const os = MachineOs.altContainer(options);
       fc.assert(

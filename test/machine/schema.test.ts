@@ -90,7 +90,7 @@ function structAt(root: DialectStruct, path: string): DialectStruct | undefined 
 describe.each(DIALECTS.map((dialect) => [`${dialect.variant} ${dialect.version}`, dialect] as const))(
   '%s',
   (_, dialect) => {
-    it.each(Object.keys(FIELDS))('has in %j the fields that it has', (path) => {
+    it.each(Object.keys(FIELDS))('has the expected fields in %j', (path) => {
       const struct = structAt(rootStruct(dialect), path);
       expect(struct && [...struct.byName.keys()].sort()).toEqual(expected(path, dialect));
     });
@@ -114,7 +114,7 @@ describe.each(DIALECTS.map((dialect) => [`${dialect.variant} ${dialect.version}`
 describe.each(SPECS)('Ignition 3.%i', (spec) => {
   const root = rootStruct(ignitionDialect(spec));
 
-  it('has a version, and nothing that only Butane has', () => {
+  it('has a version, and no Butane-only fields', () => {
     expect([...root.byJson.keys()].sort()).toEqual(
       ['ignition', ...(spec >= 3 ? ['kernelArguments'] : []), 'passwd', 'storage', 'systemd'].sort(),
     );

@@ -20,7 +20,7 @@ describe('kvorum audit, as a command', () => {
     expect(kvorum(['explain', '-', '--verb', 'get', '--url', '/x'], GOOD).stdout).toContain('level:      Metadata');
   });
 
-  it('loads no library beside its own file', () => {
+  it('loads no library other than its own file', () => {
     const program = `
       process.argv = [process.argv[0], 'kvorum', 'audit', 'check', '-', '--deckhouse', '1.76'];
       require(${JSON.stringify(join(checkout, 'build/cli/main.js'))});

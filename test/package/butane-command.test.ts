@@ -32,7 +32,7 @@ describe('kvorum butane, as a command', () => {
     });
   });
 
-  it('writes a file only when there is a config, and keeps the mode of one that was there', () => {
+  it("writes a file only when there is a config, and keeps an existing file's mode", () => {
     writeFileSync(join(folder, 'host.bu'), GOOD);
     writeFileSync(join(folder, 'real.ign'), 'old', { mode: 0o600 });
     symlinkSync('real.ign', join(folder, 'host.ign'));
@@ -51,7 +51,7 @@ describe('kvorum butane, as a command', () => {
     [['ignition', 'validate'], 64, 'kvorum: the file of the config is missing\n'],
     [['ignition', 'merge', 'one.ign'], 64, 'kvorum: at least two files are required: a parent and a child\n'],
     [['ignition', 'validate', 'absent.ign'], 1, 'kvorum: failed to open absent.ign'],
-  ])('%j ends with %i', (args, status, message) => {
+  ])('%j exits with %i', (args, status, message) => {
     const { status: code, stderr, stdout } = kvorum(args);
     expect([code, stdout, stderr.slice(0, message.length)]).toEqual([status, '', message]);
   });
@@ -93,7 +93,7 @@ describe('kvorum butane, as a command', () => {
     expect(kvorum(['ignition', 'merge', 'a.ign', 'c.ign'])).toMatchObject({ status: 1, stdout: '' });
   });
 
-  it('loads no library beside its own file', () => {
+  it('loads no library other than its own file', () => {
     const program = `
       process.argv = [process.argv[0], 'kvorum', 'butane', '--check'];
       require(${JSON.stringify(join(checkout, 'build/cli/main.js'))});

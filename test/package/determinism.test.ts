@@ -53,7 +53,7 @@ it.each([
   ['deckhouse-yandex', example('deckhouse-yandex')],
   ['a program with a stack', [join(__dirname, 'programs/both-worlds.cjs')]],
 ])(
-  '%s: the same bytes in other folders, languages, time zones and umasks, and the modes less the umask',
+  '%s: the same bytes in other folders, languages, time zones and umasks, and the modes minus the umask',
   (name, program) => {
     const place = name.replaceAll(' ', '-');
     const here = synth(program, `${place}/here`, '022', { LANG: 'C', LC_ALL: 'C', TZ: 'UTC' });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { checkout } from './built';
 
-it('kvorum explain, as a command, knows every code of docs/errors.md', () => {
+it('kvorum explain, as a command, explains every code in docs/errors.md', () => {
   const page = readFileSync(join(checkout, 'docs/errors.md'), 'utf8');
   const codes = [...page.matchAll(/^### (KV\d{4})$/gm)].map(([, code = '']) => code);
   expect(codes.length).toBeGreaterThan(600);

@@ -38,7 +38,7 @@ it('check reads standard input, and reports wrong usage like other commands', ()
   expect([repo.node(MAIN, 'check', '--deckhouse', '9').status, repo.node(MAIN, 'import').status]).toEqual([64, 64]);
 });
 
-it('the imported program holds no secret, gives every object back, and has a plan', () => {
+it('the imported program contains no secret, reproduces every object, and has a plan', () => {
   const script = (name: string, content: string) =>
     d8('v1alpha1', 'NodeGroupConfiguration', name, { bundles: ['*'], nodeGroups: ['*'], content });
   const objects = [

@@ -38,7 +38,7 @@ it.each([
   ['the packed file', packed] as const,
   // npm installs all tools of the checkout there, and compiles it.
   ...(AT_LENGTH ? [['a git URL', repository] as const] : []),
-])('%s: installed, it makes a program that a pipeline can install and run', (_, source) => {
+])('%s: once installed, it creates a program that a pipeline can install and run', (_, source) => {
   mkdirSync(at('user'));
   const library = source();
   must(at('user'), 'npm', ...INSTALL, '--allow-git=all', library, 'cdk8s', 'constructs');

@@ -135,7 +135,7 @@ test("a program's own handler runs when the synth is done, and nothing is left",
   expect(treeOf(path)).toEqual(two);
 });
 
-test('a synth adds no handler of a signal', () => {
+test('a synth adds no signal handler', () => {
   const script = `const { ClusterApp } = require(${JSON.stringify(library)});
     const added = []; const on = process.on.bind(process);
     process.on = process.addListener = process.once = (name, f) => { added.push(name); return on(name, f); };

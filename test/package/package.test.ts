@@ -27,7 +27,7 @@ beforeAll(() => {
 });
 afterAll(() => repo.remove());
 
-describe('the packed package beside cdktf', () => {
+describe('the packed package with cdktf', () => {
   let other: PlatformRepo;
   beforeAll(() => {
     other = new PlatformRepo();
@@ -43,7 +43,7 @@ describe('the packed package beside cdktf', () => {
 });
 
 describe('the packed package', () => {
-  it('holds what its users need, and nothing else', () => {
+  it('contains what its users need, and nothing else', () => {
     const root = join(folder, 'node_modules/kvorum');
     expect(readdirSync(root).sort()).toEqual([
       'CHANGELOG.md',
@@ -106,7 +106,7 @@ describe('the packed package', () => {
     expect(repo.tsc('--noEmit', '--strict', ...options, file)).toMatchObject({ status: 0, stdout: '' });
   });
 
-  it('types compile with the compiler of this checkout, whose declarations they are', () => {
+  it("types compile with this checkout's compiler, which generated them", () => {
     repo.importAll('newer/all.mts');
     const options = ['--strict', '--module', 'nodenext', '--target', 'es2022', '--types', 'node', 'newer/all.mts'];
     const compiler = join(checkout, 'node_modules/typescript/bin/tsc');
@@ -116,7 +116,7 @@ describe('the packed package', () => {
     });
   });
 
-  it('leads from a declaration to its source', () => {
+  it('maps a declaration to its source', () => {
     const build = join(folder, 'node_modules/kvorum/build');
     const declarations = readdirSync(build, { recursive: true, encoding: 'utf8' }).filter((p) => p.endsWith('.d.ts'));
     expect(declarations.length).toBeGreaterThan(100);
@@ -128,7 +128,7 @@ describe('the packed package', () => {
     }
   });
 
-  it('works without cdktf, all but what Terraform applies', () => {
+  it('works without cdktf, except for the Terraform features', () => {
     const paths = repo.subpaths.map((path) => `kvorum${path.slice(1)}`);
     expect(paths.length).toBeGreaterThan(10);
     const script = `for (const path of ${JSON.stringify(paths)}) require(path);`;

@@ -37,8 +37,8 @@ function adopt(text: string, ...options: readonly string[]): void {
   expect(kvorum('accept', '--adopt', ...options)).toMatchObject({ status: 0 });
 }
 
-describe('the plan is that of the program as it is', () => {
-  it('although the output is older, and leaves the output alone', () => {
+describe('the plan reflects the current program', () => {
+  it('even if the output is older, and leaves the output alone', () => {
     adopt(one(3));
     expect(kvorum('plan')).toMatchObject({ status: 0, stdout: expect.stringContaining('nothing changes') });
     program(one(1));
@@ -51,14 +51,14 @@ describe('the plan is that of the program as it is', () => {
     expect(kvorum('plan', '--output', 'kvorum.out').status).toBe(0);
   });
 
-  it('whatever folders it names, and however often it calls synth', () => {
+  it('whatever folders it sets, and however often it calls synth', () => {
     adopt(one(3, '{}', "{ outdir: 'out/dist' }"), '--output', 'out/kvorum.out');
     program(`${one(3, "{ tier: 'db' }", "{ outdir: 'other/dist' }")} app.synth();`);
     expect(kvorum('plan')).toMatchObject({ status: 2, stdout: expect.stringContaining('1 ordinary change.') });
     expect(entriesOf(at('other'))).toEqual([]);
   });
 
-  it('with the changes that a cluster refuses', () => {
+  it('including the changes that a cluster rejects', () => {
     adopt(one(3));
     writeFileSync(
       at('main.js'),
@@ -70,7 +70,7 @@ describe('the plan is that of the program as it is', () => {
   });
 });
 
-describe('a program that does not do as it should', () => {
+describe('a misbehaving program', () => {
   let lock: string | undefined;
   beforeEach(() => {
     if (lock === undefined) adopt(one(3));
@@ -101,21 +101,21 @@ describe('a program that does not do as it should', () => {
     else expect([status, stdout, stderr]).toEqual([1, '', expect.stringMatching(message)]);
   });
 
-  it('prints much, and leaves a process behind', () => {
+  it('prints a lot, and leaves a process behind', () => {
     program(`${one(3)} process.stdout.write('x'.repeat(5e6));
       require('child_process').spawn('sleep', ['60'], { stdio: 'inherit' }).unref();`);
     expect(kvorum('plan', '--json')).toMatchObject({ status: 0, stderr: '' });
     expect(JSON.parse(kvorum('plan', '--json').stdout)).toEqual([{ cluster: 'prod', changes: [] }]);
   });
 
-  it('does not end', () => {
+  it('never exits', () => {
     program(`${one(3)} setInterval(() => {}, 1000);`);
     const { status, stderr } = kvorum('plan', '--timeout', '2');
     expect([status, stderr]).toEqual([1, expect.stringContaining('did not finish within 2 seconds')]);
     expect(kvorum('plan', '--timeout', 'soon').status).toBe(64);
   });
 
-  it('does not end when the command has to', async () => {
+  it('is still running when the command is terminated', async () => {
     program('require("fs").writeFileSync("started", ""); setInterval(() => {}, 1000);');
     const child = spawn(process.execPath, [command, 'plan'], {
       cwd: folder(),
@@ -157,7 +157,7 @@ describe('several clusters', () => {
     expect(kvorum('plan', 'tset').stderr).toContain('the program has no cluster "tset"; it has test');
   });
 
-  it('share one', () => {
+  it('share one lock', () => {
     const shared = apart(3).replace("id + '.lock.json'", "'kvorum.lock.json'");
     adopt(shared, '--output', 'out');
     program(shared);
@@ -186,7 +186,7 @@ describe('--since', () => {
     git('switch', '-q', '-c', 'change');
   });
 
-  it('tells the change of a branch from those that were merged before', () => {
+  it("separates a branch's change from those merged earlier", () => {
     program(one(1, "{ tier: 'db' }"));
     const { status, stdout, stderr } = kvorum('plan', '--since', 'main');
     expect([status, stderr]).toEqual([3, '']);
@@ -198,7 +198,7 @@ describe('--since', () => {
     expect(run('git', ['status', '--short'], folder()).stdout).toBe('');
   });
 
-  it('marks what an update of the library has made, and not the change of the branch', () => {
+  it("marks the changes from a library update, and not the branch's change", () => {
     expect(kvorum('accept', '--ordinary')).toMatchObject({ status: 0 });
     // As if the earlier library had written another label for this program.
     const lock = readFileSync(at('kvorum.lock.json'), 'utf8');
@@ -218,14 +218,14 @@ describe('--since', () => {
     expect(stdout).toMatch(marked);
   });
 
-  it('takes an output folder, too', () => {
+  it('also accepts an output folder', () => {
     expect(run(process.execPath, ['main.js'], folder())).toMatchObject({ status: 0 });
     program(one(3, "{ tier: 'cache' }"));
     const [part] = JSON.parse(kvorum('plan', '--since', 'kvorum.out', '--json').stdout) as [Record<string, unknown[]>];
     expect([part.changes?.length, part.since?.length, part.before?.length]).toEqual([1, 1, 1]);
   });
 
-  it('says what git does not know, and which program of that time fails', () => {
+  it('reports an unknown git revision, and an old program that fails', () => {
     expect(kvorum('plan', '--since', 'nothing')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('fetch it'),
@@ -237,7 +237,7 @@ describe('--since', () => {
   });
 });
 
-it('without cdk8s.yaml, the plan is that of the last synth, which is said when the program is newer', () => {
+it('without cdk8s.yaml, the plan uses the last synth, with a note if the program is newer', () => {
   adopt(one(3));
   run('rm', ['cdk8s.yaml'], folder());
   expect(kvorum('plan')).toMatchObject({ status: 0, stderr: '' });

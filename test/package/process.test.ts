@@ -45,7 +45,7 @@ test('codes are explained without any other package', () => {
   );
 });
 
-test('a reader that has seen enough is no fault of the command', () => {
+test('a reader that closes the pipe early does not fail the command', () => {
   expect(shell(`node ${main} explain | head -1`)).toEqual({
     status: 0,
     stdout: expect.stringMatching(/^KV1001 .*\n$/),

@@ -83,7 +83,7 @@ describe('README.md, in an empty folder', () => {
     expect(readdirSync(join(repo.folder, 'dist')).sort()).toEqual(['prod-secrets.k8s.yaml', 'prod.k8s.yaml']);
   });
 
-  it('its .gitignore leaves what is to be committed, and no secret', () => {
+  it('its .gitignore ignores the secrets, and not the files to commit', () => {
     expect(synth('main')).toMatchObject({ status: 0 });
     const untracked = (): readonly string[] => {
       rmSync(join(repo.folder, '.git'), { recursive: true, force: true });
@@ -130,7 +130,7 @@ describe('README.md, in an empty folder', () => {
 });
 
 describe('the pages of the package', () => {
-  it('link to nothing that is not in it', () => {
+  it('link only to files in the package', () => {
     const root = join(repo.folder, 'node_modules/kvorum');
     const files = readdirSync(root, { recursive: true, encoding: 'utf8' });
     const pages = files.filter((path) => path.endsWith('.md') && !path.startsWith('build'));

@@ -79,7 +79,7 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
     expect(withLock).toEqual(expect.arrayContaining(withCluster));
   });
 
-  it('name another version of the library, so that the plan can tell an update', () => {
+  it('record another library version, so that the plan can detect an update', () => {
     expect(releasedRecords(release).map(({ library }) => library)).not.toContain(LIBRARY_VERSION);
   });
 
@@ -127,7 +127,7 @@ describe('the programs in test/released/options, which the next release records'
     expect(unsetOptions(trackedOptions(records), records)).toEqual([]);
   });
 
-  it('do not without the kubeadm clusters', () => {
+  it('miss options if the kubeadm clusters are left out', () => {
     const others = records.filter(({ platform }) => platform !== 'kubeadm');
     expect(unsetOptions(trackedOptions(records), others)).toEqual(
       expect.arrayContaining(['kubeadm files.*.path', 'libvirt pool']),

@@ -58,7 +58,7 @@ function notCompiled(release: string, faults: string): readonly string[] {
 
 const isMeant = (difference: string): boolean => MEANT.some((row) => row.difference.test(difference));
 
-it('there are releases, and programs of each', () => {
+it('there are releases, and programs for each', () => {
   expect(releases.length).toBeGreaterThan(1);
   for (const release of releases) {
     const programs = readdirSync(releasedPath(release, 'written'), { recursive: true, encoding: 'utf8' });
@@ -66,11 +66,11 @@ it('there are releases, and programs of each', () => {
   }
 });
 
-it.each(releases)('programs of %s compile, run, and write the same', (release) => {
+it.each(releases)('programs of %s compile, run, and write the same output', (release) => {
   expect(found.get(release)?.filter((difference) => !isMeant(difference))).toEqual([]);
 });
 
-it('every difference that is meant is there', () => {
+it('every intended difference occurs', () => {
   const all = [...found.values()].flat();
   const rows = MEANT.filter((row) => !all.some((difference) => row.difference.test(difference)));
   expect(rows.map(({ difference, why }) => `${String(difference)}: ${why}`)).toEqual([]);

@@ -13,7 +13,7 @@ function kvorum(...args: readonly string[]) {
 }
 
 describe('kvorum secrets, as a command', () => {
-  it('makes secrets, and checks them without any library', () => {
+  it('creates secrets, and checks them without any library', () => {
     const lab = join(root(), 'lab');
     expect(kvorum('init', lab)).toMatchObject({ status: 0, stderr: '' });
     const program = `
@@ -26,7 +26,7 @@ describe('kvorum secrets, as a command', () => {
     expect(loaded.filter((file) => file.includes('node_modules'))).toEqual([]);
   });
 
-  it('is killed, and goes on the next time', () => {
+  it('resumes after being killed', () => {
     const lab = join(root(), 'lab');
     const program = `
       const fs = require('node:fs');

@@ -30,7 +30,7 @@ function written(folder: string): Readonly<Record<string, string>> {
   return Object.fromEntries(files.sort().map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
 }
 
-test('the quick start reads neither machines nor runbooks, nor what only other modules need', () => {
+test('the quick start loads no machine or runbook code, and nothing that only other modules need', () => {
   const report =
     'console.log(JSON.stringify(Object.keys(require.cache).filter((f) => /kvorum.build|ignore/.test(f))));';
   const files = JSON.parse(repo.node('-e', `${QUICK_START}${report}`).stdout) as readonly string[];
@@ -44,7 +44,7 @@ test('the quick start reads neither machines nor runbooks, nor what only other m
   expect(files.filter((file) => /build\/(machine|modules)/.test(file))).toEqual([]);
 });
 
-test('names of former releases load nothing that a program without them would not load', () => {
+test('names from earlier releases load no extra code', () => {
   const loadedBy = (module: string): readonly string[] => {
     const report = "Object.keys(require.cache).filter((f) => /kvorum.build/.test(f)).join('\\n')";
     const { stdout } = repo.node('-e', `require('kvorum/${module}'); console.log(${report});`);
@@ -55,7 +55,7 @@ test('names of former releases load nothing that a program without them would no
   for (const module of ['core', 'etcd', 'topology']) expect(loadedBy(module)).toEqual(without);
 });
 
-test('all subpaths share one copy of every class, the module of machines included', () => {
+test('all subpaths share one copy of every class, including the machine module', () => {
   const script = `
     process.env.KVORUM_QUIET = '1';
     const { ClusterApp, ExistingHosts, KvorumError, MultiMasterCluster } = require('kvorum');
@@ -75,7 +75,7 @@ test('all subpaths share one copy of every class, the module of machines include
   expect(repo.node('-e', script)).toEqual({ status: 0, stdout: 'true true true true\n', stderr: '' });
 });
 
-test('docs/start-up.md: one file and its cache write the same, and read nothing else', () => {
+test('docs/start-up.md: one file and its cache write the same output, and read nothing else', () => {
   const blocks = blocksOf(readFileSync(join(checkout, 'docs/start-up.md'), 'utf8').replace(/^ {3}/gm, ''));
   const textOf = (language: string): string => blocks.find((block) => block.language === language)?.text ?? '';
   const [, command = ''] = /^npx (esbuild main\.ts .*)$/m.exec(textOf('sh')) ?? [];

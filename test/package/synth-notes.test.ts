@@ -21,7 +21,7 @@ const program = (end: string, ids: readonly string[] = ['prod']): string =>
 const node = (text: string, env: NodeJS.ProcessEnv = {}) => run(process.execPath, ['-e', text], folder(), env);
 
 describe('a synth that succeeds', () => {
-  it('is one line in CI', () => {
+  it('prints one line in CI', () => {
     const first = node(program('app.synth();'), { CI: 'true' });
     expect(first).toMatchObject({ status: 0, stdout: '' });
     expect(first.stderr).toMatch(
@@ -31,7 +31,7 @@ describe('a synth that succeeds', () => {
     expect(second.stderr).toMatch(/^kvorum: wrote the cluster prod: \d+ files, none changed\n$/);
   });
 
-  it('says nothing to a program that reads the stream, nor with KVORUM_QUIET=1', () => {
+  it('prints nothing if a program reads the stream, or with KVORUM_QUIET=1', () => {
     expect(node(program('app.synth();')).stderr).toBe('');
     expect(node(program('app.synth();'), { CI: 'true', KVORUM_QUIET: '1' }).stderr).toBe('');
   });
@@ -51,14 +51,14 @@ describe('a synth that succeeds', () => {
   });
 });
 
-describe('a cluster that no lock knows', () => {
+describe('a cluster that is in no lock', () => {
   const hint = /^kvorum: no lock guards (.*) yet\. .*: (npx .*)$/m;
   const said = (end: string, ids?: readonly string[], env: NodeJS.ProcessEnv = { CI: 'true' }) => {
     const { stderr } = node(program(end, ids), env);
     return hint.exec(stderr)?.slice(1);
   };
 
-  it('is said in a line, until it is in the lock', () => {
+  it('is reported in one line, until it is in the lock', () => {
     expect(said('app.synth();')).toEqual(['prod', 'npx kvorum accept --adopt']);
     const adopted = run(process.execPath, [join(checkout, 'build/cli/main.js'), 'accept', '--adopt'], folder());
     expect(adopted).toMatchObject({ status: 0 });
@@ -67,12 +67,12 @@ describe('a cluster that no lock knows', () => {
     );
   });
 
-  it('is said again only when the output changes', () => {
+  it('is reported again only when the output changes', () => {
     expect(said('app.synth();', ['a', 'bb'])?.[0]).toBe('a, bb');
     expect(said('app.synth();', ['a', 'bb'])).toBe(undefined);
   });
 
-  it('has a command with the folders of the program', () => {
+  it("is reported with a command that uses the program's folders", () => {
     const text = program('app.synth();').replace(
       'new ClusterApp()',
       "new ClusterApp({ outdir: 'out/dist', lock: 'a.json' })",
@@ -86,7 +86,7 @@ describe('a cluster that no lock knows', () => {
     ['it is for tests', "ClusterApp.forTesting({ outdir: 'dist' })", { CI: 'true' }],
     ['a program reads the stream', 'new ClusterApp()', {}],
     ['nobody wants notes', 'new ClusterApp()', { CI: 'true', KVORUM_QUIET: '1' }],
-  ])('is not said when %s', (_, made, env) => {
+  ])('is not reported when %s', (_, made, env) => {
     const { status, stderr } = node(program('app.synth();').replace('new ClusterApp()', made), env);
     expect([status, hint.test(stderr)]).toEqual([0, false]);
   });
@@ -95,7 +95,7 @@ describe('a cluster that no lock knows', () => {
 describe('an app that is never synthesized', () => {
   const forgotten = 'kvorum: the program built the cluster prod and wrote nothing: call app.synth() at its end\n';
 
-  it('is named at the end of the program, which ends as before', () => {
+  it('is reported when the program exits, without changing the exit code', () => {
     expect(node(program(''))).toEqual({ status: 0, stdout: '', stderr: forgotten });
     expect(node(program(''), { KVORUM_QUIET: '1' }).stderr).toBe('');
   });
@@ -104,16 +104,16 @@ describe('an app that is never synthesized', () => {
     ['it is rendered in memory', 'app.render();'],
     ['it is for tests', 'app.synthYaml(); new MultiMasterCluster(ClusterApp.forTesting(), "b", { replicas: 3 });'],
     ['the program fails by itself', 'process.exitCode = 3;'],
-  ])('is not when %s', (_, end) => {
+  ])('is not reported when %s', (_, end) => {
     expect(node(program(end)).stderr).not.toContain('wrote nothing');
   });
 
-  it('is not when it holds nothing', () => {
+  it('is not reported when it is empty', () => {
     expect(node(`new (require(${library}).ClusterApp)();`).stderr).toBe('');
   });
 });
 
-test('many apps of one program add one listener', () => {
+test('many apps in one program add one listener', () => {
   const text = `const { ClusterApp } = require(${library});
     for (let i = 0; i < 20; i++) new ClusterApp().render();
     console.log(process.listenerCount('exit'));`;
@@ -124,7 +124,7 @@ describe('a cluster in a plain cdk8s.App', () => {
   const plain = (end: string): string =>
     program(end).replace('new ClusterApp()', `new (require(${JSON.stringify(require.resolve('cdk8s'))}).App)()`);
 
-  it('is written without its runbooks and files, which is said once, at the end', () => {
+  it('is written without its runbooks and files, which is reported once, at the end', () => {
     const { status, stderr } = node(plain('app.synth(); app.synth();'));
     expect([status, stderr.match(/KV2508/g)]).toEqual([0, ['KV2508']]);
     expect(stderr).toContain('warning KV2508 [prod]: only the manifests of prod were written: the runbooks');
@@ -136,13 +136,13 @@ describe('a cluster in a plain cdk8s.App', () => {
     ['it is acknowledged', "Findings.of(app).acknowledge('KV2508', 'objects only'); app.synth();"],
     ['nothing is written', ''],
     ['a test runner runs it', 'app.synth();'],
-  ])('is not said when %s', (what, end) => {
+  ])('is not reported when %s', (what, end) => {
     const text = plain(end);
     const { status, stderr } = node(what.startsWith('a test') ? `globalThis.it = () => undefined; ${text}` : text);
     expect([status, stderr]).toEqual([0, expect.not.stringContaining('KV2508') as string]);
   });
 
-  it('is not said of a ClusterApp', () => {
+  it('is not reported for a ClusterApp', () => {
     expect(node(program('app.synth();')).stderr).not.toContain('KV2508');
   });
 });

@@ -75,13 +75,13 @@ it.each<readonly [string, Program, Readonly<Record<string, string>>]>([
   expect(Object.fromEntries(losses.map(({ name, outcome }) => [name, outcome]))).toMatchObject(outcomes);
 });
 
-it('promises nothing about zones while it cannot place a host', () => {
+it("makes no claims about zones while a host's zone is unknown", () => {
   expect(graphOf(behind('lb-0', 'lb-1'))).not.toContain('zone rack-');
   expect(graphOf(byHand())).toContain('no zone is known: cp0.example.org');
   expect(graphOf(inRacks('abc'))).not.toContain('no zone is known');
 });
 
-it('is in the plan where a change makes a difference to it', () => {
+it('fault tolerance is in the plan if a change affects it', () => {
   const lock = adopted(behind('lb-0', 'lb-1'), folder());
   expect(changed(behind('lb-0'), lock).text).toContain(
     `prod after the loss of one balancer: ${NO_SPARE} -> unreachable\n`,
@@ -115,7 +115,7 @@ describe.each<readonly [string, Program, Program, string, string]>([
     'unreachable',
   ],
   ['a master', inRacks('abc'), inRacks('abb'), 'master master-2 zone rack-c -> rack-b', 'no quorum'],
-])('another zone of %s, and nothing else', (_, before, after, row, outcome) => {
+])('changing only the zone of %s', (_, before, after, row, outcome) => {
   it.each([[[]], [['--ordinary']]])('is in the plan until it is accepted %j', (options) => {
     const lock = adopted(before, folder());
     const { code, text, app } = changed(after, lock);
@@ -127,7 +127,7 @@ describe.each<readonly [string, Program, Program, string, string]>([
     expect(changed(before, lock).text).toContain(`one zone: ${outcome} -> ${NO_SPARE}\n`);
   });
 
-  it('is accepted beside a change that is left', () => {
+  it('is accepted while another change stays pending', () => {
     const lock = adopted(before, folder());
     // A file that the lock has, and whose removal somebody has to look at.
     edit(lock, (text) => text.replace('"objects": {', '"objects": {"file/prod/files/haproxy.cfg": "000000000000",'));

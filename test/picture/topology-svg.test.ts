@@ -29,18 +29,18 @@ it.each<readonly [string, Program]>([
   ['one-rack', inRacks('aaa')],
   ['arbiter', withArbiter],
   ['external-etcd', withExternal(etcdIn('abc'))],
-])('the picture %s of the manual is what its program writes', (name, program) => {
+])("the manual's picture %s matches its program's output", (name, program) => {
   const path = join(__dirname, `../../docs/pictures/${name}.svg`);
   const picture = pictureOf(program);
   if (process.env.UPDATE_GOLDEN === '1') writeFileSync(path, picture);
   expect(picture).toBe(readFileSync(path, 'utf8'));
 });
 
-it('does not call a cluster safe that depends on one balancer', () => {
+it('does not show a cluster as safe if it depends on one balancer', () => {
   expect(pictureOf(behind('lb-0'))).toContain('>does not survive the loss of lb-0<');
 });
 
-it('says that it cannot judge zones while a host has none', () => {
+it('notes that zones cannot be evaluated while a host has none', () => {
   expect(pictureOf(behind('lb-0', 'lb-1'))).toContain('maybe not of a zone: 5 hosts without one');
   expect(pictureOf(inRacks('abc'))).not.toContain('maybe not');
 });

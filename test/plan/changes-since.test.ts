@@ -38,19 +38,19 @@ function divided(deployed: Program, earlier: Program | undefined, wanted: Progra
 
 const pods = (maxPods: number): Program => onHosts({ group: { kubelet: { maxPods } } });
 
-it('shows the change of today although the object is new to the lock', () => {
+it('shows the current change even if the object is new to the lock', () => {
   const [since, before] = divided(onHosts({ group: false }), pods(110), pods(150));
   expect(since).toEqual(['NodeGroup database spec.kubelet.maxPods 110 150']);
   expect(before).toEqual([expect.stringContaining('NodeGroup database')]);
 });
 
-it('has a field in both parts that changed twice, each time with its own values', () => {
+it('shows a field that changed twice in both parts, each with its own values', () => {
   const [since, before] = divided(pods(100), pods(110), pods(150));
   expect(since).toEqual(['NodeGroup database spec.kubelet.maxPods 110 150']);
   expect(before).toEqual(['NodeGroup database spec.kubelet.maxPods 100 110']);
 });
 
-it('leaves a runbook that waits to the part in which the change was made', () => {
+it('keeps a pending runbook in the part in which the change was made', () => {
   const labels = { labels: { tier: 'db' } };
   const [since, before] = divided(onHosts({ masters: 1 }), onHosts(), onHosts({ group: labels }));
   expect(since).toEqual(['NodeGroup database spec.nodeTemplate.labels.tier db']);
@@ -58,7 +58,7 @@ it('leaves a runbook that waits to the part in which the change was made', () =>
   expect(divided(onHosts({ masters: 1 }), onHosts({ masters: 1 }), onHosts())[0]).toContain('masters 1 3');
 });
 
-it('needs no runbook to take back what was never run', () => {
+it('needs no runbook to revert what was never run', () => {
   expect(divided(onHosts(), onHosts({ masters: 1 }), onHosts())).toEqual([
     expect.not.arrayContaining([expect.stringContaining('masters')]),
     [],

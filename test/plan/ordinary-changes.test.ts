@@ -37,7 +37,7 @@ function partOf(before: Program, after: Program): OrdinaryPart & { readonly rest
 
 const labels = { group: { labels: { tier: 'db' } } } as const;
 
-it('takes everything when all changes are ordinary', () => {
+it('accepts everything when all changes are ordinary', () => {
   const { left, rest, taken, record } = partOf(onHosts(), onHosts({ ...labels, workers: workersOf(2) }));
   expect([left, rest]).toEqual([[], []]);
   expect(taken.length).toBeGreaterThan(1);
@@ -62,25 +62,25 @@ it.each<[string, Program, Program]>([
     }),
   ],
   ['fewer kubeadm masters', ofKubeadm(), ofKubeadm(1)],
-])('leaves %s, with all that belongs to it', (_, before, after) => {
+])('skips %s, with everything that belongs to it', (_, before, after) => {
   const { left, taken, rest } = partOf(before, after);
   expect([left.length > 0, taken.length > 0]).toEqual([true, true]);
   expect(rest).toEqual(left.map(describeChange));
 });
 
-it('leaves what a cluster refuses, and what nobody has compared', () => {
+it('skips changes that a cluster rejects, and changes that were not compared', () => {
   const network = { deckhouse: { install: { podSubnetCIDR: '10.99.0.0/16' } } } as const;
   const { taken, left } = partOf(onHosts(), onHosts({ ...labels, ...network }));
   expect([taken, left].map((changes) => changes.map(({ effect }) => effect))).toEqual([['in place'], ['refused']]);
 });
 
-it('leaves the machines of masters that come or go to their runbook', () => {
+it('leaves the machines of added or removed masters to their runbook', () => {
   const { taken, left } = partOf(ofKubeadm(), ofKubeadm(1));
   expect(taken.map(({ subject }) => subject)).toEqual(['machine master01', 'machine worker01']);
   expect(left.map(({ subject }) => subject)).toEqual(['masters', 'machine master02', 'machine master03']);
 });
 
-it('leaves the machine of a worker until it has left the cluster', () => {
+it("skips a worker's machine until it has left the cluster", () => {
   const workers =
     (count: number): Program =>
     (app) =>
@@ -98,7 +98,7 @@ it('keeps the digests of keys, which a pipeline does not have', () => {
   }
 });
 
-it('takes the rest of an object of which a runbook holds back a part', () => {
+it('accepts the rest of an object that a runbook partly holds back', () => {
   const modules = { publicDomainTemplate: '%s.example.com' };
   const { taken, left, rest } = partOf(onHosts(), onHosts({ masters: 1, deckhouse: { global: { modules } } }));
   expect(taken.map(({ subject }) => subject)).toEqual(['ModuleConfig global']);
@@ -126,7 +126,7 @@ describe('kvorum accept --ordinary', () => {
     expect(changed(program, lock).text).toMatch(/needs a runbook: scale-masters[^]*\n1 runbook\.\n/);
   });
 
-  it('neither begins a lock nor adds to it', () => {
+  it('neither creates a lock nor adds to it', () => {
     const lock = adopted(onHosts(), folder());
     expect(accept(lock, onHosts({ id: 'test', workers: [] }))).toContain('test: not in the lock yet\n');
     const { app } = changed(onHosts(), lock);

@@ -48,7 +48,7 @@ const bind = (props: ExistingHostsProps, replicas?: Replicas): HostPlan =>
 const bindAny = (props: unknown, replicas?: Replicas): HostPlan => bind(props as ExistingHostsProps, replicas);
 
 describe('the plan', () => {
-  it('has the hosts with their roles, the masters first, as the program names them', () => {
+  it('lists the hosts with their roles, masters first, in program order', () => {
     const workers = [{ ...host(11), group: 'front' }, host(12, { bootstrapped: true })];
     expect(bind({ masters: [host(2), host(1)], arbiter: host(9), workers, ssh }, '2+arbiter')).toEqual({
       hosts: [
@@ -62,13 +62,13 @@ describe('the plan', () => {
     });
   });
 
-  it('marks no host as a node of the cluster by itself', () => {
+  it('marks no host as a cluster node automatically', () => {
     const masters = [host(1), host(2, { bootstrapped: true }), host(3, { bootstrapped: false })];
     expect(bind({ masters }).hosts.map((h) => h.bootstrapped)).toEqual([undefined, true, false]);
     expect(bind({ masters: THREE }).hosts.map((h) => h.bootstrapped)).toEqual([undefined, undefined, undefined]);
   });
 
-  it('has the machine of each host: the system and parts of all, then its own', () => {
+  it("has each host's machine: the shared system and parts, then its own", () => {
     const [alt, flatcar] = [MachineOs.altContainer(), MachineOs.flatcar({ release: '3815.2.0' })];
     const part = (name: string): IMachinePart => ({ name, bind: () => undefined });
     const [all, own] = [part('all'), part('own')];
@@ -82,19 +82,19 @@ describe('the plan', () => {
     expect(bind({ masters: THREE }).hosts[0]?.machine).toBeUndefined();
   });
 
-  it('takes null for what is not given', () => {
+  it('treats null as unset', () => {
     expect(
       bindAny({ masters: THREE.map((m) => ({ ...m, zone: null })), workers: null, arbiter: null, ssh: null }),
     ).toEqual(bind({ masters: THREE }));
   });
 
-  it('has the group of each host', () => {
+  it("has each host's group", () => {
     const { hosts } = bind({ masters: THREE, workers: [{ ...host(4), group: 'front' }, host(5)] });
     expect(hosts.map(groupOf)).toEqual(['master', 'master', 'master', 'front', 'worker']);
     expect(groupOf({ name: 'a', role: 'arbiter', address: HostAddress.NONE })).toBe('arbiter');
   });
 
-  it('makes no machines', () => {
+  it('creates no machines', () => {
     new ExistingHosts({ masters: THREE }).bindMachines();
   });
 });
@@ -166,12 +166,12 @@ describe('hosts', () => {
     expect(refusals(() => bindAny({ masters }))).toEqual(expected);
   });
 
-  it('of the wrong type are told the right one', () => {
+  it('of the wrong type get an error with the expected type', () => {
     const allowed = (more: object) => errorsOf(() => bind({ masters: [host(1, more), host(2), host(3)] }))[0]?.allowed;
     expect([allowed({ zone: 1 }), allowed({ bootstrapped: 1 })]).toEqual(['a string such as rack-a', 'true or false']);
   });
 
-  it('of all roles are held against each other', () => {
+  it('of all roles are checked against each other', () => {
     expect(
       refusals(() =>
         bind({
@@ -220,14 +220,14 @@ describe('hosts', () => {
     expect(refusals(() => bindAny(props))).toEqual(['KV2004 infrastructure.masters', 'KV2002 infrastructure.masters']);
   });
 
-  it.each(['hunter2', 7, [], new Date(0), () => THREE])('are no object: %p', (props) => {
+  it.each(['hunter2', 7, [], new Date(0), () => THREE])('are not an object: %p', (props) => {
     const [error] = errorsOf(() => bindAny(props));
     expect([error?.code, error?.path, error?.property]).toEqual(['KV2004', 'prod', 'infrastructure']);
     expect(error?.message).not.toContain('hunter2');
   });
 });
 
-describe('access over SSH', () => {
+describe('SSH access', () => {
   const SECRET = 'hunter2-hunter2';
   it.each<[string, unknown, string[]]>([
     ['a string', SECRET, ['KV2006 infrastructure.ssh']],
@@ -244,7 +244,7 @@ describe('access over SSH', () => {
     ['port 65536', { ...ssh, port: 65536 }, ['KV2006 infrastructure.ssh.port']],
     ['a list as arguments', { ...ssh, extraArgs: [SECRET] }, ['KV2006 infrastructure.ssh.extraArgs']],
     ['a misspelt property', { ...ssh, password: SECRET }, ['KV2006 infrastructure.ssh.password']],
-  ])('is refused with %s, which is never shown', (_, access, expected) => {
+  ])('is rejected with %s, which is never shown', (_, access, expected) => {
     const errors = errorsOf(() => bindAny({ masters: THREE, ssh: access }));
     expect(errors.map((e) => `${e.code} ${e.property}`)).toEqual(expected);
     for (const e of errors) expect(`${e.message} ${JSON.stringify(e)} ${e.stack}`).not.toContain(SECRET);
@@ -255,7 +255,7 @@ describe('access over SSH', () => {
     ['a password', { user: '_ops-1', sudoPassword: SecretValue.fromEnv('P') }],
     ['the first port', { ...ssh, port: 1 }],
     ['everything', { ...ssh, sudoPassword: SecretValue.fromEnv('P'), port: 65535, extraArgs: '-o A=b' }],
-  ])('is taken with %s', (_, access) => {
+  ])('is accepted with %s', (_, access) => {
     expect(bind({ masters: THREE, ssh: access }).ssh).toEqual(access);
   });
 });
@@ -297,7 +297,7 @@ describe('zones', () => {
   });
 });
 
-it('faults of all kinds come together, at the cluster', () => {
+it('problems of all kinds are reported together, at the cluster', () => {
   const props = { masters: [{ name: 'M' }, host(2)], workers: [host(2)], ssh: { user: 'ops' } };
   const errors = errorsOf(() => bindAny(props));
   expect(errors.map((e) => `${e.code} ${e.path}`)).toEqual([

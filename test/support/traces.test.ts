@@ -14,10 +14,10 @@ test.each([
   ]),
   ['in a compressed file', `{"source": "data:;base64,${base64(gzipSync(`x: ${SECRET}`))}"}`],
   ['in a config within a config', `"data:;base64,${base64(`{"source":"data:,${encodeURIComponent(SECRET)}"}`)}"`],
-])('a secret is seen %s', (_, text) => {
+])('a secret is detected %s', (_, text) => {
   expect(shows(text, SECRET)).toBe(true);
 });
 
-test('and not in what only looks like it', () => {
+test('and is not detected in similar-looking text', () => {
   expect(shows(`correct horse battery ${base64('correct/horse')} data:,correct%2Fhorse`, SECRET)).toBe(false);
 });

@@ -5,10 +5,10 @@ import { refusals } from '../support/errors';
 import { BAD_CALENDARS, GOOD_CALENDARS } from './calendars';
 
 describe('a calendar expression', () => {
-  it.each(GOOD_CALENDARS)('%s is one', (text) => expect(isCalendar(text)).toBe(true));
-  it.each(BAD_CALENDARS)('%s is none', (text) => expect(isCalendar(text)).toBe(false));
+  it.each(GOOD_CALENDARS)('%s is valid', (text) => expect(isCalendar(text)).toBe(true));
+  it.each(BAD_CALENDARS)('%s is invalid', (text) => expect(isCalendar(text)).toBe(false));
 
-  it('is what a timer waits for: without one systemd refuses it', () => {
+  it('is required, because systemd rejects a timer without one', () => {
     const timer = (...OnCalendar: string[]) =>
       refusals(() => new SystemdUnit({ name: 'x.timer', timer: { OnCalendar } }));
     expect(timer('daily', 'every day')).toEqual(['KV5662 timer.OnCalendar[1]']);

@@ -64,17 +64,17 @@ describe('SystemdUnit', () => {
     );
   });
 
-  it('means the unit of the image when it has no sections', () => {
+  it("refers to the image's unit when it has no sections", () => {
     const unit = new SystemdUnit({ name: 'crio.service', enabled: true });
     expect(unit).toMatchObject({ name: 'crio.service', enabled: true, masked: false, contents: undefined });
   });
 
-  it.each(['x', 'x.conf', 'x y.service', '../x.service', 'x.service\n'])('refuses the name %j', (name) => {
+  it.each(['x', 'x.conf', 'x y.service', '../x.service', 'x.service\n'])('rejects the name %j', (name) => {
     expect(refusals(() => new SystemdUnit({ name, enabled: true }))).toEqual(['KV1206 name']);
   });
 
-  describe('refuses values that systemd would not read', () => {
-    it('a line that would go on, or start another directive', () => {
+  describe('rejects values that systemd would not read', () => {
+    it('a line that would continue, or start another directive', () => {
       const describe = (Description: string) => refusals(() => service({}, { unit: { Description } }));
       for (const text of ['a\nExecStart=/bin/sh', 'a\\', 'a\r', ' a', '']) {
         expect(describe(text)).toEqual(['KV5662 unit.Description']);
@@ -82,7 +82,7 @@ describe('SystemdUnit', () => {
       expect(describe('100 % of "it" \\o/')).toEqual([]);
     });
 
-    it('words and options that the next line would become part of', () => {
+    it('words and options that would absorb the next line', () => {
       const documentation = (word: string) => refusals(() => service({}, { unit: { Documentation: [word] } }));
       expect(documentation('https://example.org/\\')).toEqual(['KV5662 unit.Documentation[0]']);
       expect(documentation('https://example.org/[a]')).toEqual([]);
@@ -103,7 +103,7 @@ describe('SystemdUnit', () => {
       expect(refusals(() => service(fields))).toEqual([`KV5662 service.${directive}`]);
     });
 
-    it('addresses that a socket cannot have', () => {
+    it('invalid socket addresses', () => {
       const socket = (address: string) =>
         refusals(
           () => new SystemdUnit({ name: 'x.socket', socket: { ListenStream: [address], Service: 'x.service' } }),
@@ -116,7 +116,7 @@ describe('SystemdUnit', () => {
       }
     });
 
-    it('empty texts, which would empty a list', () => {
+    it('empty strings, which would reset a list', () => {
       const condition = { test: 'Host', value: '' } as const;
       expect(refusals(() => service({}, { unit: { conditions: [condition] } }))).toEqual([
         'KV5662 unit.conditions[0].value',
@@ -127,7 +127,7 @@ describe('SystemdUnit', () => {
       expect(refusals(() => service({ EnvironmentFile: [''] }))).toEqual(['KV5662 service.EnvironmentFile[0]']);
     });
 
-    it('paths that systemd would have to tidy, or that are relative', () => {
+    it('paths that are relative or not normalized', () => {
       const mount = (Where: string) =>
         refusals(() => new SystemdUnit({ name: 'srv-a.mount', mount: { What: '/dev/x', Where } }));
       for (const where of ['/srv//a', '/srv/a/', '/srv/../a', 'srv/a']) {
@@ -139,7 +139,7 @@ describe('SystemdUnit', () => {
       expect([...environment('-/etc/x'), ...environment('/etc/x')]).toEqual([]);
     });
 
-    it('numbers that systemd does not take', () => {
+    it('numbers that systemd does not accept', () => {
       const limit = (LimitNOFILE: number) => refusals(() => service({ LimitNOFILE }));
       for (const bad of [-1, 1.5, 1e21, NaN]) expect(limit(bad)).toEqual(['KV1203 service.LimitNOFILE']);
       expect(limit(65536)).toEqual([]);
@@ -150,20 +150,20 @@ describe('SystemdUnit', () => {
       ]);
     });
 
-    it('characters that Unicode keeps out of texts', () => {
+    it('Unicode noncharacters', () => {
       expect(refusals(() => service({}, { unit: { Description: 'a\ufffe' } }))).toEqual(['KV5662 unit.Description']);
       expect(refusals(() => SystemdCommand.of(['/bin/x', '\ufdd0']))).toEqual(['KV5661 args[1]']);
       expect(refusals(() => service({}, { unit: { Description: 'привет 😀' } }))).toEqual([]);
     });
 
-    it('names of units', () => {
+    it('unit names', () => {
       const after = (name: string) => refusals(() => service({}, { unit: { After: [name] } }));
       expect(after('crio')).toEqual(['KV5662 unit.After[0]']);
       expect(after('a.service b.service')).toEqual(['KV5662 unit.After[0]']);
       expect(after('getty@%i.service')).toEqual([]);
     });
 
-    it('spans of time', () => {
+    it('time spans', () => {
       const span = (RestartSec: number | string) => refusals(() => service({ RestartSec }));
       for (const good of [0, 1.5, '90', '90s', '5min', '1h 30min', 'infinity']) expect(span(good)).toEqual([]);
       for (const bad of [-1, NaN, 1e21, 1e-7, '5 minutes', 'soon', '']) {
@@ -171,7 +171,7 @@ describe('SystemdUnit', () => {
       }
     });
 
-    it('words from a closed set, and directives that are misspelt', () => {
+    it('unknown enum values, and misspelled directives', () => {
       const [kind] = errorsOf(() => service({ Type: 'one-shot' as 'oneshot' }));
       expect(kind?.code).toBe('KV1204');
       const [error] = errorsOf(() => service({ RemainAfterExist: true } as object));
@@ -187,7 +187,7 @@ describe('SystemdUnit', () => {
       expect(condition('/etc/x')).toEqual([]);
     });
 
-    it('directives by hand that would be two', () => {
+    it('raw directives that would split into two', () => {
       const more = (value: string) => refusals(() => service({ more: [{ name: 'MemoryMax', value }] }));
       expect(more('1G')).toEqual([]);
       expect(more('1G\nUser=root')).toEqual(['KV5662 service.more[0].value']);
@@ -202,7 +202,7 @@ describe('SystemdUnit', () => {
     });
   });
 
-  describe('refuses units that systemd would not start', () => {
+  describe('rejects units that systemd would not start', () => {
     it('services without a command, or with two', () => {
       expect(refusals(() => service({ ExecStart: [] }))).toEqual(['KV5664 service.ExecStart']);
       expect(refusals(() => service({ ExecStart: [TRUE, TRUE] }))).toEqual(['KV5664 service.ExecStart']);
@@ -216,14 +216,14 @@ describe('SystemdUnit', () => {
       expect(refusals(() => service({ Restart: 'always' }))).toEqual([]);
     });
 
-    it('enabled ones that nothing starts', () => {
+    it('enabled units that nothing starts', () => {
       expect(refusals(() => service({}, { enabled: true }))).toEqual(['KV5665 install']);
       expect(refusals(() => service({}, { enabled: true, install: {} }))).toEqual(['KV5665 install']);
       expect(refusals(() => service({}, { enabled: true, install: { WantedBy: ['x.target'] } }))).toEqual([]);
       expect(refusals(() => service({}, { enabled: false }))).toEqual([]);
     });
 
-    it('masked ones of which something else is said', () => {
+    it('masked units with other settings', () => {
       expect(refusals(() => service({}, { masked: true }))).toEqual(['KV5666 masked']);
       expect(refusals(() => new SystemdUnit({ name: 'x.service', masked: true, enabled: true }))).toEqual([
         'KV5666 masked',
@@ -241,7 +241,7 @@ describe('SystemdUnit', () => {
       expect(refusals(() => new SystemdUnit({ name: 'x.target', unit: { Description: 'x' } }))).toEqual([]);
     });
 
-    it('mounts that are not named after their place', () => {
+    it('mounts that are not named after their mount point', () => {
       const mount = { What: '/dev/disk/by-label/data', Where: '/var/lib/my data' };
       const [error] = errorsOf(() => new SystemdUnit({ name: 'data.mount', mount }));
       expect(error?.code).toBe('KV5667');
@@ -272,7 +272,7 @@ describe('SystemdCommand', () => {
       .toString()
       .slice('/bin/echo '.length);
 
-  it('leaves nothing of an argument to systemd: no blanks, quotes, variables, specifiers', () => {
+  it('escapes blanks, quotes, variables and specifiers in arguments', () => {
     expect(text('a b')).toBe('"a b"');
     expect(text('')).toBe('""');
     expect(text(`it's "x"`)).toBe('"it\'s \\"x\\""');
@@ -283,7 +283,7 @@ describe('SystemdCommand', () => {
     expect(text(';', '#x')).toBe('";" "#x"');
   });
 
-  it('lets systemd expand where that is meant', () => {
+  it('lets systemd expand where requested', () => {
     expect(SystemdCommand.of(['/bin/echo', '%H', '$HOME'], { expand: true }).toString()).toBe('/bin/echo %H $HOME');
   });
 
@@ -291,12 +291,12 @@ describe('SystemdCommand', () => {
     expect(SystemdCommand.of(['/bin/true'], { ignoreFailure: true, asRoot: true }).toString()).toBe('-+/bin/true');
   });
 
-  it('is written one argument a line where it is long', () => {
+  it('is written one argument per line if it is long', () => {
     const long = SystemdCommand.of(['/usr/bin/etcd', `--a=${'x'.repeat(150)}`, 'b c']).toString();
     expect(long.split('\n')).toEqual(['/usr/bin/etcd \\', `  --a=${'x'.repeat(150)} \\`, '  "b c"']);
   });
 
-  it('takes what systemd takes, though it has better words for it', () => {
+  it('accepts values that systemd accepts, even if there are better alternatives', () => {
     const service = {
       ExecStart: [SystemdCommand.of(['/bin/true'])],
       StateDirectory: ['a:b'],
@@ -312,7 +312,7 @@ describe('SystemdCommand', () => {
     );
   });
 
-  it('refuses programs that systemd cannot run, and bytes that no unit holds', () => {
+  it('rejects programs that systemd cannot run, and bytes that a unit cannot contain', () => {
     for (const program of ['./x', '-/bin/x', '@/bin/x', 'bin/x', '', 'a b', '/bin/../x', '/bin/a b/..', '$X']) {
       expect(refusals(() => SystemdCommand.of([program]))).toEqual(['KV5661 args[0]']);
     }
@@ -323,7 +323,7 @@ describe('SystemdCommand', () => {
 });
 
 describe('SystemdDropIn', () => {
-  it('changes a unit, and empties lists first where it is told', () => {
+  it('changes a unit, and resets lists first if requested', () => {
     const dropIn = new SystemdDropIn({
       of: 'crio.service',
       name: '10-data',
@@ -336,7 +336,7 @@ describe('SystemdDropIn', () => {
     });
   });
 
-  it('says something', () => {
+  it('requires a section and valid names', () => {
     expect(refusals(() => new SystemdDropIn({ of: 'crio.service', name: 'x' }))).toEqual(['KV1202 unit']);
     expect(refusals(() => new SystemdDropIn({ of: 'crio', name: 'X.conf', unit: {} }))).toEqual([
       'KV1206 of',

@@ -176,7 +176,7 @@ describe('apply.sh', () => {
     });
   });
 
-  describe('the plan, which holds keys, is gone', () => {
+  describe('the plan, which contains keys, is removed', () => {
     it.each([
       ['when it was applied', () => undefined, 0],
       ['when the apply fails', () => put('master-1/fails'), 1],
@@ -203,7 +203,7 @@ describe('apply.sh', () => {
       expect(plans()).toEqual([]);
     });
 
-    it('with the next run, after a kill by force', async () => {
+    it('by the next run, after a forced kill', async () => {
       put('down-10.0.0.2');
       const child = start(NO_LIMIT);
       const exit = once(child, 'exit');
@@ -219,7 +219,7 @@ describe('apply.sh', () => {
     });
   });
 
-  describe('two runs at once', () => {
+  describe('two concurrent runs', () => {
     const busy = (child: ChildProcess) => ({
       code: 1,
       said: expect.stringMatching(
@@ -227,7 +227,7 @@ describe('apply.sh', () => {
       ) as string,
     });
 
-    it.each(['--only master-2', '--plan', ''])('the second one is refused: %s', async (words) => {
+    it.each(['--only master-2', '--plan', ''])('the second one is rejected: %s', async (words) => {
       put('master-1/hangs');
       const first = start();
       const exit = once(first, 'exit');
@@ -258,7 +258,7 @@ describe('apply.sh', () => {
       expect(await apply(['--plan'], { PATH: at('bin') })).toEqual({ code: 0, said: '' });
     });
 
-    it('a killed one counts for as long as its Terraform works', async () => {
+    it('a killed run blocks others while its Terraform is still running', async () => {
       put('master-1/hangs');
       const first = start();
       const exit = once(first, 'exit');
@@ -307,7 +307,7 @@ done
     });
     const run = (...words: readonly string[]) => apply(words, { KVORUM_KUBECTL: at('kubectl') });
 
-    it('that stop do so one at a time, while all others are Ready', async () => {
+    it('that must stop do so one at a time, while all others are Ready', async () => {
       plans(machine('worker_0', update, '4', '8'), machine('worker_1', update, '4', '8'));
       expect(await run()).toEqual({ code: 0, said: '' });
       expect(readFileSync(at('workers/plans'), 'utf8').match(/-target=\S+/g)).toEqual([
@@ -324,7 +324,7 @@ done
       ['only one stops', [machine('worker_0', update, '4', '8'), machine('worker_1', update)]],
       ['only their labels change', [machine('worker_0', update), machine('worker_1', update)]],
       ['they are made', [machine('worker_0', '["create"]'), machine('worker_1', '["create"]')]],
-    ])('change at once, and nobody is asked, when %s', async (_, changes) => {
+    ])('change together, without checks, when %s', async (_, changes) => {
       plans(...changes);
       expect(await apply([], { KVORUM_KUBECTL: 'no-kubectl' })).toEqual({ code: 0, said: '' });
       expect(applies()).toBe(1);
@@ -338,7 +338,7 @@ done
       expect(existsSync(at('workers/applies'))).toBe(false);
     });
 
-    it('are destroyed only when a person says so, or names them', async () => {
+    it('are destroyed only if the user confirms or names them', async () => {
       plans(machine('worker_2', destroy), machine('worker_3', '["delete","create"]'));
       const why = 'this would destroy the machine of worker-2 worker-3';
       expect((await run()).said).toContain(why);
@@ -351,7 +351,7 @@ done
     it.each([
       ['yes', 0],
       ['no', 1],
-    ])('a person at a terminal is asked, and says %s', async (answer, expected) => {
+    ])('a user at a terminal is prompted, and answers %s', async (answer, expected) => {
       plans(machine('worker_2', destroy));
       const command = `bash ${at('apply.sh')}`;
       const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
@@ -368,7 +368,7 @@ done
       expect(said).toContain('This destroys the machine of worker-2.');
     });
 
-    it('are recreated by their names, and not by that of their stack', async () => {
+    it("are recreated by their own names, not by their stack's name", async () => {
       plans(machine('worker_1', '["delete","create"]'));
       expect((await run('--replace', 'workers')).said).toBe('apply.sh: there is no stack and no host workers');
       expect(await run('--replace', 'worker-1')).toEqual({ code: 0, said: '' });
@@ -377,7 +377,7 @@ done
       expect(existsSync(at('workers/kvorum_override.tf.json'))).toBe(false);
     });
 
-    it('are destroyed without a question where the program names them', async () => {
+    it('are destroyed without a prompt if the program names them', async () => {
       plans(machine('worker_1', '["delete","create"]'));
       const stacks = [{ id: 'workers', path: '', hosts: ['worker-0', 'worker-1'], destroys: 'worker-1' }];
       put('apply.sh', applyScript(MACHINE, 'prod', stacks));
@@ -385,7 +385,7 @@ done
     });
   });
 
-  it('asks all other masters again after it has waited for one', async () => {
+  it('checks all other masters again after waiting for one', async () => {
     const stacks = [1, 2, 3].map((i) => ({ id: `master-${i}`, path: '', hosts: [], master: `10.0.0.${i}` }));
     mkdirSync(at('master-3'));
     put('master-3/state', '{"resources": [{"type": "yandex_compute_instance"}]}');

@@ -39,7 +39,7 @@ const sure = (line: string, cwd?: string): string => {
   return text;
 };
 
-describe.each(['github', 'gitlab'] as const)('the job accept of %s', (ci) => {
+describe.each(['github', 'gitlab'] as const)('the accept job of %s', (ci) => {
   const push = (): ReturnType<typeof shell> => shell(commandsOf(ci, 'accept').at(-1)!, at('clone'), { BRANCH: 'main' });
   const lockOn = (branch: string): string => sure(`git --git-dir=origin.git show ${branch}:kvorum.lock.json`);
   /** Refuses what a function of the shell accepts: `$1` is the name of a branch. */
@@ -63,7 +63,7 @@ describe.each(['github', 'gitlab'] as const)('the job accept of %s', (ci) => {
     expect(sure('git --git-dir=origin.git show main:package-lock.json')).toBe('1\n');
   });
 
-  it('ends without a commit when there is nothing to record, as when it runs again', () => {
+  it('makes no commit when there is nothing to record, as on a rerun', () => {
     expect(push().status).toBe(0);
     const before = sure('git --git-dir=origin.git rev-parse main');
     expect(push()).toEqual({ status: 0, text: '' });
@@ -80,7 +80,7 @@ describe.each(['github', 'gitlab'] as const)('the job accept of %s', (ci) => {
     expect(lockOn('kvorum-accept')).toBe('3\n');
   });
 
-  it('fails with what it needs when it may not push at all', () => {
+  it('fails with the required permission when it cannot push at all', () => {
     refuse('true');
     expect(push()).toEqual({ status: 1, text: expect.stringContaining('The pipeline may not push: ') });
   });
@@ -91,7 +91,7 @@ it.each(['github', 'gitlab'] as const)('no job of %s lets npx download a package
   expect(commands.match(/^ *npx .*?kvorum/gm)?.map((call) => call.trim())).toEqual(Array(2).fill('npx --no kvorum'));
 });
 
-it('the job accept starts for the branch that is deployed, and by hand', () => {
+it('the accept job starts for the deployed branch, and manually', () => {
   const gitlab = parse(renderPipeline('gitlab')['.gitlab-ci.yml']!) as { accept: { rules: object[] } };
   expect(gitlab.accept.rules).toEqual([
     { if: '$CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH', when: 'manual', allow_failure: true },
@@ -104,7 +104,7 @@ it('the job accept starts for the branch that is deployed, and by hand', () => {
   expect(github.jobs.accept).toMatchObject({ if: 'github.ref_name == github.event.repository.default_branch' });
 });
 
-describe.each(['github', 'gitlab'] as const)('the job for merge requests of %s', (ci) => {
+describe.each(['github', 'gitlab'] as const)('the merge request job of %s', (ci) => {
   const step = (part: string): string => commandsOf(ci, 'synth').find((line) => line.includes(part))!;
   const page = ci === 'github' ? 'summary' : 'plan.txt';
   const planned = (code: number): ReturnType<typeof shell> => {
@@ -120,19 +120,19 @@ describe.each(['github', 'gitlab'] as const)('the job for merge requests of %s',
     [1, 1],
     [2, 0],
     [3, 0],
-  ])('shows the plan; with exit code %i it ends with %i', (code, expected) => {
+  ])('shows the plan; with exit code %i it exits with %i', (code, expected) => {
     writeFileSync(at('prod.lock.json'), '');
     expect(planned(code).status).toBe(expected);
     expect(readFileSync(at(page), 'utf8')).toMatch(/^--no kvorum plan --since \.base\/preview\s/);
   });
 
-  it('says how to begin where there is no lock', () => {
+  it('explains how to start if there is no lock', () => {
     writeFileSync(at('package-lock.json'), '');
     expect(planned(1).status).toBe(0);
     expect(readFileSync(at(page), 'utf8')).toContain('npx kvorum accept --adopt');
   });
 
-  it('compares all files but runbooks and lists', () => {
+  it('compares all files except runbooks and lists', () => {
     const write = (base: string, text: string): string =>
       ['prod/hosts/master-0.ign', 'prod/runbooks/status.sh', 'report.json', 'prod/plan.json', '.written.json']
         .map((path) => `mkdir -p "${base}/$(dirname ${path})"; echo ${text} > ${base}/${path}`)

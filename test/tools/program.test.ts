@@ -29,7 +29,7 @@ it.each([
   expect(readProgram(folder())?.compiler).toBe(isCompiled ? 'tsc' : undefined);
 });
 
-it('is not compiled where the compiler only checks, or has no options', () => {
+it('is not compiled if the compiler only type-checks, or has no options', () => {
   write('app: node main.js', '{ "compilerOptions": { "noEmit": true } }');
   expect(readProgram(folder())?.compiler).toBe(undefined);
   write('app: node main.mjs', undefined);
@@ -42,14 +42,14 @@ it('finds the commands of its packages first', () => {
   expect([command, env.PATH?.split(delimiter)[0]]).toEqual(['cdk8s-program', join(folder(), 'node_modules/.bin')]);
 });
 
-it('is unknown without cdk8s.yaml, and without a command in it', () => {
+it('is unknown without cdk8s.yaml, or without a command in it', () => {
   write(undefined);
   expect(readProgram(folder())).toBe(undefined);
   write('output: dist');
   expect(readProgram(folder())).toBe(undefined);
 });
 
-it('says which file cannot be read', () => {
+it('reports which file cannot be read', () => {
   write('app: [');
   expect(() => readProgram(folder())).toThrow(/cdk8s\.yaml cannot be read: /);
 });

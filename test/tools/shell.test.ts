@@ -20,7 +20,7 @@ async function ran(line: string, seconds = 600): Promise<Ended & { readonly err:
   return { ...ended, err };
 }
 
-it('returns how a command ends, and what it prints', async () => {
+it("returns a command's exit status and output", async () => {
   expect(await ran('echo out; echo err >&2; exit 3')).toEqual({
     status: 3,
     isLate: false,
@@ -29,16 +29,16 @@ it('returns how a command ends, and what it prints', async () => {
   });
 });
 
-it('keeps the end of what is long', async () => {
+it('keeps the end of long output', async () => {
   const { status, printed } = await ran('yes | head -c 20000000; echo end');
   expect([status, printed.length, printed.endsWith('end\n')]).toEqual([0, 20_000, true]);
 });
 
-it('gives no input to a command that waits for some', async () => {
+it('gives no input to a command that reads stdin', async () => {
   expect(await ran('cat')).toMatchObject({ status: 0, printed: '' });
 });
 
-it('ends a command that takes too long, and what it has started', async () => {
+it('kills a command that times out, and its child processes', async () => {
   // The time is up once the command has started, however long that takes.
   jest.useFakeTimers();
   const ended = ran('sleep 600 & echo $! > pid.new; mv pid.new pid; wait', 60);
@@ -50,7 +50,7 @@ it('ends a command that takes too long, and what it has started', async () => {
   await waitUntilGone();
 });
 
-it('does not wait for what a command leaves behind', async () => {
+it('does not wait for processes that a command leaves behind', async () => {
   expect(await ran('sleep 600 & echo $! > pid')).toMatchObject({ status: 0, isLate: false });
   await waitUntilGone();
 });

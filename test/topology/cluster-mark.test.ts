@@ -9,7 +9,7 @@ import {
   unmarkCluster,
 } from '../../lib/topology/cluster-mark';
 
-it('clusters are listed in the order of their creation, until the mark is removed', () => {
+it('clusters are listed in creation order, until the mark is removed', () => {
   const app = new App();
   const charts = ['a', 'b', 'c'].map((id) => new Chart(app, id));
   charts.forEach(markCluster);
@@ -19,7 +19,7 @@ it('clusters are listed in the order of their creation, until the mark is remove
   expect(markedClusters(new App())).toEqual([]);
 });
 
-it('members belong to their cluster, and everything below them', () => {
+it('members and their descendants belong to their cluster', () => {
   const app = new App();
   const [cluster, other] = ['a', 'b'].map((id) => new Chart(app, id)) as [Chart, Chart];
   markCluster(cluster);

@@ -3,7 +3,7 @@ import { Yaml } from 'cdk8s';
 import { HostAddress } from '../../lib/topology';
 import { refusals } from '../support/errors';
 
-describe('the address of a host', () => {
+describe('a host address', () => {
   it.each<[string, HostAddress, string | undefined, string | undefined, string]>([
     ['fixed', HostAddress.fixed('10.0.0.10'), '10.0.0.10', '10.0.0.10', '10.0.0.10'],
     ['after-apply', HostAddress.afterApply('${vm.ip}'), undefined, '${vm.ip}', 'known after apply'],
@@ -13,21 +13,21 @@ describe('the address of a host', () => {
     expect(HostAddress.isHostAddress(address)).toBe(true);
   });
 
-  it('is a text in JSON and YAML, and left out when there is none', () => {
+  it('is a string in JSON and YAML, and omitted if there is none', () => {
     const hosts = [HostAddress.fixed('10.0.0.10'), HostAddress.afterApply('${vm.ip}'), HostAddress.NONE];
     const inventory = hosts.map((address) => ({ address }));
     expect(JSON.stringify(inventory)).toBe('[{"address":"10.0.0.10"},{"address":"${vm.ip}"},{}]');
     expect(Yaml.stringify(inventory[0])).toBe('address: 10.0.0.10\n');
   });
 
-  it('is refused when it cannot be one', () => {
+  it('is rejected if invalid', () => {
     expect(refusals(() => HostAddress.fixed('10.0.0.300'))).toEqual(['KV1301']);
     expect(refusals(() => HostAddress.fixed(undefined as never))).toEqual(['KV1301']);
     expect(refusals(() => HostAddress.afterApply(''))).toEqual(['KV1203']);
     expect(refusals(() => HostAddress.afterApply(5 as never))).toEqual(['KV1203']);
   });
 
-  it('is told from everything else', () => {
+  it('is distinguished from other values', () => {
     expect([undefined, null, '10.0.0.10', {}].map((x) => HostAddress.isHostAddress(x))).toEqual(Array(4).fill(false));
   });
 });

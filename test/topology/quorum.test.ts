@@ -26,7 +26,7 @@ it('every value of replicas is sound', () => {
   for (const replicas of REPLICAS) expect(isQuorate(mastersOf(replicas), replicas === '2+arbiter')).toBe(true);
 });
 
-it('two quorums always share a member, and what may be lost leaves one', () => {
+it('two quorums always share a member, and a quorum survives the tolerated losses', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1000 }), (members) => {
       expect(2 * quorumOf(members)).toBeGreaterThan(members);
@@ -37,7 +37,7 @@ it('two quorums always share a member, and what may be lost leaves one', () => {
   );
 });
 
-it('a sound number of members tolerates more than the number below it; another one does not', () => {
+it('only a sound member count tolerates more failures than the count below it', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 1000 }), (masters) => {
       expect(isQuorate(masters, false)).toBe(tolerated(masters) > tolerated(masters - 1));
@@ -46,7 +46,7 @@ it('a sound number of members tolerates more than the number below it; another o
   );
 });
 
-it('an arbiter is sound beside two masters alone', () => {
+it('an arbiter is sound only with two masters', () => {
   fc.assert(
     fc.property(fc.nat(100), (masters) => isQuorate(masters, true) === (masters === 2)),
     runs(100),

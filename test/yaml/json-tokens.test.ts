@@ -24,7 +24,7 @@ function faultOf(text: string): JsonProblem | undefined {
   }
 }
 
-it('finds each token where it is', () => {
+it("finds each token's position", () => {
   expect(tokensOf(' {"a" : [1, -2.5e+3 ,"x\\n"],\n"b":{}, "c":[ ] ,"d":null}\t')).toEqual([
     '{ {',
     'key "a"',
@@ -63,21 +63,21 @@ it.each([
   ['"\\u12g4"', 'character', 'value', 5],
   ['"\t"', 'character', 'value', 1],
   ['\ufeff{}', 'character', 'value', 0],
-])('refuses %j', (text, problem, expected, at) => {
+])('rejects %j', (text, problem, expected, at) => {
   expect(faultOf(text)).toMatchObject({ problem, expected, at });
 });
 
-it('has one limit of depth', () => {
+it('has a single depth limit', () => {
   const nested = (depth: number): string => `${'['.repeat(depth)}${']'.repeat(depth)}`;
   expect(faultOf(nested(DEEPEST_JSON))).toBeUndefined();
   expect(faultOf(nested(DEEPEST_JSON + 1))).toMatchObject({ problem: 'depth', at: DEEPEST_JSON });
 });
 
-it('reads long texts without recursion', () => {
+it('reads long input without recursion', () => {
   expect(tokensOf(JSON.stringify('a"b'.repeat(1_000_000)))).toHaveLength(1);
 });
 
-it('takes what JSON.parse takes, and reads the same texts', () => {
+it('accepts what JSON.parse accepts, and reads the same strings', () => {
   const damaged = fc
     .tuple(
       fc.json(),

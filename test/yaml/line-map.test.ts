@@ -11,7 +11,7 @@ describe('lines and columns', () => {
     expect(places('', [0])).toEqual(['1:1']);
   });
 
-  it('know every line break of YAML 1.1', () => {
+  it('recognize every YAML 1.1 line break', () => {
     expect(places('a\r\nb\rc\u0085d\u2028e\u2029f', [0, 3, 5, 7, 9, 11])).toEqual([
       '1:1',
       '2:1',
@@ -26,7 +26,7 @@ describe('lines and columns', () => {
     expect(places('😀я: 😀x\ny😀z', [2, 3, 7, 9, 12, 7, 0])).toEqual(['1:2', '1:3', '1:6', '2:1', '2:3', '1:6', '1:1']);
   });
 
-  it('put what stands behind the end on a line of its own', () => {
+  it('put a position past the end on its own line', () => {
     expect(places('? a', [3, 4])).toEqual(['1:4', '2:1']);
     expect(places('? a\n', [4])).toEqual(['2:1']);
   });

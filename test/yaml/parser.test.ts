@@ -51,7 +51,7 @@ describe('the tree of a document', () => {
     expect([(node as RawScalar).style, (node as RawScalar).value]).toEqual([style, value]);
   });
 
-  it('knows where each node begins and ends', () => {
+  it('records where each node begins and ends', () => {
     const text = 'a: &x [1, "2"]\nb: *x\nc: !!str d\n';
     const map = root(text) as RawMap;
     expect(map).toBeInstanceOf(RawMap);
@@ -66,7 +66,7 @@ describe('the tree of a document', () => {
     expect((map.children[1] as RawList).children.map(({ start, end }) => text.slice(start, end))).toEqual(['1', '"2"']);
   });
 
-  it('gives an alias the very node that its anchor names, also one that holds it', () => {
+  it("resolves an alias to its anchor's node, even one that contains the alias", () => {
     const list = root('&a [*a, b]') as RawList;
     expect(list).toBeInstanceOf(RawList);
     expect(list.children[0]).toBeInstanceOf(RawAlias);
@@ -87,14 +87,14 @@ describe('the end of the first document', () => {
     expect(parseYaml(text, { dialect: 'v2' }).rest).toBe(rest);
   });
 
-  it('is looked behind by two tokens in yaml.v3', () => {
+  it('is followed by two tokens of lookahead in yaml.v3', () => {
     const text = 'a: 1\n---\n"x';
     expect([refusal(text, 'v2'), refusal(text, 'v3')]).toEqual(['read', '9: a quoted string is not closed']);
     const far = 'a: 1\n---\n- b\n- c\n- "x';
     expect(refusal(far, 'v3')).toBe('read');
   });
 
-  it('ends what counts of control characters, by pieces of 512 bytes', () => {
+  it('limits the control character check, in 512-byte chunks', () => {
     const near = 'a: 1\n---\nb: \0';
     const far = `a: 1\n---\nb: ${'c'.repeat(600)}\0`;
     expect([refusal(near, 'v2'), refusal(far, 'v2')]).toEqual(['12: a control character is not allowed here', 'read']);
@@ -103,7 +103,7 @@ describe('the end of the first document', () => {
   });
 });
 
-describe('what is refused', () => {
+describe('rejected input', () => {
   it.each([
     [
       'a tab for indentation',
@@ -127,7 +127,7 @@ describe('what is refused', () => {
     expect(refusal(text)).toBe(expected);
   });
 
-  it('takes a tab before a comment in yaml.v3 alone', () => {
+  it('accepts a tab before a comment only in yaml.v3', () => {
     const texts = ['?\t# c\n', '# a\n\t# b\na: 1\n'];
     expect(texts.map((text) => refusal(text, 'v3'))).toEqual(['read', 'read']);
     expect(texts.map((text) => refusal(text, 'v2'))).toEqual([
@@ -136,7 +136,7 @@ describe('what is refused', () => {
     ]);
   });
 
-  it('waits for the colon behind empty brackets in yaml.v3 alone', () => {
+  it('expects the colon after empty brackets only in yaml.v3', () => {
     expect([refusal('[]: a', 'v3'), refusal('{}: a', 'v3')]).toEqual(['read', 'read']);
     expect(parseYaml('[]: a', { dialect: 'v2' }).rest).toBe(2);
   });
@@ -153,13 +153,13 @@ describe('bad input', () => {
     expect(refusal(text)).toContain('the file is nested too deeply');
   });
 
-  it('costs nothing for aliases that multiply', () => {
+  it('does not expand exponentially nested aliases', () => {
     const lines = ['a0: &a0 x'];
     for (let i = 1; i < 60; i++) lines.push(`a${i}: &a${i} [*a${i - 1}, *a${i - 1}, *a${i - 1}]`);
     expect((root(lines.join('\n')) as RawMap).children).toHaveLength(120);
   });
 
-  it('reads long lines at once', () => {
+  it('reads long lines quickly', () => {
     const text = `a: [${'"x", '.repeat(200_000)}]`;
     expect(((root(text) as RawMap).children[1] as RawList).children).toHaveLength(200_000);
     expect(refusal(`a: ${'😀'.repeat(200_000)}`)).toBe('read');

@@ -15,7 +15,7 @@ function balancerOf(props: object): unknown {
 }
 
 describe('ApiLoadBalancer', () => {
-  it('has a public address, and passes connections to the addresses of the masters', () => {
+  it("has a public address, and forwards connections to the masters' addresses", () => {
     const stack = newStack();
     new ApiLoadBalancer(stack, 'api', PROPS);
     const { yandex_lb_network_load_balancer: balancers, yandex_lb_target_group: groups } = written(stack).resource!;
@@ -32,7 +32,7 @@ describe('ApiLoadBalancer', () => {
     });
   });
 
-  it('has an address of the network, with a port of its own on the masters', () => {
+  it('has an internal address, with a separate port on the masters', () => {
     const internal = { subnet, address: subnet.address(5), targetPort: 7443 };
     expect(balancerOf({ internal })).toMatchObject({
       type: 'internal',
@@ -41,12 +41,12 @@ describe('ApiLoadBalancer', () => {
     });
   });
 
-  it('refuses to cut the masters off their own port', () => {
+  it('rejects a setup that cuts the masters off from their own port', () => {
     const internal = { subnet, address: subnet.address(5), targetPort: 6443 };
     expect(refusals(() => balancerOf({ internal }))).toEqual(['KV7109 internal.targetPort']);
   });
 
-  it('refuses two addresses, and no masters', () => {
+  it('rejects two addresses, and no masters', () => {
     const internal = { subnet, address: subnet.address(5), targetPort: 7443 };
     expect(refusals(() => balancerOf({ internal, publicAddress: '1.2.3.4' }))).toEqual(['KV1212']);
     expect(refusals(() => balancerOf({ masters: [] }))).toEqual(['KV1205 masters']);

@@ -33,7 +33,7 @@ const nodePorts = {
 } as const;
 const https = { port: 443, targetPort: 30443 };
 
-test('a balancer in front of the workers, with the rules that it needs and those of the program', () => {
+test("a balancer in front of the workers, with its required rules and the program's rules", () => {
   const app = appOf(program({ allow: [nodePorts], balancer: { ports: [https], clients: ['0.0.0.0/0'] } }));
   expect(stacksIn(app).get('prod-network')?.resource).toMatchObject({
     yandex_lb_target_group: { prod_workers: { target: [{ address: '10.10.0.20' }, { address: '10.10.64.21' }] } },
@@ -46,7 +46,7 @@ test('a balancer in front of the workers, with the rules that it needs and those
   });
 });
 
-test('the program reaches the groups, which take 50 rules', () => {
+test('the program can add rules to the security groups, up to 50', () => {
   const app = ClusterApp.forTesting();
   const { workers } = (cluster(app, { backend }).infrastructure as YandexCloud).securityGroups!;
   for (let i = 3; i < 50; i++) workers.allow({ ...nodePorts, name: `rule-${i}` });
@@ -80,9 +80,9 @@ test.each([
   ['KV7002', program({ platform: 'standard-v1', count: 3 })],
   ['KV1206', program({ balancer: { ports: [https, { ...https, targetPort: 1 }], clients: ['0.0.0.0/0'] } })],
   ['KV1201', program({}, { masters: { cores: 4, memory: 8, preemptible: true } as never })],
-])('refused with %s', (code, make) => expect(codesOf(() => appOf(make))).toEqual([code]));
+])('rejected with %s', (code, make) => expect(codesOf(() => appOf(make))).toEqual([code]));
 
-test('the plan says what stops machines', () => {
+test('the plan shows which changes stop machines', () => {
   const { text } = changed(
     program({ coreFraction: 50, preemptible: true, publicAddresses: true }),
     adopted(program(), folder()),
@@ -92,7 +92,7 @@ test('the plan says what stops machines', () => {
   expect(text).toMatch(/network_interface$/m);
 });
 
-test('quotas are named until the program states them, or the cluster runs', () => {
+test('quotas are reported until the program sets them, or the cluster is running', () => {
   const lacks = (app: ClusterApp): readonly string[] => foundOf(app, 'KV7121').map(({ given }) => given);
   const fresh: Program = (app) => void cluster(app, { backend }, 3, 'bootstrap');
   expect([lacks(appOf(fresh)), lacks(appOf(program()))]).toEqual([['346 GB of SSD'], []]);
@@ -103,7 +103,7 @@ test('quotas are named until the program states them, or the cluster runs', () =
   expect(lacks(changed(large, lock).app)).toEqual(['14 machines, 34 cores, 11 public addresses']);
 });
 
-test('the disk of etcd has room for its quota and a copy', () => {
+test('the etcd disk has room for its quota and a copy', () => {
   const found = (etcdDiskSize: number): readonly unknown[] =>
     foundOf(appOf(program({}, { masters: { cores: 4, memory: 8, etcdDiskSize } })), 'KV2212');
   expect([found(4), found(5)]).toMatchObject([[{ given: '4 GiB' }], []]);

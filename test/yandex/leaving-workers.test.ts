@@ -39,7 +39,7 @@ it('keep their machines, unchanged, until they have left the cluster', () => {
   expect(machinesIn(changed(program(2), lock).app)).toEqual(['worker_0', 'worker_1']);
 });
 
-it('are told of when the program has no workers at all any more', () => {
+it('are reported even if the program has no workers left', () => {
   const said = (count: number | undefined): string => {
     const app = changed(program(count), lock).app;
     return JSON.stringify(app.render().find(({ path }) => path === 'report.json'));

@@ -28,7 +28,7 @@ const master = (props: object = {}, scope: Construct = newStack()) =>
   new MasterInstance(scope, 'master', { ...propsOf(), ...props });
 
 describe('MasterInstance', () => {
-  it('makes a machine that no plan destroys, and a disk for etcd that outlives it', () => {
+  it('creates a machine that no plan destroys, and an etcd disk that outlives it', () => {
     const stack = newStack();
     master({ userData: '{}', securityGroupIds: ['enp2'], placementGroupId: 'fd8b' }, stack);
     expect(written(stack).resource).toEqual({
@@ -63,13 +63,13 @@ describe('MasterInstance', () => {
     });
   });
 
-  it('keeps its address in the state wherever it is in the program', () => {
+  it('keeps its state address wherever it is in the program', () => {
     const stack = newStack();
     master({}, new YandexNetwork(stack, 'deep', { name: 'lab', cidr: '10.9.0.0/16' }));
     expect(Object.keys(written(stack).resource!.yandex_compute_instance!)).toEqual(['master_0']);
   });
 
-  it('lets go of the machine alone when it is to be replaced', () => {
+  it('unprotects only the machine when it is to be replaced', () => {
     const stack = newStack();
     master({ replacing: true }, stack);
     const { yandex_compute_disk: disks, yandex_compute_instance: machines } = written(stack).resource!;
@@ -85,7 +85,7 @@ describe('MasterInstance', () => {
     });
   });
 
-  it('takes disks in steps of 93 GB where they come so', () => {
+  it('requires multiples of 93 GB for disk types that need them', () => {
     const stack = newStack();
     master({ diskType: 'network-ssd-io-m3', bootDiskSize: 93 }, stack);
     expect(written(stack).resource!.yandex_compute_disk!.master_0_etcd!.size).toBe(93);
@@ -111,11 +111,11 @@ describe('MasterInstance', () => {
     ['user data of 256 KB and a byte', { userData: 'ä'.repeat(131072) + 'a' }, ['KV7110 userData']],
     ['a file elsewhere', { userDataFile: '../key' }, ['KV1206 userDataFile']],
     ['a subnet by its id', { subnet: 'e9b1' }, ['KV1203 subnet']],
-  ])('refuses %s', (_what, props, refused) => {
+  ])('rejects %s', (_what, props, refused) => {
     expect(refusals(() => master(props))).toEqual(refused);
   });
 
-  it('takes user data of 256 KB', () => {
+  it('accepts 256 KB of user data', () => {
     expect(refusals(() => master({ userData: 'ä'.repeat(131072) }))).toEqual([]);
   });
 
@@ -124,7 +124,7 @@ describe('MasterInstance', () => {
     expect(error?.message).not.toContain('hunter2');
   });
 
-  it('says that a small disk is slow for etcd, which can be acknowledged', () => {
+  it('reports that a small disk is slow for etcd, which can be acknowledged', () => {
     const stack = newStack();
     master({ etcdDiskSize: 10 }, stack);
     expect(found(stack.node.root)).toEqual(['KV7105 stack/master etcdDiskSize']);
@@ -150,20 +150,20 @@ describe('the masters of a cluster', () => {
     expect(together(at('a'), at('a', 1), at('e'), at('e', 1), at('d'))).toEqual([]);
   });
 
-  it('and not in two or one', () => {
+  it('do not survive it in one or two zones', () => {
     expect(together(at('a'), at('e'), at('e', 1))).toEqual(['KV7106 s1/m subnet']);
     expect(together(at('a'), at('a', 1), at('a', 2))).toEqual(['KV7106 s0/m subnet']);
   });
 
-  it('a single one is asked nothing', () => {
+  it('are not checked if there is only one', () => {
     expect(together(at('a'))).toEqual([]);
   });
 
-  it('of two clusters have nothing to do with each other', () => {
+  it('are checked separately for each cluster', () => {
     expect(together(at('a'), { ...at('e'), cluster: 'prod' }, { ...at('e', 1), cluster: 'prod' })).toEqual([]);
   });
 
-  it('have names and addresses of their own', () => {
+  it('must have unique names and addresses', () => {
     expect(together(at('a'), { ...at('e'), host: 'master-a0' }, at('d'))).toEqual(['KV7120 s1/m host']);
     const { address, subnet } = at('a');
     expect(together(at('a'), at('e'), { ...at('d'), address, subnet })).toContain('KV7120 s2/m address');
@@ -175,7 +175,7 @@ describe('the masters of a cluster', () => {
     expect(together({ ...at('a'), replacing }, at('e'), { ...at('d'), replacing })).toEqual(['KV7108 s2/m replacing']);
   });
 
-  it('are no more than five in a placement group', () => {
+  it('are limited to five per placement group', () => {
     const placementGroupId = 'fd8b';
     const seven = [at('a'), at('a', 1), at('e'), at('e', 1), at('d'), at('d', 1), at('d', 2)];
     expect(together(...seven.map((props) => ({ ...props, placementGroupId })))).toEqual([
@@ -186,7 +186,7 @@ describe('the masters of a cluster', () => {
 });
 
 describe('WorkerInstance', () => {
-  it('is a machine without a disk for etcd', () => {
+  it('is a machine without an etcd disk', () => {
     const stack = newStack();
     new WorkerInstance(stack, 'worker', propsOf('worker-0'));
     const { resource } = written(stack);
@@ -203,7 +203,7 @@ describe('WorkerInstance', () => {
 });
 
 describe('RetiredMasterInstance', () => {
-  it('has Terraform forget the disk, and says nothing of the machine', () => {
+  it('makes Terraform forget the disk, and does not mention the machine', () => {
     const stack = newStack();
     new RetiredMasterInstance(stack, 'master-4', { host: 'master-4' });
     const { resource, removed } = written(stack);
@@ -223,7 +223,7 @@ describe('user data', () => {
       'ClusterApp',
       () => new ClusterApp({ outdir: join(folder(), 'dist'), terraformOutdir: join(folder(), 'cdktf.out') }),
     ],
-  ])('is next to the stack, for its owner only: %s', (_name, newApp) => {
+  ])('is next to the stack, readable only by its owner: %s', (_name, newApp) => {
     const app = newApp();
     const stack = new TerraformStack(app, 'lab');
     new YandexProvider(stack, 'yandex');
@@ -235,7 +235,7 @@ describe('user data', () => {
   });
 });
 
-describe('machines in a zone that takes none', () => {
+describe('machines in a zone that accepts no new machines', () => {
   const subnets = (['a', 'b'] as const).map((zone, i) => ({
     ...{ zone: `ru-central1-${zone}` as const, id: `subnet-${zone}`, cidr: `10.0.${i}.0/24` },
   }));
@@ -245,13 +245,13 @@ describe('machines in a zone that takes none', () => {
     new WorkerInstance(stack, `w${i}`, { ...propsOf(`worker-${i}`), subnet, address: subnet.address(10 + i) });
   };
 
-  it('are told of once', () => {
+  it('are reported once', () => {
     const stack = newStack();
     for (const i of [0, 1, 2]) worker(stack, i, i === 0 ? 'a' : 'b');
     expect(found(stack.node.root)).toEqual([`KV7115 ${stack.node.path}/w1 subnet`]);
   });
 
-  it('are not told of in other zones', () => {
+  it('are not reported in other zones', () => {
     const stack = newStack();
     worker(stack, 0, 'a');
     expect(found(stack.node.root)).toEqual([]);

@@ -37,7 +37,7 @@ it('the plan names each of them, and the runbook', () => {
   expect(text).not.toMatch(/master-[02] +(zone|address)|replace-master/);
 });
 
-it('their machines and disks stay where they are until they are recreated, and both subnets are there', () => {
+it('their machines and disks stay in place until they are recreated, and both subnets exist', () => {
   const { app } = changed(program('ade'), lock);
   const stacks = stacksIn(app);
   const ignored = (stack: string, name: string): unknown =>
@@ -56,7 +56,7 @@ it('their machines and disks stay where they are until they are recreated, and b
   ]);
 });
 
-it('they are still to move when the ordinary part of the change was accepted', () => {
+it('their move is still pending after the ordinary part of the change is accepted', () => {
   const { app } = changed(program('ade'), lock);
   const copy = join(folder, 'copy.json');
   copyFileSync(lock, copy);
@@ -67,7 +67,7 @@ it('they are still to move when the ordinary part of the change was accepted', (
   expect(machine.lifecycle?.ignore_changes).toContain('zone');
 });
 
-it('apply.sh asks a master at its old address, then at its new one', () => {
+it('apply.sh checks a master at its old address, then at its new one', () => {
   const rowOf = (letters: string): string | undefined =>
     /'prod-master-1 .*'/.exec(outputOf(changed(program(letters), lock).app, 'prod/apply.sh'))?.[0];
   expect(rowOf('ade')).toBe("'prod-master-1 10.10.64.11,10.10.192.11 - master-1'");

@@ -20,7 +20,7 @@ function rulesOf(props: object = {}, change: (groups: SecurityGroups) => void = 
 }
 
 describe('SecurityGroups', () => {
-  it('let masters and workers say to each other what they have to', () => {
+  it('allow the required traffic between masters and workers', () => {
     expect([...rulesOf()].sort()).toEqual([
       'masters egress ANY all 0.0.0.0/0',
       'masters ingress ANY all self_security_group',
@@ -35,7 +35,7 @@ describe('SecurityGroups', () => {
     ]);
   });
 
-  it('let in a balancer, with its clients, and its health checks', () => {
+  it('allow a balancer, its clients and its health checks', () => {
     expect(rulesOf({ balancedPort: 7443 })).toEqual(
       expect.arrayContaining([
         'masters ingress TCP 6443 10.0.0.0/8',
@@ -45,12 +45,12 @@ describe('SecurityGroups', () => {
     );
   });
 
-  it('let nobody in by SSH unless it is said', () => {
+  it('allow no SSH access unless configured', () => {
     expect(rulesOf().filter((rule) => rule.includes(' 22 '))).toEqual([]);
     expect(rulesOf({ sshClients: ['10.1.0.0/16'] }).filter((rule) => rule.includes(' 22 '))).toHaveLength(2);
   });
 
-  it('take further rules', () => {
+  it('accept additional rules', () => {
     const from = SecurityRuleTarget.networks('0.0.0.0/0');
     const rules = rulesOf({}, ({ workers }) => {
       workers.allow({ name: 'node-ports', from, protocol: 'TCP', ports: [30000, 32767] });
@@ -61,7 +61,7 @@ describe('SecurityGroups', () => {
     );
   });
 
-  it('refuse rules that cannot be', () => {
+  it('reject invalid rules', () => {
     const { masters } = new SecurityGroups(newStack(), 'groups', PROPS);
     const rule = { name: 'x', from: SecurityRuleTarget.sameGroup(), protocol: 'TCP' } as const;
     expect(refusals(() => masters.allow({ ...rule, ports: [2, 1] }))).toEqual(['KV7007 toPort']);

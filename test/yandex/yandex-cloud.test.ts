@@ -27,7 +27,7 @@ function stacksOf(change: Partial<YandexCloudProps> = {}, replicas: Replicas = 3
 const zones: YandexCloudProps['zones'] = ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'];
 
 describe('the stacks', () => {
-  it('are one for the network, one a master and one for the workers, each after the one before', () => {
+  it('are one for the network, one per master and one for the workers, in that order', () => {
     const app = ClusterApp.forTesting();
     cluster(app, { backend });
     const report = app.render().find(({ path }) => path === 'report.json');
@@ -64,7 +64,7 @@ describe('the stacks', () => {
     expect(readFileSync(join(folder, 'master-1.ign'), 'utf8')).toBe(machine);
   });
 
-  it('let go of one machine when it is replaced, and of its disk where another one is left', () => {
+  it('unprotect a machine that is replaced, and its disk if another master remains', () => {
     const guards = (change: Partial<YandexCloudProps>, replicas?: Replicas): readonly unknown[] => {
       const stacks = stacksOf(change, replicas);
       return ['0', '1']
@@ -96,13 +96,13 @@ describe('the stacks', () => {
     expect(stack?.removed?.map(({ from }) => from)).toEqual(['yandex_compute_disk.master_4_etcd']);
   });
 
-  it('have a balancer for people on request', () => {
+  it('have a balancer for clients on request', () => {
     const network = (change: Partial<YandexCloudProps>) => stacksOf(change).get('prod-network')?.resource;
     expect(network({})?.yandex_lb_network_load_balancer).toBeUndefined();
     expect(network({ publicApi: true })?.yandex_lb_network_load_balancer).toBeDefined();
   });
 
-  it('use a network that exists', () => {
+  it('use an existing network', () => {
     const subnets = [{ zone: 'ru-central1-a', id: 'e9b1', cidr: '10.1.0.0/24' }] as const;
     const network = YandexNetwork.fromIds({ networkId: 'enp1', subnets });
     const stacks = stacksOf({ network, zones: ['ru-central1-a'] }, 1);
@@ -111,7 +111,7 @@ describe('the stacks', () => {
   });
 });
 
-describe('masters that the lock has, and the program has no more', () => {
+describe('masters that are in the lock but no longer in the program', () => {
   const programOf = (replicas: Replicas, change: Partial<YandexCloudProps> = {}) => {
     return (app: ClusterApp): void => void cluster(app, { backend, ...change }, replicas);
   };
@@ -136,7 +136,7 @@ describe('masters that the lock has, and the program has no more', () => {
   });
 });
 
-it('machines with other cores are in the plan', () => {
+it('machines with a changed core count are in the plan', () => {
   const folder = newFolder();
   const program = (cores: number) => (app: ClusterApp) => void cluster(app, { backend, masters: { cores, memory: 8 } });
   try {
@@ -149,7 +149,7 @@ it('machines with other cores are in the plan', () => {
   }
 });
 
-it('another folder is in the plan beside what changes in the machines', () => {
+it('a changed folder is in the plan along with the machine changes', () => {
   const folder = newFolder();
   const program = (change: object) => (app: ClusterApp) => void cluster(app, { backend, ...change });
   try {
@@ -164,7 +164,7 @@ it('another folder is in the plan beside what changes in the machines', () => {
   }
 });
 
-describe('refuses', () => {
+describe('rejects', () => {
   const make = (change: object, replicas?: Replicas) => () => cluster(ClusterApp.forTesting(), change, replicas);
 
   it.each([
@@ -178,7 +178,7 @@ describe('refuses', () => {
     expect(refusals(make(change))).toEqual(expected);
   });
 
-  it('Deckhouse, whose installer makes the machines', () => {
+  it('Deckhouse, whose installer creates the machines', () => {
     const app = ClusterApp.forTesting();
     const infrastructure = new YandexCloud(PROPS);
     expect(
@@ -198,7 +198,7 @@ describe('refuses', () => {
   });
 });
 
-describe('a zone that takes no machines', () => {
+describe('a zone that accepts no new machines', () => {
   const said = (change: Partial<YandexCloudProps>, replicas: Replicas = 3) => {
     const app = ClusterApp.forTesting();
     cluster(app, { backend, sshClients: ['10.0.0.0/8'], ...change }, replicas);
@@ -210,7 +210,7 @@ describe('a zone that takes no machines', () => {
     "KV7115 infrastructure.zones: set zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e']. If the cluster runs, run " +
     '`kvorum accept` before that: a runbook then moves the machines that have to leave';
 
-  it('is told of once, with what to write, and the masters stay', () => {
+  it('is reported once, with the fix, and the masters stay', () => {
     expect(said({})).toEqual([fix]);
     expect(said({ zones: ['ru-central1-b'] }, 1)).toEqual([fix]);
     const zoneOf = (i: number, change = {}) =>
@@ -218,7 +218,7 @@ describe('a zone that takes no machines', () => {
     expect([0, 1, 2].map((i) => zoneOf(i))).toEqual(['ru-central1-a', 'ru-central1-b', 'ru-central1-d']);
   });
 
-  it('is not told of when others are named, the newest one too', () => {
+  it('is not reported if other zones are set, including the newest one', () => {
     expect(said({ zones })).toEqual([]);
     expect(said({ zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-f'] })).toEqual([]);
   });

@@ -9,7 +9,7 @@ const network = (props: object = {}) =>
   new YandexNetwork(newStack(), 'network', { name: 'lab', cidr: '10.10.0.0/16', ...props });
 
 describe('YandexNetwork', () => {
-  it('makes a subnet a zone, a gateway and a route to it', () => {
+  it('creates a subnet per zone, a gateway and a route to it', () => {
     const stack = newStack();
     new YandexNetwork(stack, 'network', { name: 'lab', cidr: '10.10.0.0/16', labels: { team: 'infra' } });
     const { resource } = written(stack);
@@ -31,7 +31,7 @@ describe('YandexNetwork', () => {
     });
   });
 
-  it('gives each zone its own quarter, in whichever order zones are named', () => {
+  it('gives each zone its own quarter of the range, whatever the zone order', () => {
     const ranges = (zones?: readonly string[]) =>
       network({ zones }).subnets.map(({ zone, cidr }) => `${zone.slice(-1)} ${cidr.toString()}`);
     expect(ranges()).toEqual(['a 10.10.0.0/18', 'b 10.10.64.0/18', 'd 10.10.128.0/18']);
@@ -58,11 +58,11 @@ describe('YandexNetwork', () => {
     ['that are public', { 'ru-central1-a': '8.8.8.0/24' }, 'KV7005 ranges.ru-central1-a'],
     ['with host bits', { 'ru-central1-a': '10.10.0.1/24' }, 'KV7005 ranges.ru-central1-a'],
     ['of no zone', { 'ru-central1-c': '10.10.0.0/24' }, 'KV1206 ranges key'],
-  ])('refuses ranges %s', (_, ranges, expected) => {
+  ])('rejects ranges %s', (_, ranges, expected) => {
     expect(refusals(() => network({ ranges }))).toEqual([expected]);
   });
 
-  it('says that a zone takes no machines, unless it is another one', () => {
+  it('reports a zone that accepts no new machines, and no other zone', () => {
     const said = (props: object) => {
       const stack = newStack();
       new YandexNetwork(stack, 'network', { name: 'lab', cidr: '10.10.0.0/16', ...props });
@@ -78,11 +78,11 @@ describe('YandexNetwork', () => {
     expect(Object.keys(written(stack).resource!).sort()).toEqual(['yandex_vpc_network', 'yandex_vpc_subnet']);
   });
 
-  it.each(['10.10.0.1/16', '8.8.0.0/16', '10.0.0.0/8', '10.0.0.0/27', 'lab'])('refuses the range %s', (cidr) => {
+  it.each(['10.10.0.1/16', '8.8.0.0/16', '10.0.0.0/8', '10.0.0.0/27', 'lab'])('rejects the range %s', (cidr) => {
     expect(refusals(() => network({ cidr }))).toEqual(['KV7005 cidr']);
   });
 
-  it('refuses a second network of the same name in a stack, and leaves nothing of it', () => {
+  it('rejects a second network with the same name in a stack, and leaves nothing behind', () => {
     const stack = newStack();
     const make = (id: string, name: string) => new YandexNetwork(stack, id, { name, cidr: '10.10.0.0/16' });
     make('one', 'lab');
@@ -105,16 +105,16 @@ describe('the addresses of a subnet', () => {
     expect([3, 10, 300].map((number) => subnet.address(number))).toEqual(['10.10.64.3', '10.10.64.10', '10.10.65.44']);
   });
 
-  it.each([0, 1, 2, 16383, 1.5, -1, Number.NaN])('%s is none that a machine can have', (number) => {
+  it.each([0, 1, 2, 16383, 1.5, -1, Number.NaN])('%s is not a usable machine address', (number) => {
     expect(codesOf(() => subnet.address(number))).toEqual(['KV7102']);
   });
 
-  it('are asked of a zone that the network has', () => {
+  it('require a zone that the network has', () => {
     expect(codesOf(() => network().subnet('ru-central1-e'))).toEqual(['KV7103']);
   });
 });
 
-describe('a network that exists', () => {
+describe('an existing network', () => {
   const a = { zone: 'ru-central1-a', id: 'e9b1', cidr: '10.0.1.0/24' } as const;
   const b = { zone: 'ru-central1-b', id: 'e2l1', cidr: '10.0.2.0/24' } as const;
 
@@ -124,7 +124,7 @@ describe('a network that exists', () => {
     expect(found.subnet('ru-central1-b').address(10)).toBe('10.0.2.10');
   });
 
-  it('has one subnet a zone, and none that overlap', () => {
+  it('has one subnet per zone, without overlaps', () => {
     const refused = (...subnets: readonly (typeof a | typeof b | { cidr: string })[]) =>
       refusals(() => YandexNetwork.fromIds({ networkId: 'enp1', subnets: subnets as never }));
     expect(refused(a, { ...b, zone: a.zone } as never)).toEqual(['KV7103 subnets[1].zone']);

@@ -49,7 +49,7 @@ function zonesIn({ kvorumOutdir }: ClusterApp): string {
 
 const zonesAfter = (before: Wish, after: Wish): string => zonesIn(appAfter(before, after));
 
-it('are dealt out one at a time in a new cluster', () => {
+it('are assigned round-robin in a new cluster', () => {
   expect(zonesAfter({ zones: zonesOf('ade') }, { zones: zonesOf('eda') })).toBe('ade adead');
 });
 
@@ -58,17 +58,17 @@ it('change only for hosts whose zone is no longer in the list', () => {
   expect(zonesAfter({ zones: zonesOf('abd') }, { zones: zonesOf('abe') })).toBe('abe abeab');
 });
 
-it('stay when there is one more, which then gets the next hosts', () => {
+it('stay the same when a zone is added, which then gets the next hosts', () => {
   expect(zonesAfter({ zones: zonesOf('abd') }, { zones: zonesOf('abde') })).toBe('abd abdab');
   const more = { zones: zonesOf('abde'), replicas: 5, count: 7 } as const;
   expect(zonesAfter({ zones: zonesOf('abd') }, more)).toBe('abdea abdabed');
 });
 
-it('stay where the program no longer names any', () => {
+it('stay the same if the program no longer lists any', () => {
   expect(zonesAfter({ zones: zonesOf('ade') }, {})).toBe('ade adead');
 });
 
-it('are dealt out again for a lock that has none, with a warning where a host would move', () => {
+it('are reassigned for a lock that has none, with a warning if a host would move', () => {
   const withoutZones = (lock: Lock): Lock => {
     const record = lock.cluster('prod')!;
     const hosts = Object.entries(record.hosts).map(([name, { zone: _, ...host }]) => [name, host] as const);

@@ -9,7 +9,7 @@ function errorsOf(storage: object, more: object = {}): readonly string[] {
 }
 
 describe('a typed Butane config', () => {
-  it('has contents from at most one place', () => {
+  it('has contents from at most one source', () => {
     const two: ButaneResource = { inline: 'x', source: 'https://example.org/x' };
     expect(errorsOf({ files: [{ path: '/x', contents: two }] })).not.toEqual([]);
   });
@@ -35,7 +35,7 @@ describe('a typed Butane config', () => {
     expect(Butane.transpile(flatcar).report.isFatal).toBe(true);
   });
 
-  it('is of a version that is known', () => {
+  it('has a known version', () => {
     const config: ButaneConfig = { variant: 'fcos', version: '1.8.0' };
     const other: ButaneConfig = { variant: 'flatcar', version: '1.5.0' };
     for (const wrong of [config, other]) expect(Butane.transpile(wrong).report.isFatal).toBe(true);

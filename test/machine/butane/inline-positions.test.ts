@@ -31,7 +31,7 @@ function places(config: string, compat = false) {
   return { found: entries.map((its) => [its.path, its.line, its.column]), line, column };
 }
 
-describe('a place inside of an inline config is exact', () => {
+describe('a position inside an inline config is exact', () => {
   it.each([
     ['in a literal block', `${HEAD}      - inline: |\n${indented('          ')}\n`],
     ['in one that keeps its end', `${HEAD}      - inline: |+\n${indented('          ')}\n\n\n`],
@@ -69,7 +69,7 @@ describe('a place inside of an inline config is exact', () => {
   });
 });
 
-describe('a place inside of an inline config is that of the whole text', () => {
+describe('a position inside an inline config is that of the whole string', () => {
   const plain = CHILD.replace('»', '');
   it.each([
     ['when it is folded', `${HEAD}      - inline: »>\n          ${plain}\n`],
@@ -83,14 +83,14 @@ describe('a place inside of an inline config is that of the whole text', () => {
     expect(found.filter(([path]) => path === PATH)).toEqual([[PATH, line, column]]);
   });
 
-  it('and there is none in a typed config', () => {
+  it('and there is no position in a typed config', () => {
     const merge = [{ inline: plain }];
     const { report } = Butane.transpile({ variant: 'fcos', version: '1.5.0', ignition: { config: { merge } } });
     expect(report.entries.map((its) => [its.path, its.line])).toEqual([[PATH, undefined]]);
   });
 });
 
-it('in compat mode a place inside of an inline config is what butane says: that of the inner path in the outer text', () => {
+it('in compat mode a position inside an inline config matches butane: the inner path looked up in the outer source', () => {
   const { found } = places(`${HEAD}      - inline: |\n${indented('          ')}\n`, true);
   expect(found).toEqual([['$.storage.files.0.path', 1, 1]]);
 });

@@ -54,7 +54,7 @@ function messages(config: object, options = {}): readonly string[] {
 
 describe('a local file', () => {
   it.each(['inside/plain', '/inside/plain', 'inside/../inside/plain', 'to-inside', 'to-inside-absolute'])(
-    'is read inside of the files directory: %s',
+    'is read inside the files directory: %s',
     (local) => {
       expect(read(ofFile(local)).json).toContain('"source":"data:,text"');
       expect(read(ofFile(local), { filesDir: join(folder, 'link-to-files') }).json).toContain('data:,text');
@@ -73,7 +73,7 @@ describe('a local file', () => {
   );
 
   it.each(['to-secret', 'to-secret-absolute', 'to-a-link', 'others/secret', 'root/etc/hostname'])(
-    'is not read where a link leads outside: %s',
+    'is not read through a symlink that points outside: %s',
     (local) => {
       const inSystem = local.startsWith('root');
       expect(messages(ofFile(local)).map((message) => message.slice(0, 6))).toEqual(
@@ -86,7 +86,7 @@ describe('a local file', () => {
     },
   );
 
-  it('is read where a link leads outside, as butane does, for --compat', () => {
+  it('is read through a symlink that points outside with --compat, as butane does', () => {
     expect(read(ofFile('to-secret'), { compat: true }).json).toContain(SECRET);
     expect(read(ofFile('others/secret'), { compat: true }).json).toContain(SECRET);
   });
@@ -108,7 +108,7 @@ describe('a local file', () => {
 describe('a tree', () => {
   const ofTree = (local: string): object => ({ storage: { trees: [{ local }] } });
 
-  it('carries links as links, and does not follow them', () => {
+  it('keeps symlinks as symlinks, and does not follow them', () => {
     const { report } = read(ofTree('tree'));
     const messages = report.entries.map(({ message }) => message.replaceAll(files, 'FILES'));
     expect(messages).toContain('trees may only contain files, directories, and symlinks');
@@ -129,7 +129,7 @@ describe('a tree', () => {
     expect(json).not.toContain(SECRET);
   });
 
-  it('is not read where a link leads outside', () => {
+  it('is not read through a symlink that points outside', () => {
     expect(messages(ofTree('others'))).toEqual(['KV5217 a link leads outside the files directory']);
     expect(messages(ofTree('root/etc')).map((message) => message.slice(0, 6))).toEqual(['KV5217']);
     expect(messages(ofTree('..'))).toEqual(['KV5211 local file path traverses outside the files directory']);

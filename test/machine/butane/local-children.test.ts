@@ -29,8 +29,8 @@ function merged(json: string | undefined): readonly string[] {
   });
 }
 
-describe('a local file that is merged', () => {
-  it('is transpiled when it is Butane, as it would be by itself', () => {
+describe('a merged local file', () => {
+  it('is transpiled like a standalone file when it is Butane', () => {
     files.write('users.bu', `${HEAD}passwd: {users: [{name: core}]}\n`);
     const { json, report } = transpile(merging('users.bu'));
     expect(merged(json)).toEqual([transpile(`${HEAD}passwd: {users: [{name: core}]}\n`).json]);
@@ -53,7 +53,7 @@ describe('a local file that is merged', () => {
     expect(report.entries).toHaveLength(1);
   });
 
-  it('stays as it is when it cannot be transpiled, and fails nothing', () => {
+  it('stays as it is when it cannot be transpiled, without an error', () => {
     const { json, failure, report } = transpile(merging('bad.bu', 'unread.bu', 'list.yaml', 'a.txt'));
     expect(merged(json)).toEqual([
       expect.stringMatching(/^variant: fcos\n/),
@@ -67,7 +67,7 @@ describe('a local file that is merged', () => {
     expect(report.entries.map(({ level }) => level)).toEqual(report.entries.map(() => 'note'));
   });
 
-  it('stays as it is in compat mode, without a word', () => {
+  it('stays as it is in compat mode, without a message', () => {
     const { json, report } = transpile(merging('users.bu', 'bad.ign'), { compat: true });
     expect(merged(json)[0]).toBe(`${HEAD}passwd: {users: [{name: core}]}\n`);
     expect(report.entries).toEqual([]);
@@ -90,13 +90,13 @@ describe('a local file that is merged', () => {
     );
   });
 
-  it('is compact though the config around it is indented', () => {
+  it('is compact even if the outer config is indented', () => {
     expect(merged(transpile(merging('disk.bu'), { pretty: true }).json)).toEqual([
       '{"ignition":{"version":"3.3.0"}}\n',
     ]);
   });
 
-  it('merges files itself', () => {
+  it('can merge further files', () => {
     files.write('outer.bu', merging('inner.bu'));
     files.write('inner.bu', merging('disk.bu'));
     const [outer] = merged(transpile(merging('outer.bu')).json);
@@ -106,7 +106,7 @@ describe('a local file that is merged', () => {
 });
 
 describe('files that merge one another', () => {
-  it('end where one merges itself, by another name too', () => {
+  it('stop if a file merges itself, even under another name', () => {
     files.write('a.bu', merging('b.bu'));
     files.write('b.bu', merging('by-link.bu'));
     symlinkSync('a.bu', join(files.path, 'by-link.bu'));
@@ -118,14 +118,14 @@ describe('files that merge one another', () => {
     expect(merged(merged(merged(json)[0])[0])).toEqual([merging('b.bu')]);
   });
 
-  it('end where there are too many', () => {
+  it('stop if there are too many', () => {
     for (let i = 0; i < 9; i++) files.write(`deep-${i}.bu`, merging(`deep-${i + 1}.bu`));
     files.write('deep-9.bu', HEAD);
     expect(transpile(merging('deep-1.bu')).report.entries.map(({ code }) => code)).toEqual(['KV5256']);
     expect(transpile(merging('deep-2.bu')).report.entries).toEqual([]);
   });
 
-  it('end where they multiply', () => {
+  it('stop if they grow exponentially', () => {
     const names = (level: number): readonly string[] => [0, 1, 2, 3, 4, 5].map((n) => `wide-${level}-${n}.bu`);
     for (let level = 0; level < 6; level++) {
       names(level).forEach((name, n) => files.write(name, `# ${n}\n${merging(...names(level + 1))}`));

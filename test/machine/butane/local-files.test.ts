@@ -28,18 +28,18 @@ describe('a local file that cannot be read is a finding', () => {
     expect(reading(local)).toBe(message);
   });
 
-  it('links that lead in a circle', () => {
+  it('a symlink loop', () => {
     symlinkSync('round', join(files.path, 'round'));
     expect(reading('round')).toBe('open DIR/round: too many levels of symbolic links');
   });
 
-  it('a device without an end', () => {
+  it('an endless device', () => {
     symlinkSync('/dev/zero', join(files.path, 'zero'));
     expect(reading('zero')).toBe('a link leads outside the files directory');
     expect(reading('zero', true)).toBe('open DIR/zero: not a file');
   });
 
-  it('and one that can be read is none', () => {
+  it('but a readable file is not', () => {
     symlinkSync('a.txt', join(files.path, 'by-link'));
     expect(reading('by-link')).toBeUndefined();
   });

@@ -37,7 +37,7 @@ function aboveCarets(report: Report): string {
 
 const placed = (report: Report) => report.entries.map(({ line, column, code }) => ({ line, column, code }));
 
-describe('a finding stands at the right text', () => {
+describe('a finding points to the right source position', () => {
   it.each([
     ['in flow style', HEAD + FILE],
     ['in block style', `${HEAD}storage:\n  files:\n    - path: /a\n      mode: »010000\n`],
@@ -93,7 +93,7 @@ describe('a finding stands at the right text', () => {
 describe('carets', () => {
   const { text } = marked(`${HEAD}storage: {files: [{path: /журнал, mode: »010000 }]}`);
 
-  it('are those of butane in compat mode: they take a column for a number of bytes', () => {
+  it('match butane in compat mode: a column is counted in bytes', () => {
     const carets = Butane.transpile(text, { compat: true })
       .report.pretty()
       .split('\n')
@@ -106,7 +106,7 @@ describe('carets', () => {
     expect(Buffer.from(line).subarray(column).toString()).not.toMatch(/^010000/);
   });
 
-  it('are left out where there is no place', () => {
+  it('are omitted if there is no position', () => {
     const { report } = Butane.transpile('');
     expect(report.pretty()).toBe('error: error parsing variant; must be specified\n');
   });

@@ -11,6 +11,6 @@ it.each([
   ['[1', 'unexpected end of JSON input'],
   ['{"a"', 'unexpected end of JSON input'],
   ['', 'unexpected end of JSON input'],
-])('%j ends where Go says: %s', (text, message) => {
+])('%j fails at the same position as in Go: %s', (text, message) => {
   expect(jsonProblem(Buffer.from(text))?.message).toBe(message);
 });

@@ -24,8 +24,8 @@ function byPairs(partitions: readonly Partition[]): number {
   return -1;
 }
 
-describe('partitions that lie over each other', () => {
-  it('are found as by a look at every pair, negative sizes included', () => {
+describe('overlapping partitions', () => {
+  it('are found as by a pairwise check, including negative sizes', () => {
     const random = new Mulberry(1);
     const found = new Set<boolean>();
     for (let i = 0; i < 5000; i++) {
@@ -39,7 +39,7 @@ describe('partitions that lie over each other', () => {
     expect(found.size).toBe(2);
   });
 
-  it('are looked for only where both places are known', () => {
+  it('are checked only if both positions are known', () => {
     expect(findOverlap([{ start_mib: 1 }, { start_mib: 1, size_mib: 5 }, { size_mib: 5 }])).toBe(-1);
     expect(findOverlap([{ start_mib: 1, size_mib: 5 }, {}, { start_mib: 5, size_mib: 5 }])).toBe(2);
   });

@@ -23,25 +23,25 @@ describe('LoginUser', () => {
     ]);
   });
 
-  it('becomes an administrator by the group that the system has for that', () => {
+  it("becomes an administrator through the system's admin group", () => {
     const admin = new LoginUser({ name: 'ops', sshAuthorizedKeys: [KEY], admin: true });
     const groupsOn = (os: MachineOs) => configWith([admin], { os }).passwd?.users?.[0]?.groups;
     expect(groupsOn(MachineOs.altContainer())).toEqual(['wheel']);
     expect(groupsOn(MachineOs.flatcar({ release: '3815.2.0' }))).toEqual(['sudo']);
   });
 
-  it('has a password only as a hash that is a secret', () => {
+  it('has a password only as a secret hash', () => {
     expect(refusals(() => new LoginUser({ name: 'a', passwordHash: '$6$x' as never }))).toEqual([
       'KV1203 passwordHash',
     ]);
   });
 
-  it('can be removed, and then is nothing else', () => {
+  it('can be removed, and then accepts no other settings', () => {
     expect(refusals(() => new LoginUser({ name: 'a', shouldExist: false }))).toEqual([]);
     expect(refusals(() => new LoginUser({ name: 'a', shouldExist: false, uid: 5 }))).toEqual(['KV1206 shouldExist']);
   });
 
-  it('refuses names and texts that would break passwd', () => {
+  it('rejects names and strings that would break passwd', () => {
     expect(refusals(() => new LoginUser({ name: 'Root:0' }))).toEqual(['KV1206 name']);
     for (const gecos of ['x:y', 'x\ny', 'x\u0000', '\ud800']) {
       expect(refusals(() => new LoginUser({ name: 'a', gecos }))).toEqual(['KV1206 gecos']);
@@ -65,7 +65,7 @@ describe('public keys', () => {
   const rsa = (bits: number) =>
     `ssh-rsa ${blob('ssh-rsa', Buffer.from([1, 0, 1]), Buffer.concat([Buffer.from([0, 128]), Buffer.alloc(bits / 8 - 1)]))}`;
 
-  it('are taken as they are in .pub files', () => {
+  it('are accepted in the format of .pub files', () => {
     for (const key of [KEY, KEY.split(' ').slice(0, 2).join(' '), rsa(2048), rsa(4096)])
       expect(withKey(key)).toEqual([]);
   });
@@ -79,12 +79,12 @@ describe('public keys', () => {
     [KEY.replace('ssh-ed25519', 'ssh-dss'), 'does not start with a known key type'],
     [`${KEY}\n${OTHER_KEY}`, 'more than one line'],
     [rsa(1024), 'the RSA key has 1024 bits'],
-  ])('are refused otherwise: %j', (key, message) => {
+  ])('are rejected in other formats: %j', (key, message) => {
     const [error] = withKey(key);
     expect(error?.message).toContain(message);
   });
 
-  it('are not the private half, which is not shown', () => {
+  it('cannot be private keys, which are not shown', () => {
     const [error] = withKey('-----BEGIN OPENSSH PRIVATE KEY-----\nsecretsecret');
     expect(error?.message).toContain('the value is a private key');
     expect(error?.message).not.toContain('secretsecret');
@@ -96,7 +96,7 @@ describe('SudoRules', () => {
   const rule = (rules: Partial<SudoRule>) => textOf(configWith([make(rules)]), FILE);
   const make = (props: Partial<SudoRule>) => new SudoRules({ rules: [{ user: 'ops', commands: 'ALL', ...props }] });
 
-  it('are a file with mode 0440, which sudo insists on', () => {
+  it('are a file with mode 0440, as sudo requires', () => {
     expect(fileOf(configWith([make({})]), FILE)).toEqual({
       path: FILE,
       overwrite: true,
@@ -105,7 +105,7 @@ describe('SudoRules', () => {
     });
   });
 
-  it('name users, groups, commands and as whom', () => {
+  it('specify users, groups, commands and the target user', () => {
     const commands = [{ program: '/usr/bin/kubeadm', args: ['token', 'create'] }, { program: '/usr/bin/crictl' }];
     expect(rule({ commands, noPassword: true, runAs: 'etcd' })).toBe(
       'ops ALL=(etcd) NOPASSWD: /usr/bin/kubeadm token create, /usr/bin/crictl\n',
@@ -114,12 +114,12 @@ describe('SudoRules', () => {
     expect(textOf(configWith([none]), FILE)).toBe('%adm ALL=(root) PASSWD: /usr/bin/id ""\n');
   });
 
-  it('leave nothing of an argument to sudo', () => {
+  it("escape sudo's special characters in arguments", () => {
     const commands = [{ program: '/bin/x', args: ['a,b:c=d', '*', '!', '#1', `it's`, '"x"', '$HOME'] }];
     expect(rule({ commands })).toBe('ops ALL=(root) PASSWD: /bin/x a\\,b\\:c\\=d \\* \\! \\#1 it\'s "x" $HOME\n');
   });
 
-  it('are refused where sudo would refuse all of its files', () => {
+  it('are rejected if they would make sudo reject all of its files', () => {
     const codes = (props: object) => refusals(() => make(props));
     expect(codes({ user: 'ops ALL' })).toEqual(['KV1206 rules[0].user']);
     expect(codes({ group: 'adm' })).toEqual(['KV5767 rules[0].user']);
@@ -134,7 +134,7 @@ describe('SudoRules', () => {
     expect(codes({ commands: [{ program: '/opt/bin/' }] })).toEqual([]);
   });
 
-  it('warn where everything is allowed without a password', () => {
+  it('warn if everything is allowed without a password', () => {
     expect(codesFound(machineWith([make({ noPassword: true })]))).toEqual(['KV5764']);
     expect(codesFound(machineWith([make({})]))).toEqual([]);
     expect(codesFound(machineWith([make({ noPassword: true, commands: [{ program: '/bin/x' }] })]))).toEqual([]);

@@ -34,7 +34,7 @@ describe('FileTree', () => {
     ).toBeDefined();
   });
 
-  it('says everything that it cannot read', async () => {
+  it('reports everything that it cannot read', async () => {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(join(folder, 'etc/socket'), resolve));
     writeFileSync(join(folder, 'a\nb'), '');
@@ -53,7 +53,7 @@ describe('FileTree', () => {
   it.each([
     ['nothing', 'there is no such folder'],
     ['etc/app/app.conf', 'it is not a folder'],
-  ])('refuses %s', (name, says) => {
+  ])('rejects %s', (name, says) => {
     expect(() => new FileTree({ from: join(folder, name) })).toThrow(`KV5793 [from]: ${says}`);
   });
 });

@@ -17,7 +17,7 @@ const NETWORKD = '/etc/systemd/network/20-network.network';
 const KEYFILE = '/etc/NetworkManager/system-connections/network.nmconnection';
 
 describe('HostNetwork', () => {
-  it('is a file of systemd-networkd where the system runs that', () => {
+  it('is a systemd-networkd file on systems that use it', () => {
     const config = configWith([new HostNetwork(PROPS)]);
     expect(textOf(config, NETWORKD)).toBe(
       [
@@ -41,7 +41,7 @@ describe('HostNetwork', () => {
     expect(fileOf(config, NETWORKD)?.mode).toBe(0o644);
   });
 
-  it('is a keyfile of NetworkManager where the system runs that, readable by root only', () => {
+  it('is a NetworkManager keyfile on systems that use it, readable only by root', () => {
     const config = configWith([new HostNetwork(PROPS)], { os: FCOS });
     expect(textOf(config, KEYFILE)).toBe(
       [
@@ -68,7 +68,7 @@ describe('HostNetwork', () => {
     expect(fileOf(config, KEYFILE)?.mode).toBe(0o600);
   });
 
-  it('asks DHCP where no address is given', () => {
+  it('uses DHCP if no address is given', () => {
     const dhcp = new HostNetwork({ interfaceName: 'eth0' });
     expect(textOf(configWith([dhcp]), NETWORKD)).toBe('[Match]\nName=eth0\n\n[Network]\nDHCP=ipv4\n');
     expect(textOf(configWith([dhcp], { os: FCOS }), KEYFILE)).toContain('interface-name=eth0');
@@ -87,7 +87,7 @@ describe('HostNetwork', () => {
     expect(make({ mac: undefined, interfaceName: 'eth0\nName=*' })).toEqual(['KV1206 interfaceName']);
   });
 
-  it('has a gateway that it reaches, and that is not the machine itself', () => {
+  it('requires a reachable gateway that is not the machine itself', () => {
     expect(make({ gateway: '10.151.0.1' })).toEqual(['KV5731 gateway']);
     expect(make({ gateway: '10.150.0.161' })).toEqual(['KV5731 gateway']);
     expect(make({ addresses: ['10.1.0.2/24', '10.150.0.161/24'] })).toEqual([]);
@@ -96,7 +96,7 @@ describe('HostNetwork', () => {
     expect(make({ addresses: undefined, gateway: undefined })).toEqual([]);
   });
 
-  it('has addresses that a machine can have', () => {
+  it('requires valid host addresses', () => {
     expect(make({ addresses: ['10.150.0.0/24'] })).toEqual(['KV5732 addresses[0]']);
     expect(make({ addresses: ['10.150.0.255/24'] })).toEqual(['KV5732 addresses[0]']);
     expect(make({ addresses: ['10.150.0.0/31'], gateway: '10.150.0.1' })).toEqual([]);
@@ -107,7 +107,7 @@ describe('HostNetwork', () => {
     expect(make({ addresses: undefined, dhcp: false })).toEqual(['KV5733 addresses']);
   });
 
-  it('is one for an interface', () => {
+  it('is allowed once per interface', () => {
     const machine = machineWith([new HostNetwork(PROPS)]);
     const second = new HostNetwork({ ...PROPS, name: 'second', mac: '52:54:00:96:00:a1' });
     expect(refusals(() => machine.add(second))).toEqual(['KV5625 the network of the interface 52:54:00:96:00:a1']);
@@ -139,7 +139,7 @@ describe('HostNetwork', () => {
     );
   });
 
-  it('has an IPv6 gateway that it reaches, and routers of the right family', () => {
+  it('requires a reachable IPv6 gateway, and routers of the right family', () => {
     const ipv6 = { addresses: ['fd00::5/64'], gateway: undefined };
     expect(make({ ...ipv6, ipv6Gateway: 'fd00::1' })).toEqual([]);
     expect(make({ ...ipv6, ipv6Gateway: 'fd01::1' })).toEqual(['KV5731 ipv6Gateway']);
@@ -156,7 +156,7 @@ describe('NetworkDevice', () => {
       .storage!.files!.map(({ path }) => path.replace(/^.*(?:network|system-connections)\//, ''))
       .sort();
 
-  it('is made with the network that it has', () => {
+  it('is created together with its network', () => {
     const bridge = NetworkDevice.bridge({ name: 'br0', ports: ['52:54:00:96:00:A1', 'eth1'] });
     const parts = [new HostNetwork({ device: bridge, addresses: ['10.150.0.4/24'] })];
     expect(pathsOf(parts)).toEqual([
@@ -170,7 +170,7 @@ describe('NetworkDevice', () => {
     ]);
   });
 
-  it('can be a VLAN on an interface that has a network of its own, or none', () => {
+  it('can be a VLAN on an interface with or without its own network', () => {
     const lan = new HostNetwork({ name: 'lan', interfaceName: 'eth0' });
     const vlan = (id: number, parent: VlanProps['parent']) =>
       new HostNetwork({
@@ -212,7 +212,7 @@ describe('NetworkDevice', () => {
       () => new HostNetwork({ interfaceName: 'eth0', device: NetworkDevice.vlan({ id: 1, parent: 'eth0' }) }),
       ['KV1202 mac'],
     ],
-  ])('is refused (case %#)', (make, codes) => {
+  ])('is rejected (case %#)', (make, codes) => {
     expect(refusals(make)).toEqual(codes);
   });
 });

@@ -23,7 +23,7 @@ import { codesFound, configWith, fileOf, machineWith, textOf, unitOf } from '../
 const FCOS = MachineOs.fedoraCoreOs({ ignition: '2.20.0' });
 
 describe('Hostname', () => {
-  it('is that of the machine, or another one', () => {
+  it("defaults to the machine's name, and can be overridden", () => {
     expect(fileOf(configWith([new Hostname()]), '/etc/hostname')).toEqual({
       path: '/etc/hostname',
       overwrite: true,
@@ -52,7 +52,7 @@ describe('HostsEntries', () => {
     expect(fileOf(config, '/etc/hosts')?.overwrite).toBe(true);
   });
 
-  it('refuses names and addresses that would break the file, and localhost', () => {
+  it('rejects localhost, and names and addresses that would break the file', () => {
     const make = (address: string, name: string) =>
       refusals(() => machineWith([new HostsEntries({ entries: [{ address, names: [name] }] })]));
     expect(make('10.0.0.1 evil', 'a')).toEqual(['KV1206 entries[0].address']);
@@ -61,7 +61,7 @@ describe('HostsEntries', () => {
     expect(make('10.0.0.1', 'localhost')).toEqual(['KV1206 names']);
   });
 
-  it('is refused beside a part that writes the file itself', () => {
+  it('conflicts with a part that writes the file itself', () => {
     const machine = machineWith([new HostsEntries({ entries: [{ address: '10.0.0.1', names: ['a'] }] })]);
     expect(refusals(() => machine.addFile({ path: '/etc/hosts', contents: 'x' }))).toEqual(['KV5621 path /etc/hosts']);
   });
@@ -78,7 +78,7 @@ describe('DataDisk', () => {
   };
   const config = configWith([new DataDisk(PROPS)]);
 
-  it('makes one partition and one filesystem, found by label and not by a kernel name', () => {
+  it('creates one partition and one filesystem, found by label rather than kernel name', () => {
     expect(config.storage?.disks).toEqual([
       {
         device: '/dev/disk/by-id/virtio-containers',
@@ -97,7 +97,7 @@ describe('DataDisk', () => {
     ]);
   });
 
-  it('makes the directories of its bindings, on the disk and where they are mounted', () => {
+  it('creates the directories of its bindings, on the disk and at their mount points', () => {
     expect(config.storage?.directories?.map(({ path }) => path)).toEqual([
       '/var/mnt/containers',
       '/var/mnt/containers/containers',
@@ -105,7 +105,7 @@ describe('DataDisk', () => {
     ]);
   });
 
-  it('mounts by units, and not by fstab', () => {
+  it('mounts with units, not fstab', () => {
     expect(unitOf(config, 'var-mnt-containers.mount')).toMatchObject({
       enabled: true,
       contents: expect.stringContaining(
@@ -118,7 +118,7 @@ describe('DataDisk', () => {
     expect(fileOf(config, '/etc/fstab')).toBeUndefined();
   });
 
-  it('lets the machine start without it, but not what needs it', () => {
+  it('is optional for boot, but required by the units that need it', () => {
     for (const name of ['var-mnt-containers.mount', 'var-lib-containers.mount']) {
       expect(unitOf(config, name)?.contents).toContain('[Install]\nWantedBy=local-fs.target\n');
     }
@@ -127,21 +127,21 @@ describe('DataDisk', () => {
     ]);
   });
 
-  it('checks ext4 at boot; the others check themselves', () => {
+  it('checks ext4 at boot; other filesystems check themselves', () => {
     const ext4 = configWith([new DataDisk({ ...PROPS, format: 'ext4' })]);
     const fsck = 'systemd-fsck@dev-disk-by\\x2dpartlabel-containers.service';
     expect(unitOf(ext4, 'var-mnt-containers.mount')?.contents).toContain(`Requires=${fsck}\nAfter=${fsck}\n`);
     expect(unitOf(config, 'var-mnt-containers.mount')?.contents).not.toContain('fsck');
   });
 
-  it('warns of a device by a kernel name', () => {
+  it('warns about a kernel device name', () => {
     expect(codesFound(machineWith([new DataDisk({ ...PROPS, device: BlockDevice.of('/dev/sdb') })]))).toEqual([
       'KV5701',
     ]);
     expect(codesFound(machineWith([new DataDisk(PROPS)]))).toEqual([]);
   });
 
-  it('refuses places outside /var, and two mounts at one place', () => {
+  it('rejects mount points outside /var, and duplicate mount points', () => {
     const make = (props: object) => refusals(() => new DataDisk({ ...PROPS, ...props }));
     expect(make({ mountPoint: '/mnt/data' })).toEqual(['KV5704 mountPoint']);
     expect(make({ bindings: [{ from: 'a', to: '/opt' }] })).toEqual(['KV5704 bindings[0].to']);
@@ -151,17 +151,17 @@ describe('DataDisk', () => {
     expect(make({ device: '/dev/sdb' })).toEqual(['KV1203 device']);
   });
 
-  it('is refused beside another part that uses the disk', () => {
+  it('conflicts with another part that uses the disk', () => {
     const machine = machineWith([new DataDisk(PROPS)]);
     const other = new DataDisk({ ...PROPS, name: 'other', label: 'other' });
     expect(errorsOf(() => machine.add(other)).map((e) => e.code)).toContain('KV5624');
   });
 });
 
-describe('disks and filesystems by hand', () => {
+describe('manually defined disks and filesystems', () => {
   const device = BlockDevice.byPartLabel('data');
 
-  it('have labels of the length that the format has room for', () => {
+  it("have labels within the format's length limit", () => {
     const make = (format: MachineFilesystem['format'], length: number) =>
       refusals(() => machineWith().addFilesystem({ device, format, label: 'x'.repeat(length) }));
     for (const [format, longest] of Object.entries({ ext4: 16, btrfs: 256, xfs: 12, swap: 15, vfat: 11 })) {
@@ -170,7 +170,7 @@ describe('disks and filesystems by hand', () => {
     }
   });
 
-  it('have partitions that can be told apart', () => {
+  it('have distinguishable partitions', () => {
     const make = (...partitions: { label: string; number?: number }[]) =>
       refusals(() => machineWith().addDisk({ device: BlockDevice.byId('a'), partitions }));
     expect(make({ label: 'a' }, { label: 'a' })).toEqual(['KV5702 partitions[1].label']);
@@ -180,7 +180,7 @@ describe('disks and filesystems by hand', () => {
     expect(make()).toEqual(['KV1205 partitions']);
   });
 
-  it('are not mounted twice at one place', () => {
+  it('cannot share a mount point', () => {
     const machine = machineWith();
     machine.addFilesystem({ device, format: 'xfs', path: '/var/data' });
     const other = { device: BlockDevice.byPartLabel('other'), format: 'xfs', path: '/var/data' } as const;
@@ -189,7 +189,7 @@ describe('disks and filesystems by hand', () => {
 });
 
 describe('BlockDevice', () => {
-  it('has names that stay', () => {
+  it('has stable names', () => {
     expect(BlockDevice.byId('virtio-data').path).toBe('/dev/disk/by-id/virtio-data');
     expect(BlockDevice.byPath('pci-0000:00:07.0').path).toBe('/dev/disk/by-path/pci-0000:00:07.0');
     expect(BlockDevice.byLabel('data').path).toBe('/dev/disk/by-label/data');
@@ -209,11 +209,11 @@ describe('BlockDevice', () => {
     '/dev/pmem0',
     '/dev/sr0',
     '/dev/dasda1',
-  ])('knows %s for a name that the kernel gave in passing', (path) =>
+  ])('recognizes %s as an unstable kernel name', (path) =>
     expect(BlockDevice.of(path).isKernelName).toBe(true),
   );
 
-  it('refuses what is no device', () => {
+  it('rejects an invalid device', () => {
     for (const path of ['sdb', '/etc/passwd', '/dev/../etc', '/dev/a\nb']) {
       expect(refusals(() => BlockDevice.of(path))).toEqual(['KV1206 path']);
     }
@@ -223,7 +223,7 @@ describe('BlockDevice', () => {
 });
 
 describe('SwapSpace', () => {
-  it('makes swap space and a unit that uses it', () => {
+  it('creates swap space and a unit that uses it', () => {
     const config = configWith([new SwapSpace({ device: BlockDevice.byPartLabel('swap'), priority: 5 })]);
     expect(config.storage?.filesystems).toEqual([
       { device: '/dev/disk/by-partlabel/swap', format: 'swap', wipe_filesystem: true },
@@ -235,7 +235,7 @@ describe('SwapSpace', () => {
 });
 
 describe('KernelParameters and KernelModules', () => {
-  it('write files of their own', () => {
+  it('write their own files', () => {
     const config = configWith([
       new KernelModules({ modules: ['overlay', 'br_netfilter'] }),
       new KernelParameters({ parameters: { 'net.ipv4.ip_forward': 1, 'kernel.core_pattern': '|/bin/false' } }),
@@ -246,7 +246,7 @@ describe('KernelParameters and KernelModules', () => {
     );
   });
 
-  it('refuse what would be read otherwise', () => {
+  it('reject values that would be misread', () => {
     const make = (key: string, value: string) => refusals(() => new KernelParameters({ parameters: { [key]: value } }));
     expect(make('vm.swappiness', '10')).toEqual([]);
     expect(make('net.ipv4.tcp_rmem', '4096 87380 6291456')).toEqual([]);
@@ -255,7 +255,7 @@ describe('KernelParameters and KernelModules', () => {
     expect(refusals(() => new KernelModules({ modules: ['a b'] }))).toEqual(['KV1206 modules[0]']);
   });
 
-  it('are refused where two parts set one parameter differently', () => {
+  it('are rejected if two parts set one parameter differently', () => {
     const sysctl = (name: string, value: number) =>
       new KernelParameters({ name, parameters: { 'vm.swappiness': value } });
     expect(refusals(() => machineWith([sysctl('a', 1), sysctl('b', 2)]))).toEqual([
@@ -286,7 +286,7 @@ describe('kernel arguments', () => {
 describe('TimeSync', () => {
   const time = new TimeSync({ servers: ['ntp1.example.org', '10.0.0.1'] });
 
-  it('writes for the service that the system runs', () => {
+  it('configures the service that the system runs', () => {
     const alt = configWith([time]);
     expect(textOf(alt, '/etc/systemd/timesyncd.conf.d/10-servers.conf')).toBe(
       '[Time]\nNTP=ntp1.example.org 10.0.0.1\n',
@@ -297,7 +297,7 @@ describe('TimeSync', () => {
     expect(unitOf(fcos, 'chronyd.service')?.enabled).toBe(true);
   });
 
-  it('refuses servers that are none', () => {
+  it('rejects invalid servers', () => {
     expect(refusals(() => new TimeSync({ servers: ['a b'] }))).toEqual(['KV1206 servers[0]']);
     expect(refusals(() => new TimeSync({ servers: [] }))).toEqual(['KV1205 servers']);
   });
@@ -306,7 +306,7 @@ describe('TimeSync', () => {
 describe('ImageArchives', () => {
   const images = new ImageArchives({ archives: ['/usr/share/images/a.tar'], before: ['kubelet.service'] });
 
-  it('loads them once, before what needs them', () => {
+  it('loads them once, before the units that need them', () => {
     const text = unitOf(configWith([images]), 'load-images.service')?.contents;
     expect(text).toContain('Before=kubelet.service\n');
     expect(text).toContain('ConditionPathExists=!/var/lib/load-images.done\n');
@@ -314,7 +314,7 @@ describe('ImageArchives', () => {
     expect(text).toContain('[Install]\nRequiredBy=kubelet.service\n');
   });
 
-  it('takes the loader of the system', () => {
+  it("uses the system's loader", () => {
     const flatcar = configWith([images], { os: MachineOs.flatcar({ release: '3815.2.0' }) });
     expect(unitOf(flatcar, 'load-images.service')?.contents).toContain(
       'ExecStart=/usr/bin/ctr --namespace k8s.io images import /usr/share/images/a.tar\n',
@@ -333,13 +333,13 @@ describe('ImageArchives', () => {
     );
   });
 
-  it('refuses to load them before nothing', () => {
+  it('rejects an empty before list', () => {
     expect(refusals(() => new ImageArchives({ archives: ['/a.tar'], before: [] }))).toEqual(['KV5792 before']);
   });
 });
 
 describe('LoginEnvironment', () => {
-  it('writes variables whose values stand for themselves', () => {
+  it('writes variables with literal values', () => {
     const variables = { KUBECONFIG: '/etc/kubernetes/admin.conf', X: `it's $HOME` };
     const config = configWith([new LoginEnvironment({ name: 'kube', rootOnly: true, variables })]);
     expect(textOf(config, '/etc/profile.d/kube.sh')).toBe(
@@ -353,14 +353,14 @@ describe('LoginEnvironment', () => {
     );
   });
 
-  it('refuses names that are none', () => {
+  it('rejects invalid names', () => {
     expect(refusals(() => new LoginEnvironment({ variables: { 'A;B': 'x' } }))).toEqual(['KV1206 variables key']);
     expect(refusals(() => new LoginEnvironment({ variables: { A: 'x\ny' } }))).toEqual(['KV1206 variables.A']);
   });
 });
 
 describe('FileText', () => {
-  it('makes JSON, YAML and TOML of data', () => {
+  it('renders data as JSON, YAML and TOML', () => {
     expect(FileText.json({ a: [1, 'x'] })).toBe('{\n  "a": [\n    1,\n    "x"\n  ]\n}\n');
     expect(FileText.yaml({ a: 'yes', b: { c: 1 } })).toBe('a: "yes"\nb:\n  c: 1\n');
     expect(
@@ -382,7 +382,7 @@ describe('FileText', () => {
     );
   });
 
-  it('refuses what the syntax cannot hold', () => {
+  it('rejects what the syntax cannot represent', () => {
     expect(refusals(() => FileText.toml({ a: { b: [null] } }))).toEqual(['KV1203 a.b[0]']);
     expect(refusals(() => FileText.toml({ a: NaN }))).toEqual(['KV1203 a']);
     expect(refusals(() => FileText.toml({ a: '\ud800' }))).toEqual(['KV1206 a']);
@@ -409,7 +409,7 @@ describe('TrustedCa', () => {
   it.each([
     ['a path', 'ca.pem'],
     ['a private key', CERTIFICATE + PEM],
-  ])('refuses %s', (_, certificates) => {
+  ])('rejects %s', (_, certificates) => {
     expect(refusals(() => new TrustedCa({ certificates }))).toEqual(['KV1203 certificates']);
   });
 });

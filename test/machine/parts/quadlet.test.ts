@@ -7,7 +7,7 @@ import { configWith, fileOf } from '../machines';
 const WEB: QuadletProps = { name: 'web.container', options: { Image: 'docker.io/library/nginx:1.27' } };
 
 describe('Quadlet', () => {
-  it('is a file with sections, as podman reads it', () => {
+  it("is a file with sections, in podman's format", () => {
     const quadlet = new Quadlet({
       ...WEB,
       options: { ...WEB.options, PublishPort: ['8080:80', '8443:443'], ReadOnly: true, PidsLimit: 100 },
@@ -43,7 +43,7 @@ describe('Quadlet', () => {
     });
   });
 
-  it('can be for each user', () => {
+  it('can be installed for every user', () => {
     const config = configWith([new Quadlet({ ...WEB, rootless: true })]);
     expect(fileOf(config, '/etc/containers/systemd/users/web.container')).toBeDefined();
   });
@@ -58,7 +58,7 @@ describe('Quadlet', () => {
     [{ options: { Image: 'a\n[Service]\nExecStartPre=/bin/x' } }, ['KV1206 options.Image']],
     [{ options: { ...WEB.options, Volume: [] } }, ['KV1205 options.Volume']],
     [{ service: { Restart: 'often' } }, ['KV1204 service.Restart']],
-  ])('with %j is refused for %j', (props, codes) => {
+  ])('with %j is rejected for %j', (props, codes) => {
     expect(refusals(() => new Quadlet({ ...WEB, ...props }))).toEqual(codes);
   });
 });

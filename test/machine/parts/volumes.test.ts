@@ -30,7 +30,7 @@ function ignitionOf(parts: readonly IMachinePart[]): any {
   return JSON.parse(filesOf(machine)['hosts/master01/master01.ign']!);
 }
 
-it('a data disk lies on an encrypted volume, which lies on an array', () => {
+it('a data disk can be on an encrypted volume on a RAID array', () => {
   const array = new RaidArray({ name: 'data', level: 'raid1', devices: [a, b, c], spares: 1 });
   const volume = new LuksVolume({ name: 'data', device: array.device, tpm2: true, tang: [TANG], threshold: 2 });
   const parts = [array, volume, new DataDisk({ device: volume.device, mountPoint: '/var/data', label: 'data' })];
@@ -64,7 +64,7 @@ describe('LuksVolume', () => {
     [{ label: 'x'.repeat(48) }, ['KV1206 label']],
     [{ options: ['--cipher aes'] }, ['KV1206 options[0]']],
     [{ tang: [{ url: 'tang', thumbprint: 'x' }] }, ['KV1206 tang[0].url', 'KV1206 tang[0].thumbprint']],
-  ])('with %j is refused for %j', (props, codes) => {
+  ])('with %j is rejected for %j', (props, codes) => {
     expect(refusals(() => new LuksVolume({ name: 'x', device: a, ...props }))).toEqual(codes);
   });
 });
@@ -77,7 +77,7 @@ describe('RaidArray', () => {
     [{ level: 'raid6', devices: [a, b, c] }, ['KV5706 devices']],
     [{ level: 'raid7' as 'raid6', devices: [a, b, c] }, ['KV1204 level']],
     [{ devices: [] }, ['KV1205 devices']],
-  ])('with %j is refused for %j', (props, codes) => {
+  ])('with %j is rejected for %j', (props, codes) => {
     expect(refusals(() => new RaidArray({ name: 'x', level: 'raid1', devices: [a], ...props }))).toEqual(codes);
   });
 });
@@ -96,11 +96,11 @@ describe('BootDisk', () => {
     [{ mirror: [a] }, ['KV1205 mirror']],
     [{ encryption: { tpm2: true, threshold: 2 } }, ['KV5707 encryption.threshold']],
     [{ layout: 'riscv' as 'x86_64' }, ['KV1204 layout']],
-  ])('with %j is refused for %j', (props, codes) => {
+  ])('with %j is rejected for %j', (props, codes) => {
     expect(refusals(() => new BootDisk(props))).toEqual(codes);
   });
 
-  it('is refused where the image has no such thing', () => {
+  it('is rejected if the image does not support it', () => {
     const [error] = errorsOf(() =>
       machineWith([new BootDisk({ mirror: [a, b] })], { os: MachineOs.flatcar({ ignition: '2.26.0' }) }),
     );
@@ -111,7 +111,7 @@ describe('BootDisk', () => {
 describe('GrubUsers', () => {
   const users = (hash: SecretValue) => new GrubUsers({ users: [{ name: 'root', passwordHash: hash }] });
 
-  it('are in the configuration of the boot loader, as secrets', () => {
+  it('are in the boot loader configuration, as secrets', () => {
     const machine = machineWith([users(SecretValue.fromEnv('HASH'))], FCOS);
     expect(machine.toButane().grub).toEqual({ users: [{ name: 'root', password_hash: '<secret:env:HASH>' }] });
     const files = (machine.node.root as ClusterApp).render().filter(({ path }) => path.startsWith('hosts/'));

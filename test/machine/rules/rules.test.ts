@@ -32,7 +32,7 @@ describe.each(Object.entries(TABLES))('%s', (_, specs) => {
   describe.each(specs.map((spec) => [`${spec.code}, ${findingType(spec.code)?.title}`, spec] as const))(
     '%s',
     (_title, { code, level, fires, silent }) => {
-      it.each(fires.map((its) => [its.config, its] as const))('speaks: %s', (_config, its) => {
+      it.each(fires.map((its) => [its.config, its] as const))('reports: %s', (_config, its) => {
         const { variant = 'fcos', versions: [from, to] = [0, NEWEST[variant]], path, times = 1 } = its;
         for (let minor = 0; minor <= NEWEST[variant]; minor++) {
           const { text, line, column } = textOf(its, minor);
@@ -46,7 +46,7 @@ describe.each(Object.entries(TABLES))('%s', (_, specs) => {
 
       it.each(
         silent.map((its) => (typeof its === 'string' ? { config: its } : its)).map((its) => [its.config, its] as const),
-      )('is silent: %s', (_config, its) => {
+      )('does not report: %s', (_config, its) => {
         const { variant = 'fcos', version = NEWEST[variant] } = its;
         const { failure, report } = judge(its, textOf(its, version).text);
         // What another rule refuses might not have come so far.
@@ -71,7 +71,7 @@ describe('every rule', () => {
     expect(inTables).toEqual(codes);
   });
 
-  it('has configs that make it speak, in some version, and one that does not', () => {
+  it('has configs that trigger it in some version, and one that does not', () => {
     for (const { code, fires, silent } of ALL) {
       const speaks = fires.some(({ variant = 'fcos', versions: [from] = [0, 0] }) => from <= NEWEST[variant]);
       expect({ code, speaks, isSilent: silent.length > 0 }).toEqual({ code, speaks: true, isSilent: true });

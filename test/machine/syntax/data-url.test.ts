@@ -15,7 +15,7 @@ describe('a data URL', () => {
     ['data:x-own/type,a+b', 'a+b'],
     ['data:textual/x,a', 'a'],
     ['data:;a=%41;base64,QQ==', 'A'],
-  ])('%j holds %j', (text, held) => {
+  ])('%j decodes to %j', (text, held) => {
     expect(dataUrlProblem(text)).toBeUndefined();
     expect(decodeDataUrl(text)).toEqual({ problem: undefined, bytes: Buffer.from(held) });
   });
@@ -50,12 +50,12 @@ describe('a data URL', () => {
     ['data:;base64,Q===', 'illegal base64 data at input byte 1'],
     ['data:;base64,QQ==QQ==', 'illegal base64 data at input byte 4'],
     ['data:;base64,QQ=Q', 'illegal base64 data at input byte 2'],
-  ])('%j is none: %s', (text, problem) => {
+  ])('%j is invalid: %s', (text, problem) => {
     expect(dataUrlProblem(text)).toBe(problem);
     expect(decodeDataUrl(text)).toEqual({ problem, bytes: Buffer.alloc(0) });
   });
 
-  it('with an empty parameter in quotes reads the next value as if it stood in quotes, too', () => {
+  it('with an empty quoted parameter reads the next value as quoted too', () => {
     expect(dataUrlProblem('data:;a="";b=%zz,c')).toBeUndefined();
     expect(dataUrlProblem('data:;a="x";b=%zz,c')).toBe('rfc2396: invalid char 0x25 in unescape sequence');
   });
@@ -68,23 +68,23 @@ describe('contents', () => {
     ["-_.!~*'()", "data:,-_.!~*'()"],
     ['[[]]{{}}##', 'data:;base64,W1tdXXt7fX0jIw=='],
     ['ы', 'data:,%D1%8B'],
-  ])('%j are written as %s, which is the shortest way', (text, source) => {
+  ])('%j are written as %s, the shortest encoding', (text, source) => {
     expect(encodeDataUrl(text, { compress: 'auto' })).toEqual({ source, compression: '' });
     expect(decodeDataUrl(source).bytes.toString()).toBe(text);
   });
 
-  it('are escaped where both ways are equally long', () => {
+  it('are escaped if both encodings are equally long', () => {
     expect(encodeDataUrl('aaaaaaa', { compress: 'never' }).source).toBe('data:,aaaaaaa');
   });
 
-  it('that are no text are escaped byte by byte', () => {
+  it('that are binary are escaped byte by byte', () => {
     expect(encodeDataUrl(Buffer.from([0xff, 0x61]), { compress: 'auto' }).source).toBe('data:,%FFa');
     const { source } = encodeDataUrl(random, { compress: 'auto' });
     expect(source).toMatch(/^data:;base64,/);
     expect(decodeDataUrl(source).bytes).toEqual(random);
   });
 
-  it('are compressed where that is shorter by more than the word gzip', () => {
+  it('are compressed if that saves more than the length of the word gzip', () => {
     const text = 'abcdefgh'.repeat(100);
     const { source, compression } = encodeDataUrl(text, { compress: 'auto' });
     expect(compression).toBe('gzip');
@@ -97,17 +97,17 @@ describe('contents', () => {
   it.each([
     ['a', 47, 48],
     ['#', 30, 31],
-  ])('of repeated %j are compressed from the same length on as by butane', (char, last, first) => {
+  ])('of repeated %j are compressed from the same length as in butane', (char, last, first) => {
     expect(encodeDataUrl(char.repeat(last), { compress: 'auto' }).compression).toBe('');
     expect(encodeDataUrl(char.repeat(first), { compress: 'auto' }).compression).toBe('gzip');
   });
 
-  it('are not compressed when that is turned off, which is written down all the same', () => {
+  it('are not compressed when that is turned off, and compression is still set', () => {
     const text = 'a'.repeat(1000);
     expect(encodeDataUrl(text, { compress: 'never' })).toEqual({ source: `data:,${text}`, compression: '' });
   });
 
-  it('that the user has compressed are left alone, and so is what the user says', () => {
+  it("that the user has compressed are left alone, as is the user's compression setting", () => {
     const text = 'a'.repeat(1000);
     const given = encodeDataUrl(text, { compress: 'auto', compression: 'gzip' });
     expect(given).toEqual({ source: `data:,${text}`, compression: undefined });

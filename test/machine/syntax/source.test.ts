@@ -9,7 +9,7 @@ import { IGNITION_SPECS } from '../../../lib/machine/schema/versions';
 
 describe('the source of a resource', () => {
   it.each(['http://a/b', 'https://a', 'tftp://a', 's3://bucket/key', 'data:,'])(
-    '%s is good in every spec',
+    '%s is valid in every spec',
     (source) => {
       expect(IGNITION_SPECS.map((spec) => validateUrl(source, spec))).toEqual(IGNITION_SPECS.map(() => undefined));
     },
@@ -35,11 +35,11 @@ describe('the source of a resource', () => {
     ['arn:aws:s3:r:1:accesspoint/a', 'invalid S3 ARN format'],
     ['arn:/aws:s3:::a/b', 'invalid S3 ARN format'],
     ['arn:aws:s3:::a/b?versionId', 'invalid S3 object VersionId'],
-  ])('%s is wrong: %s', (source, message) => {
+  ])('%s is invalid: %s', (source, message) => {
     expect(validateUrl(source, '3.6.0')).toBe(message);
   });
 
-  it('goes with HTTP headers only over HTTP', () => {
+  it('allows HTTP headers only over HTTP', () => {
     expect(headersProblem('https://a')).toBeUndefined();
     expect(headersProblem('tftp://a')).toBe('cannot use HTTP headers with this source scheme');
     expect(headersProblem('')).toBe('unable to parse url');
@@ -48,7 +48,7 @@ describe('the source of a resource', () => {
 });
 
 describe('the URL of a Tang server', () => {
-  it('is one of HTTP', () => {
+  it('must be an HTTP URL', () => {
     expect(tangUrlProblem('http://tang.example')).toBeUndefined();
     expect(tangUrlProblem('data:,')).toBe('invalid url scheme');
     expect(tangUrlProblem('%')).toBe('unable to parse url');
@@ -56,7 +56,7 @@ describe('the URL of a Tang server', () => {
 });
 
 describe('the URL of a proxy', () => {
-  it('is one of HTTP', () => {
+  it('must be an HTTP URL', () => {
     expect(proxyProblem('https://proxy.example')).toBeUndefined();
     expect(proxyProblem('socks5://proxy.example')).toBe('proxies must be http(s)');
     expect(proxyProblem('http://[')).toBe('unable to parse url');

@@ -36,13 +36,13 @@ describe('a version', () => {
     ' 1.3.0',
     '1.-3.0',
     '9223372036854775808.0.0',
-  ])('%j is none, or has nothing behind its plus', (text) => {
+  ])('%j is invalid, unless only its build metadata is empty', (text) => {
     expect(parseSemver(text)).toBe(text === '1.3.0+' ? '1.3.0' : undefined);
   });
 });
 
 describe('a path', () => {
-  it('is absolute, and has no part that could be left out', () => {
+  it('must be absolute, without redundant segments', () => {
     for (const path of ['/', '/etc', '/etc/a b', '/..a', '/...']) expect(pathProblem(path)).toBeUndefined();
     expect(pathProblem('')).toBe('path not specified');
     expect(pathProblem('etc')).toBe('path not absolute');
@@ -51,7 +51,7 @@ describe('a path', () => {
     }
   });
 
-  it('has a shortest spelling', () => {
+  it('can be normalized', () => {
     expect(['', '/', '/../a', '../../a', 'a/..', 'a/b/../../..', '/a/./b//'].map(cleanPath)).toEqual([
       '.',
       '/',
@@ -63,14 +63,14 @@ describe('a path', () => {
     ]);
   });
 
-  it('counts from a folder, also when it is absolute', () => {
+  it('is joined to a folder, even if it is absolute', () => {
     expect(joinPaths('/srv', '/etc/x')).toBe('/srv/etc/x');
     expect(joinPaths('files', '../x')).toBe('x');
     expect(joinPaths('', 'x')).toBe('x');
     expect(joinPaths('', '')).toBe('');
   });
 
-  it('ends in an extension, which a hidden file may be all of', () => {
+  it('has an extension, which may be the whole name of a hidden file', () => {
     expect(['a.b.c', '.service', 'a', 'a.b/c', 'a.'].map(extensionOf)).toEqual(['.c', '.service', '', '', '.']);
   });
 
@@ -90,7 +90,7 @@ describe('a path', () => {
   });
 });
 
-describe('a text in a message', () => {
+describe('a string in a message', () => {
   it.each([
     ['a b', '"a b"'],
     ['"\\\n\t\x07\x01\x7f', '"\\"\\\\\\n\\t\\a\\x01\\x7f"'],
@@ -100,14 +100,14 @@ describe('a text in a message', () => {
     expect(quote(text)).toBe(quoted);
   });
 
-  it('of broken bytes shows them', () => {
+  it('with invalid bytes shows them', () => {
     expect(quote(Buffer.from([0x61, 0xff, 0xd1, 0xed, 0xa0, 0x80]))).toBe('"a\\xff\\xd1\\xed\\xa0\\x80"');
     expect(quote('\ufffd')).toBe('"\ufffd"');
   });
 });
 
 describe('a hash', () => {
-  it('is a function and a sum of its length', () => {
+  it('is a function name and a digest of the right length', () => {
     expect(hashProblem(`sha512-${'0'.repeat(128)}`, '3.0.0')).toBeUndefined();
     expect(hashProblem(`sha512-${'z'.repeat(128)}`, '3.6.0')).toBeUndefined();
     expect(hashProblem(`sha512-${'0'.repeat(127)}`, '3.6.0')).toBe('incorrect size for hash sum');
@@ -116,7 +116,7 @@ describe('a hash', () => {
     expect(hashProblem('md5-0', '3.6.0')).toBe('unrecognized hash function');
   });
 
-  it('is a SHA-256 only since 3.1.0', () => {
+  it('can be SHA-256 only since 3.1.0', () => {
     expect(hashProblem(`sha256-${'0'.repeat(64)}`, '3.0.0')).toBe('unrecognized hash function');
     expect(hashProblem(`sha256-${'0'.repeat(64)}`, '3.1.0')).toBeUndefined();
   });
@@ -165,7 +165,7 @@ describe('a label', () => {
 });
 
 describe('a format', () => {
-  it('is one that Ignition can make; none since 3.3.0', () => {
+  it('must be one that Ignition can create, or none since 3.3.0', () => {
     expect(formatProblem('xfs', '3.0.0')).toBeUndefined();
     expect(formatProblem('zfs', '3.6.0')).toBe('invalid filesystem format');
     expect(formatProblem('none', '3.2.0')).toBe('invalid filesystem format');

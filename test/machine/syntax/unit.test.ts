@@ -9,7 +9,7 @@ import {
 
 const long = 'x'.repeat(2048);
 
-describe('the text of a unit', () => {
+describe("a unit's contents", () => {
   it.each([
     ['[Unit]\nDescription=a\n[Install]\nWantedBy=multi-user.target\n', true],
     ['[Install]\n', false],
@@ -24,7 +24,7 @@ describe('the text of a unit', () => {
     ['[Unit]\r\nA=b\r\n', false],
     ['[Unit]\u00a0\n\u3000A=b\n', false],
     [`[Unit]\nA=${'x'.repeat(2045)}\n`, false],
-  ])('%j is good', (text, hasInstall) => {
+  ])('%j is valid', (text, hasInstall) => {
     expect(readUnit(text)).toEqual({ problem: undefined, hasInstall });
   });
 
@@ -37,28 +37,28 @@ describe('the text of a unit', () => {
     ['[Unit]\nDescription', 'EOF'],
     [`[Unit]\nA=${long}\n`, 'line too long (max 2048 bytes)'],
     [`[Unit]\n# ${'ы'.repeat(1024)}\n`, 'line too long (max 2048 bytes)'],
-  ])('%j is bad: %s', (text, problem) => {
+  ])('%j is invalid: %s', (text, problem) => {
     expect(readUnit(text)).toEqual({ problem: `invalid unit content: ${problem}`, hasInstall: false });
   });
 
-  it('may have a long line where Ignition does not see it: beyond what it has read ahead', () => {
+  it("may have a long line beyond Ignition's read-ahead buffer", () => {
     const before = 'A=b\n'.repeat(1000);
     expect(readUnit(`[Unit]\n${before}C=${long}\n`).problem).toBeUndefined();
   });
 
-  it('is read from bytes, which need not be text', () => {
+  it('are read from bytes, which need not be text', () => {
     expect(readUnit(Buffer.from('[Unit]\nA=\xff\n', 'latin1')).problem).toBeUndefined();
     expect(readUnit(Buffer.from('[Unit] \xff\n', 'latin1')).problem).toContain('"\\xff"');
   });
 
-  it('is read in no time when it is long', () => {
+  it('are read quickly even if long', () => {
     expect(readUnit(`[Unit]\n${'Key=value\n'.repeat(200_000)}`).problem).toBeUndefined();
     expect(readUnit('x'.repeat(2000).concat('\n').repeat(1000)).problem).toBeUndefined();
   });
 });
 
-describe('the name of a unit', () => {
-  it('has the extension of a unit', () => {
+describe('a unit name', () => {
+  it('has a unit extension', () => {
     for (const name of ['etcd.service', 'var-lib.mount', '.service', 'a@b.timer', 'a.b.slice']) {
       expect(unitNameProblem(name)).toBeUndefined();
     }
@@ -72,7 +72,7 @@ describe('the name of a unit', () => {
     expect(dropinNameProblem('10-a.service')).toBe('invalid systemd drop-in extension');
   });
 
-  it('says of an instance which template it has', () => {
+  it('of an instance identifies its template', () => {
     expect(templateOf('getty@tty1.service')).toBe('getty@.service');
     expect(templateOf('a@b@c.service')).toBe('a@.service');
     expect(templateOf('getty@.service')).toBeUndefined();
@@ -80,7 +80,7 @@ describe('the name of a unit', () => {
     expect(templateOf('a\n@b.service')).toBeUndefined();
   });
 
-  it('is in quotes in warnings', () => {
+  it('is quoted in warnings', () => {
     expect(noInstallWarning('a"b.service')).toBe(
       'unit "a\\"b.service" is enabled, but has no install section so enable does nothing',
     );
@@ -106,7 +106,7 @@ describe('the template of an instance', () => {
     expect(templateOf(name)).toBe(expected);
   });
 
-  it('of a name of a million @ is found at once', () => {
+  it('is found quickly in a name of a million @', () => {
     expect(templateOf(`${'@'.repeat(1_000_000)}.socket`)).toBeUndefined();
     expect(templateOf(`a${'@'.repeat(1_000_000)}.service`)).toBe('a@.service');
   });

@@ -16,7 +16,7 @@ describe('a URL', () => {
     ['http://host:/', 'http'],
     ['http://user:p@ss@host/', 'http'],
     ['http://%D1%8B.example/', 'http'],
-  ])('%s is one', (text, scheme) => {
+  ])('%s is valid', (text, scheme) => {
     expect(parseUrl(text)).toMatchObject({ problem: undefined, scheme });
   });
 
@@ -37,21 +37,21 @@ describe('a URL', () => {
     ['http://[1.2.3.4]/', 'parse "http://[1.2.3.4]/": invalid IP-literal'],
     ['http://[1:2]/', 'parse "http://[1:2]/": invalid host: ParseAddr("1:2"): address string too short'],
     ['http://[::1%25]/', 'parse "http://[::1%25]/": invalid host: ParseAddr("::1%"): zone must be a non-empty string'],
-  ])('%j is none', (text, problem) => {
+  ])('%j is invalid', (text, problem) => {
     expect(parseUrl(text)).toEqual({ problem, scheme: '', opaque: '', query: '' });
   });
 
-  it('is not looked at behind the scheme where no slash follows', () => {
+  it('is not checked after the scheme if no slash follows', () => {
     expect(parseUrl('arn:%zz?a')).toEqual({ problem: undefined, scheme: 'arn', opaque: '%zz', query: 'a' });
   });
 
-  it('is read in no time when it is long', () => {
+  it('is parsed quickly even if long', () => {
     const long = `data:,${'a%20'.repeat(2_500_000)}`;
     expect(parseUrl(long).opaque).toHaveLength(10_000_001);
   });
 });
 
-describe('a value of a query', () => {
+describe('a query value', () => {
   it.each([
     ['a=1&versionId=2&versionId=', '2'],
     ['version%49d=x+y', 'x+y'],
@@ -61,7 +61,7 @@ describe('a value of a query', () => {
     ['versionid=1', undefined],
     ['', undefined],
     [`${'&'.repeat(10_000)}versionId=`, undefined],
-  ])('%# is the first good one', (query, value) => {
+  ])('%# is the first valid one', (query, value) => {
     expect(queryValue(query, 'versionId')).toBe(value);
   });
 });

@@ -62,18 +62,18 @@ describe.each(cases)('%s', (_name, binding) => {
   const { table } = binding;
   const samples = samplesOf(table);
 
-  it('writes each property that it takes', () => {
+  it('writes each property that it accepts', () => {
     for (const sample of samples) {
       const expected = namesOf(table.shape, sample).filter((path) => !/labels|metadata$/.test(path));
       expect(pathsOf(writtenOf(binding, sample))).toEqual(expect.arrayContaining([...expected]));
     }
   });
 
-  it('refuses a property that it does not know', () => {
+  it('rejects an unknown property', () => {
     expect(refusalsOf(binding, { ...samples[0], colour: 'red' })).toEqual(['KV1201 colour']);
   });
 
-  it('refuses a list where there is one block', () => {
+  it('rejects a list in place of a single block', () => {
     for (const [path] of blocksOf(table.shape)) {
       const sample = samples.find((each) => valueAt(each, path) !== undefined);
       expect(
@@ -85,7 +85,7 @@ describe.each(cases)('%s', (_name, binding) => {
     }
   });
 
-  it('refuses two of a choice, and none where one is needed', () => {
+  it('rejects two exclusive options, and none if one is required', () => {
     for (const { of, required } of table.shape.choices ?? []) {
       const all = Object.fromEntries(samples.flatMap((sample) => Object.entries(sample)));
       const none = Object.fromEntries(Object.entries(samples[0]!).filter(([name]) => !of.includes(name)));
@@ -94,7 +94,7 @@ describe.each(cases)('%s', (_name, binding) => {
     }
   });
 
-  it('refuses what can only be read', () => {
+  it('rejects read-only properties', () => {
     if (binding.kind === 'provider') return;
     expect(refusalsOf(binding, { ...samples[0], id: 'abc' })).toEqual(['KV7001 id']);
   });

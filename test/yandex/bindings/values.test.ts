@@ -35,15 +35,15 @@ describe('a string', () => {
     ['$${x} } $x %y', '$$${x} } $x %y'],
     ['1e5 -1e300 fd8e12', '1e5 -1e300 fd8e12'],
     ['"a"\n\\b', '"a"\n\\b'],
-  ])('is a text to Terraform: %j', (text, expected) => {
+  ])('is a literal in Terraform: %j', (text, expected) => {
     expect(description(text)).toBe(expected);
   });
 
-  it('can hold an expression', () => {
+  it('can contain an expression', () => {
     expect(description(`a \${b} ${TerraformExpression.of('var.c')} %{d}`)).toBe('a $${b} ${var.c} %%{d}');
   });
 
-  it('is one as a key, too', () => {
+  it('is also escaped as a key', () => {
     const stack = newStack();
     new ComputeInstance(stack, 'it', { ...MACHINE, metadata: { '${a}': '${b}', aB: 'c' } });
     expect(written(stack).resource!.yandex_compute_instance!.it!.metadata).toEqual({ '$${a}': '$${b}', aB: 'c' });
@@ -51,18 +51,18 @@ describe('a string', () => {
 });
 
 describe('TerraformExpression', () => {
-  it('is written without escapes, alone and within functions of cdktf', () => {
+  it('is written unescaped, alone and inside cdktf functions', () => {
     expect(description(TerraformExpression.of('file("${path.module}/a")'))).toBe('${file("${path.module}/a")}');
     expect(description(Fn.upper(TerraformExpression.of('var.a')))).toBe('${upper(var.a)}');
   });
 
-  it.each(['', ' ', '${var.a}', 5])('refuses %j', (expression) => {
+  it.each(['', ' ', '${var.a}', 5])('rejects %j', (expression) => {
     expect(codesOf(() => TerraformExpression.of(expression as string))).toEqual(['KV7010']);
   });
 });
 
-describe('values that only Terraform knows', () => {
-  it('are passed over, and everything around them is judged', () => {
+describe('Terraform tokens', () => {
+  it('are skipped, and everything around them is validated', () => {
     const stack = newStack();
     const id = new TerraformVariable(stack, 'id', {});
     const config = (name: string) => ({
@@ -76,12 +76,12 @@ describe('values that only Terraform knows', () => {
     });
   });
 
-  it('are those of cdktf only', () => {
+  it('are recognized only if they come from cdktf', () => {
     const late = CharLazy.any({ produce: () => 'a' }) as never;
     expect(refusals(() => new VpcNetwork(newStack(), 'it', { name: late }))).toEqual(['KV1203 name']);
   });
 
-  it('can be read from what is made, and from what exists', () => {
+  it('can be read from resources and from data sources', () => {
     const stack = newStack();
     const { folderId } = new DataYandexClientConfig(stack, 'client');
     const machine = new ComputeInstance(stack, 'one', { ...MACHINE, folderId });
@@ -96,12 +96,12 @@ describe('values that only Terraform knows', () => {
 });
 
 describe('the provider', () => {
-  it('leaves out the versions that read security groups in JSON wrongly', () => {
+  it('excludes the versions that misread security groups in JSON', () => {
     const { version } = written(newStack()).terraform!.required_providers.yandex;
     expect(version).toMatch(/^~> 0\.150, (!= 0\.\d+\.0, ){7}!= 0\.162\.0$/);
   });
 
-  it('takes secrets as expressions, and shows none that is a text', () => {
+  it('accepts secrets as expressions, and never shows one given as a string', () => {
     const stack = newStack();
     const given = { alias: 'other', token: 'hunter2', storageSecretKey: 'hunter3' };
     const error = errorOf(() => new YandexProvider(stack, 'other', given));
@@ -115,7 +115,7 @@ describe('the provider', () => {
     expect(written(stack).provider!.yandex[1]).toEqual({ alias: 'other', token: '${var.token}' });
   });
 
-  it('takes the path of a key, and not the key', () => {
+  it('accepts the path of a key, and not the key', () => {
     const error = errorOf(
       () => new YandexProvider(newStack(), 'other', { serviceAccountKeyFile: '{"private_key":"x"}' }),
     );
@@ -123,7 +123,7 @@ describe('the provider', () => {
     expect(error.code).toBe('KV1203');
   });
 
-  it('has no arguments of resources', () => {
+  it('has no resource arguments', () => {
     expect(refusals(() => new YandexProvider(newStack(), 'other', { dependsOn: [] } as never))).toEqual([
       'KV1201 dependsOn',
     ]);
@@ -131,7 +131,7 @@ describe('the provider', () => {
 });
 
 describe('a resource', () => {
-  it('that may be recreated without a word is an error, which can be acknowledged', () => {
+  it('that may be recreated silently is an error, which can be acknowledged', () => {
     const stack = newStack();
     new ComputeDisk(stack, 'disk', { allowRecreate: true });
     new ComputeDisk(stack, 'other', { allowRecreate: false });
@@ -139,13 +139,13 @@ describe('a resource', () => {
     expect(acknowledged(stack.node.root, 'KV7008')).toEqual([]);
   });
 
-  it('that is refused is not in the tree', () => {
+  it('that is rejected is not in the tree', () => {
     const stack = newStack();
     expect(codesOf(() => new VpcNetwork(stack, 'it', { name: '1' }))).toEqual(['KV1206']);
     expect(new VpcNetwork(stack, 'it', { name: 'a' }).node.path).toBe('stack/it');
   });
 
-  it('takes the arguments of Terraform', () => {
+  it("accepts Terraform's meta-arguments", () => {
     const stack = newStack();
     const first = new VpcNetwork(stack, 'first');
     new VpcNetwork(stack, 'second', { dependsOn: [first], lifecycle: { preventDestroy: true } });
