@@ -33,7 +33,7 @@ it.each([
     },
     false,
   ],
-])('when %s, the output is outdated: %#', (_, change, expected) => {
+])('checks whether the output is outdated when %s: %#', (_, change, expected) => {
   rememberSynth('kvorum.out');
   change();
   expect(isOutdated('kvorum.out')).toBe(expected);

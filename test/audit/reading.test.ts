@@ -67,7 +67,7 @@ describe('reading a policy', () => {
     expect(refusalsWithPath(() => AuditPolicy.check(policy, { kubernetes: 136 as never }))).toEqual(['KV4150']);
   });
 
-  it("reads JSON with positions, and accepts what the server's JSON parser accepts", () => {
+  it('reads JSON with positions, and rejects invalid JSON', () => {
     expect(found('{"apiVersion":"audit.k8s.io/v1","kind":"Policy",\n"rules":[{"level":"none"}]}')).toEqual([
       '2:19 KV4005',
     ]);

@@ -177,7 +177,7 @@ describe('content hidden by mount units', () => {
     );
   });
 
-  it('excludes what is on the disk when Ignition mounts it, or next to it', () => {
+  it("excludes paths under the disk's own mount point, and sibling paths", () => {
     expect(findings('/var/mnt/data/containers/x')).toEqual([]);
     expect(findings('/var/lib/containers2/x')).toEqual([]);
     expect(findings('/var/lib/x')).toEqual([]);

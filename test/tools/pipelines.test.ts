@@ -80,7 +80,7 @@ describe.each(['github', 'gitlab'] as const)('the accept job of %s', (ci) => {
     expect(lockOn('kvorum-accept')).toBe('3\n');
   });
 
-  it('fails with the required permission when it cannot push at all', () => {
+  it('fails with an explanation when it cannot push at all', () => {
     refuse('true');
     expect(push()).toEqual({ status: 1, text: expect.stringContaining('The pipeline may not push: ') });
   });
