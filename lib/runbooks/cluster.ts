@@ -71,7 +71,7 @@ export interface ScriptParts {
 export function newerReleaseNotice(product: string, version: string, newest: number): RunbookText | undefined {
   if (Number(version.split('.')[1]) <= newest) return undefined;
   return text(
-    'Written for {product} {known}, the newest release that this version of kvorum knows. Read the release notes of {version} first.',
+    'Written for {product} {known}, the newest release known to this version of kvorum. Read the release notes of {version} first.',
     { product, known: `1.${newest}`, version },
   );
 }

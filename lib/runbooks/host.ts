@@ -37,7 +37,7 @@ const COUNTS = [1, 3, 5, 7];
 /** Checks that the number of members is valid for etcd. */
 export function validateCount(hosts: readonly RunbookHost[], property: string): readonly Diagnostic[] {
   if (COUNTS.includes(hosts.length)) return [];
-  const message = hosts.length === 0 ? 'the cluster has no masters' : `${hosts.length} etcd members`;
+  const message = hosts.length === 0 ? 'the cluster has no masters' : `the cluster has ${hosts.length} etcd members`;
   return [problem(OPERATIONS.count, property, message, { given: `${hosts.length}`, allowed: COUNTS.join(', ') })];
 }
 
@@ -53,7 +53,7 @@ export function validateHost(hosts: readonly RunbookHost[]): readonly Diagnostic
   return [
     ...twice,
     ...byIpv6.map(({ name, address: given }) =>
-      problem(OPERATIONS.ipv6, 'address', `the address of ${name}`, { given }),
+      problem(OPERATIONS.ipv6, 'address', `the address of ${name} is an IPv6 address`, { given }),
     ),
   ];
 }

@@ -29,7 +29,7 @@ export function checkObservedState(
     return createRejection(OPERATIONS.unknownHost, `no master is called ${unknown}`, `name one of ${names.join(', ')}`);
   }
   if (!isForLostMajority && dead.length > 0 && names.every((name) => dead.includes(name))) {
-    const instead = 'power them on again. If they are lost permanently, create a new cluster, then restore-cluster';
+    const instead = 'power them on again. If they are lost permanently, create a new cluster, then run restore-cluster';
     return createRejection(OPERATIONS.noMajority, 'no master is left', instead);
   }
   const isLost = names.length - new Set(dead).size < (cluster.hasEtcd ? quorumOf(names.length) : 1);
@@ -37,12 +37,12 @@ export function checkObservedState(
     return isLost
       ? createRejection(
           OPERATIONS.noMajority,
-          `${dead.join(' and ')} are the majority`,
-          cluster.hasEtcd ? 'switch one of them on again, or recover-quorum' : 'switch one of them on again',
+          `${dead.join(' and ')} are lost, and they are the majority`,
+          cluster.hasEtcd ? 'switch one of them on again, or run recover-quorum' : 'switch one of them on again',
         )
       : createRejection(
           OPERATIONS.hasMajority,
-          'etcd still takes writes',
+          'etcd still accepts writes',
           'replace-master, for one lost master at a time',
         );
   }

@@ -31,7 +31,7 @@ export class Plan {
     const { steps, cases = ONLY_CASE, result = cluster.masterNames, name } = procedure;
     const problem = stepsProblem(steps);
     if (problem !== undefined) return notProven(`${name}: ${problem}`);
-    if (cases.length === 0) return notProven(`${name}: there is no case in which it could be tried`);
+    if (cases.length === 0) return notProven(`${name}: there is no scenario to verify it against`);
     const worst: QuorumLine[] = [];
     // Computed once, because a procedure for any worker has one case per worker.
     const whole = initialSituation(cluster, []);

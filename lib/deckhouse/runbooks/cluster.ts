@@ -122,7 +122,7 @@ function validateArbiter({ release, masters }: DeckhouseRunbooksProps): readonly
   return [
     ...(masters.length === 2
       ? []
-      : [problem(OPERATIONS.count, 'masters', `${count} masters and an arbiter`, { given: count, allowed: '2' })]),
+      : [problem(OPERATIONS.count, 'masters', `the cluster has ${count} masters and an arbiter`, { given: count, allowed: '2' })]),
     ...(knowsArbiter(release)
       ? []
       : [problem(OPERATIONS.noArbiter, 'arbiter', `Deckhouse ${release} has no arbiter`, { given: release })]),

@@ -73,7 +73,7 @@ export abstract class DeckhouseRunbooks extends Runbooks {
 
   /** Reboots the masters one at a time. */
   public restartMasters(): Plan | Refusal {
-    const notFor = text('While a master is lost: bring it back first.');
+    const notFor = text('If a master is lost, bring it back first.');
     const procedure = restartMasters(this._cluster, (host) => checkHostHealth(this._cluster, host), notFor);
     const [only, another] = this._cluster.mastersWithApi;
     if (another !== undefined) return this._plan(procedure);

@@ -29,7 +29,7 @@ export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
   return {
     name: 'renew-certificates',
     purpose: text('Renews expired certificates on masters that were off for months.'),
-    notFor: text('While they are valid: Deckhouse renews them automatically 30 days before they expire.'),
+    notFor: text('If the certificates are still valid: Deckhouse renews them automatically 30 days before they expire.'),
     needs: ONLY_ACCESS,
     steps: [
       renewOwnKubelets(SIGN_KUBELET, mastersWithApi),
@@ -42,7 +42,7 @@ export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
       ...masters.map((host) => checkHostHealth(cluster, host)),
     ],
     afterwards: text(
-      'Workers that stay NotReady were off for months, too: `renew-kubelets` renews the certificates of their kubelets.',
+      'If workers stay NotReady, their kubelet certificates have also expired after months offline: run `renew-kubelets`.',
     ),
     cases: endedCases(cluster),
   };
@@ -65,7 +65,7 @@ function renewExpired({ masterNames }: DeckhouseRunbookCluster): Step {
     id: 'ended',
     title: text('No certificate has expired'),
     hosts: masterNames,
-    expect: text('A date in the future for each of them.'),
+    expect: text('Every expiry date is in the future.'),
     look: 'for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt; do openssl x509 -noout -enddate -in "$file"; done',
     seconds: 120,
     back: text('unpack the archive in /var/lib/kvorum'),

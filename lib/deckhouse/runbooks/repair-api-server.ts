@@ -18,12 +18,12 @@ export function repairApiServer({ mastersWithApi, release }: DeckhouseRunbookClu
   return {
     name: 'repair-api-server',
     purpose: text('Repairs an API server that rejects its audit policy or another flag.'),
-    notFor: text('When etcd does not answer: an API server cannot start without it.'),
+    notFor: text('If etcd does not answer, fix etcd first: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
     steps: [checkFlagRejected(), takeOutFlag(release)],
     afterwards: text(
-      'Correct the Secret `audit-policy` in `kube-system` now, or the ModuleConfig `control-plane-manager`. Otherwise Deckhouse writes the same flag again.',
+      'Correct the Secret `audit-policy` in `kube-system` or the ModuleConfig `control-plane-manager` right away. Otherwise Deckhouse writes the same flag again.',
     ),
     cases: mastersWithApi.map((name) => ({ binding: { $master: [name] }, lost: [] })),
   };
@@ -35,11 +35,11 @@ function checkFlagRejected(): Step {
     id: 'reason',
     title: text('The API server rejects one of its flags'),
     hosts: MASTER,
-    expect: text('A line with `audit policy`, or with `flag`. For anything else this is the wrong runbook.'),
+    expect: text('The log has a line with `audit policy` or `flag`. If it shows another error, this runbook will not help.'),
     look: 'tail -n 3 /var/log/pods/*_kube-apiserver-*/kube-apiserver/*.log',
     // An API server that has just started takes a moment to fail.
     seconds: 120,
-    back: text('check the end of its log: an API server cannot start without etcd'),
+    back: text('check the end of the API server log. Also check etcd: an API server cannot start without it'),
     effects: [],
   };
 }
@@ -47,8 +47,8 @@ function checkFlagRejected(): Step {
 /** Starts the API server without the flag. The operator then corrects the objects with kubectl. */
 function takeOutFlag(release: string): Step {
   const restoreManifest = isAtLeast(release, 77)
-    ? 'Put back the newest copy from /etc/kubernetes/deckhouse/backup on $host'
-    : 'Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host, which writes a missing manifest again';
+    ? 'Restore the newest copy from /etc/kubernetes/deckhouse/backup on $host'
+    : 'Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host: it recreates the missing manifest';
   return {
     ...BASH.step('take_out_flag', { refused, restore_manifest: restoreManifest }),
     id: 'flag',

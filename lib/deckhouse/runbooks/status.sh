@@ -64,7 +64,7 @@ ask_for_reserve() {
 }
 judge_reserve() {
   reserve=$(sed -n 's/^reserve \([^ ].*\)/\1/p' "$work"/* | head -n 1)
-  if [ -n "$reserve" ]; then found 75 4 '' 'Deckhouse may not use %s: finish remove-nodes or adopt-nodes' "${reserve% }"; fi
+  if [ -n "$reserve" ]; then found 75 4 '' 'Deckhouse may not use %s until you finish remove-nodes or adopt-nodes' "${reserve% }"; fi
 }
 
 judge_queue() {

@@ -3,7 +3,7 @@ is_known_kubernetes() {
   versions=$(kube get nodes -o 'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}')
   if [ -z "$versions" ]; then return 1; fi
   old=$(awk -F . '$2 < @oldest@' <<< "$versions")
-  if [ -z "$old" ]; then echo yes; else echo "no: a node has ${old%%$'\n'*}"; fi
+  if [ -z "$old" ]; then echo yes; else echo "no: a node has the old version ${old%%$'\n'*}"; fi
 }
 
 # Deckhouse {release} is installed

@@ -41,10 +41,10 @@ export function upgradeDeckhouse(
     name: 'upgrade-deckhouse',
     notice: noticeFor(to),
     purpose: text('Upgrades Deckhouse from {from} to {to}.', { from, to }),
-    notFor: text('While a master is lost, or a node does not get its changes: fix that first.'),
+    notFor: text('If a master is lost, or a node does not receive configuration changes, fix that first.'),
     needs: requireNoAlerts(
       text(
-        'A release channel that has {to}. Apply new fields of objects other than ModuleConfigs afterwards: Deckhouse {from} may not support them.',
+        'A release channel that offers {to}. If objects other than ModuleConfigs use new fields, apply them after the upgrade: Deckhouse {from} may not support them.',
         { to, from },
       ),
     ),
@@ -73,7 +73,7 @@ function checkKubernetesSupported(release: string, oldest: string): Step {
     id: 'kubernetes',
     title: text('Every node has Kubernetes {oldest} or later', { oldest }),
     hosts: ['workstation'],
-    expect: text('No older one. Deckhouse {release} does not run with them: raise `kubernetesVersion` first.', {
+    expect: text('No node has an older version. Deckhouse {release} does not run with older versions: raise `kubernetesVersion` first.', {
       release,
     }),
     look: 'kubectl get nodes -o \'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion}{"\\n"}{end}\'',
@@ -90,10 +90,10 @@ function waitForKubernetesUpgrade(version: string): Step {
     kind: 'upgraded_kubernetes',
     id: 'kubernetes-after',
     expect: text(
-      'No older one. Deckhouse upgrades the control plane first, then the nodes. A group with `approvalMode: Manual` may wait for your approval.',
+      'No node has an older version. Deckhouse upgrades the control plane first, then the nodes. A group with `approvalMode: Manual` may wait for your approval.',
     ),
     seconds: 14_400,
-    back: text('there is none: Deckhouse does not go back to an older minor version'),
+    back: text('not possible: Deckhouse does not go back to an older minor version'),
   };
 }
 
@@ -105,11 +105,11 @@ function approveRelease(release: string): Step {
     title: text('Deckhouse {release} is installed', { release }),
     hosts: ['workstation'],
     expect: text(
-      '`Deployed`. The message next to `Pending` gives the reason: an update window, or a requirement that the cluster does not meet.',
+      'The release shows `Deployed`. If it shows `Pending`, the message next to it gives the reason: an update window, or a requirement that the cluster does not meet.',
     ),
     look: 'kubectl get deckhousereleases',
     seconds: 7200,
-    back: text('there is none: Deckhouse does not go back to an older minor version'),
+    back: text('not possible: Deckhouse does not go back to an older minor version'),
     confirm: `v${release}`,
     effects: [],
   };

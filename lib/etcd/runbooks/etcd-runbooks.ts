@@ -98,7 +98,7 @@ export class EtcdRunbooks extends Runbooks {
 
   /** Reboots the machines, one at a time. */
   public restartMasters(): Plan | Refusal {
-    const notFor = text('While a master is lost: `replace-master`.');
+    const notFor = text('If a master is lost, use `replace-master`.');
     return this._plan(restartMasters(this._cluster, (host) => checkMemberHealth(this._cluster, host), notFor));
   }
 
@@ -125,7 +125,7 @@ export class EtcdRunbooks extends Runbooks {
   public recoverQuorum(): Plan | Refusal {
     return this._plan(
       recoverQuorum(this._cluster, {
-        renewal: 'Renew them as you have made them',
+        renewal: 'Renew the certificates the same way you issued them',
         fence: fence(this._cluster),
         afterwards: ONE_MASTER_NOW,
       }),

@@ -32,11 +32,11 @@ etcdctl member add "$its_name" --learner --peer-urls="https://$its_address:@port
 HOST
 }
 
-# The new member runs, and copies the data
+# The new member is running and copying the data
 is_start_learner() {
   on serving << 'HOST'
 state=$(standing "$its_address")
-case $state in learner | voter) echo yes ;; *) echo "no: it is $state" ;; esac
+case $state in learner | voter) echo yes ;; *) echo "no: the version and Ready status of the node are $state" ;; esac
 HOST
 }
 do_start_learner() {

@@ -8,7 +8,7 @@ import type { EtcdRunbookCluster } from './cluster';
 import source from './new-member.sh';
 
 const BASH = new BashFile(source);
-const BACK = text('a retry continues from the failed attempt; to give up, remove the etcd member and reset the host');
+const BACK = text('rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host');
 
 /**
  * The steps that make a machine a member: it is added, starts, replicates the data, and only then votes.
@@ -33,7 +33,7 @@ export function newMember(
 /** The manual step that provides a machine for the host. */
 export function newMachine({ unit }: EtcdRunbookCluster, machine: Machine): Step {
   const task = text(
-    'Install a machine as you have installed the others, with {unit} and its certificates. Do not start etcd.',
+    'Set up a machine the same way as the others, with {unit} and its certificates. Do not start etcd.',
     { unit },
   );
   return provideMachine(machine, addHostKeyHint(task), `answer test -e /etc/systemd/system/${unit}`);
@@ -46,11 +46,11 @@ export function clearHost({ unit, places: { dataDir } }: EtcdRunbookCluster, mac
     id: stepId('clear', machine),
     title: text('The host has no leftovers from a previous installation'),
     hosts: [machine.name],
-    expect: text('No {dataDir}/member. The old data are in {dataDir}-old, until you remove them.', { dataDir }),
+    expect: text('{dataDir}/member no longer exists. The old data stays in {dataDir}-old until you remove it.', { dataDir }),
     look: `ls ${dataDir} ${dataDir}-old`,
     seconds: 180,
     takes: '3 s',
-    back: text('its old data are in {dataDir}-old', { dataDir }),
+    back: text('the old data is in {dataDir}-old', { dataDir }),
     effects: [{ type: 'clear', host: machine.name }],
   };
 }
@@ -61,7 +61,7 @@ function addLearner({ places }: EtcdRunbookCluster, machine: Machine): Step {
     id: stepId('add', machine),
     title: text('The new member is added to etcd'),
     hosts: [machine.name],
-    expect: text('One line more, `unstarted`.'),
+    expect: text('The list has a new line that shows `unstarted`.'),
     look: 'etcdctl member list',
     seconds: 60,
     back: BACK,
@@ -73,9 +73,9 @@ function startLearner({ unit }: EtcdRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('start_learner', { unit }),
     id: stepId('start', machine),
-    title: text('The new member runs, and copies the data'),
+    title: text('The new member is running and copying the data'),
     hosts: [machine.name],
-    expect: text('Its line says `started`.'),
+    expect: text('The line for the new member shows `started`.'),
     look: 'etcdctl member list',
     seconds: 300,
     back: BACK,

@@ -21,9 +21,9 @@ export function rebuildMasters(cluster: EtcdRunbookCluster): Procedure | Refusal
   return {
     name: 'rebuild-masters',
     purpose: text('Rebuilds all masters from a new OS image, one at a time.'),
-    notFor: text('While a master is lost: `replace-master`. For a new kernel of the same system: `restart-masters`.'),
+    notFor: text('If a master is lost, use `replace-master`. To boot a new kernel of the same OS, use `restart-masters`.'),
     needs: text(
-      'The new image, tested on another machine. With three masters, both others must stay up while one is rebuilt: have everything ready before you begin.',
+      'The new image, tested on another machine. With three masters, the other two must stay up while one is rebuilt, so have everything ready before you begin.',
     ),
     options: [SINCE_NEW_IMAGE],
     opening: SINCE_IS_PAST,

@@ -1,4 +1,4 @@
-# No client uses the member that leaves
+# No client uses the member that is being removed
 is_clients_gone() {
   on "$1" << 'HOST'
 # @unless_done@

@@ -32,7 +32,7 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
-    notFor: text('While a master is lost: `replace-master` comes first.'),
+    notFor: text('If a master is lost, `replace-master` comes first.'),
     needs:
       coming.length === 0
         ? ONLY_ACCESS
@@ -66,7 +66,7 @@ function checkNoClients({ places }: EtcdRunbookCluster, machine: Machine): Step 
   return whileMember({
     ...BASH.step('clients_gone', { port: places.clientPort, unless_done: '' }),
     id: stepId('clients', machine),
-    title: text('No client uses the member that leaves'),
+    title: text('No client uses the member that is being removed'),
     hosts: [machine.name],
     expect: text(
       'Run `change-etcd-servers` for each cluster that uses this etcd, with a list that omits this member. This runbook continues when no client is connected.',

@@ -37,7 +37,7 @@ export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder
       from: etcd.version,
       to: to.version,
     }),
-    notFor: text('For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` upgrades it.'),
+    notFor: text('For kubeadm clusters with etcd on the masters, use `upgrade-kubernetes`: it also upgrades etcd.'),
     needs: requireNoAlerts(
       text('The etcd {version} binaries. Once the last member is upgraded, you can roll back only from a snapshot.', {
         version: to.version,
@@ -113,7 +113,7 @@ function checkNewVersion({ version }: EtcdVersion): Step {
     look: 'curl --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" "$ETCDCTL_ENDPOINTS/version"',
     seconds: 60,
     takes: '5 s',
-    back: text('only a snapshot from before: `restore-cluster`'),
+    back: text('possible only with `restore-cluster` and a snapshot taken before the upgrade'),
     effects: [],
   };
 }

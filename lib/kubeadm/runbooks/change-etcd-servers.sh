@@ -12,7 +12,7 @@ for server in $(flag etcd-servers | tr , ' ') $wanted; do
   if [ -z "$found" ]; then
     case " $wanted " in *" $server "*) echo "no: $server does not serve yet" && return ;; esac
   elif [ "${identity:-$found}" != "$found" ]; then
-    echo "no: $server belongs to another etcd" && return
+    echo "no: $server belongs to another etcd cluster" && return
   else
     identity=$found
   fi
@@ -26,7 +26,7 @@ is_record_servers() {
   on serving << 'HOST'
 config=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
 found=$(awk '$1 == "endpoints:" { on = 1; next } on && $1 == "-" { print $2; next } { on = 0 }' <<< "$config" | tr "\n" " ")
-if [ "$found" = '@servers@ ' ]; then echo yes; else echo "no: it has ${found:-no external etcd}"; fi
+if [ "$found" = '@servers@ ' ]; then echo yes; else echo "no: the kubeadm configuration has ${found:-no external etcd}"; fi
 HOST
 }
 do_record_servers() {

@@ -35,8 +35,8 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
   return {
     name: 'change-etcd-servers',
     purpose: text('Updates the etcd member list on the API servers, one at a time.'),
-    notFor: text('For the members themselves: `scale-masters` or `replace-master` of the etcd.'),
-    needs: text('The new members serve already, and the old ones still do.'),
+    notFor: text('To add, remove or replace etcd members, run `scale-masters` or `replace-master` of the etcd cluster.'),
+    needs: text('Both the new etcd members and the old ones must be running.'),
     steps: [
       checkMembers(cluster),
       checkServersReachable(cluster, to),
@@ -66,7 +66,7 @@ function checkServersReachable({ masterNames }: KubeadmRunbookCluster, servers: 
     title: text('Every master can reach the members in the new list, and they belong to the same etcd cluster'),
     hosts: masterNames,
     expect: text(
-      'Let the new members join first, and keep the old ones: `scale-masters` of the etcd does it, and then waits for this runbook.',
+      'Add the new members first, and keep the old ones. `scale-masters` of the etcd cluster does this, then waits for this runbook.',
     ),
     isByHand: true,
     seconds: 7200,
@@ -86,7 +86,7 @@ function recordServers(servers: readonly string[]): Step {
     look: 'kubectl -n kube-system get configmap kubeadm-config -o yaml',
     seconds: 60,
     takes: '1 s',
-    back: text('write the old list there'),
+    back: text('put the old list back in the kubeadm configuration'),
     effects: [],
   };
 }
@@ -118,10 +118,10 @@ function listWritten(
 ): Omit<Step, 'id' | 'kind' | 'title' | 'question' | 'commands'> {
   return {
     hosts: [name],
-    expect: text('The process itself has these members in its flags. It restarts within a minute.'),
+    expect: text('The flags of the running process list these members. The API server restarts within a minute.'),
     look: "pgrep -af '^kube-apiserver ' | grep -o 'etcd-servers=[^ ]*'",
     seconds: 300,
-    back: text('write the old list into /etc/kubernetes/manifests/kube-apiserver.yaml: the old members still serve'),
+    back: text('write the old list into /etc/kubernetes/manifests/kube-apiserver.yaml: the old members are still running'),
     effects: [{ type: 'use members', host: name, servers }],
   };
 }

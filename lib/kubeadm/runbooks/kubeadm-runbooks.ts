@@ -215,7 +215,7 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Reboots the masters one at a time. */
   public restartMasters(): Plan | Refusal {
-    const notFor = text('While a master is lost: `replace-master`.');
+    const notFor = text('If a master is lost, use `replace-master`.');
     return this._plan(restartMasters(this._cluster, (host) => checkMasterHealth(this._cluster, host), notFor));
   }
 
@@ -242,7 +242,7 @@ export class KubeadmRunbooks extends Runbooks {
   /** Restores individual objects from a snapshot while the cluster runs. */
   public restoreObjects(): Plan | Refusal {
     if (this._cluster.hasEtcd) return this._plan(restoreObjects(this._cluster));
-    const instead = 'read them out of a snapshot with EtcdRestorePod';
+    const instead = 'read the objects from a snapshot with EtcdRestorePod';
     return createRejection(OPERATIONS.notServed, 'the masters have no etcd binaries to serve a snapshot', instead);
   }
 
@@ -303,6 +303,6 @@ export class KubeadmRunbooks extends Runbooks {
 
 /** The refusal for an etcd operation on masters that have no etcd members. */
 export function notOnMasters(name: string): Refusal {
-  const instead = `${name} of the etcd itself, whose shape is ClusterShape.externalEtcd`;
+  const instead = `${name} of the etcd itself (described by ClusterShape.externalEtcd)`;
   return createRejection(OPERATIONS.notServed, 'etcd does not run on the masters', instead);
 }

@@ -27,7 +27,7 @@ until_no_node() {
   if [ "$state" != "$(former_address_of "$1")" ]; then touch "$work/left-$1" && echo yes && return; fi
 }
 
-# The host knows the new addresses
+# The files on the host have the new addresses
 is_know_places() {
   on "$1" << 'HOST'
 for file in /etc/hosts /etc/haproxy/haproxy.cfg /etc/keepalived/keepalived.conf; do

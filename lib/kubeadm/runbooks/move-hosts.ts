@@ -54,10 +54,10 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
     purpose: text('Moves {names} to new machines at other addresses, one at a time.', {
       names: joinNames([...masters, ...workers].map(({ host }) => host.name)),
     }),
-    notFor: text('While a master is lost: `replace-master` comes first, with `--address` and its new address.'),
+    notFor: text('If a master is lost, `replace-master` comes first: pass the new address of that master in `--address`.'),
     needs: requireNoAlerts(
       text(
-        'Subnets for the new machines: `apply.sh` creates them. With three masters, both others must stay up while one moves. Pod data on worker disks is lost.',
+        'Subnets for the new machines: `apply.sh` creates them. With three masters, the other two must stay up while one moves. Pod data on worker disks is lost.',
       ),
     ),
     opening: BASH.lines('places', {
@@ -142,9 +142,9 @@ function distributeAddresses(hosts: readonly Machine[], moves: readonly Move[]):
   return hosts.map((host) => ({
     ...work,
     id: stepId('places', host),
-    title: text('The host knows the new addresses'),
+    title: text('The files on the host have the new addresses'),
     hosts: [host.name],
-    expect: text('No line: no file has an old address.'),
+    expect: text('No output: no file contains an old address.'),
     look: `grep -swF ${former} /etc/hosts /etc/haproxy/haproxy.cfg /etc/keepalived/keepalived.conf`,
     seconds: 120,
     takes: '1 s',

@@ -22,7 +22,7 @@ is_apply_settings() {
 # @unless_policy@
 # @new_manifests@
 for pod in kube-scheduler kube-controller-manager kube-apiserver; do
-  if ! has_settings "$pod"; then echo "no: $pod has other settings" && return; fi
+  if ! has_settings "$pod"; then echo "no: $pod does not have the new settings" && return; fi
 done
 echo yes
 HOST
@@ -54,7 +54,7 @@ write_policy() {
   fi
 }
 unless_policy() {
-  if [ "$(cat @path@ || true)" != "$policy" ]; then echo "no: it has another audit policy" && return; fi
+  if [ "$(cat @path@ || true)" != "$policy" ]; then echo "no: the host has a different audit policy" && return; fi
 }
 
 # Lets kubeadm write the manifests to a folder aside, and tells whether a component runs with its own.
@@ -93,15 +93,15 @@ after_policy() {
     if [ "$1" = kube-apiserver ] && [ "$running" -gt $(($(date +%s) - $(stat -c %Y @path@))) ]; then return 1; fi
 }
 
-# The API server shows a certificate with the new names
+# The API server presents a certificate with the new names
 is_certificate_names() {
   on "$1" << 'HOST'
 # @new_certificate@
 names() { openssl x509 -noout -ext subjectAltName | tr -d ' ' | tr , '\n' | sort -u; }
 wanted=$(names < "$new/apiserver.crt")
-if [ "$(names < /etc/kubernetes/pki/apiserver.crt)" != "$wanted" ]; then echo "no: its certificate has other names" && return; fi
+if [ "$(names < /etc/kubernetes/pki/apiserver.crt)" != "$wanted" ]; then echo "no: the API server certificate has different names" && return; fi
 shown=$(openssl s_client -connect "$address:6443" < /dev/null 2> /dev/null || true)
-if [ "$(names <<< "$shown")" = "$wanted" ]; then echo yes; else echo "no: the API server has not read it yet"; fi
+if [ "$(names <<< "$shown")" = "$wanted" ]; then echo yes; else echo "no: the API server has not loaded the new certificate yet"; fi
 HOST
 }
 do_certificate_names() {

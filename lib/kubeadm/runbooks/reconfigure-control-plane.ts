@@ -68,7 +68,7 @@ export function reconfigureControlPlane(
   return {
     name: 'reconfigure-control-plane',
     purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
-    notFor: text('For a new version: `upgrade-kubernetes`. While a master is lost: `replace-master`.'),
+    notFor: text('To change the version, use `upgrade-kubernetes`. If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(ONLY_ACCESS),
     opening: [
       `configuration=${quoteBashWord(configuration.trimEnd())}`,
@@ -98,7 +98,7 @@ function keepConfiguration(): Step {
     id: 'configuration',
     title: text('The cluster has the new kubeadm settings'),
     hosts: ['workstation'],
-    expect: text('The settings of the program, with the version of Kubernetes that the cluster has.'),
+    expect: text('The ConfigMap has the settings of the program, with the version of Kubernetes that the cluster has now.'),
     look: "kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'",
     seconds: 60,
     takes: '1 s',
@@ -134,7 +134,7 @@ function applySettings(
     id: `settings-${name}`,
     title: text('The control plane of the host has the new settings'),
     hosts: [name],
-    expect: text('All three have restarted with the flags from the new manifests.'),
+    expect: text('All three control plane components have restarted with the flags from the new manifests.'),
     look: 'ps -o lstart=,args= -p "$(pgrep -d, -f \'^kube-(apiserver|scheduler|controller-manager) \')"',
     seconds: 300,
     back: text(
@@ -154,7 +154,7 @@ function certificateNames({ name }: RunbookHost): Step {
       new_certificate: BASH.lines('new_certificate', { this_host: BASH.lines('this_host') }),
     }),
     id: `certificate-${name}`,
-    title: text('The API server shows a certificate with the new names'),
+    title: text('The API server presents a certificate with the new names'),
     hosts: [name],
     expect: text('All names and addresses of `certSANs`.'),
     look: 'openssl s_client -connect "$address:6443" < /dev/null | openssl x509 -noout -ext subjectAltName',

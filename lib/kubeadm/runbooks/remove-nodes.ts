@@ -32,7 +32,7 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
         ? text('Takes a worker out of the cluster.')
         : text('Takes {names} out of the cluster.', { names: joinNames(nodes) }),
     notFor: text(
-      'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.',
+      'To remove masters: `scale-masters`. For a machine that is permanently down, run `kubectl delete node` before this runbook.',
     ),
     needs: text(
       'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first.',
@@ -42,7 +42,7 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
     steps: [checkMembers(cluster), checkKubectlTarget(), ...machines.flatMap(takeOutNode)],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterwards: text(
-      'Run `kvorum accept`, and run the program again. If Terraform has made the machine, the next `apply.sh` destroys it, and asks first.',
+      'Run `kvorum accept`, and run the program again. If Terraform created the machine, the next `apply.sh` destroys it after asking for confirmation.',
     ),
   };
 }
@@ -75,7 +75,7 @@ function isWorker(machine: Machine): Step {
     title: text('The host is a worker'),
     hosts: [machine.name],
     expect: text(
-      'Neither the role `control-plane` nor `master`. The last column is the ID in /etc/machine-id of the host.',
+      'The node has neither the role `control-plane` nor `master`. The last column matches /etc/machine-id of the host.',
     ),
     look: 'kubectl get node "$1" -o \'custom-columns=NAME:.metadata.name,LABELS:.metadata.labels,ID:.status.nodeInfo.machineID\'',
     seconds: 120,
@@ -94,7 +94,7 @@ function leave(machine: Machine): Step {
     expect: text('No kubelet.conf is left.'),
     look: 'ls /etc/kubernetes',
     seconds: 120,
-    back: text('let it join again as a worker'),
+    back: text('join the host to the cluster again as a worker'),
     effects: [],
   };
 }

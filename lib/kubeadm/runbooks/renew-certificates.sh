@@ -33,12 +33,12 @@ of_etcd_elsewhere() {
   fi
 }
 
-# The certificates of the host are new
+# The certificates on the host are renewed
 is_renew_certificates() {
   on "$1" << 'HOST'
 for file in /etc/kubernetes/*.conf /etc/kubernetes/pki/apiserver*.crt /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/etcd/*.crt; do
   case $file in */ca.crt | */kubelet.conf | */bootstrap-kubelet.conf@others@) continue ;; esac
-  if [ "$(stat -c %Y "$file")" -lt "$since" ]; then echo "no: $file is old" && return; fi
+  if [ "$(stat -c %Y "$file")" -lt "$since" ]; then echo "no: $file is old and has not been renewed" && return; fi
 done
 echo yes
 HOST

@@ -25,7 +25,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'renew-certificates',
     purpose: text('Renews the certificates of the control plane for another year.'),
-    notFor: text('For the CAs themselves: they last for ten years. kubelets renew their own certificates.'),
+    notFor: text('For CA certificates, which are valid for ten years, or for kubelet certificates, which renew automatically.'),
     needs: ONLY_ACCESS,
     options: [SINCE],
     steps: [
@@ -46,7 +46,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
       ]),
     ],
     afterwards: text(
-      'Workers that stay NotReady were off for months, too: `renew-kubelets` renews the certificates of their kubelets.',
+      'If workers stay NotReady, their kubelet certificates have also expired after months offline: run `renew-kubelets`.',
     ),
     cases: endedCases(cluster),
   };
@@ -66,7 +66,7 @@ function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
     id: 'ended',
     title: text('No certificate has expired'),
     hosts: masterNames,
-    expect: text('No line says `<invalid>`.'),
+    expect: text('No line shows `<invalid>`.'),
     look: 'kubeadm certs check-expiration',
     seconds: 60,
     takes: '15 s',
@@ -82,10 +82,10 @@ function renewOnMaster({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): St
   return {
     ...BASH.step('renew_certificates', { others }),
     id: stepId('renew', machine),
-    title: text('The certificates of the host are new'),
+    title: text('The certificates on the host are renewed'),
     hosts: [machine.name],
     expect: hasEtcd
-      ? text('A year is left for each of them. The old ones are in /var/lib/kvorum.')
+      ? text('Each certificate is valid for a year. The old ones are in /var/lib/kvorum.')
       : text(
           'Each is valid for a year, except the etcd client certificate of the API server, which the etcd CA signs.',
         ),
@@ -115,8 +115,8 @@ function restartPods(cluster: KubeadmRunbookCluster, machine: Machine): Step {
     title: text('Everything on the host works with the new certificates'),
     hosts: [machine.name],
     expect: hasEtcd
-      ? text('All four were started after the renewal.')
-      : text('All three were started after the renewal.'),
+      ? text('All four control plane components have restarted since the renewal.')
+      : text('All three control plane components have restarted since the renewal.'),
     look: 'ps -o lstart=,args= -p "$(pgrep -d, -f \'^(etcd|kube-[a-z-]+) \')"',
     seconds: 300,
     takes: '40 s',

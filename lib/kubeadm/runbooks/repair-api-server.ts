@@ -13,15 +13,15 @@ export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'repair-api-server',
     purpose: text('Repairs an API server that fails to start after an audit policy change.'),
-    notFor: text('When etcd does not answer: an API server cannot start without it.'),
+    notFor: text('If etcd does not answer, fix etcd first: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
     steps: [checkPolicyRejected(), replaceAuditPolicy(), checkMasterHealth(cluster, { name: '$master', address: '' })],
     afterwards: text(
-      '{advice} The planned one is in `../hosts/$master/$master.bu`, where the program has made the hosts.',
+      '{advice} If the program has created the hosts, the original policy is in `../hosts/$master/$master.bu`.',
       {
         advice: text(
-          'It logs the metadata of every request now. Check your own policy with `kvorum audit check`, then put it back.',
+          'The API server now uses a fallback policy that logs the metadata of every request. Check your own policy with `kvorum audit check`, then put it back.',
         ),
       },
     ),
@@ -34,13 +34,13 @@ function checkPolicyRejected(): Step {
   return {
     ...BASH.step('policy_refused'),
     id: 'reason',
-    title: text('Its audit policy keeps the API server from starting'),
+    title: text('The audit policy prevents the API server from starting'),
     hosts: ['$master'],
-    expect: text('A line with `loading audit policy file`. For anything else this is the wrong runbook.'),
+    expect: text('The log has a line with `loading audit policy file`. If it shows another error, this runbook will not help.'),
     look: 'tail -n 3 /var/log/pods/*_kube-apiserver-*/kube-apiserver/*.log',
     // An API server that has just started takes a moment to fail.
     seconds: 120,
-    back: text('for a broken manifest or a stray copy: `repair-host`. An API server cannot start without etcd'),
+    back: text('for a broken manifest or a stray copy of it, run `repair-host`. Also check etcd: an API server cannot start without it'),
     effects: [],
   };
 }
@@ -56,7 +56,7 @@ function replaceAuditPolicy(): Step {
     look: 'curl --insecure "https://$address:6443/readyz"',
     seconds: 180,
     takes: '15 s',
-    back: text('look for another reason: `crictl logs` of the API server'),
+    back: text('look for another reason in the `crictl logs` of the API server container'),
     effects: [],
   };
 }

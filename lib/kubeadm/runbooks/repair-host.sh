@@ -32,7 +32,7 @@ is_put_copies_away() {
   on "$1" << 'HOST'
 if [ ! -e /etc/kubernetes/manifests ]; then echo yes && return; fi
 # @copies@
-if [ "${#copies[@]}" = 0 ]; then echo yes; else echo "no: the kubelet runs ${copies[*]}, too"; fi
+if [ "${#copies[@]}" = 0 ]; then echo yes; else echo "no: the kubelet also runs ${copies[*]}"; fi
 HOST
 }
 do_put_copies_away() {
@@ -105,10 +105,10 @@ if [ -z "$silent" ]; then echo yes && return; fi
 # @unless_needed@
 # @planned_manifests@
 for pod in $silent; do
-  if ! as_planned "$pod"; then echo "no: $pod.yaml is not as planned" && return; fi
+  if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
-echo "yes: the manifest is good, and yet this does not answer:$silent"
+echo "yes: the manifest is correct, but this component still does not answer:$silent"
 HOST
 }
 do_put_manifests_back() {

@@ -36,14 +36,14 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
     purpose: text(
       'Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.',
     ),
-    notFor: text('For an audit policy: `repair-api-server`. For lost etcd data: `replace-master`.'),
-    needs: text('Access to the host. For manifests also one API server that answers, or the first master.'),
+    notFor: text('For a broken audit policy: `repair-api-server`. For lost etcd data: `replace-master`.'),
+    needs: text('Access to the host. To repair manifests, you also need an API server that answers, unless the host is the first master.'),
     options: [
       {
         name: 'node',
         type: 'host',
         hosts: [...masters, ...workers].map(({ name }) => name),
-        help: text('the host, one at a time'),
+        help: text('the host to repair, one at a time'),
       },
     ],
     opening: BASH.lines('show_differences', { copies: COPIES, works, planned_manifests, pods: lines.pods }),
@@ -126,7 +126,7 @@ function restoreConfiguration({ program, name, path }: Balancer): Step {
     kind: `put_${program}_back`,
     title: text('{program} runs with its planned configuration', { program }),
     hosts: ['$node'],
-    expect: text('`active`. Where the program has planned none for this host, there is nothing to do.'),
+    expect: text('`active`. If the program has no such service for this host, there is nothing to do.'),
     look: `systemctl is-active ${program}`,
     seconds: 60,
     back: KEPT,
@@ -143,7 +143,7 @@ function hostAnswers({ works, pods }: Lines): Step {
     expect: text('`Ready`, and no control plane Pod is in a crash loop.'),
     look: 'kubectl get nodes && kubectl -n kube-system get pods -o wide',
     seconds: 180,
-    back: text('the reason is in `journalctl -u kubelet`, or at the end of a log below /var/log/pods'),
+    back: text('look for the cause in `journalctl -u kubelet`, or at the end of a log in /var/log/pods'),
     effects: [],
   };
 }

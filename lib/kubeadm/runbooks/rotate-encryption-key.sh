@@ -13,7 +13,7 @@ secret_of() {
   secret_of() { awk -v name="$*" '$2 == "name:" { here = $3 == name } here && $1 == "secret:" { print $2 }' "$config" | tr -d "\"'"; }
 }
 
-# The masters have no other keys than these two
+# The masters have no keys other than the old and the new one
 is_known_keys() {
   on "$1" << 'HOST'
 # @keys_of_host@
@@ -24,7 +24,7 @@ case $keys in
 esac
 # The file is written again, and must not lose what somebody has added.
 if grep -q -v -E '^[ -]*((apiVersion|kind|resources|providers|secretbox|keys|name|secret|identity):|secrets$|$)' "$config"; then
-  echo "no: $config of $host has more than Secrets and secretbox" && return
+  echo "no: $config on $host has more than Secrets and secretbox configured, and the rotation would overwrite the rest" && return
 fi
 if [ "$keys" != @old@ ] && [ "$(secret_of @new@)" != "$key" ]; then echo "no: $host already has a different @new@" && return; fi
 echo yes
@@ -78,7 +78,7 @@ forget() {
 is_rewrite_secrets() {
   on "$1" << 'HOST'
 all=$(ETCDCTL_COMMAND_TIMEOUT=50s etcdctl get /registry/secrets/ --prefix --print-value-only | { grep -a -c -F 'k8s:enc:secretbox:v1:@old@:' || [ $? = 1 ]; })
-if [ "$all" = 0 ]; then echo yes; else echo "no: etcd has $all Secrets with @old@"; fi
+if [ "$all" = 0 ]; then echo yes; else echo "no: etcd still has $all Secrets encrypted with @old@"; fi
 HOST
 }
 do_rewrite_secrets() {
@@ -109,6 +109,6 @@ is_key_of_snapshot() {
 for name in $needed; do
   case " $keys " in *" $name "*) echo yes && return ;; esac
 done
-echo "no: the snapshot needs $needed, and $host has $keys. Put $config from kubernetes.tar of that time on every master"
+echo "no: the snapshot needs $needed, but $host has $keys. Copy $config to every master from the kubernetes.tar saved with that snapshot"
 HOST
 }

@@ -18,7 +18,7 @@ import source from './rotate-encryption-key.sh';
 const BASH = new BashFile(source);
 const READERS = { keys_of_host: BASH.lines('keys_of_host'), secret_of: BASH.lines('secret_of') };
 const LOOK = 'grep name: /etc/kubernetes/encryption/config.yaml';
-const GO_ON = text('finish the rotation, then rotate to the former key; never take a key out of the file by hand');
+const GO_ON = text('finish the rotation, then rotate back to the previous key. Never take a key out of the file by hand');
 
 /** Props of `KubeadmRunbooks.rotateEncryptionKey`. */
 export interface RotateEncryptionKeyProps {
@@ -40,7 +40,7 @@ interface Stage {
 
 /** All masters finish a stage before any begins the next, so that each can always read what the others write. */
 const STAGES = [
-  { id: 'read', title: text('The API server can read with the new key'), keys: ['old', 'new'] },
+  { id: 'read', title: text('The API server can decrypt with the new key'), keys: ['old', 'new'] },
   { id: 'write', title: text('The API server writes with the new key'), keys: ['new', 'old'] },
   { id: 'drop', title: text('The API server has only the new key'), keys: ['new'] },
 ] as const satisfies readonly Stage[];
@@ -55,14 +55,14 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
   return {
     name: 'rotate-encryption-key',
     purpose: text('Re-encrypts all Secrets with a new key and removes the old key from the masters.'),
-    notFor: text('While a master is lost: `replace-master`.'),
+    notFor: text('If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(text('A backup of the new key. Each API server restarts three times.')),
     options: [
       {
         name: 'key',
         variable: 'key_file',
         type: 'file',
-        help: text('the file with the new key (the one that the synth has written)'),
+        help: text('the file with the new key (default: the one that the synth has written)'),
         otherwise: '$(dirname "$0")/../encryption-key',
       },
     ],
@@ -80,7 +80,7 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
       ...useKeys(cluster, keys, drop),
     ],
     afterwards: text(
-      'Run `kvorum accept` and the program, and make a new snapshot of etcd now. Keep the old key for as long as you keep older snapshots.',
+      'Run `kvorum accept` and the program, then make a new etcd snapshot right away. Keep the old key for as long as you keep older snapshots.',
     ),
   };
 }
@@ -89,9 +89,9 @@ function knownKeys({ masterNames }: KubeadmRunbookCluster, keys: Keys): Step {
   return {
     ...BASH.step('known_keys', { ...READERS, ...keys }),
     id: 'keys',
-    title: text('The masters have no other keys than these two'),
+    title: text('The masters have no keys other than the old and the new one'),
     hosts: masterNames,
-    expect: text('The old key, and the new one if a rotation has begun.'),
+    expect: text('The old key is listed, and so is the new one if a rotation has already started.'),
     look: LOOK,
     seconds: 5,
     back: text('nothing was changed yet'),
@@ -117,7 +117,7 @@ function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: 
       id: `${id}-${host.name}`,
       title,
       hosts: [host.name],
-      expect: text('The keys in this order: {keys}. The API server has restarted since.', { keys: values.wanted }),
+      expect: text('The keys are listed in this order: {keys}. The API server has restarted since the change.', { keys: values.wanted }),
       look: LOOK,
       seconds: 420,
       back: GO_ON,
@@ -139,7 +139,7 @@ function rewriteSecrets({ hasEtcd, masterNames }: KubeadmRunbookCluster, keys: K
       : { hosts: masterNames, isInTurn: true, question: BASH.lines('is_rewritten_by_host') }),
     id: 'secrets',
     title: text('Every Secret is encrypted with the new key'),
-    expect: text('No error. Do not go on after one: a Secret that keeps the old key would be lost.'),
+    expect: text('No errors. Do not continue after an error: a Secret that is still encrypted with the old key would be lost.'),
     seconds: 1800,
     back: GO_ON,
     effects: [{ type: 'rewrite Secrets' }],
@@ -155,7 +155,7 @@ export function withKeyOfSnapshot(
   const check: Step = {
     ...BASH.step('key_of_snapshot', READERS),
     id: 'key',
-    title: text('The masters have the key of the snapshot'),
+    title: text('The masters have the key of the encrypted Secrets in the snapshot'),
     hosts: masterNames,
     expect: text('The key that the cluster had when the snapshot was made.'),
     look: LOOK,

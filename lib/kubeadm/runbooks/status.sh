@@ -19,7 +19,7 @@ ask_for_token() {
 judge_token() {
   for host in $masters; do
     if [ -z "${said[$host renews-token]-}" ]; then continue; fi
-    found 90 0 "$host" 'it keeps the bootstrap token valid, although the program does not accept joins. Run: %s' "$(at "$host" 'systemctl disable --now kvorum-token.timer')"
+    found 90 0 "$host" 'it keeps the bootstrap token valid, although the program does not allow new nodes to join. Run: %s' "$(at "$host" 'systemctl disable --now kvorum-token.timer')"
   done
 }
 
@@ -29,7 +29,7 @@ judge_servers() {
     servers=${servers% }
     case $servers in
       '' | '@planned@') ;;
-      *) found 75 4 "$host" 'the API server uses %s, and other etcd members are planned. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Check which are correct, and fix the program or the cluster')")" ;;
+      *) found 75 4 "$host" 'the API server uses %s, but other etcd members are listed in your program. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Check which are correct, and fix the program or the cluster')")" ;;
     esac
 }
 
@@ -37,11 +37,11 @@ judge_servers() {
 judge_definition() {
     case "$version " in
       v@planned@' ' | v@planned@.* | ' ') ;;
-      *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is planned. %s' "$name" "${version#v}" @planned@ "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
+      *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is the version in your program. %s' "$name" "${version#v}" @planned@ "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
     esac
     case "$labels/ $masters " in
       *" $name "*) ;;
-      *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master, and should not be. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
+      *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master, and should not be one according to your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
     esac
 }
 judge_missing() {
@@ -52,10 +52,10 @@ judge_missing() {
   done
 }
 joins_at_boot() {
-  tell 'Is it on? It joins when it boots. See why it does not: %s' "$(at "$name" "journalctl -u kvorum-join -n 20")"
+  tell 'Is it powered on? It should join at boot. See why it does not: %s' "$(at "$name" "journalctl -u kvorum-join -n 20")"
 }
 joins_by_kubeadm() {
-  tell 'Let it join again, with what this prints: %s' "$(at "${masters%% *}" "kubeadm token create --print-join-command")"
+  tell 'Rejoin it with the command printed by: %s' "$(at "${masters%% *}" "kubeadm token create --print-join-command")"
 }
 
 # A new machine joins as the old one did.

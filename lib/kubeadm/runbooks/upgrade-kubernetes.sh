@@ -6,7 +6,7 @@ find_kubelet() {
   found=${found#* }
 }
 
-# The control plane of the host is {version}
+# The control plane on the host runs {version}
 is_upgrade_cluster() {
   on "$1" << 'HOST'
 for program in kube-apiserver kube-controller-manager kube-scheduler; do
@@ -28,7 +28,7 @@ kubeadm upgrade apply v@version@ --yes@flags@
 HOST
 }
 
-# The control plane of the host is {version}
+# The control plane on the host runs {version}
 is_upgrade_master() {
   on "$1" << 'HOST'
 for program in kube-apiserver kube-controller-manager kube-scheduler; do
@@ -58,10 +58,10 @@ unless_upgraded() {
   if [ "${state% *}" = v@version@ ]; then echo yes && return; fi
 }
 
-# The kubelet of the host is {version}
+# The kubelet on the host runs {version}
 is_restart_kubelet() {
   state=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}')
-  if [ "$state" = 'v@version@ True' ]; then echo yes; else echo "no: it is $state"; fi
+  if [ "$state" = 'v@version@ True' ]; then echo yes; else echo "no: the version and Ready status of the node are $state"; fi
 }
 do_restart_kubelet() {
   on "$1" << 'HOST'
@@ -71,10 +71,10 @@ systemctl restart kubelet
 HOST
 }
 
-# The kubelet of the host is {version}
+# The kubelet on the host runs {version}
 is_upgrade_worker() {
   state=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}')
-  if [ "$state" = 'v@version@ True' ]; then echo yes; else echo "no: it is $state"; fi
+  if [ "$state" = 'v@version@ True' ]; then echo yes; else echo "no: the version and Ready status of the node are $state"; fi
 }
 do_upgrade_worker() {
   on "$1" << 'HOST'

@@ -52,7 +52,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       from,
       version,
     }),
-    notFor: text('While a master is lost: `replace-master`. For two minor versions: one at a time.'),
+    notFor: text('If a master is lost, use `replace-master`. Do not skip a minor version: upgrade one at a time.'),
     needs: requireNoAlerts(
       text(
         'kubeadm and kubelet {version}, and its images in a registry that the hosts can reach. Afterwards every node is uncordoned, including any that you had cordoned.',
@@ -62,7 +62,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     options: cluster.installer === undefined ? programsOption(folder, ['kubeadm', 'kubelet']) : [],
     ...(cluster.installer !== undefined && {
       afterwards: text(
-        'Run `kvorum accept`, the synth, and then `apply.sh`, which delivers the other files of the new version.',
+        'Run `kvorum accept`, then the synth, and then `apply.sh` to deliver the remaining files of the new version.',
       ),
     }),
     ...(hasEtcd ? { opening: EITHER_VERSION } : {}),
@@ -103,7 +103,7 @@ function installNewKubeadm(cluster: KubeadmRunbookCluster, { version, folder }: 
     names: ['kubeadm'],
     find: BASH.lines('find_kubeadm'),
     version: `v${version}`,
-    hint: text('Leave the kubelet as it is for now.'),
+    hint: text('Do not upgrade the kubelet yet.'),
   });
   return withDownload(cluster, step, 'kubeadm');
 }
@@ -136,10 +136,10 @@ function upgradeControlPlane(
       forget_programs: hasNewEtcd ? BASH.lines('forget_programs') : '',
     }),
     id: `upgrade-${name}`,
-    title: text('The control plane of the host is {version}', { version }),
+    title: text('The control plane on the host runs {version}', { version }),
     hosts: [name],
     expect: text(
-      'The images of all three have the new version. kubeadm waits up to five minutes for each part, and puts the old ones back when one does not start.',
+      'The images of all three control plane components have the new version. kubeadm waits up to five minutes for each component, and restores the old ones if one does not start.',
     ),
     look: 'kubectl -n kube-system get pods -l tier=control-plane -o wide && grep image: /etc/kubernetes/manifests/*',
     seconds: 1500,
@@ -165,7 +165,7 @@ function newKubelet({ name }: RunbookHost, { version, folder }: NewKubernetes): 
     version: `v${version}`,
     names: ['kubelet'],
     find: BASH.lines('find_kubelet'),
-    hint: text('The runbook restarts it.'),
+    hint: text('The runbook restarts the kubelet for you.'),
   });
 }
 
@@ -194,7 +194,7 @@ function upgradeWorker(host: RunbookHost, { version, flags }: NewKubernetes): St
 function kubeletOf({ name }: RunbookHost, version: string): Omit<Step, 'kind' | 'question' | 'commands' | 'effects'> {
   return {
     id: `kubelet-${name}`,
-    title: text('The kubelet of the host is {version}', { version }),
+    title: text('The kubelet on the host runs {version}', { version }),
     hosts: [name],
     expect: text('The node is Ready, with the new version.'),
     look: 'kubectl get nodes',

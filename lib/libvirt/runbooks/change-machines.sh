@@ -49,7 +49,7 @@ HOST
   if [ "$state" = "$boot True" ]; then echo yes; else echo "no: the node has not been Ready since the host started"; fi
 }
 
-# The zone of the node is its hypervisor
+# The zone of the node is set to its hypervisor
 is_label_zone() {
   label=$(kube get node "$1" -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}')
   answer test "$label" = @zone@

@@ -38,10 +38,10 @@ export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }:
     moves.has(host.name) ? [labelZone(host, moves.get(host.name)!)] : [];
   return {
     name: 'change-machines',
-    purpose: text('Restarts {names} with the memory, cores, disks and hypervisor of the program, one at a time.', {
+    purpose: text('Restarts {names} one at a time to apply the memory, core, disk and hypervisor settings of the program.', {
       names: joinNames(hosts),
     }),
-    notFor: text('While a master is lost: `replace-master`.'),
+    notFor: text('If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(
       text(
         'virsh with access to all hypervisors, and enough free memory and disk space on them. A machine that moves is off while its disks are copied through your machine.',
@@ -130,12 +130,12 @@ function labelZone(host: RunbookHost, zone: string): Step {
     ...BASH.step('label_zone', { zone }),
     kind: `label_zone_${zone.replaceAll('-', '_')}`,
     id: stepId('zone', host),
-    title: text('The zone of the node is its hypervisor'),
+    title: text('The zone of the node is set to its hypervisor'),
     hosts: [host.name],
     expect: text('The last column shows the new hypervisor.'),
     look: 'kubectl get nodes -L topology.kubernetes.io/zone',
     seconds: 120,
-    back: text('run the same commands with the old name'),
+    back: text('run the same commands with the name of the old hypervisor'),
     effects: [],
   };
 }

@@ -60,7 +60,7 @@ function shells(cluster: RunbookCluster, procedure: Procedure, language: Runbook
   const isSet = (variable: string): boolean => new RegExp(`^ *${variable}=`, 'm').test(typed);
   const used = [...given, ...others].filter(([variable]) => named.has(variable) && !isSet(variable));
   return [
-    text('On each host that a step names, become root, set the variables for that host, then run:')[language],
+    text('On each host named in the steps, become root, set its variables from the table below, then run:')[language],
     code(`${environment(cluster)}\n${variables}`),
     [`| ${text('on')[language]} | |`, '|---|---|', ...rows].join('\n'),
     ...(isOnWorkstation
@@ -74,7 +74,7 @@ function shells(cluster: RunbookCluster, procedure: Procedure, language: Runbook
     ...(used.length === 0
       ? []
       : [
-          text('Set these, too, in every shell:')[language],
+          text('Also set these variables in every shell:')[language],
           used.map(([variable, meaning]) => `- \`${variable}\`: ${meaning[language]}`).join('\n'),
         ]),
   ];
@@ -106,7 +106,7 @@ function renderSection(step: Step, number: number, language: RunbookLanguage, ha
     ...commands.flatMap((command) => commandText(command, hosts, language)),
     ...(toType === undefined
       ? []
-      : [text('On your machine, this prints the commands to type:')[language], code(asBlock(withKubectl(toType)))]),
+      : [text('Run this on your machine to print the commands to type:')[language], code(asBlock(withKubectl(toType)))]),
     `**${(step.isByHand === true ? text('Your task') : text('Expected result'))[language]}:** ${expect[language]}`,
     // A host that is joining or leaving cannot list the members.
     ...(look?.includes('etcdctl member list') === true && !PLACE_NAMES.has(hosts[0]!)

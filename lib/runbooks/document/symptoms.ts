@@ -102,7 +102,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
     {
       sees: text('the whole cluster has to go back to a snapshot'),
-      question: text('Can you accept losing everything written since?'),
+      question: text('Can you accept losing everything written since the snapshot?'),
       ...run('restore-cluster', '--snapshot FILE'),
     },
   ];
@@ -130,13 +130,13 @@ export function alertWays(): readonly AlertWay[] {
     {
       alerts: ['EtcdDiskSlow'],
       way: text(
-        '`./status.sh` names the slow master. No runbook helps: find what else uses its disk, or give etcd a faster one',
+        '`./status.sh` names the slow master. There is no runbook for this: find what else uses its disk, or give etcd a faster disk',
       ),
     },
     {
       alerts: ['EtcdCronJobFailed', 'EtcdCronJobNotStarted', 'EtcdCronJobSuspended'],
       way: text(
-        'The alert has the command that shows why. Until the CronJob works again, run `./back-up.sh` for a backup, or `./free-space.sh` for a defragmentation',
+        'The alert includes the command that shows the cause. Until the CronJob works again, run `./back-up.sh` for a backup, or `./free-space.sh` for defragmentation',
       ),
     },
   ];

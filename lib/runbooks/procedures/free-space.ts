@@ -18,7 +18,7 @@ export function freeSpace(cluster: RunbookCluster): Procedure {
     name: 'free-space',
     purpose: text('Makes etcd accept writes again after it has run out of space.'),
     notFor: text(
-      'For a full disk: `./status.sh` shows what can be removed. If etcd fills up again within days, find the client that writes so much.',
+      'If the problem is a full disk, `./status.sh` shows what can be removed. If etcd fills up again within days, find the client that writes too much.',
     ),
     needs: ONLY_ACCESS,
     steps: [
@@ -42,10 +42,10 @@ function compact(): Step {
     id: 'compact',
     title: text('The etcd history is compacted'),
     hosts: ['serving'],
-    expect: text('`compacted revision` and a number.'),
+    expect: text('The output is `compacted revision`, followed by a number.'),
     seconds: 60,
     takes: '1 s',
-    back: text('none: compacted revisions cannot be restored and are not needed'),
+    back: text('not possible: compacted revisions cannot be restored, but they are not needed'),
     effects: [],
   };
 }
@@ -77,7 +77,7 @@ function disarm(): Step {
     title: text('etcd accepts writes'),
     hosts: ['serving'],
     expect: text(
-      'The alarm list is empty, and a write succeeds. The API server reports healthy even when etcd is out of space.',
+      'The alarm list is empty, and a write succeeds. Do not rely on the API server: it reports healthy even when etcd is out of space.',
     ),
     look: 'etcdctl alarm list && etcdctl put kvorum/write-test ok && etcdctl del kvorum/write-test',
     seconds: 60,

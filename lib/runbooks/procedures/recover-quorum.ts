@@ -40,7 +40,7 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
   const { masterNames: names, mastersWithApi, hasKubernetes } = cluster;
   if (names.length === 1) {
     const instead =
-      'start its etcd again. When it cannot read its data: restore-cluster, with a snapshot or a copy of member/snap/db';
+      'start its etcd again. If etcd cannot read its data, run restore-cluster with a snapshot or a copy of member/snap/db';
     return createRejection(OPERATIONS.onlyMaster, 'quorum recovery does not apply to a single master', instead);
   }
   const { renewal, notWithIt, fence, startApi, more = [], afterwards } = recovery;
@@ -51,13 +51,13 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
     purpose: text('Recovers the cluster after etcd has lost quorum.'),
     notFor: text('If the lost masters can be powered on again: the cluster then recovers automatically.'),
     needs: text(
-      'One master with its data intact. Keep the unreachable masters powered off, even afterwards, until `replace-master` prompts for each one.',
+      'One master with its data intact. Keep the unreachable masters powered off, even after this runbook ends, until `replace-master` prompts for each one.',
     ),
     options: [
       {
         name: 'survivor',
         type: 'master',
-        help: text('the master whose data is kept (the one with the newest data)'),
+        help: text('the master whose data is kept (default: the one with the newest data)'),
         otherwise: "''",
       },
     ],

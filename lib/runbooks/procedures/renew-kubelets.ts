@@ -7,7 +7,7 @@ import source from './renew-kubelets.sh';
 
 const BASH = new BashFile(source);
 const VALID = text('The kubelet has a certificate that is valid');
-const OLD_ONE = text('the old certificate is next to it in /var/lib/kubelet/pki');
+const OLD_ONE = text('the new certificate has the old one next to it, in /var/lib/kubelet/pki');
 
 /**
  * Issues new certificates to kubelets that were off when their renewal was due. A kubelet cannot request one with an
@@ -20,14 +20,14 @@ export function renewKubelets(cluster: RunbookCluster, sign: string): Procedure 
   return {
     name: 'renew-kubelets',
     purpose: text('Renews expired kubelet certificates on hosts that were off for months.'),
-    notFor: text('While no API server answers: `renew-certificates` first.'),
+    notFor: text('If no API server answers, run `renew-certificates` first.'),
     needs: text('Access to the hosts, and a master that works.'),
     options: [
       {
         name: 'node',
         type: 'word',
         hosts: names,
-        help: text('the host (all that are not Ready because of their certificate)'),
+        help: text('the host (default: all hosts that are NotReady because of an expired certificate)'),
         otherwise: "''",
       },
     ],
@@ -65,7 +65,7 @@ function nodeReady(): Step {
     look: 'kubectl get nodes',
     seconds: 180,
     takes: '1 s',
-    back: text('`journalctl -u kubelet` on the host says what is missing'),
+    back: text('run `journalctl -u kubelet` on the host to see what is missing'),
     effects: [],
   };
 }

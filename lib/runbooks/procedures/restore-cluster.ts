@@ -20,9 +20,9 @@ import { text } from '../text';
 /** What happens to the API servers that use an external etcd. This runbook has no information about them. */
 function clientsOf({ etcd }: RunbookCluster): RunbookText {
   return etcd.bumpsRevision
-    ? text(' API servers may run on: etcd ends their watches, and they read everything again.')
+    ? text(' API servers may run on without a restart: etcd closes their watches, and they reload everything.')
     : text(
-        ' Stop every API server of this etcd before, and start them afterwards: they would go on with what they remember.',
+        ' Stop every API server of this etcd before the restore, and start them again afterwards. Otherwise they keep serving stale cached data.',
       );
 }
 
@@ -43,7 +43,7 @@ export function restoreCluster(
     name: 'restore-cluster',
     purpose: text('Restores the whole cluster from a snapshot.'),
     notFor: text(
-      'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.',
+      'To restore single objects, use `restore-objects`. If masters are lost, prefer `recover-quorum`: it keeps data newer than the snapshot.',
     ),
     needs: text('The snapshot, and all masters powered on. Everything written after the snapshot is lost.{clients}', {
       clients: hasKubernetes ? '' : clientsOf(cluster),

@@ -13,7 +13,7 @@ is_serve_snapshot() {
   if [ -s "$found" ]; then echo yes && return; fi
   on "$1" << 'HOST'
 if kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes --request-timeout=5s get --raw=/readyz > /dev/null; then echo yes && return; fi
-if [ -e /var/lib/kvorum/objects ]; then echo "no: it is not ready. On $host, journalctl -u kvorum-objects-api -u kvorum-objects-etcd says why"; else echo no; fi
+if [ -e /var/lib/kvorum/objects ]; then echo "no: the temporary API server is not ready. To see why, run journalctl -u kvorum-objects-api -u kvorum-objects-etcd on $host"; else echo no; fi
 HOST
 }
 do_serve_snapshot() {
@@ -42,7 +42,7 @@ systemd-run --quiet --collect --unit=kvorum-objects-api timeout 900 sh "$PWD/aga
 HOST
 }
 
-# The objects are in a file on your machine
+# The objects are saved in a file on your machine
 is_find_objects() {
   answer test -s "$found"
 }
@@ -79,7 +79,7 @@ HOST
   printf "%s\n" "$objects" > "$found"
 }
 
-# The cluster has the objects
+# The objects exist in the cluster
 is_create_objects() {
   if kube get -f - < "$found" > /dev/null; then echo yes; else echo no; fi
 }
@@ -103,7 +103,7 @@ do_create_objects() {
   kube create -o name -f - < "$work/missing" >> "$found.created"
 }
 
-# Nothing of the snapshot is left on the master
+# The temporary copy of the snapshot is removed from the master
 is_stop_serving() {
   on "$1" << 'HOST'
 if [ -e /var/lib/kvorum/objects ]; then echo no; else echo yes; fi

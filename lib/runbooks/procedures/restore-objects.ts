@@ -10,7 +10,7 @@ import source from './restore-objects.sh';
 
 const BASH = new BashFile(source);
 const HELPER = ['$helper'];
-const AT_THE_END = text('the last step removes everything again');
+const AT_THE_END = text('the last step of this runbook cleans everything up');
 
 /** Restores individual objects from a snapshot, which a separate etcd and API server serve on a master's loopback address. */
 export function restoreObjects(cluster: RunbookCluster): Procedure {
@@ -18,29 +18,29 @@ export function restoreObjects(cluster: RunbookCluster): Procedure {
     name: 'restore-objects',
     purpose: text('Restores individual objects from a snapshot while the cluster is running.'),
     notFor: text(
-      'For Pods of a Deployment or another controller: bring the controller back. For everything: `restore-cluster`.',
+      'For Pods of a Deployment or another controller, restore the controller instead. To restore everything, use `restore-cluster`.',
     ),
-    needs: text('A snapshot of this cluster, and 500 MB of memory on a master for a minute.'),
+    needs: text('A snapshot of this cluster, and 500 MB of free memory on a master for a minute.'),
     options: [
       SNAPSHOT,
       {
         name: 'kind',
         variable: 'object_kind',
         type: 'word',
-        help: text('the kind, as in kubectl: configmaps, deployments.apps; all: the whole --namespace'),
+        help: text('the kind of object, as in kubectl (configmaps, deployments.apps), or all for everything in --namespace'),
       },
       {
         name: 'namespace',
         variable: 'object_namespace',
         type: 'word',
-        help: text('its namespace, unless the kind has none'),
+        help: text('the namespace of the objects; omit it if the kind is cluster-scoped'),
         otherwise: "''",
       },
       {
         name: 'name',
         variable: 'object_name',
         type: 'word',
-        help: text('the name of one object (all of the kind)'),
+        help: text('the name of one object (default: all objects of the kind)'),
         otherwise: "''",
       },
     ],
@@ -62,7 +62,7 @@ function serveSnapshot(cluster: RunbookCluster): Step {
   return {
     ...BASH.step('serve_snapshot', values),
     id: 'serve',
-    title: text('A temporary API server serves the snapshot on localhost of a master'),
+    title: text('A temporary API server serves the snapshot on the loopback address of a master'),
     hosts: HELPER,
     expect: text('`ok`.'),
     look: 'kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes get --raw=/readyz',
@@ -77,9 +77,9 @@ function findObjects(): Step {
   return {
     ...BASH.step('find_objects'),
     id: 'find',
-    title: text('The objects are in a file on your machine'),
+    title: text('The objects are saved in a file on your machine'),
     hosts: HELPER,
-    expect: text('Read the file. It has no status, and nothing that belongs to the old objects. It may hold Secrets.'),
+    expect: text('Review the file. The status and any metadata that belongs to the old objects have been removed. The file may contain Secrets.'),
     seconds: 60,
     takes: '1 s',
     back: AT_THE_END,
@@ -91,7 +91,7 @@ function createObjects(): Step {
   return {
     ...BASH.step('create_objects'),
     id: 'create',
-    title: text('The cluster has the objects'),
+    title: text('The objects exist in the cluster'),
     hosts: ['workstation'],
     expect: text('Each of them is listed.'),
     look: 'kubectl get -f "$found"',
@@ -108,7 +108,7 @@ function stopServing(): Step {
   return {
     ...BASH.step('stop_serving'),
     id: 'end',
-    title: text('Nothing of the snapshot is left on the master'),
+    title: text('The temporary copy of the snapshot is removed from the master'),
     hosts: HELPER,
     expect: text('The directory is gone.'),
     look: 'ls /var/lib/kvorum/objects',

@@ -104,7 +104,7 @@ is_strange() {
       *" ${host%%.*}"[.\ ]*) ;;
       *)
         if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-          echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+          echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
         fi
         ;;
     esac

@@ -16,7 +16,7 @@ export function environment({ places, parts, hasKubernetes, hasEtcd }: RunbookCl
   if (!hasEtcd) return `${path}\n${kubeconfig}`;
   return [
     path,
-    '# A host may have the programs of etcd only inside of its container.',
+    '# A host may have the etcd binaries only inside the etcd container.',
     'export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin',
     ...(parts.programs === undefined ? [] : [`export PATH=$PATH:${parts.programs}`]),
     `export ETCDCTL_ENDPOINTS=https://$address:${places.clientPort} ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s`,

@@ -43,7 +43,7 @@ export interface ScriptOption {
 export const SINCE: ScriptOption = {
   name: 'since',
   type: 'time',
-  help: text('skip work done after this time (12 hours ago)'),
+  help: text('do not repeat work that was done after this time (default: 12 hours ago)'),
   otherwise: '$(($(date +%s) - 43200))',
 };
 
@@ -74,7 +74,7 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $${variable} is not a directory"; fi`,
     // Only GNU date parses free-form dates, and the operator's machine may have another implementation.
     time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(date -d "$${variable}" +%s) || refuse "--${name}: not a valid date or time"; fi`,
-    word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ -"; fi`,
+    word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,
   };
   return [missing, checks[type]];

@@ -106,7 +106,7 @@ function renderHeader({ cluster, operation, purpose, options, notice = cluster.p
     '  --lang ru    print messages in Russian (the default if LANG is Russian)',
     '',
     `${operation}.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.`,
-    'Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.',
+    'Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.',
     ...(cluster.hasKubernetes ? ['The local kubectl is used, or the command in KVORUM_KUBECTL.'] : []),
     'Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.',
   ];

@@ -110,7 +110,7 @@ judge_space() {
       read -r size file <<< "${said[$host beside]}"
       found 20 4 "$host" 'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
     elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
-      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Free its space')")"
+      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
     elif [ -n "${said[$host alone]-}" ]; then
       found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s' "$place" "$(at "$host" "df -h $place")"
     else
@@ -276,7 +276,7 @@ why_broken() {
   if [ -n "${said[$host read-only]-}" ]; then
     tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
   elif [ "$last" = 'a runbook has stopped it' ]; then
-    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:' "$last"
+    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
   else
     tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
   fi
@@ -319,7 +319,7 @@ judge_lost_majority() {
     host=$left
     # Where only the log is damaged, the database is newer than any backup.
     if [ -z "$last" ] || [[ ${said[$host words-etcd]-} =~ walpb|wal:|WAL ]]; then
-      cure=$(tell 'Its database may still be readable, without the last writes. Save it: %s. Then %s' "$(at "$host" 'cat @data_dir@/member/snap/db') > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+      cure=$(tell 'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s' "$(at "$host" 'cat @data_dir@/member/snap/db') > etcd.db" './restore-cluster.sh --snapshot etcd.db')
     else
       cure="./restore-cluster.sh --snapshot $last"
     fi
@@ -366,12 +366,12 @@ judge_members() {
     *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
   esac
   case $alarms in
-    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Free its space')")" ;;
+    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
     *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
   esac
   read -r size quota <<< "${said[$host size]-}" || true
   if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
-    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Free its space')")"
+    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
   fi
 }
 # cut_off WHAT: the host does not reach something on another one that works.

@@ -67,7 +67,7 @@ export function statusScript(cluster: RunbookCluster): string {
     ...(parts.notice === undefined ? [] : [parts.notice.en]),
     '',
     'A line that begins with ! reports a problem and ends with what to do about it.',
-    'Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.',
+    'Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.',
     'Messages are in Russian if LANG is Russian, or with --lang ru.',
     'Exit codes: 0 no problems, 4 problems found, 5 a master could not be checked.',
   ];

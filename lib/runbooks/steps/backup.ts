@@ -28,7 +28,7 @@ export function findTools(hosts: readonly string[]): Step {
     ),
     look: 'for tool in $tools; do "$tool" version; done',
     seconds: 20,
-    back: text('nothing was done yet'),
+    back: text('nothing has been done yet'),
     effects: [],
     isHarmless: true,
     isOfEtcd: true,
@@ -87,7 +87,7 @@ export function checkBackupKeys(): Step {
     ),
     look: 'for file in "$backups"/*Z/kubernetes.tar; do :; done; tar -tf "$file" | grep -E "ca\\.|sa\\.|encryption"',
     seconds: 0,
-    back: text('copy the missing files to the master from another one, and make the backup again'),
+    back: text('copy the missing files to the master from another one, then take the backup again'),
     effects: [],
   };
 }
@@ -97,6 +97,6 @@ function expected(hours: number): RunbookText {
   const folder = text('A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.');
   if (hours === 0) return folder;
   return hours === 1
-    ? text('{folder} One that is younger than an hour is good enough.', { folder })
-    : text('{folder} One that is younger than {hours} hours is good enough.', { folder, hours });
+    ? text('{folder} A snapshot less than an hour old is recent enough.', { folder })
+    : text('{folder} A snapshot from the last {hours} hours is recent enough.', { folder, hours });
 }

@@ -16,8 +16,8 @@ is_own_kubeconfig() {
   if [ -s "$new" ] && ! has_ended "$new"; then
     reached=yes
     "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
-    echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
-    echo "Your own kubeconfig has expired with the others. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
+    echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server named in that file')"
+    echo "Your own kubeconfig has expired too. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
   else
     echo 'no: its certificate has expired'
   fi

@@ -16,7 +16,7 @@ export function ensureOwnKubeconfig(): Step {
     title: text('You have a valid kubeconfig'),
     hosts: ['workstation'],
     expect: text(
-      'The list of nodes. The new kubeconfig is /etc/kubernetes/admin.conf from any master, with a server address that your machine can reach. It grants full access.',
+      'kubectl prints the list of nodes. To get a new kubeconfig, copy /etc/kubernetes/admin.conf from any master and set a server address that your machine can reach. It grants full access.',
     ),
     look: 'kubectl get nodes',
     seconds: 120,

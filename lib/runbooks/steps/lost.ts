@@ -21,7 +21,7 @@ export function deadMaster(dead: string | undefined): ScriptOption {
 /** The option that names more lost masters. Empty if the remaining masters would then have no quorum. */
 export function otherLostMasters(cluster: RunbookCluster): readonly ScriptOption[] {
   if (!canLoseMore(cluster)) return [];
-  const help = text('other permanently lost masters, comma-separated; replace each one afterwards (none)');
+  const help = text('other permanently lost masters, comma-separated; replace each one afterwards (default: none)');
   return [{ name: 'lost', type: 'masters', help, otherwise: "''" }];
 }
 
@@ -30,7 +30,7 @@ export const NEW_ADDRESS: ScriptOption = {
   name: 'address',
   variable: 'new_address',
   type: 'address',
-  help: text('the new machine address, if it differs'),
+  help: text('the address of the new machine, if it differs from the old one'),
   otherwise: '$(address_of "$dead")',
 };
 
@@ -62,5 +62,5 @@ export function checkLostMaster(cluster: RunbookCluster, dead: string | undefine
 /** The refusal for a procedure that names a host that is not in the cluster. */
 export function unknownHost({ masters, workers }: RunbookCluster, name: string): Refusal {
   const known = [...masters, ...workers].map((host) => host.name).join(', ');
-  return createRejection(OPERATIONS.unknownHost, `the cluster has no host ${name}`, `name one of ${known}`);
+  return createRejection(OPERATIONS.unknownHost, `the cluster has no host named ${name}`, `name one of ${known}`);
 }

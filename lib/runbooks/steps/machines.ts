@@ -22,12 +22,12 @@ export function provideMachine(machine: Machine, expect: RunbookText, isReady = 
     expect,
     isByHand: true,
     seconds: 7200,
-    back: text('the cluster works without it, with fewer spare members'),
+    back: text('the cluster works without this machine, but has fewer spare members'),
     effects: [{ type: 'provide', host: machine.name }],
   };
 }
 
 /** Adds a hint about the changed SSH host key to the task of providing a machine. */
 export function addHostKeyHint(task: RunbookText): RunbookText {
-  return text('{task} If ssh refuses its new host key: `ssh-keygen -R` with its address.', { task });
+  return text('{task} If ssh rejects the host key of the new machine, run `ssh-keygen -R` with its address.', { task });
 }

@@ -23,14 +23,14 @@ export function checkMasterChange(
   if (length === 0 || (hasEtcd && (length % 2 === 0 || length > 7))) {
     const instead = hasEtcd
       ? 'end with 1, 3, 5 or 7 masters; an even number is fine as an intermediate step'
-      : 'keep at least one';
+      : 'keep at least one master';
     return createRejection(OPERATIONS.evenResult, `the cluster would have ${length} masters`, instead);
   }
   if (coming.length === 0 && leaving.length === 0) {
     return createRejection(OPERATIONS.nothingToDo, 'the cluster has these masters already', 'name other masters');
   }
   if (leaving.length === masters.length) {
-    const instead = 'keep one of them, and exchange it in a second run';
+    const instead = 'keep one of them, and replace it in a second run';
     return createRejection(OPERATIONS.onlyMaster, 'none of the current masters would remain', instead);
   }
   const others = [...masters, ...workers];

@@ -30,7 +30,7 @@ but_halfway() {
   done
 }
 
-# It is the only etcd member, and answers
+# The surviving master is the only etcd member and responds
 is_survivor_answers() {
   on "$1" << 'HOST'
 in_order
@@ -97,7 +97,7 @@ is_remove_lost_member() {
 state=$(standing "@address@")
 if [ "$state" = absent ]; then echo yes && return; fi
 if [ "$state" = voter ]; then answer serves "@address@" && return; fi
-echo "no: it is $state"
+echo "no: the version and Ready status of the node are $state"
 HOST
 }
 do_remove_lost_member() {
@@ -112,12 +112,12 @@ is_remove_others_lost() {
   on serving << 'HOST'
 state=$(standing "$its_address")
 if [ "$state" = absent ]; then echo yes && return; fi
-if serves "$its_address"; then echo "$its_name is healthy. Rerun this script without it in --lost" >&2 && exit 1; fi
-echo "no: it is $state"
+if serves "$its_address"; then echo "$its_name is healthy. Rerun this script without listing it in --lost" >&2 && exit 1; fi
+echo "no: the version and Ready status of the node are $state"
 HOST
 }
 
-# Its member is removed from etcd
+# The host is removed from etcd
 is_remove_member() {
   on serving << 'HOST'
 state=$(standing "$its_address")

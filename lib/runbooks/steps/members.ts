@@ -13,7 +13,7 @@ const BASH = new BashFile(source);
 /** The cluster properties that member checks depend on. */
 type Members = Pick<RunbookCluster, 'arbiter' | 'hasEtcd'>;
 
-const NOTHING_DONE = text('nothing was done yet');
+const NOTHING_DONE = text('nothing has been done yet');
 
 /** Checks that every etcd member is in the plan, votes and responds. */
 export function checkMembers(cluster: Members, change: Partial<Step> = {}): Step {
@@ -24,9 +24,9 @@ export function checkMembers(cluster: Members, change: Partial<Step> = {}): Step
     hosts: ['serving'],
     expect:
       cluster.arbiter === undefined
-        ? text('As many lines as there are masters, each `started` and `false` at the end; every endpoint is healthy.')
+        ? text('The list has as many lines as there are masters. Each line shows `started` and has `false` at the end. Every endpoint is healthy.')
         : text(
-            'A line for each master, and one for the arbiter once it has joined, each `started` and `false` at the end; every endpoint is healthy.',
+            'One line per master, plus one for the arbiter once it has joined. Each line shows `started` and has `false` at the end. Every endpoint is healthy.',
           ),
     look: 'etcdctl member list && etcdctl endpoint health --cluster',
     seconds: 10,
@@ -68,8 +68,8 @@ export const BUT_HALFWAY = BASH.lines('but_halfway');
 export function checkSurvivor(cluster: RunbookCluster): Step {
   return checkMembers(cluster, {
     ...BASH.step('survivor_answers'),
-    title: text('It is the only etcd member, and answers'),
-    expect: text('One line, with `started` and `false` at the end.'),
+    title: text('The surviving master is the only etcd member and responds'),
+    expect: text('One line that shows `started` and has `false` at the end.'),
     seconds: 60,
     hosts: ['$survivor'],
     back: oldData(cluster),
@@ -89,7 +89,7 @@ export function checkOtherMembers(cluster: RunbookCluster, { address, name }: Ma
     id: 'others',
     title: text('Every other etcd member answers'),
     expect: more
-      ? text('Only the lost members are unreachable. Name all of them: one in `--dead`, the others in `--lost`.')
+      ? text('Only the lost members are unreachable. List all of them: one in `--dead`, the others in `--lost`.')
       : text('Only the member being replaced is unreachable. If another one is unreachable too, stop here.'),
     effects: [{ type: 'check', except: name, ...(more && { lost: ['$lost'] }) }],
   });
@@ -101,7 +101,7 @@ export function checkMembersBeforeJoin(cluster: Members, machine: Machine): Step
     ...BASH.step('others_wait'),
     id: stepId('others-wait', machine),
     title: text('The existing etcd members respond'),
-    expect: text('Each member in the list is `started` and `false`, and answers. A lost master is not in it.'),
+    expect: text('Each line shows `started` and ends with `false`, and every listed member responds. The lost master is not listed.'),
     hosts: [machine.name],
     seconds: 60,
     back: text('fix the unreachable member first'),
@@ -123,7 +123,7 @@ export function waitForSilence(cluster: RunbookCluster, { name, address }: Machi
     title: text('The lost member has sent no traffic for 15 s'),
     hosts: ['$others'],
     expect: text(
-      'No output: every connection to it has been idle for 15 s and has little unsent data. Removing the member earlier may block all writes.',
+      'No output. This means that every connection to the lost member has little unsent data, and that it has been idle for 15 s. Removing the member earlier may block all writes.',
     ),
     look: BASH.lines('early_connections', { address, port }),
     seconds: 180,
@@ -143,12 +143,12 @@ export function removeLostMember({ places }: RunbookCluster, lost: Machine): Ste
     title: text('The lost member is removed from etcd'),
     hosts: ['serving'],
     expect: text(
-      'The list has one line less. A removal that timed out may have happened: look at the list, not at the message.',
+      'The member is no longer listed. A removal that timed out may still have succeeded, so trust the list rather than the error message.',
     ),
     look: 'etcdctl member list',
     seconds: 120,
     takes: '0.1 s',
-    back: text('none is needed: the others go on without it, and a new machine takes its place'),
+    back: text('not needed: the other members keep working, and a new machine replaces the lost one'),
     confirm: name,
     effects: [{ type: 'remove', host: name }],
     isOfEtcd: true,
@@ -171,7 +171,7 @@ export function removeOthersLost(cluster: RunbookCluster): readonly Step[] {
       expect: text('The list has only the healthy masters and the one being replaced.'),
       look: 'etcdctl member list',
       seconds: 120,
-      back: text('none is needed: replace each of them afterwards, too, with `--dead` and its name'),
+      back: text('not needed. Afterwards, replace each of these masters by running this script with `--dead` and its name'),
       confirm: '$lost',
       effects: [{ type: 'remove', host: '$lost' }],
       isOfEtcd: true,
@@ -184,13 +184,13 @@ export function removeMember(cluster: RunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('remove_member', { hand_over: handOver(cluster), port: cluster.places.peerPort }),
     id: stepId('remove', machine),
-    title: text('Its member is removed from etcd'),
+    title: text('The host is removed from etcd'),
     hosts: [machine.name],
-    expect: text('The list has one line less.'),
+    expect: text('The member is no longer listed.'),
     look: 'etcdctl member list',
     seconds: 60,
     takes: '1 s',
-    back: text('let it join again'),
+    back: text('join the host to the cluster again'),
     effects: [
       { type: 'hand over', host: machine.name },
       { type: 'remove', host: machine.name },

@@ -14,7 +14,7 @@ export function checkKubectlTarget(): Step {
     id: 'kubectl',
     title: text('kubectl talks to this cluster'),
     hosts: ['workstation'],
-    expect: text('The same text on your machine and on a master.'),
+    expect: text('The output is the same on your machine and on a master.'),
     look: UID,
     seconds: 120,
     back: text('switch to the right kubectl context and start again'),
@@ -50,7 +50,7 @@ export function forgetNode(machine: Machine): Step {
     look: 'kubectl get nodes',
     seconds: 60,
     takes: '1 s',
-    back: text('the node comes back when its host joins'),
+    back: text('the node is registered again when its host rejoins'),
     effects: [{ type: 'forget node', host: name }],
   };
 }
@@ -65,7 +65,7 @@ export function forgetWorker(machine: Machine): Step {
     expect: text('The node is not listed.'),
     look: 'kubectl get nodes',
     seconds: 60,
-    back: text('let it join again as a worker'),
+    back: text('join the host to the cluster again as a worker'),
     effects: [{ type: 'forget node', host: machine.name }],
   };
 }
@@ -93,7 +93,7 @@ export function uncordon({ name }: Machine): Step {
     id: `uncordon-${name}`,
     title: text('The node is uncordoned'),
     hosts: [name],
-    expect: text('No `SchedulingDisabled` is left.'),
+    expect: text('The node no longer shows `SchedulingDisabled`.'),
     look: 'kubectl get nodes',
     seconds: 60,
     takes: '1 s',

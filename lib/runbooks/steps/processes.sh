@@ -1,4 +1,4 @@
-# Their API servers are stopped
+# The API servers on these masters are stopped
 is_stop_api() {
   on "$1" << 'HOST'
 # What is restored already is not stopped again.
@@ -16,7 +16,7 @@ done
 HOST
 }
 
-# The API servers run
+# The API servers are running
 is_start_api() {
   on "$1" << 'HOST'
 answer curl --silent --fail --insecure --max-time 5 --output /dev/null "https://$address:6443/readyz"

@@ -24,7 +24,7 @@ export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Ste
   return {
     ...BASH.step('stop_api', { move_copies: MOVE_COPIES }),
     id,
-    title: text('Their API servers are stopped'),
+    title: text('The API servers on these masters are stopped'),
     hosts,
     expect: text(
       'No process is left. An API server takes half a minute to close its watches: wait until it has exited.',
@@ -45,7 +45,7 @@ export function startControlPlane(hosts: readonly string[]): Step {
   return {
     ...BASH.step('start_api'),
     id: 'start-api',
-    title: text('The API servers run'),
+    title: text('The API servers are running'),
     hosts,
     expect: text('`ok` from each of them.'),
     look: 'curl --insecure "https://$address:6443/readyz"',
@@ -112,7 +112,7 @@ export function reboot(cluster: RunbookCluster, machine: Machine): Step {
     look: 'ps -o lstart= -p 1',
     seconds: 900,
     takes: '20 s',
-    back: text('when it does not come back: `replace-master`'),
+    back: text('reboots cannot be undone. Check the host, and if it does not come back, run `replace-master`'),
     effects: [
       { type: 'hand over', host: machine.name },
       { type: 'restart', host: machine.name },

@@ -35,7 +35,7 @@ HOST
   done
   # A run that goes on has stopped the others itself.
   if [ -n "$stopped" ] && [ -z "$survivor" ] && [ "$newest" != 999999999999999999 ]; then
-    refuse "etcd on $stopped is not running and may have the newest data. Start it, or name --survivor"
+    refuse "etcd on $stopped is not running and may have the newest data. Start it, or choose a master with --survivor"
   fi
   survivor=${survivor:-$found}
 # @not_with_it@
@@ -43,8 +43,8 @@ HOST
   for host in $masters; do
     case " $silent $survivor " in *" $host "*) ;; *) others="$others $host" ;; esac
   done
-  say "The data of $survivor are kept."
-  if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
+  say "The data of $survivor is kept."
+  if [ -n "$silent" ]; then say "These masters do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 }
 
 # Sets gone and leaving to every master but the survivor.

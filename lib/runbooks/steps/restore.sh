@@ -13,7 +13,7 @@ survivor_alone() {
   members_after=$survivor=https://$(address_of "$survivor"):@port@
 }
 survivor_alone_if_known() {
-  address_of "$survivor" > /dev/null || refuse "the address of $survivor is unknown: --address $survivor=IP"
+  address_of "$survivor" > /dev/null || refuse "the address of $survivor is unknown. Pass --address $survivor=IP"
   members_after=$survivor=https://$(address_of "$survivor"):@port@
 }
 
@@ -57,7 +57,7 @@ to_snapshot() {
   if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
     hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
     printf '%b' "$hash" >> "$file"
-    @tool@ snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
+    @tool@ snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: use another one' && exit 1; }
   fi
 }
 

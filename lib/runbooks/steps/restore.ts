@@ -9,19 +9,19 @@ import source from './restore.sh';
 const BASH = new BashFile(source);
 
 /** The option that names the snapshot to restore. */
-export const SNAPSHOT: ScriptOption = { name: 'snapshot', type: 'file', help: text('the snapshot, on this machine') };
+export const SNAPSHOT: ScriptOption = { name: 'snapshot', type: 'file', help: text('the snapshot file on this machine') };
 /** The option that distinguishes several restores of the same snapshot. */
 export const ROUND: ScriptOption = {
   name: 'round',
   type: 'word',
-  help: text('a new number each time you restore the same snapshot again (1)'),
+  help: text('to restore the same snapshot again, pass a new number each time (default: 1)'),
   otherwise: '1',
 };
 /** The option that allows a snapshot whose members are other machines. */
 export const FOREIGN: ScriptOption = {
   name: 'foreign',
   type: 'word',
-  help: text('yes if the snapshot comes from a cluster on other machines (no)'),
+  help: text('yes if the snapshot comes from a cluster on other machines (default: no)'),
   otherwise: 'no',
 };
 
@@ -88,7 +88,7 @@ export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[]
 
 /** The rollback once the restored data is in place. */
 export function oldData({ places: { dataDir } }: RunbookCluster): RunbookText {
-  return text('on every host: stop etcd, and exchange `member` for the one in {dataDir}/replaced-*', { dataDir });
+  return text('on every host, stop etcd and replace the `member` directory with the one in {dataDir}/replaced-*', { dataDir });
 }
 
 /** Swaps in the restored data. The old data is kept next to it. */
@@ -115,7 +115,7 @@ export function endRestore(): Step {
     id: 'end',
     title: text('The restore is complete'),
     hosts: ['$survivor'],
-    expect: text('The file is there.'),
+    expect: text('The file is present.'),
     look: 'ls "$restored"',
     seconds: 30,
     back: text('nothing to roll back'),

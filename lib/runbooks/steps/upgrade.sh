@@ -25,7 +25,7 @@ echo yes
 HOST
 }
 ready_for_etcd_3_6() {
-  if [ "${running##*.}" -lt @oldest@ ]; then echo "no: its etcd is $running" && return; fi
+  if [ "${running##*.}" -lt @oldest@ ]; then echo "no: its etcd is version $running" && return; fi
 }
 ready_for_etcd_3_7() {
   if runs '(^|/)etcd .*--experimental-'; then echo "no: it has --experimental-* flags that @next@ does not support" && return; fi

@@ -23,9 +23,9 @@ export function checkUpgradeVersions(program: string, from: string, to: string, 
   const [major = 0, minor = 0, patch] = from.split('.').map(Number);
   const [, nextMinor = 0, nextPatch = 0] = to.split('.').map(Number);
   if (nextMinor > minor + most) {
-    const instead = `${program} ${major}.${minor + most} first, then the next one`;
+    const instead = `upgrade to ${program} ${major}.${minor + most} first, then to the next version`;
     const limit = most === 1 ? 'one minor version' : `${most} minor versions`;
-    return createRejection(OPERATIONS.skippedVersion, `from ${from} to ${to} is more than ${limit}`, instead);
+    return createRejection(OPERATIONS.skippedVersion, `the upgrade from ${from} to ${to} is more than ${limit}`, instead);
   }
   const isSame = from === to || (patch !== undefined && nextPatch <= patch);
   if (nextMinor < minor || (nextMinor === minor && isSame)) {
@@ -77,10 +77,10 @@ export function checkEtcdUpgradable({ masterNames, etcd }: RunbookCluster, to: E
             'etcd 3.5.{patch} or later on each host. With older versions, removed members reappear. Upgrade them to the latest 3.5 patch release first, one at a time.',
             { patch: OLDEST_3_5 },
           )
-        : text('The version that runs, on each host.'),
+        : text('The running version is printed on each host.'),
     look: 'etcdctl endpoint status --cluster -w table',
     seconds: 10,
-    back: text('nothing was done yet'),
+    back: text('nothing has been done yet'),
     effects: [],
   };
 }

@@ -23,7 +23,7 @@ if [ "$ready" = True ]; then echo yes; else echo "no: the node is not Ready"; fi
 HOST
 }
 
-# The member works, and all others do
+# This etcd member and all others are healthy
 is_member_works() {
   on "$1" << 'HOST'
 # @but_halfway@

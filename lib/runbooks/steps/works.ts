@@ -26,7 +26,7 @@ export function checkMasterHealth(cluster: RunbookCluster, machine: Machine, may
     look: 'etcdctl endpoint health --cluster && kubectl get --raw /readyz && kubectl get node "$host"',
     seconds: 300,
     takes: '20 s',
-    back: text('look at this master before you touch another one: `journalctl -u kubelet`, `crictl ps -a`'),
+    back: text('investigate this master before you touch another one: `journalctl -u kubelet`, `crictl ps -a`'),
     effects: [{ type: 'check', host: name }],
   };
   return cluster.hasEtcd ? step : withoutMember(step);
@@ -38,7 +38,7 @@ function withoutMember(step: Step): Step {
     ...step,
     title: text('The master works: API server, controllers, node'),
     question: BASH.lines('is_master_without_member_works'),
-    expect: text('The master returns `ok`, which means that it reaches etcd, and its node is Ready.'),
+    expect: text('The master returns `ok`, so it can reach etcd. Its node is Ready.'),
     look: 'curl --insecure "https://$address:6443/readyz" && kubectl get node "$host"',
   };
 }
@@ -48,7 +48,7 @@ export function checkMemberHealth(cluster: RunbookCluster, machine: Machine, may
   return {
     ...checkMasterHealth(cluster, machine),
     question: BASH.lines('is_member_works', { but_halfway: mayBeHalfway ? BUT_HALFWAY : '' }),
-    title: text('The member works, and all others do'),
+    title: text('This etcd member and all others are healthy'),
     expect: text('Every endpoint is healthy.'),
     look: 'etcdctl endpoint health --cluster',
   };

@@ -72,9 +72,9 @@ list=$(members)
 case $list in *", $its_name, "*) ;; *) echo yes ;; esac
 HOST
   )
-  if [ "$left" != yes ]; then echo "no: it is an etcd member" && return; fi
+  if [ "$left" != yes ]; then echo "no: it is still an etcd member" && return; fi
   node=$(kube get node "$1" --ignore-not-found -o name)
-  if [ -z "$node" ]; then echo yes; else echo "no: its node is there"; fi
+  if [ -z "$node" ]; then echo yes; else echo "no: its Node object still exists"; fi
 }
 
 # The old machine has left etcd

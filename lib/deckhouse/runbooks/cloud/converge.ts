@@ -52,7 +52,7 @@ export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): St
     expect: inBothForms(
       cluster,
       text(
-        'In the installer: check that `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `masterNodeGroup.replicas` to {count}. If `externalIPAddresses` is set, it needs the same number of entries.',
+        'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set `masterNodeGroup.replicas` to {count}. If `externalIPAddresses` is set, it needs the same number of entries.',
         { count },
       ),
       text('set its `minPerZone` and `maxPerZone` to {count}, and edit the old configuration too if it still exists.', {
@@ -62,7 +62,7 @@ export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): St
     isByHand: true,
     look: printSettingCommand(path),
     seconds: 7200,
-    back: text('set the old number again'),
+    back: text('restore the previous number of masters'),
     effects: [],
   };
 }
@@ -82,10 +82,10 @@ export function setImage(cluster: DeckhouseRunbookCluster, image: string): Step 
     expect: inBothForms(
       cluster,
       text(
-        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set the image in `masterNodeGroup.instanceClass` to {image}.',
+        'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set the image in `masterNodeGroup.instanceClass` to {image}.',
         { image },
       ),
-      text('set the image in the instance class that it names instead.'),
+      text('set the image in the instance class that the NodeGroup references instead.'),
     ),
     look: printSettingCommand(path),
     back: text('set the old image again'),
@@ -102,7 +102,7 @@ export function waitForNewMaster(machine: Machine, all: readonly RunbookHost[]):
     title: text('The host is a master'),
     hosts: [machine.name],
     expect: text(
-      'In the installer: `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.',
+      'In the installer container, run `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.',
       {
         names: joinNames(all.map(({ name }) => name)),
       },
@@ -110,7 +110,7 @@ export function waitForNewMaster(machine: Machine, all: readonly RunbookHost[]):
     isByHand: true,
     look: 'etcdctl member list',
     seconds: 7200,
-    back: text('set the old number of replicas, and start the runbook for it'),
+    back: text('restore the previous number of replicas, and run the runbook for that number'),
     effects: [
       { type: 'provide', host: machine.name },
       { type: 'clear', host: machine.name },
@@ -137,7 +137,7 @@ export function moveLeadership(cluster: DeckhouseRunbookCluster, machine: Machin
 /** How the operator should answer the converge. It prompts before each master, but does not check that the others are healthy. */
 function answersAbout(name: string, then: readonly RunbookHost[]): RunbookText {
   const answers = text(
-    'In the installer: `dhctl converge`, unless it is already running. Answer yes to prompts about {name} and the number of masters, and no to those about other machines.',
+    'In the installer container, run `dhctl converge`, unless it is already running. Answer yes to prompts about {name} and the number of masters, and no to those about other machines.',
     { name },
   );
   if (then.length === 0) return answers;
@@ -159,7 +159,7 @@ export function leaveByConverge(machine: Machine, then: readonly RunbookHost[]):
     isByHand: true,
     look: 'etcdctl member list && kubectl get nodes',
     seconds: 7200,
-    back: text('set the old number of replicas, and start the runbook for it: the master comes back as a new one'),
+    back: text('restore the previous number of replicas, and run the runbook for that number: the master comes back as a new one'),
     effects: [
       { type: 'dismiss', host: name },
       { type: 'forget node', host: name },
@@ -175,7 +175,7 @@ export function giveUpByConverge(machine: Machine, then: readonly RunbookHost[])
     ...BASH.step('give_up_by_converge'),
     title: text('The old machine has left etcd'),
     look: 'etcdctl member list',
-    back: text('let the converge go on: it makes the new machine'),
+    back: text('let `dhctl converge` finish: it creates the new machine'),
   });
 }
 
@@ -187,9 +187,9 @@ export function waitForRebuiltMaster(machine: Machine): Step {
     title: text('The new machine is a master'),
     question: `${UNLESS_OLD}\n${IS_MASTER}`,
     expect: text(
-      'The converge continues automatically. If ssh rejects the new host key: `ssh-keygen -R` with the address.',
+      '`dhctl converge` continues automatically. If ssh rejects the new host key, run `ssh-keygen -R` with the address of the host.',
     ),
-    back: text('start the converge again: it goes on where it was'),
+    back: text('run `dhctl converge` again: it resumes where it stopped'),
   };
 }
 
@@ -199,10 +199,10 @@ export function askForNewMachine(machine: Machine): Step {
   return {
     ...waitForNewMaster(machine, []),
     expect: text(
-      'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`: N is the number at the end of its name. Then, in the installer: `dhctl converge`. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.',
+      'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`, where N is the number at the end of its name. Then run `dhctl converge` in the installer container. Answer yes to prompts about hosts and deleted machines. Answer no to changes of those that still work.',
       { name },
     ),
-    back: text('the cluster works without it, with fewer spare members'),
+    back: text('the cluster works without this machine, but has fewer spare members'),
   };
 }
 

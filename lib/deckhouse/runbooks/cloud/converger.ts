@@ -17,11 +17,11 @@ export function pauseConverger(): Step {
     id: 'converger-off',
     title: text('Automatic converge is disabled'),
     hosts: ['workstation'],
-    expect: text('`false`. A GitOps controller that applies the ModuleConfig `terraform-manager` is paused.'),
+    expect: text('`false`. If a GitOps controller applies the ModuleConfig `terraform-manager`, it must be paused.'),
     look: LOOK,
     // After a recovery, the ModuleConfig webhook Pods have to start first.
     seconds: 900,
-    back: text('set `autoConvergerEnabled` as it was'),
+    back: text('restore the previous value of `autoConvergerEnabled`'),
     effects: [],
   };
 }
@@ -33,8 +33,8 @@ export function resumeConverger(): Step {
     ...BASH.step('resume_converger'),
     id: 'converger-on',
     title: text('Automatic converge is enabled again'),
-    expect: text('`true`, or nothing. Where you had switched it off yourself, it stays `false`.'),
-    back: text('switch it off again, until `dhctl terraform check` finds no changes'),
+    expect: text('`true`, or no output. If you had switched it off yourself before this runbook, it stays `false`.'),
+    back: text('disable automatic converge again until `dhctl terraform check` finds no changes'),
   };
 }
 

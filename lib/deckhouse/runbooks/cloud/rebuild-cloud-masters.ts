@@ -52,16 +52,16 @@ export function rebuildCloudMasters(
         })
       : text('Recreates all master machines from a new image, one at a time.'),
     notFor: text(
-      'While a master is lost or broken: fix it first. For a new kernel of the same system: `restart-masters`.',
+      'If a master is lost or broken, fix it first. To boot a new kernel of the same OS, use `restart-masters`.',
     ),
     needs: withQuota(
       isMove
         ? text(
-            '{installer} There, set the new `zones` with `dhctl config edit provider-cluster-configuration`. Workers of the zones that you leave move with their own groups.',
+            '{installer} In that container, set the new `zones` with `dhctl config edit provider-cluster-configuration`. Workers in the zones that you remove are moved separately, through their own node groups.',
             { installer: INSTALLER },
           )
         : text(
-            '{installer} There, set the new image in `masterNodeGroup.instanceClass` with `dhctl config edit provider-cluster-configuration`.',
+            '{installer} In that container, set the new image in `masterNodeGroup.instanceClass` with `dhctl config edit provider-cluster-configuration`.',
             { installer: INSTALLER },
           ),
     ),

@@ -37,7 +37,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.',
+      'If the master is healthy, reboot it with `restart-masters` or recreate it with `rebuild-masters`. If quorum is lost, use `recover-quorum`.',
     ),
     needs: text('The lost machine is powered off or deleted. {installer}', { installer: INSTALLER }),
     options: [deadMaster(dead), ...otherLostMasters(cluster)],

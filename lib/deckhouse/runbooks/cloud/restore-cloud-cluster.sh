@@ -6,7 +6,7 @@ find_state() {
   fi
 }
 
-# The state of dhctl is in a file on your machine
+# The dhctl state is saved in a file on your machine
 is_keep_dhctl_state() {
   if [ "$which_state" = old ]; then echo yes && return; fi
   swapped=$(on "$survivor" << 'HOST'

@@ -16,7 +16,7 @@ const WHICH_STATE: ScriptOption = {
   name: 'state',
   variable: 'which_state',
   type: 'word',
-  help: text('old: if kubectl does not answer, dhctl continues with the machines in the snapshot (new)'),
+  help: text('pass old if kubectl does not answer: dhctl then uses the machines recorded in the snapshot (default: new)'),
   otherwise: 'new',
 };
 
@@ -32,7 +32,7 @@ export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure
     ...general,
     needs: isSingle
       ? text('The snapshot. Everything that was written after it is lost.')
-      : text('The snapshot. Everything written after it is lost. One master stays, and dhctl recreates the others.'),
+      : text('The snapshot. Everything written after it is lost. One master is kept, and dhctl recreates the others.'),
     options: [...options, WHICH_STATE],
     opening: `${opening}\n${BASH.lines('find_state')}`,
   };
@@ -46,7 +46,7 @@ function keepDhctlState(): Step {
   return {
     ...BASH.step('keep_dhctl_state'),
     id: 'state',
-    title: text('The state of dhctl is in a file on your machine'),
+    title: text('The dhctl state is saved in a file on your machine'),
     hosts: ['workstation'],
     expect: text('The file exists. It contains the cloud credentials.'),
     look: 'ls -l "$dhctl_state"',
@@ -63,7 +63,7 @@ function restoreDhctlState(): Step {
     id: 'state-back',
     title: text('The dhctl state lists the current machines'),
     hosts: ['workstation'],
-    expect: text('The file has another name: it ends with `.done`.'),
+    expect: text('The file has been renamed and now ends with `.done`.'),
     look: 'ls -l "$dhctl_state"*',
     seconds: 300,
     back: text('apply the file again, before the next `dhctl converge`'),

@@ -40,10 +40,10 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
-    notFor: text('While a master is lost or broken: fix it first. A converge would remove the healthy ones.'),
+    notFor: text('If a master is lost or broken, fix it first. Otherwise `dhctl converge` would remove the healthy masters.'),
     needs: withQuota(
       text(
-        '{installer} The other manifests of the change are applied, and a GitOps controller that applies them is paused.',
+        '{installer} Apply the other manifests of the change first, and pause any GitOps controller that applies them.',
         { installer: INSTALLER },
       ),
     ),

@@ -24,7 +24,7 @@ export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly strin
     expect: inBothForms(
       cluster,
       text(
-        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `zones` as the program has them, {zones} among them.',
+        'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set `zones` to the list that the program has, including {zones}.',
         { zones: joinNames(zones) },
       ),
       text('set its `cloudInstances.zones` instead.'),

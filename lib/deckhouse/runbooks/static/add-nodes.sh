@@ -10,12 +10,12 @@ is_free_host() {
   if [ -n "$known" ]; then echo yes && return; fi
   on "$1" << 'HOST'
 own=$(uname -n)
-if [ "${own%%.*}" != "${host%%.*}" ]; then echo "no: the hostname is $own, and its node would get that name" && return; fi
-if [ -e /etc/kubernetes/kubelet.conf ] && [ ! -e /var/lib/kvorum/bootstrap.sh ]; then echo "no: it is, or was, a node of a cluster"; else echo yes; fi
+if [ "${own%%.*}" != "${host%%.*}" ]; then echo "no: the hostname is $own, so the node would register under the wrong name" && return; fi
+if [ -e /etc/kubernetes/kubelet.conf ] && [ ! -e /var/lib/kvorum/bootstrap.sh ]; then echo "no: the host is or was a node of a cluster"; else echo yes; fi
 HOST
 }
 
-# The host has run the script, and is a node
+# The host has run the bootstrap script and joined the cluster
 is_bootstrap_node() {
   known=$(kube get node "$node" --ignore-not-found -o name)
   answer test -n "$known"
@@ -31,7 +31,7 @@ fi
 HOST
 }
 
-# The node is Ready, and the script with its token is gone
+# The node is Ready, and the bootstrap script with its token is gone
 is_node_added() {
   ready=$(kube get node "$node" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
   on "$1" << 'HOST'

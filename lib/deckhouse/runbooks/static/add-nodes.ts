@@ -30,9 +30,9 @@ export const ADD_NODES = object<AddNodesProps>({
 export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNodesProps): Procedure | Refusal {
   const hosts = Object.values(groups).flat();
   if (hosts.length === 0)
-    return createRejection(OPERATIONS.nothingToDo, 'no hosts are named', 'name a group with hosts');
+    return createRejection(OPERATIONS.nothingToDo, 'no hosts were specified', 'name a group with hosts');
   if (Object.hasOwn(groups, 'master'))
-    return createRejection(OPERATIONS.notServed, 'a new master changes etcd', 'scale-masters');
+    return createRejection(OPERATIONS.notServed, 'adding a master changes etcd membership, which this runbook cannot do', 'scale-masters');
   const known = new Set(workers.map(({ name }) => name));
   const choices = Object.entries(groups).map(
     ([group, members]) => `  ${members.map(({ name }) => `'${name}'`).join(' | ')}) node_group='${group}' ;;`,
@@ -40,9 +40,9 @@ export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNo
   return {
     name: 'add-nodes',
     purpose: text('Joins a host that the cluster cannot reach by SSH.'),
-    notFor: text('For a host with a StaticInstance: Deckhouse sets it up.'),
+    notFor: text('For a host with a StaticInstance: Deckhouse sets it up automatically.'),
     needs: text(
-      'The host reaches the masters, and your machine reaches the host. If nobody can log in to it by SSH, take the script there in another way, and run it as root.',
+      'The host can reach the masters, and your machine can reach the host. If the host has no SSH access at all, copy the bootstrap script to it another way and run it as root.',
     ),
     options: [
       { name: 'node', type: 'host', hosts: hosts.map(({ name }) => name), help: text('the host that becomes a node') },
@@ -64,7 +64,7 @@ function checks(): readonly Step[] {
       id: 'script',
       title: text('The cluster has the bootstrap script of the group'),
       hosts: ['workstation'],
-      expect: text('A Secret. Deckhouse creates it soon after the NodeGroup.'),
+      expect: text('The Secret is listed. Deckhouse creates it shortly after the NodeGroup is created.'),
       look: 'kubectl -n d8-cloud-instance-manager get secret "manual-bootstrap-for-$node_group"',
       seconds: 120,
     },
@@ -74,7 +74,7 @@ function checks(): readonly Step[] {
       id: 'host',
       title: text('The host is unused or already joining this cluster'),
       hosts: ['$node'],
-      expect: text('The host name from the program, and no kubelet.conf.'),
+      expect: text('The hostname is the one from the program, and there is no kubelet.conf.'),
       look: 'uname -n; ls /etc/kubernetes',
       seconds: 5,
     },
@@ -86,7 +86,7 @@ function bootstrap(): readonly Step[] {
     hosts: ['$node'],
     seconds: 1800,
     back: text(
-      'look at `journalctl -u kvorum-bootstrap -u bashible` on the host; `remove-nodes` takes a node out again',
+      'check `journalctl -u kvorum-bootstrap -u bashible` on the host. To remove the node again, run `remove-nodes`',
     ),
     effects: [],
   };
@@ -95,14 +95,14 @@ function bootstrap(): readonly Step[] {
       ...BASH.step('bootstrap_node'),
       ...common,
       id: 'bootstrap',
-      title: text('The host has run the script, and is a node'),
+      title: text('The host has run the bootstrap script and joined the cluster'),
       expect: text('`kubectl get nodes` on your machine lists it.'),
     },
     {
       ...BASH.step('node_added'),
       ...common,
       id: 'ready',
-      title: text('The node is Ready, and the script with its token is gone'),
+      title: text('The node is Ready, and the bootstrap script with its token is gone'),
       expect: text('`kubectl get nodes` on your machine shows it as Ready.'),
     },
   ];

@@ -21,11 +21,11 @@ HOST
   ready=$(kube get node "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
   if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
   provider=$(kube get node "$1" -o 'jsonpath={.spec.providerID}')
-  if [ -z "$provider" ]; then echo "no: the node has no providerID, and Deckhouse would not find it" && return; fi
+  if [ -z "$provider" ]; then echo "no: the node has no providerID, so Deckhouse would not find it" && return; fi
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -n "$instance" ]; then
     kept=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/node-uid}')
-    if [ -n "$kept" ]; then echo yes; else echo "no: a StaticInstance of its name waits for a new machine: delete it"; fi
+    if [ -n "$kept" ]; then echo yes; else echo "no: a StaticInstance of its name waits for a new machine: delete that StaticInstance"; fi
     return
   fi
   group=$(kube get node "$1" -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/group}')
@@ -36,7 +36,7 @@ HOST
   used=$(awk -v own="$1" '$1 != own && /Running|Bootstrapping|Cleaning/ { n++ } END { print n + 0 }' <<< "$phases")
   rules=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.labelSelector.matchExpressions}')
   if [ -n "$rules" ]; then echo "no: the group $group selects its machines by expressions, not by labels" && return; fi
-  if [ "${count:-0}" -gt "$used" ]; then echo "no: the group $group waits for another machine: its count is $count, and it has $used" && return; fi
+  if [ "${count:-0}" -gt "$used" ]; then echo "no: the group $group waits for another machine: its count is $count, but it has only $used" && return; fi
   echo yes
 }
 
@@ -99,7 +99,7 @@ do_make_room() {
   kube patch nodegroup "$group" --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$((used + 1))}}}"
 }
 
-# Deckhouse manages the machine, and the node is the same
+# Deckhouse manages the machine, and the node is the same object as before
 is_is_adopted() {
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" != Running ]; then echo "no: its StaticInstance is ${phase:-new}" && return; fi

@@ -38,7 +38,7 @@ export function adoptNodes(
   return {
     name: 'adopt-nodes',
     purpose: text('Puts static nodes that were set up by hand or by dhctl under Deckhouse management.'),
-    notFor: text('For a machine that is not a node yet: a StaticInstance is enough, and Deckhouse sets it up.'),
+    notFor: text('For a machine that is not a node yet: create a StaticInstance, and Deckhouse sets it up.'),
     needs: text(
       'SSHCredentials for the host in the cluster. Pause any GitOps controller that applies the manifests: it would lower the group count again, and Deckhouse would wipe a machine.',
     ),
@@ -50,7 +50,7 @@ export function adoptNodes(
         name: 'credentials',
         type: 'word' as const,
         otherwise: credentials,
-        help: text('the name of its SSHCredentials ({credentials})', { credentials }),
+        help: text('the name of its SSHCredentials (default: {credentials})', { credentials }),
       },
     ],
     steps: [
@@ -125,10 +125,10 @@ function groupHasSelector(machine: Machine): Step {
     id: stepId('selector', machine),
     title: text('The group selects its machines by a label'),
     hosts: [machine.name],
-    expect: text('There is a selector. A group that has machines already keeps what it has.'),
+    expect: text('A selector is set. A group that has machines already is left unchanged.'),
     look: "kubectl get nodegroups -o 'custom-columns=NAME:.metadata.name,SELECTOR:.spec.staticInstances.labelSelector'",
     seconds: 60,
-    back: text('none is needed: it selects nothing yet'),
+    back: text('not needed: the selector matches no machines yet'),
     effects: [],
   };
 }
@@ -173,12 +173,12 @@ function isAdopted(machine: Machine): Step {
   return {
     ...BASH.step('is_adopted'),
     id: stepId('adopted', machine),
-    title: text('Deckhouse manages the machine, and the node is the same'),
+    title: text('Deckhouse manages the machine, and the node is the same object as before'),
     hosts: [machine.name],
-    expect: text('The phase is `Running`, and the age of the node is what it was.'),
+    expect: text('The phase is `Running`, and the age of the node is not reset.'),
     look: 'kubectl get staticinstances && kubectl get nodes',
     seconds: 600,
-    back: text('none is needed. To take it out of the cluster: `remove-nodes`'),
+    back: text('not needed. To take it out of the cluster, run `remove-nodes`'),
     effects: [],
   };
 }

@@ -56,7 +56,7 @@ rm /var/lib/kvorum/snapshot.db
 HOST
 }
 
-# Its etcd runs again
+# etcd on the arbiter is running again
 is_start_arbiter() {
   on "$1" << 'HOST'
 if runs_etcd; then echo yes; else echo no; fi

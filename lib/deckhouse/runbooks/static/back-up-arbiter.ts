@@ -21,9 +21,9 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
     name: 'back-up-arbiter',
     purpose: text('Saves the data of the arbiter on your machine, after both masters were lost permanently.'),
     notFor: text(
-      'If a master can be powered on again: the cluster then recovers automatically. If etcd accepts writes: `back-up`.',
+      'If a master can be powered on again: the cluster then recovers automatically. If etcd accepts writes, use `back-up`.',
     ),
-    needs: text('Room for a snapshot that nobody else can read: it holds every Secret.'),
+    needs: text('Private storage for a snapshot that contains every Secret. Make sure that nobody else can read it.'),
     runsEtcd: true,
     steps: [
       // Without etcdctl, a member would appear to have no quorum.
@@ -36,7 +36,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
     ],
     cases: [{ binding: {}, lost: cluster.mastersWithApi }],
     isForLostMajority: true,
-    afterwards: text('Make a new cluster, and restore the snapshot there: `restore-cluster`, with `--foreign yes`.'),
+    afterwards: text('Make a new cluster, and restore the snapshot there by running `restore-cluster` with `--foreign yes`.'),
   };
 }
 
@@ -50,7 +50,7 @@ function checkNoQuorum({ name }: RunbookHost): Step {
     expect: text('An error: etcd has no leader. Check the masters too. If one of them is healthy, use `back-up`.'),
     look: 'etcdctl endpoint health',
     seconds: 10,
-    back: text('nothing was done yet'),
+    back: text('nothing has been done yet'),
     effects: [],
   };
 }
@@ -80,7 +80,7 @@ function keepSnapshot({ name }: RunbookHost): Step {
     expect: text('A directory `arbiter-*` in `~/.kvorum/backups`. It contains every Secret in the cluster.'),
     look: 'ls -l "$backups"',
     seconds: 600,
-    back: text('the data on the arbiter are untouched'),
+    back: text('the data on the arbiter is unchanged'),
     effects: [],
   };
 }
@@ -90,8 +90,8 @@ function startArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost): 
     ...startEtcd(cluster, [name]),
     kind: 'start_arbiter',
     question: BASH.lines('is_start_arbiter'),
-    title: text('Its etcd runs again'),
-    expect: text('A process of etcd. It waits for a master.'),
+    title: text('etcd on the arbiter is running again'),
+    expect: text('An etcd process is running. It waits for a master to come back.'),
     look: 'pgrep -af etcd',
     back: text('find out why it does not start: `crictl logs`'),
     effects: [],

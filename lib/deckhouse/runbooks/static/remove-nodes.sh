@@ -24,7 +24,7 @@ HOST
   echo yes
 }
 
-# The new count of its group is noted
+# The new count of its group is noted in an annotation
 is_note_group() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -z "$instance" ]; then echo yes && return; fi
@@ -62,12 +62,12 @@ do_give_back_worker() {
   kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
-# Nothing of the cluster is on the host
+# No file or service of the cluster is left on the host
 is_clean_up_worker() {
   node=$(kube get node "$1" --ignore-not-found -o name)
   if [ -z "$node" ]; then echo yes && return; fi
   on "$1" << 'HOST'
-if [ -e /var/lib/bashible ]; then echo "no: /var/lib/bashible is there"; else echo yes; fi
+if [ -e /var/lib/bashible ]; then echo "no: /var/lib/bashible still exists"; else echo yes; fi
 HOST
 }
 do_clean_up_worker() {
@@ -79,7 +79,7 @@ if [ -e "$clean" ]; then bash "$clean" --yes-i-am-sane-and-i-understand-what-i-a
 HOST
 }
 
-# The group has one machine less
+# The group count is lowered by one
 is_lower_count() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -z "$instance" ]; then echo yes && return; fi

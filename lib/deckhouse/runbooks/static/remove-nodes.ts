@@ -39,7 +39,7 @@ export function removeNodes(
           ? text('Removes {names} from the cluster and wipes the machine.', { names })
           : text('Removes {names} from the cluster and wipes the machines.', { names }),
     notFor: text(
-      'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.',
+      'To remove masters: `scale-masters`. For a machine that is permanently down, run `kubectl delete node` before this runbook.',
     ),
     needs: text(
       'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first. Pause any GitOps controller that applies the manifests: it would revert these steps.',
@@ -74,7 +74,7 @@ function unknownWorker({ masterNames, workers }: DeckhouseRunbookCluster, name: 
   if (name !== undefined && masterNames.includes(name)) {
     return createRejection(OPERATIONS.unknownHost, `${name} is a master, not a worker`, 'remove it with scale-masters');
   }
-  const reason = name === undefined ? 'the cluster has no workers with addresses' : `the cluster has no worker ${name}`;
+  const reason = name === undefined ? 'the cluster has no workers with addresses' : `the cluster has no worker named ${name}`;
   const known = workers.map((host) => host.name).join(', ');
   return createRejection(
     OPERATIONS.unknownHost,
@@ -91,7 +91,7 @@ function isWorker(machine: Machine): Step {
     title: text('The host is a worker'),
     hosts: [machine.name],
     expect: text(
-      'Neither the role `control-plane` nor `master`. The last column is the ID in /etc/machine-id of the host.',
+      'The node has neither the role `control-plane` nor `master`. The last column matches /etc/machine-id of the host.',
     ),
     look: 'kubectl get node "$1" -o \'custom-columns=NAME:.metadata.name,LABELS:.metadata.labels,ID:.status.nodeInfo.machineID\'',
     seconds: 120,
@@ -105,10 +105,10 @@ function recordGroup(machine: Machine): Step {
   return {
     ...BASH.step('note_group'),
     id: stepId('group', machine),
-    title: text('The new count of its group is noted'),
+    title: text('The new count of its group is noted in an annotation'),
     hosts: [machine.name],
     expect: text(
-      'The name of the group, and one machine less than it has now. A host without a StaticInstance needs no note.',
+      'The name of the group, and its current count minus one. A host without a StaticInstance needs no annotation.',
     ),
     look: 'kubectl get staticinstance "$1" -o \'jsonpath={.metadata.annotations.kvorum/group-after}\'',
     seconds: 60,
@@ -134,12 +134,12 @@ function cleanUpWorker(machine: Machine): Step {
   return {
     ...BASH.step('clean_up_worker'),
     id: stepId('clear', machine),
-    title: text('Nothing of the cluster is on the host'),
+    title: text('No file or service of the cluster is left on the host'),
     hosts: [machine.name],
-    expect: text('No /var/lib/bashible. The host boots once more.'),
+    expect: text('/var/lib/bashible no longer exists. The host reboots once more.'),
     look: 'ls /var/lib/bashible',
     seconds: 900,
-    back: text('the host is empty; it can be added again as a new one'),
+    back: text('the host is empty after the wipe; you can add it again as a new one'),
     confirm: machine.name,
     effects: [],
   };
@@ -150,12 +150,12 @@ function lowerCount(machine: Machine): Step {
   return {
     ...BASH.step('lower_count'),
     id: stepId('count', machine),
-    title: text('The group has one machine less'),
+    title: text('The group count is lowered by one'),
     hosts: [machine.name],
-    expect: text('The count that was noted.'),
+    expect: text('The count matches the one recorded earlier.'),
     look: "kubectl get nodegroups -o 'custom-columns=NAME:.metadata.name,COUNT:.spec.staticInstances.count'",
     seconds: 60,
-    back: text('raise the count again: Deckhouse takes in a machine in reserve'),
+    back: text('raise the count again: Deckhouse then uses a machine in reserve'),
     effects: [],
   };
 }

@@ -11,14 +11,14 @@ import { giveNewMachine } from './replace-static-master';
 /** Replaces a lost etcd arbiter with a machine that has the same name and address. */
 export function replaceArbiter(cluster: DeckhouseRunbookCluster): Procedure | Refusal {
   const arbiter = cluster.host(cluster.arbiter ?? '');
-  if (arbiter === undefined) return withoutArbiter('for a lost master: replace-master');
+  if (arbiter === undefined) return withoutArbiter('to replace a lost master, use replace-master');
   const instance = text(
-    'The phase is `Pending`. An arbiter that was set up by hand has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.',
+    'The phase is `Pending`. An arbiter that was set up by hand has no StaticInstance. Create one, with the host name as the value of its `name`, and the label node.deckhouse.io/allow-bootstrap=false.',
   );
   return {
     name: 'replace-arbiter',
     purpose: text('Replaces an etcd arbiter that is lost permanently.'),
-    notFor: text('For a lost master: `replace-master`. When a master is lost, too: `recover-quorum`.'),
+    notFor: text('To replace a lost master, use `replace-master`. If a master is lost as well as the arbiter, use `recover-quorum`.'),
     needs: text(
       'A machine with the same address. The old one must be powered off or have its disk wiped. Both masters must stay up until the arbiter is replaced.',
     ),

@@ -45,7 +45,7 @@ export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: str
   return {
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
-    notFor: text('For a healthy master: `restart-masters` reboots it. If quorum is lost: `recover-quorum`.'),
+    notFor: text('If the master is healthy, reboot it with `restart-masters`. If quorum is lost, use `recover-quorum`.'),
     needs: text(
       'A machine with the same address. The old one must be powered off or have its disk wiped. A failed disk must be replaced.',
     ),

@@ -16,5 +16,5 @@ HOST
       *) refuse "$host is reachable, but the check failed: exit code $status" ;;
     esac
   done
-  if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
+  if [ -n "$silent" ]; then say "These masters do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 }

@@ -54,17 +54,17 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
     name: 'restore-cluster',
     purpose: text('Restores the whole cluster from a snapshot.'),
     notFor: text(
-      'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.',
+      'To restore single objects, use `restore-objects`. If masters are lost, prefer `recover-quorum`: it keeps data newer than the snapshot.',
     ),
     needs: isSingle
       ? text('The snapshot. Everything that was written after it is lost.')
-      : text('The snapshot. Everything written after it is lost. One master stays, and Deckhouse wipes the others.'),
+      : text('The snapshot. Everything written after it is lost. One master is kept, and Deckhouse wipes the others.'),
     options: [
       SNAPSHOT,
       {
         name: 'survivor',
         type: 'master',
-        help: text('the master that stays (the one that dhctl has set up)'),
+        help: text('the master that is kept (default: the one that dhctl has set up)'),
         otherwise: bootstrapped[0] ?? names[0]!,
       },
       ROUND,

@@ -34,7 +34,7 @@ import {
 
 /** Warns against changing the masters while one is lost. */
 export const NOT_WHILE_LOST = text(
-  'While a master is lost: bring it back first. Do not remove a master while another is unreachable.',
+  'If a master is lost, bring it back first. Do not remove a master while another is unreachable.',
 );
 
 /**
@@ -131,6 +131,6 @@ export function checkStaticScaling(
   return createRejection(
     OPERATIONS.notServed,
     `${first.name} has no StaticInstance, so Deckhouse cannot clean it`,
-    'keep it, and remove another one',
+    'keep this master, and remove another one',
   );
 }

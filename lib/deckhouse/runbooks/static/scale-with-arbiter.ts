@@ -74,7 +74,7 @@ export function scaleWithArbiter(
     name: 'scale-masters',
     purpose: purposeOf([before.length, known !== undefined], [to.length, arbiter !== undefined]),
     notFor: text(
-      'While a master or the arbiter is lost: `replace-master`, `replace-arbiter`. Do not remove a member while another is unreachable.',
+      'If a master or the arbiter is lost, run `replace-master` or `replace-arbiter` first. Do not remove a member while another is unreachable.',
     ),
     needs: needsOf(arrived),
     newHosts: arrived,
@@ -185,7 +185,7 @@ function checkArbiterScaling(
   const { masters, workers, release, bootstrapped } = cluster;
   if (!knowsArbiter(release)) return noArbiterHere('no runbook can add an arbiter to this cluster');
   if (arbiter !== undefined && to.length !== 2) {
-    const instead = 'have two masters with the arbiter, or 1, 3, 5 or 7 without it';
+    const instead = 'use two masters with the arbiter, or 1, 3, 5 or 7 without it';
     return createRejection(
       OPERATIONS.evenResult,
       `the cluster would have ${to.length} masters and an arbiter`,
@@ -196,18 +196,18 @@ function checkArbiterScaling(
   const arrived = [...coming, ...listOf(newArbiter)];
   const moved = arrived.find(({ name }) => all.some((host) => host.name === name));
   if (moved !== undefined) {
-    const instead = 'take another machine: Deckhouse cannot move a StaticInstance to another group';
+    const instead = 'use another machine: Deckhouse cannot move a StaticInstance to another group';
     return createRejection(OPERATIONS.notServed, `${moved.name} has another role in the cluster`, instead);
   }
   if (newArbiter !== undefined && oldArbiter !== undefined) {
-    const instead = 'go to three masters first, and to the new arbiter in a second change';
+    const instead = 'scale to three masters first, then add the new arbiter in a second change';
     return createRejection(OPERATIONS.notServed, 'Deckhouse stops working with two arbiters', instead);
   }
   if (oldArbiter !== undefined && bootstrapped.includes(oldArbiter.name)) {
     return createRejection(
       OPERATIONS.notServed,
       `${oldArbiter.name} has no StaticInstance, so Deckhouse cannot clean it`,
-      'follow the documentation of your release, with status.sh after each step',
+      'follow the documentation of your release, and run status.sh after each step',
     );
   }
   return (
@@ -218,7 +218,7 @@ function checkArbiterScaling(
 
 /** The refusal for a cluster that cannot have an arbiter. */
 export function noArbiterHere(reason: string): Refusal {
-  const instead = 'have 1, 3, 5 or 7 masters; Deckhouse supports an arbiter on static hosts from 1.75';
+  const instead = 'use 1, 3, 5 or 7 masters; Deckhouse supports an arbiter on static hosts from 1.75';
   return createRejection(OPERATIONS.notServed, reason, instead);
 }
 

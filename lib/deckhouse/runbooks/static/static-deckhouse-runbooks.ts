@@ -119,7 +119,7 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
         : createRejection(
             OPERATIONS.notServed,
             'a master cannot become a worker in a cluster with an arbiter',
-            'let them be removed',
+            'remove the masters instead of converting them to workers',
           );
     }
     return this._plan(

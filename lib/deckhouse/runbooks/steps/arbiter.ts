@@ -43,7 +43,7 @@ export function labelArbiter(machine: Machine): Step {
     ...takeInInstance(machine),
     ...BASH.step('name_arbiter'),
     title: IS_IT,
-    expect: text('Its member is listed as `started`, with `false` at the end. A learner does not count toward quorum.'),
+    expect: text('The line for this host shows `started` and has `false` at the end. `true` means a learner, which does not count toward quorum.'),
     look: 'etcdctl member list',
     seconds: 900,
     effects: [{ type: 'join as arbiter', host: machine.name }],
@@ -77,7 +77,7 @@ export function dismissArbiter(cluster: DeckhouseRunbookCluster, machine: Machin
     ...dismissMaster(cluster, machine),
     ...BASH.step('dismiss_arbiter', { hand_over: handOver(cluster) }),
     title: text('The arbiter has left etcd'),
-    back: text('give the node its two labels again: it joins again'),
+    back: text('restore the two labels that this step removed, and the node rejoins etcd'),
   };
 }
 
@@ -86,8 +86,8 @@ export function forgetArbiter(machine: Machine): Step {
   return {
     ...forgetInstance(machine),
     ...BASH.step('forget_arbiter'),
-    expect: text('Neither its StaticInstance nor the NodeGroup arbiter is listed.'),
+    expect: text('The StaticInstance of the host and the NodeGroup `arbiter` are no longer listed.'),
     look: 'kubectl get staticinstances,nodegroups',
-    back: text('apply both again'),
+    back: text('apply the StaticInstance and the NodeGroup again'),
   };
 }

@@ -21,7 +21,7 @@ export function waitForEmptyQueue(id = 'queue'): Step {
     id,
     title: text('The Deckhouse queue is empty'),
     hosts: ['workstation'],
-    expect: text('The last line is `no tasks to handle`. A task that fails again and again has to be fixed first.'),
+    expect: text('The last line is `no tasks to handle`. If a task fails again and again, fix it first.'),
     look: QUEUE,
     seconds: 900,
     back: NOTHING_DONE,
@@ -51,9 +51,9 @@ export function checkArbiterHealth(cluster: DeckhouseRunbookCluster, machine: Ma
     ...checkMasterHealth(cluster, machine),
     ...BASH.step('arbiter_works'),
     title: text('The arbiter works: etcd, node'),
-    expect: text('Every endpoint of etcd is healthy, and a master says that the node is Ready.'),
+    expect: text('Every endpoint of etcd is healthy, and kubectl on a master shows that the node is Ready.'),
     look: 'etcdctl endpoint health --cluster',
-    back: text('look at the arbiter before you touch a master: `journalctl -u kubelet`, `crictl ps -a`'),
+    back: text('investigate the arbiter before you touch a master: `journalctl -u kubelet`, `crictl ps -a`'),
   };
 }
 

@@ -4,7 +4,7 @@ none_leaves() {
   case $roles in *node-role.kubernetes.io/control-plane*) ;; *) echo yes && return ;; esac
 }
 
-# The new group can take them
+# The target node group can accept these hosts
 is_group_takes_hosts() {
   type=$(kube get nodegroup @group@ --ignore-not-found -o 'jsonpath={.spec.nodeType}')
   case $type in
@@ -20,7 +20,7 @@ is_group_takes_hosts() {
 is_end_control_plane() {
   on "$1" << 'HOST'
 for file in /etc/kubernetes/manifests/{etcd,kube-apiserver,kube-scheduler,kube-controller-manager}.yaml; do
-  if [ -e "$file" ]; then echo "no: $file is there" && return; fi
+  if [ -e "$file" ]; then echo "no: $file is still present" && return; fi
 done
 if runs_etcd || runs '(^|/)kube-(apiserver|controller-manager|scheduler) '; then echo no; else echo yes; fi
 HOST
@@ -31,11 +31,11 @@ rm -f /etc/kubernetes/manifests/{etcd,kube-apiserver,kube-scheduler,kube-control
 HOST
 }
 
-# The host has no keys and no data of the cluster
+# The keys and data of the cluster are removed from the host
 is_strip_control_plane() {
   on "$1" << 'HOST'
 for path in /etc/kubernetes/{scheduler,controller-manager,admin,super-admin}.conf /etc/kubernetes/authorization-webhook-config.yaml /root/.kube/config /etc/kubernetes/deckhouse /etc/kubernetes/pki/{ca.key,apiserver*,etcd,front-proxy*,sa.*} /var/lib/etcd/* /var/lib/etcd-old /var/lib/kvorum/{backup,salvage,snapshot.db}; do
-  if [ -e "$path" ]; then echo "no: $path is there" && return; fi
+  if [ -e "$path" ]; then echo "no: $path still exists" && return; fi
 done
 echo yes
 HOST

@@ -41,7 +41,7 @@ export function dismissMasters(
     purpose: changeOfMasters(masters.length, to.length),
     notFor: NOT_WHILE_LOST,
     needs: text(
-      'The static node group {group}. Pause any GitOps controller that applies the manifests: it would revert these steps.',
+      'The static node group {group} must exist. Pause any GitOps controller that applies the manifests: it would revert these steps.',
       { group },
     ),
     opening: `avoid='${names.join(' ')}' leaving=(${names.join(' ')}) coming=''`,
@@ -77,7 +77,7 @@ function checkWorkerChanges(
   leaving: readonly RunbookHost[],
 ): Refusal | undefined {
   if (coming.length > 0) {
-    const instead = 'add the new masters first, and make workers of the others in a second change';
+    const instead = 'add the new masters first, then convert the others to workers in a second change';
     return createRejection(OPERATIONS.notServed, 'Deckhouse cannot add and remove masters in one operation', instead);
   }
   const managed = leaving.find(({ name }) => !bootstrapped.includes(name));
@@ -85,7 +85,7 @@ function checkWorkerChanges(
   return createRejection(
     OPERATIONS.notServed,
     `${managed.name} has a StaticInstance, and Deckhouse cannot move it to another group`,
-    "take it away with `former: 'removed'`, and add it to the other group once that is accepted: Deckhouse sets it up as a new node",
+    "remove it with `former: 'removed'`, accept that change, then add it to the other group: Deckhouse sets it up as a new node",
   );
 }
 
@@ -94,7 +94,7 @@ function groupTakesHosts(hosts: readonly string[], group: string): Step {
   return {
     ...BASH.step('group_takes_hosts', { group }),
     id: 'group',
-    title: text('The new group can take them'),
+    title: text('The target node group can accept these hosts'),
     hosts,
     expect: text('The type of the group is `Static` or `CloudStatic`, and none of the hosts has a StaticInstance.'),
     look: `kubectl get nodegroup ${group} && kubectl get staticinstances`,
@@ -111,10 +111,10 @@ function endControlPlane(machine: Machine): Step {
     id: stepId('end', machine),
     title: text('No control plane runs on the host'),
     hosts: [machine.name],
-    expect: text('No manifest is left, and within a minute no process.'),
+    expect: text('The control plane manifests are gone, and their processes exit within a minute.'),
     look: "pgrep -af '^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler) '",
     seconds: 180,
-    back: text('none: the host can become a master again only as a new one'),
+    back: text('not possible: to make the host a master again, add it as a new one'),
     confirm: machine.name,
     effects: [],
   };
@@ -129,12 +129,12 @@ function stripControlPlane(machine: Machine): Step {
   return {
     ...BASH.step('strip_control_plane'),
     id: stepId('strip', machine),
-    title: text('The host has no keys and no data of the cluster'),
+    title: text('The keys and data of the cluster are removed from the host'),
     hosts: [machine.name],
-    expect: text('Only the certificate `ca.crt`, and nothing in the folder of etcd.'),
+    expect: text('Only the certificate `ca.crt` remains, and there is nothing in the folder of etcd data.'),
     look: 'ls /etc/kubernetes/pki /var/lib/etcd',
     seconds: 60,
-    back: text('none: the host can become a master again only as a new one'),
+    back: text('not possible: to make the host a master again, add it as a new one'),
     effects: [{ type: 'strip', host: machine.name }],
   };
 }
@@ -146,7 +146,7 @@ function joinGroup(machine: Machine, group: string): Step {
     id: stepId('worker', machine),
     title: text('The host is a worker'),
     hosts: [machine.name],
-    expect: text('The node is Ready, and its group is {group}. Deckhouse gives it the role after a moment.', { group }),
+    expect: text('The node is Ready, and its group is {group}. Deckhouse assigns the role shortly afterwards.', { group }),
     look: 'kubectl get nodes -L node.deckhouse.io/group',
     seconds: 300,
     back: text('give the node the label of another group'),

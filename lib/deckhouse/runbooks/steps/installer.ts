@@ -8,7 +8,7 @@ const BASH = new BashFile(source);
 
 /** Instructions for running dhctl, shared by every change of masters in a cloud. */
 export const INSTALLER = text(
-  'A second terminal for the installer container of the same release as the cluster. The script prints the commands: fill in the uppercase placeholders, and your registry address if you have one. If `dhctl` cannot prompt, it assumes the answer no.',
+  'A second terminal for the installer container, which must be of the same Deckhouse release as the cluster. The script prints the commands: fill in the uppercase placeholders, and your registry address if you have your own. Without an interactive terminal, `dhctl` answers no to every prompt.',
 );
 
 /** The dhctl commands for the steps that the operator runs in the installer container. */

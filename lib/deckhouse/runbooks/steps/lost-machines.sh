@@ -26,7 +26,7 @@ do_release_lost_instance() {
   kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
-# The API has no nodes of the other machines
+# The Node objects of the other machines are deleted
 is_forget_lost_nodes() {
   node=$(kube get node "$1" --ignore-not-found -o name)
   answer test -z "$node"
@@ -35,7 +35,7 @@ do_forget_lost_nodes() {
   kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# The API has no node of the lost machine
+# The node of the lost machine is deleted from the cluster
 is_forget_lost_node() {
   mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
   if [ "$mark" = true ]; then echo yes && return; fi
@@ -87,7 +87,7 @@ do_take_in_again() {
   kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=true --overwrite
 }
 
-# The StaticInstance has no label of this runbook
+# The StaticInstance has no label left over from this runbook
 is_remove_mark() {
   mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
   answer test -z "$mark"

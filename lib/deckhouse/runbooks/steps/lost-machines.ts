@@ -37,12 +37,12 @@ function forgetOtherNodes(hosts: readonly string[]): Step {
   return {
     ...BASH.step('forget_lost_nodes'),
     id: 'nodes',
-    title: text('The API has no nodes of the other machines'),
+    title: text('The Node objects of the other machines are deleted'),
     hosts,
     expect: text('They are not listed.'),
     look: 'kubectl get nodes',
     seconds: 300,
-    back: text('a node comes back when its machine joins'),
+    back: text('each Node object is recreated when its machine rejoins'),
     effects: hosts.map((host) => ({ type: 'forget node' as const, host })),
   };
 }
@@ -64,7 +64,7 @@ export function letGoOfOthers(
       ...checkKubectlTarget(),
       seconds: 300,
       expect: text(
-        'The same text on your machine and on the master. If kubectl does not work there, take the addresses of the lost masters out of the files in /etc/kubernetes/kubernetes-api-proxy.',
+        'The output is the same on your machine and on the master. If kubectl does not work on the master, take the addresses of the lost masters out of the files in /etc/kubernetes/kubernetes-api-proxy.',
       ),
     },
     // Webhooks reject writes of Deckhouse's objects while their Pods are on lost masters, and those Pods move only once the nodes are gone.
@@ -90,13 +90,13 @@ export function releaseAndForget({ name }: Machine): readonly Step[] {
       ...forgetOtherNodes(hosts),
       ...BASH.step('forget_lost_node'),
       id: 'node',
-      title: text('The API has no node of the lost machine'),
+      title: text('The node of the lost machine is deleted from the cluster'),
     },
   ];
 }
 
 const MASTER_WAITS = text(
-  'The phase is `Pending`. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.',
+  'The phase is `Pending`. A master that dhctl has set up has no StaticInstance. Create one, with the host name as the value of its `name`, and the label node.deckhouse.io/allow-bootstrap=false.',
 );
 
 /** Ensures that Deckhouse has released the old machine and can set up the new one. */
@@ -110,7 +110,7 @@ export function askForStaticInstance({ name }: Machine, expect = MASTER_WAITS): 
     isByHand: true,
     look: ALLOW,
     seconds: 7200,
-    back: text('the cluster works without it'),
+    back: text('the cluster works without this machine'),
     effects: [],
   };
 }
@@ -125,7 +125,7 @@ export function makeRoomInGroup(): Step {
     expect: text('The count equals the number of master StaticInstances.'),
     look: "kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances.count}'",
     seconds: 60,
-    back: text('lower the count again while the machine waits'),
+    back: text('lower the group count again while the machine is still `Pending`'),
     effects: [],
   };
 }
@@ -141,7 +141,7 @@ export function removeBootstrapLabel(machine: Machine): Step {
   return {
     ...BASH.step('remove_mark'),
     id: stepId('label', machine),
-    title: text('The StaticInstance has no label of this runbook'),
+    title: text('The StaticInstance has no label left over from this runbook'),
     hosts: [machine.name],
     expect: text('The column is empty.'),
     look: ALLOW,

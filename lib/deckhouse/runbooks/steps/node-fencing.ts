@@ -35,7 +35,7 @@ export function resumeFencing(master: string): Step {
     id: 'fencing',
     title: text('Node fencing is active again'),
     hosts: [master],
-    expect: text('All nodes are Ready. A node with fencing stops while it has no API, and you have to restart it.'),
+    expect: text('All nodes are Ready. A node with fencing enabled halts when it cannot reach the API, and you must restart it manually.'),
     look: 'kubectl get nodes',
     seconds: 120,
     back: text('nothing to roll back'),

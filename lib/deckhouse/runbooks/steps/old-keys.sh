@@ -5,12 +5,12 @@ find_archive() {
   if [ -n "$(missing_keys "$(dirname "$snapshot")")" ]; then old_archive=/dev/null; fi
 }
 
-# The master has the CA of the snapshot, or its keys are at hand
+# The master has the CA of the snapshot, or the old keys are available
 is_find_old_keys() {
   on "$1" << 'HOST'
 keys=/var/lib/kvorum/keys-$identity
 if [ -e "$restored" ] || [ -e "$keys/same" ]; then echo yes && return; fi
-if [ -e "$keys/pki" ]; then echo 'yes: this master has another CA than the backup, and gets the old keys'; else echo no; fi
+if [ -e "$keys/pki" ]; then echo 'yes: this master has another CA than the backup, so the old keys will be installed'; else echo no; fi
 HOST
 }
 do_find_old_keys() {
@@ -58,7 +58,7 @@ if [ -n "$is_same" ]; then
 elif [ -n "$(encryption .)" ]; then
   if [ -z "$(encryption /etc/kubernetes)" ]; then
     cd / && rm -rf "$keys.part"
-    echo 'the Secrets in the snapshot are encrypted, but this API server does not encrypt. Set apiserver.encryptionEnabled in control-plane-manager first' && exit 1
+    echo 'the Secrets in the snapshot are encrypted, but this API server does not have encryption enabled. Set apiserver.encryptionEnabled in control-plane-manager first' && exit 1
   fi
   old=$(encryption .)
   cp "${old#*/kubernetes/}" encryption.yaml
@@ -115,7 +115,7 @@ answer test -e "$restored/kubernetes.tar"
 HOST
   )
   if [ "$replaced" = no ] || kube get namespace kube-system > /dev/null 2>&1; then
-    if [ -e "$work/admin.conf" ]; then echo "yes: type in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
+    if [ -e "$work/admin.conf" ]; then echo "yes: run in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
   else
     echo "no: your kubeconfig is for the replaced CA. Run: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
   fi

@@ -20,10 +20,10 @@ export function findOldKeys({ etcd }: DeckhouseRunbookCluster): Step {
   return {
     ...BASH.step('find_old_keys', { tool: etcd.snapshotTool }),
     id: 'keys',
-    title: text('The master has the CA of the snapshot, or its keys are at hand'),
+    title: text('The master has the CA of the snapshot, or the old keys are available'),
     hosts: SURVIVOR,
     expect: text(
-      'The folder has the file `same`, or the old keys. They come from `kubernetes.tar` next to the snapshot, or else from its Secret `d8-pki`.',
+      'The directory has the file `same` (the CAs match) or the old keys. The keys are taken from `kubernetes.tar` next to the snapshot or, failing that, from the Secret `d8-pki` in the snapshot.',
     ),
     look: 'ls /var/lib/kvorum/keys-*',
     seconds: 600,
@@ -50,7 +50,7 @@ export function putOldKeys(): Step {
     ),
     look: 'openssl verify -CAfile /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/apiserver.crt',
     seconds: 120,
-    back: text('unpack kubernetes.tar from the folder of the old etcd data, and put those data back'),
+    back: text('unpack kubernetes.tar from the folder of the old etcd data, and move that data back'),
     effects: [],
   };
 }

@@ -29,7 +29,7 @@ crictl ps --quiet | xargs --no-run-if-empty --max-args=1 --max-procs=20 crictl s
 HOST
 }
 
-# The API servers run
+# The API servers are running
 is_start_static_api() {
   on "$1" << 'HOST'
 said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)

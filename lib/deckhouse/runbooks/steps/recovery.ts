@@ -19,7 +19,7 @@ export function notArbiter({ arbiter }: DeckhouseRunbookCluster): string | undef
 export function oneMasterNow({ parts, arbiter }: DeckhouseRunbookCluster): RunbookText {
   if (parts.itself !== undefined) {
     return text(
-      'The cluster now has one master. In the cloud, delete the other master machines and their kubernetes-data-N disks: two of them running would form the old cluster again. Then run replace-master for each. One dhctl converge recreates all of them.',
+      'The cluster now has one master. In the cloud, delete the other master machines and their kubernetes-data-N disks: if two of them start, they form the old cluster again. Then run replace-master for each. One dhctl converge recreates all of them.',
     );
   }
   if (arbiter === undefined) return ONE_MASTER_NOW;

@@ -32,7 +32,7 @@ export function freeReserve(): Step {
     id: 'reserve-after',
     title: text('Spare machines are available again'),
     hosts: ['workstation'],
-    expect: text('None is listed.'),
+    expect: text('The list is empty.'),
     look: 'kubectl get staticinstances --selector=kvorum/in-reserve -o name',
     seconds: 60,
     back: text('nothing to roll back'),

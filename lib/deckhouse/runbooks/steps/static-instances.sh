@@ -2,7 +2,7 @@
 is_empty_host() {
   left=$(on "$1" << 'HOST'
 for path in /var/lib/etcd/member /var/lib/bashible; do
-  if [ -e "$path" ]; then echo "$path is there" && return; fi
+  if [ -e "$path" ]; then echo "$path still exists" && return; fi
 done
 HOST
   )

@@ -25,7 +25,7 @@ export const ACCEPT = text(
 /** The operator provides a machine for the host that Deckhouse can reach. */
 export function provideStaticHost(machine: Machine): Step {
   const task = text(
-    'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.',
+    'Set up a machine with an operating system that Deckhouse supports. Add the user and the key of its SSHCredentials.',
   );
   return { ...provideMachine(machine, task), kind: 'provide_static_host' };
 }
@@ -40,10 +40,10 @@ export function wipeHost(machine: Machine): Step {
     id: stepId('clear', machine),
     title: text('The host has no leftovers from a previous installation'),
     hosts: [machine.name],
-    expect: text('Neither /var/lib/etcd/member nor /var/lib/bashible. Data of etcd are in /var/lib/etcd-old.'),
+    expect: text('/var/lib/etcd/member and /var/lib/bashible no longer exist. The old etcd data is in /var/lib/etcd-old.'),
     look: 'ls /var/lib/etcd /var/lib/bashible',
     seconds: 900,
-    back: text('there is none: what was on the host is gone'),
+    back: text('not possible: the previous data on the host is gone'),
     confirm: machine.name,
     effects: [{ type: 'clear', host: machine.name }],
   };
@@ -56,7 +56,7 @@ export function registerInstance(machine: Machine): Step {
     id: stepId('instance', machine),
     title: text('The machine has a pending StaticInstance'),
     hosts: [machine.name],
-    expect: text('It is listed, and so are its SSHCredentials.'),
+    expect: text('The StaticInstance and its SSHCredentials are listed.'),
     look: 'kubectl get staticinstances,sshcredentials',
     seconds: 120,
     back: text('delete the StaticInstance'),
@@ -74,7 +74,7 @@ export function openMasterGroup(): Step {
     expect: text('The count equals the number of master StaticInstances.'),
     look: "kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances}'",
     seconds: 60,
-    back: text('lower the count again while the machines wait'),
+    back: text('lower the group count again while the StaticInstances are still `Pending`'),
     effects: [],
   };
 }
@@ -87,7 +87,7 @@ export function takeInInstance(machine: Machine): Step {
     title: text('The host is a master'),
     hosts: [machine.name],
     expect: text(
-      'The phase is `Running`, and its member is listed as `started`, with `false` at the end. A learner does not count toward quorum.',
+      'The phase is `Running`. The etcd member line for this host shows `started` and has `false` at the end. `true` means a learner, which does not count toward quorum.',
     ),
     look: 'kubectl get staticinstances && etcdctl member list',
     seconds: 2400,
@@ -107,10 +107,10 @@ export function dismissMaster(cluster: Pick<DeckhouseRunbookCluster, 'arbiter' |
     id: stepId('dismiss', machine),
     title: text('The host has left etcd'),
     hosts: [machine.name],
-    expect: text('The list has one line less. If the list is empty or the command fails, run it again.'),
+    expect: text('The member is no longer listed. If the list is empty or the command fails, run it again.'),
     look: 'etcdctl member list',
     seconds: 900,
-    back: text('give the node its three labels again: it joins again'),
+    back: text('restore the three labels that this step removed, and the node rejoins etcd'),
     effects: [
       { type: 'hand over', host: machine.name },
       { type: 'dismiss', host: machine.name },
@@ -128,7 +128,7 @@ export function releaseInstance(machine: Machine): Step {
     expect: text('The phase is `Pending`, and the node is not listed.'),
     look: 'kubectl get staticinstances && kubectl get nodes',
     seconds: 1500,
-    back: text('the host is empty; it can be added again as a new one'),
+    back: text('the host is empty after the wipe; you can add it again as a new one'),
     effects: [
       { type: 'forget node', host: machine.name },
       { type: 'clear', host: machine.name },
@@ -143,7 +143,7 @@ export function forgetInstance(machine: Machine): Step {
     id: stepId('forget', machine),
     title: text('Deckhouse will not replace the host'),
     hosts: [machine.name],
-    expect: text('Its StaticInstance is not listed, and the count of the group is one less.'),
+    expect: text('Its StaticInstance is not listed, and the count of the group is lower by one.'),
     look: "kubectl get staticinstances && kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances.count}'",
     seconds: 60,
     back: text('apply the StaticInstance again'),

@@ -17,8 +17,8 @@ export const COMMON: RunbookCatalogue = {
   'Rollback: %s': 'Откат: %s',
   '      This cannot be undone. Type %s to go on:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
   'It was not confirmed.': 'Нет подтверждения.',
-  '      it failed, and is tried again: %s': '      не удалось, пробуем ещё раз: %s',
-  '      waits: %s': '      ждём: %s',
+  '      it failed, retrying: %s': '      не удалось, пробуем ещё раз: %s',
+  '      waiting: %s': '      ждём: %s',
   'Timed out after %s seconds%s': 'Время ожидания (%s с) истекло%s',
   'Stopped at the requested step.': 'Выполнение остановлено на указанном шаге.',
   'Nothing in the cluster had to be changed.': 'В кластере ничего не пришлось менять.',
@@ -29,10 +29,9 @@ export const COMMON: RunbookCatalogue = {
   'When not to use it': 'Когда не запускать',
   Prerequisites: 'Предварительные требования',
   'Manual procedure': 'Выполнение вручную',
-  'On each host that a step names, become root, set the variables for that host, then run:':
-    'На каждом хосте, указанном в шагах, задайте от root переменные этого хоста и выполните:',
+  'On each host named in the steps, become root, set its variables from the table below, then run:': 'На каждом хосте, указанном в шагах, задайте от root его переменные из таблицы ниже и выполните:',
   on: 'где',
-  'Set these, too, in every shell:': 'В каждом сеансе (на каждом хосте) задайте также:',
+  'Also set these variables in every shell:': 'В каждом сеансе (на каждом хосте) задайте также:',
   Steps: 'Шаги',
   where: 'где',
   took: 'обычно занимает',
@@ -60,33 +59,26 @@ export const COMMON: RunbookCatalogue = {
   '{others} and {last}': '{others} и {last}',
   'a local directory with the new {names}': 'локальный каталог с новыми исполняемыми файлами ({names})',
   'the worker to remove': 'удаляемый worker-узел',
-  'other permanently lost masters, comma-separated; replace each one afterwards (none)':
-    'другие безвозвратно потерянные master-узлы через запятую; каждый затем нужно заменить (нет)',
-  'Only the lost members are unreachable. Name all of them: one in `--dead`, the others in `--lost`.':
-    'Не отвечают только потерянные участники. Назовите их все: один в `--dead`, остальные в `--lost`.',
+  'other permanently lost masters, comma-separated; replace each one afterwards (default: none)': 'другие безвозвратно потерянные master-узлы через запятую; каждый затем нужно заменить (по умолчанию таких нет)',
+  'Only the lost members are unreachable. List all of them: one in `--dead`, the others in `--lost`.': 'Не отвечают только потерянные участники. Назовите их все: один в `--dead`, остальные в `--lost`.',
   'The members of the other lost masters are removed from etcd':
     'Участники остальных потерянных master-узлов удалены из etcd',
   'The list has only the healthy masters and the one being replaced.':
     'В списке только исправные master-узлы и заменяемый.',
-  'none is needed: replace each of them afterwards, too, with `--dead` and its name':
-    'не нужен: затем замените и каждый из них, с `--dead` и его именем',
+  'not needed. Afterwards, replace each of these masters by running this script with `--dead` and its name': 'не нужен. Затем замените каждый из этих master-узлов: запустите этот скрипт с `--dead` и его именем',
   'the master that is lost': 'потерянный master-узел',
-  'the new machine address, if it differs': 'адрес новой машины, если он другой',
+  'the address of the new machine, if it differs from the old one': 'адрес новой машины, если он отличается от прежнего',
   'the master whose API server does not start': 'master-узел, на котором не запускается API-сервер',
-  'the snapshot, on this machine': 'снимок на вашем компьютере',
-  'the kind, as in kubectl: configmaps, deployments.apps; all: the whole --namespace':
-    'вид объектов, как его понимает kubectl: configmaps, deployments.apps; all: весь --namespace',
-  'its namespace, unless the kind has none': 'их пространство имён, если оно есть у этого вида',
-  'the name of one object (all of the kind)': 'имя одного объекта (пусто — все объекты этого вида)',
-  'a new number each time you restore the same snapshot again (1)':
-    'каждый раз новое число, если тот же снимок восстанавливается снова (1)',
-  'yes if the snapshot comes from a cluster on other machines (no)':
-    'yes, если снимок сделан в кластере на других машинах (no)',
+  'the snapshot file on this machine': 'файл снимка на вашем компьютере',
+  'the kind of object, as in kubectl (configmaps, deployments.apps), or all for everything in --namespace': 'вид объектов, как в kubectl (configmaps, deployments.apps), или all для всех объектов в --namespace',
+  'the namespace of the objects; omit it if the kind is cluster-scoped': 'пространство имён объектов; для объектов уровня кластера не указывается',
+  'the name of one object (default: all objects of the kind)': 'имя одного объекта (пусто — все объекты этого вида)',
+  'to restore the same snapshot again, pass a new number each time (default: 1)': 'чтобы восстановить тот же снимок ещё раз, каждый раз указывайте новое число (по умолчанию 1)',
+  'yes if the snapshot comes from a cluster on other machines (default: no)': 'yes, если снимок сделан в кластере на других машинах (по умолчанию no)',
   'the release date of the new image, such as 2026-03-01; masters installed after it are skipped':
     'дата выхода нового образа, например 2026-03-01; master-узлы, установленные позже, пропускаются',
-  'skip work done after this time (12 hours ago)': 'не трогать то, что сделано после этого времени (12 часов назад)',
-  'the master whose data is kept (the one with the newest data)':
-    'master-узел, данные которого сохраняются (тот, у которого они новее всего)',
+  'do not repeat work that was done after this time (default: 12 hours ago)': 'не повторять то, что сделано после этого времени (по умолчанию 12 часов назад)',
+  'the master whose data is kept (default: the one with the newest data)': 'master-узел, данные которого сохраняются (по умолчанию тот, у которого они новее всего)',
   'the name of the host that the step is about': 'имя хоста, о котором идёт речь в шаге',
   'the address of the host that the step is about': 'адрес хоста, о котором идёт речь в шаге',
   'the address that the lost master had': 'адрес, который был у потерянного master-узла',
@@ -101,73 +93,59 @@ export const COMMON: RunbookCatalogue = {
     'все master-узлы, включая новые, в виде `managed=(master-1 master-2 master-3)`',
   'the other masters': 'остальные master-узлы',
   'the master whose data is kept': 'master-узел, данные которого сохраняются',
-  'the new `ClusterConfiguration`: it is in the script': 'новая `ClusterConfiguration`: она есть в скрипте',
-  'the new audit policy: it is in the script': 'новая политика аудита: она есть в скрипте',
+  'the new `ClusterConfiguration`; copy it from the script': 'новая `ClusterConfiguration`; скопируйте её из скрипта',
+  'the new audit policy; copy it from the script': 'новая политика аудита; скопируйте её из скрипта',
   'a file for the dhctl state': 'файл для состояния dhctl',
   'a file for the objects': 'файл для объектов',
   'an empty folder': 'пустой каталог',
   'Rebuilds all masters from a new OS image, one at a time.': 'Переводит все master-узлы на новый образ ОС, по одному.',
-  'While a master is lost: `replace-master`. For a new kernel of the same system: `restart-masters`.':
-    'Пока один из master-узлов потерян: `replace-master`. Если обновилось только ядро той же системы: `restart-masters`.',
-  'The new image, tested on another machine. With three masters, both others must stay up while one is rebuilt: have everything ready before you begin.':
-    'Новый образ, уже проверенный на другой машине. Если master-узлов три, то, пока один пересоздаётся, оба других должны работать: подготовьте всё заранее.',
+  'If a master is lost, use `replace-master`. To boot a new kernel of the same OS, use `restart-masters`.': 'Если master-узел потерян, используйте `replace-master`. Чтобы загрузить новое ядро той же ОС, используйте `restart-masters`.',
+  'The new image, tested on another machine. With three masters, the other two must stay up while one is rebuilt, so have everything ready before you begin.': 'Новый образ, уже проверенный на другой машине. Если master-узлов три, то, пока один пересоздаётся, оба других должны работать: подготовьте всё заранее.',
   'Only access to the masters.': 'Только доступ к master-узлам.',
   'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).':
     'Теперь в кластере один master-узел. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.',
   'Recovers the cluster after etcd has lost quorum.': 'Восстанавливает кластер после потери кворума etcd.',
   'If the lost masters can be powered on again: the cluster then recovers automatically.':
     'Если потерянные master-узлы ещё можно включить: кластер восстановится автоматически.',
-  'One master with its data intact. Keep the unreachable masters powered off, even afterwards, until `replace-master` prompts for each one.':
-    'Один master-узел с сохранившимися данными. Недоступные master-узлы держите выключенными и после завершения скрипта, пока каждый из них не запросит `replace-master`.',
-  'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.':
-    'Для master-узлов: `scale-masters`. Для машины, которая уже не вернётся: сначала `kubectl delete node`, затем эта процедура.',
-  'When etcd does not answer: an API server cannot start without it.':
-    'Если не отвечает etcd: без него API-сервер не запустится.',
+  'One master with its data intact. Keep the unreachable masters powered off, even after this runbook ends, until `replace-master` prompts for each one.': 'Один master-узел с сохранившимися данными. Недоступные master-узлы держите выключенными и после завершения скрипта, пока каждый из них не запросит `replace-master`.',
+  'To remove masters: `scale-masters`. For a machine that is permanently down, run `kubectl delete node` before this runbook.': 'Чтобы удалить master-узлы, используйте `scale-masters`. Если машина уже не вернётся, перед этим ранбуком выполните `kubectl delete node`.',
+  'If etcd does not answer, fix etcd first: an API server cannot start without it.': 'Если etcd не отвечает, сначала восстановите его: без etcd API-сервер не запустится.',
   'Access to the master.': 'Доступ к master-узлу.',
   'Restores individual objects from a snapshot while the cluster is running.':
     'Восстанавливает отдельные объекты из снимка, не останавливая кластер.',
-  'For Pods of a Deployment or another controller: bring the controller back. For everything: `restore-cluster`.':
-    'Для подов Deployment и других контроллеров: верните сам контроллер. Для всего сразу: `restore-cluster`.',
-  'A snapshot of this cluster, and 500 MB of memory on a master for a minute.':
-    'Снимок этого кластера и 500 МБ памяти на master-узле на минуту.',
+  'For Pods of a Deployment or another controller, restore the controller instead. To restore everything, use `restore-cluster`.': 'Вместо подов Deployment или другого контроллера восстанавливайте сам контроллер. Чтобы восстановить всё, используйте `restore-cluster`.',
+  'A snapshot of this cluster, and 500 MB of free memory on a master for a minute.': 'Снимок этого кластера и 500 МБ свободной памяти на master-узле на минуту.',
   'Replaces a master that is lost permanently.': 'Заменяет отказавший master-узел.',
-  'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.':
-    'Для исправного master-узла: `restart-masters` перезагружает его, `rebuild-masters` пересоздаёт. Если потерян кворум: `recover-quorum`.',
+  'If the master is healthy, reboot it with `restart-masters` or recreate it with `rebuild-masters`. If quorum is lost, use `recover-quorum`.': 'Исправный master-узел перезагружает `restart-masters`, а пересоздаёт `rebuild-masters`. Если потерян кворум, используйте `recover-quorum`.',
   'A replacement machine. The old one must be powered off or have its disk wiped. A failed disk must be replaced.':
     'Машина на замену. Старая должна быть выключена, либо её диск очищен. Отказавший диск нужно заменить.',
   'Restores the whole cluster from a snapshot.': 'Восстанавливает весь кластер из снимка.',
-  'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.':
-    'Для отдельных объектов: `restore-objects`. Если потеряны master-узлы: `recover-quorum` сохранит и то, что новее снимка.',
+  'To restore single objects, use `restore-objects`. If masters are lost, prefer `recover-quorum`: it keeps data newer than the snapshot.': 'Для отдельных объектов используйте `restore-objects`. Если потеряны master-узлы, лучше подойдёт `recover-quorum`: он сохранит и данные новее снимка.',
   'The snapshot, and all masters powered on. Everything written after the snapshot is lost.{clients}':
     'Снимок; все master-узлы включены. Всё, что записано после снимка, будет потеряно.{clients}',
-  ' API servers may run on: etcd ends their watches, and they read everything again.':
-    ' API-серверы можно не останавливать: etcd закроет их watch-соединения, и они перечитают всё заново.',
-  ' Stop every API server of this etcd before, and start them afterwards: they would go on with what they remember.':
-    ' Сначала остановите все API-серверы этого etcd, а после запустите снова: иначе они продолжат работать со старыми данными из памяти.',
+  ' API servers may run on without a restart: etcd closes their watches, and they reload everything.': ' API-серверы можно не останавливать: etcd закроет их watch-соединения, и они перечитают всё заново.',
+  ' Stop every API server of this etcd before the restore, and start them again afterwards. Otherwise they keep serving stale cached data.': ' Сначала остановите все API-серверы этого etcd, а после запустите снова: иначе они продолжат работать со старыми данными из памяти.',
   'To restore the same snapshot again later, add `--round 2`. Otherwise the restore counts as already done.':
     'Чтобы позже восстановить тот же снимок ещё раз, добавьте `--round 2`. Иначе восстановление считается уже выполненным.',
   'Reboots the masters one at a time.': 'Перезагружает master-узлы по одному.',
-  'While a master is lost: `replace-master`.': 'Пока один из master-узлов потерян: `replace-master`.',
+  'If a master is lost, use `replace-master`.': 'Если master-узел потерян, используйте `replace-master`.',
   'Makes etcd accept writes again after it has run out of space.':
     'Восстанавливает запись в etcd, когда в базе закончилось место.',
-  'For a full disk: `./status.sh` shows what can be removed. If etcd fills up again within days, find the client that writes so much.':
-    'Если заполнен диск: `./status.sh` покажет, что можно удалить. Если база снова заполняется за несколько дней, найдите источник записей.',
+  'If the problem is a full disk, `./status.sh` shows what can be removed. If etcd fills up again within days, find the client that writes too much.': 'Если заполнен диск: `./status.sh` покажет, что можно удалить. Если база снова заполняется за несколько дней, найдите источник записей.',
   'Takes a snapshot, verifies it, and copies it to your machine with the cluster keys.':
     'Делает снимок сейчас, проверяет его и копирует на ваш компьютер вместе с ключами кластера.',
-  'For nightly backups: `EtcdBackup`.': 'Для ежедневного копирования: `EtcdBackup`.',
+  'For scheduled backups, use `EtcdBackup`.': 'Для копирования по расписанию используйте `EtcdBackup`.',
   'Private storage for the snapshot: it contains every Secret.':
     'Закрытое от посторонних место для снимка: в нём все секреты.',
-  'On your machine, this prints the commands to type:': 'Выполните на своей машине, чтобы получить готовые команды:',
-  'While a master is lost: `replace-master` comes first.':
-    'Пока один из master-узлов потерян: сначала `replace-master`.',
+  'Run this on your machine to print the commands to type:': 'Выполните на своей машине, чтобы получить готовые команды:',
+  'If a master is lost, `replace-master` comes first.': 'Если master-узел потерян, сначала выполните `replace-master`.',
   'Replaces healthy masters with new ones.': 'Заменяет исправные master-узлы новыми.',
   'Scales the cluster from {from} masters to {to}.': 'Меняет число master-узлов с {from} на {to}.',
   'nothing was changed by this step': 'этот шаг ничего не изменил',
   'etcd has no quorum': 'У etcd нет кворума',
-  'nothing was done yet': 'не нужен, пока ничего не изменено',
+  'nothing has been done yet': 'не нужен, пока ничего не изменено',
   'find out why it does not start: `crictl logs`': 'выясните, почему он не запускается: `crictl logs`',
-  'A line for each master, and one for the arbiter once it has joined, each `started` and `false` at the end; every endpoint is healthy.':
-    'По строке на каждый master-узел и одна для арбитра, если он уже присоединился; в каждой `started` и `false` в конце; каждый адрес отвечает `healthy`.',
+  'One line per master, plus one for the arbiter once it has joined. Each line shows `started` and has `false` at the end. Every endpoint is healthy.': 'По строке на каждый master-узел и одна для арбитра, если он уже присоединился; в каждой `started` и `false` в конце; каждый адрес отвечает `healthy`.',
   'The API server on the master responds': 'API-сервер master-узла отвечает',
   'The etcd binaries are on the hosts': 'Утилиты etcd есть на хостах',
   'The running etcd version. If the etcd image has no `etcdutl`, copy it from the etcd release to /opt/bin.':
@@ -178,79 +156,69 @@ export const COMMON: RunbookCatalogue = {
   'No certificate has expired': 'Ни один сертификат не истёк',
   'unpack the archive in /var/lib/kvorum': 'распакуйте архив из /var/lib/kvorum',
   'Every etcd member is known and answers': 'Все участники etcd известны и отвечают',
-  'As many lines as there are masters, each `started` and `false` at the end; every endpoint is healthy.':
-    'Столько строк, сколько master-узлов, в каждой `started` и `false` в конце; каждый адрес отвечает `healthy`.',
-  'It is the only etcd member, and answers': 'Он единственный участник etcd и отвечает',
-  'One line, with `started` and `false` at the end.': 'Одна строка: `started` и `false` в конце.',
+  'The list has as many lines as there are masters. Each line shows `started` and has `false` at the end. Every endpoint is healthy.': 'Столько строк, сколько master-узлов, в каждой `started` и `false` в конце; каждый адрес отвечает `healthy`.',
+  'The surviving master is the only etcd member and responds': 'Уцелевший master-узел — единственный участник etcd, и он отвечает',
+  'One line that shows `started` and has `false` at the end.': 'Одна строка: `started` и `false` в конце.',
   'Every other etcd member answers': 'Все остальные участники etcd отвечают',
   'Only the member being replaced is unreachable. If another one is unreachable too, stop here.':
     'Недоступен только заменяемый участник. Если недоступен ещё один, остановитесь.',
-  'Each member in the list is `started` and `false`, and answers. A lost master is not in it.':
-    'Каждый участник в списке `started` и `false`, и все отвечают. Потерянного master-узла в нём нет.',
+  'Each line shows `started` and ends with `false`, and every listed member responds. The lost master is not listed.': 'Каждый участник в списке `started` и `false`, и все отвечают. Потерянного master-узла в нём нет.',
   'The existing etcd members respond': 'Существующие участники etcd отвечают',
   'fix the unreachable member first': 'сначала восстановите недоступного участника',
   'kubectl talks to this cluster': 'kubectl обращается к этому кластеру',
-  'The same text on your machine and on a master.': 'Один и тот же текст на вашем компьютере и на master-узле.',
+  'The output is the same on your machine and on a master.': 'Вывод на вашем компьютере и на master-узле совпадает.',
   'switch to the right kubectl context and start again': 'выберите нужный контекст kubectl и начните снова',
   'The master works: etcd, API server, controllers, node': 'Master-узел работает: etcd, API-сервер, контроллеры, узел',
-  'The member works, and all others do': 'Участник работает, и все остальные тоже',
+  'This etcd member and all others are healthy': 'Этот и все остальные участники etcd исправны',
   'Every endpoint is healthy.': 'Каждый адрес отвечает `healthy`.',
-  'look at this master before you touch another one: `journalctl -u kubelet`, `crictl ps -a`':
-    'разберитесь с этим master-узлом, прежде чем трогать другой: `journalctl -u kubelet`, `crictl ps -a`',
+  'investigate this master before you touch another one: `journalctl -u kubelet`, `crictl ps -a`': 'разберитесь с этим master-узлом, прежде чем трогать другой: `journalctl -u kubelet`, `crictl ps -a`',
   'The host is a master': 'Хост стал master-узлом',
   'remove the file': 'удалите файл',
   'The host is a worker': 'Хост — worker-узел',
   'Every member can be upgraded to etcd {next}': 'Каждый участник может перейти на etcd {next}',
-  'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host':
-    'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост',
+  'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host': 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост',
   'The node is uncordoned': 'Узел снова принимает поды (uncordon)',
-  'No `SchedulingDisabled` is left.': 'Пометки `SchedulingDisabled` нет.',
+  'The node no longer shows `SchedulingDisabled`.': 'Пометки `SchedulingDisabled` нет.',
   'kubectl cordon': 'kubectl cordon',
-  'the cluster works without it, with fewer spare members': 'кластер работает и без этой машины, но с меньшим запасом',
+  'the cluster works without this machine, but has fewer spare members': 'кластер работает и без этой машины, но с меньшим запасом',
   'nothing to roll back': 'откат не требуется',
   'The API server of every master answers': 'API-серверы всех master-узлов отвечают',
   '`ok` from each of them.': 'Каждый отвечает `ok`.',
   'The master works: API server, controllers, node': 'Master-узел работает: API-сервер, контроллеры, узел',
-  'The master returns `ok`, which means that it reaches etcd, and its node is Ready.':
-    'Master-узел отвечает `ok` (значит, etcd ему доступен) и находится в состоянии Ready.',
-  'let it join again': 'присоедините его снова',
+  'The master returns `ok`, so it can reach etcd. Its node is Ready.': 'Master-узел отвечает `ok` (значит, etcd ему доступен) и находится в состоянии Ready.',
+  'join the host to the cluster again': 'снова присоедините хост к кластеру',
   'The lost member has sent no traffic for 15 s': 'От потерянного участника нет трафика 15 с',
-  'No output: every connection to it has been idle for 15 s and has little unsent data. Removing the member earlier may block all writes.':
-    'Пустой вывод: все соединения с ним неактивны 15 с, и неотправленных данных в них мало. Если удалить участника раньше, запись может остановиться.',
+  'No output. This means that every connection to the lost member has little unsent data, and that it has been idle for 15 s. Removing the member earlier may block all writes.': 'Пустой вывод: все соединения с ним неактивны 15 с, и неотправленных данных в них мало. Если удалить участника раньше, запись может остановиться.',
   'The lost member is removed from etcd': 'Потерянный участник удалён из etcd',
-  'The list has one line less. A removal that timed out may have happened: look at the list, not at the message.':
-    'В списке на одну строку меньше. Удаление, завершившееся по таймауту, могло состояться: смотрите на список, а не на сообщение.',
-  'none is needed: the others go on without it, and a new machine takes its place':
-    'не нужен: остальные работают без него, а его место займёт новая машина',
-  'Its member is removed from etcd': 'Его участник удалён из etcd',
-  'The list has one line less.': 'В списке на одну строку меньше.',
+  'The member is no longer listed. A removal that timed out may still have succeeded, so trust the list rather than the error message.': 'Участника больше нет в списке. Удаление, завершившееся по таймауту, могло состояться: смотрите на список, а не на сообщение об ошибке.',
+  'not needed: the other members keep working, and a new machine replaces the lost one': 'не нужен: остальные участники продолжают работать, а потерянную машину заменит новая',
+  'The host is removed from etcd': 'Хост удалён из etcd',
+  'The member is no longer listed.': 'Участника больше нет в списке.',
   'The Node object is deleted': 'Объект Node удалён',
   'The node is not listed.': 'Узла нет в списке.',
-  'the node comes back when its host joins': 'узел появится снова, когда его хост присоединится',
+  'the node is registered again when its host rejoins': 'узел появится снова, когда его хост присоединится',
   'The machine is up and reachable': 'Машина подготовлена и доступна',
   'The host has no leftovers from a previous installation': 'На хосте нет остатков прежней установки',
-  'let it join again as a worker': 'присоедините его снова как worker-узел',
+  'join the host to the cluster again as a worker': 'снова присоедините хост к кластеру как worker-узел',
   'The node is drained': 'Поды вытеснены с узла (drain)',
   'Only DaemonSet Pods and static Pods are left.': 'Остались только поды DaemonSet и статические поды.',
   'kubectl uncordon': 'kubectl uncordon',
   'The Node object of the worker is deleted': 'Объект Node worker-узла удалён',
-  'the last step removes everything again': 'последний шаг всё уберёт',
-  'A temporary API server serves the snapshot on localhost of a master':
-    'Временный API-сервер отдаёт снимок на localhost master-узла',
+  'the last step of this runbook cleans everything up': 'последний шаг всё уберёт',
+  'A temporary API server serves the snapshot on the loopback address of a master': 'Временный API-сервер отдаёт снимок на localhost master-узла',
   '`ok`.': '`ok`.',
-  'The objects are in a file on your machine': 'Объекты лежат в файле на вашем компьютере',
-  'Read the file. It has no status, and nothing that belongs to the old objects. It may hold Secrets.':
-    'Прочитайте файл. В нём нет status и всего, что принадлежало старым объектам. В нём могут быть секреты.',
-  'The cluster has the objects': 'Объекты есть в кластере',
+  'The objects are saved in a file on your machine': 'Объекты сохранены в файл на вашем компьютере',
+  'Review the file. The status and any metadata that belongs to the old objects have been removed. The file may contain Secrets.': 'Просмотрите файл. Из него удалены status и метаданные старых объектов. В нём могут быть секреты.',
+  'The objects exist in the cluster': 'Объекты есть в кластере',
   'Each of them is listed.': 'Каждый из них в списке.',
   'run kubectl delete on the objects listed in `$found.created`; if that file does not exist, nothing was created':
     'выполните kubectl delete для объектов из `$found.created`; если файла нет, ничего не создано',
-  'Nothing of the snapshot is left on the master': 'На master-узле ничего не осталось от снимка',
+  'The temporary copy of the snapshot is removed from the master': 'Временная копия снимка удалена с master-узла',
   'The directory is gone.': 'Каталога нет.',
-  'Their API servers are stopped': 'API-серверы этих master-узлов остановлены',
+  'The API servers on these masters are stopped': 'API-серверы этих master-узлов остановлены',
   'No process is left. An API server takes half a minute to close its watches: wait until it has exited.':
     'Процессов не осталось. API-сервер закрывает watch-соединения около 30 секунд: дождитесь его завершения.',
-  'The API servers run': 'API-серверы работают',
+  'The API servers are running': 'API-серверы работают',
   'etcd is stopped': 'etcd остановлен',
   'No etcd process is left.': 'Процессов etcd не осталось.',
   'systemctl start {unit}': 'systemctl start {unit}',
@@ -259,7 +227,7 @@ export const COMMON: RunbookCatalogue = {
   'the old data is kept next to the new data': 'старые данные лежат рядом с новыми',
   'The host has rebooted': 'Хост перезагружен',
   'The boot time is today.': 'Время загрузки — сегодняшнее.',
-  'when it does not come back: `replace-master`': 'если он не вернулся: `replace-master`',
+  'reboots cannot be undone. Check the host, and if it does not come back, run `replace-master`': 'перезагрузку не отменить. Проверьте хост и, если он не вернулся, выполните `replace-master`',
   'The new {first} is installed': 'Новый {first} установлен',
   'Version {shown}.': 'Версия {shown}.',
   'install the old version again': 'установите снова старую версию',
@@ -290,37 +258,30 @@ export const COMMON: RunbookCatalogue = {
   'The restored data is in place': 'Восстановленные данные на своём месте',
   'The old data is in {dataDir}/replaced-*. Remove it when you no longer need it.':
     'Старые данные лежат в {dataDir}/replaced-*. Удалите их, когда они больше не нужны.',
-  'on every host: stop etcd, and exchange `member` for the one in {dataDir}/replaced-*':
-    'на каждом хосте: остановите etcd и верните `member` из {dataDir}/replaced-*',
+  'on every host, stop etcd and replace the `member` directory with the one in {dataDir}/replaced-*': 'на каждом хосте: остановите etcd и верните `member` из {dataDir}/replaced-*',
   'The restore is complete': 'Восстановление из снимка завершено',
-  'The file is there.': 'Файл есть.',
+  'The file is present.': 'Файл есть.',
   'The etcd history is compacted': 'История ревизий etcd сжата (compaction)',
-  '`compacted revision` and a number.': '`compacted revision` и число.',
-  'none: compacted revisions cannot be restored and are not needed':
-    'невозможен: старые ревизии не восстановить, но они и не нужны',
+  'The output is `compacted revision`, followed by a number.': '`compacted revision` и число.',
+  'not possible: compacted revisions cannot be restored, but they are not needed': 'невозможен: старые ревизии не восстановить, но они и не нужны',
   'The etcd database on the host is defragmented': 'База etcd на хосте дефрагментирована',
   '`DB SIZE` is smaller than before.': '`DB SIZE` меньше, чем было.',
   'etcd accepts writes': 'etcd принимает записи',
-  'The alarm list is empty, and a write succeeds. The API server reports healthy even when etcd is out of space.':
-    'Список alarm пуст, и запись проходит. API-сервер сообщает о готовности, даже когда в etcd нет места.',
-  'Neither the role `control-plane` nor `master`. The last column is the ID in /etc/machine-id of the host.':
-    'Нет ни роли `control-plane`, ни `master`. Последний столбец совпадает с /etc/machine-id на хосте.',
+  'The alarm list is empty, and a write succeeds. Do not rely on the API server: it reports healthy even when etcd is out of space.': 'Список alarm пуст, и запись проходит. Не полагайтесь на API-сервер: он сообщает о готовности, даже когда в etcd нет места.',
+  'The node has neither the role `control-plane` nor `master`. The last column matches /etc/machine-id of the host.': 'Нет ни роли `control-plane`, ни `master`. Последний столбец совпадает с /etc/machine-id на хосте.',
   'Machines for {names}.': 'Машины для {names}.',
   'A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.':
     'Каталог с сегодняшней датой в `~/.kvorum/backups`. В нём все секреты кластера.',
-  '{folder} One that is younger than an hour is good enough.': '{folder} Снимка за последний час достаточно.',
-  '{folder} One that is younger than {hours} hours is good enough.':
-    '{folder} Снимка за последние {hours} ч достаточно.',
+  '{folder} A snapshot less than an hour old is recent enough.': '{folder} Снимка за последний час достаточно.',
+  '{folder} A snapshot from the last {hours} hours is recent enough.': '{folder} Снимка за последние {hours} ч достаточно.',
   'the master': 'master-узел',
   'Every etcd endpoint is healthy, and {master} returns `ok`. Ready alone proves nothing: a node stays Ready for 40 seconds after it fails.':
     'Каждый адрес etcd отвечает `healthy`, и сам {master} отвечает `ok`. То, что узел Ready, ещё ничего не значит: узел остаётся Ready ещё 40 секунд после отказа.',
   'etcd 3.5.{patch} or later on each host. With older versions, removed members reappear. Upgrade them to the latest 3.5 patch release first, one at a time.':
     'На каждом хосте etcd 3.5.{patch} или новее: с более старыми версиями удалённые участники появляются снова. Сначала обновите их по одному до последнего патч-релиза 3.5.',
-  'The version that runs, on each host.': 'Работающая версия на каждом хосте.',
-  'the path of the `apply.sh` that installs the hosts: `BOOT.md` names it':
-    'путь к `apply.sh`, который настраивает хосты; он указан в `BOOT.md`',
-  '{task} If ssh refuses its new host key: `ssh-keygen -R` with its address.':
-    '{task} Если ssh не принимает новый ключ хоста: `ssh-keygen -R` с его адресом.',
+  'The running version is printed on each host.': 'На каждом хосте выводится работающая версия.',
+  'the path of the `apply.sh` that installs the hosts (see `BOOT.md`)': 'путь к `apply.sh`, который настраивает хосты; он указан в `BOOT.md`',
+  '{task} If ssh rejects the host key of the new machine, run `ssh-keygen -R` with its address.': '{task} Если ssh не принимает ключ новой машины, выполните `ssh-keygen -R` с её адресом.',
   'Install {names} {version} from packages or by your usual method. {hint}':
     'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
   'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}':
@@ -329,27 +290,24 @@ export const COMMON: RunbookCatalogue = {
     'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests',
   'the certificates on the reachable masters are valid again. If a master is permanently lost, run `replace-master`, then this runbook again':
     'на доступных master-узлах сертификаты уже новые. Если какой-то master-узел потерян безвозвратно, замените его (`replace-master`) и запустите этот скрипт ещё раз',
-  'Workers that stay NotReady were off for months, too: `renew-kubelets` renews the certificates of their kubelets.':
-    'Если worker-узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит `renew-kubelets`.',
+  'If workers stay NotReady, their kubelet certificates have also expired after months offline: run `renew-kubelets`.': 'Если worker-узлы остались NotReady, за месяцы простоя истекли и сертификаты их kubelet: выполните `renew-kubelets`.',
   'You have a valid kubeconfig': 'У вас есть действующий kubeconfig',
   'The kubelet has a certificate that is valid': 'У kubelet действующий сертификат',
-  'the old certificate is next to it in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
+  'the new certificate has the old one next to it, in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
   'Renews expired kubelet certificates on hosts that were off for months.':
     'Выдаёт новый сертификат kubelet, если старый истёк, пока хост месяцами был выключен.',
-  'While no API server answers: `renew-certificates` first.':
-    'Если не отвечает ни один API-сервер, начните с `renew-certificates`.',
+  'If no API server answers, run `renew-certificates` first.': 'Если не отвечает ни один API-сервер, начните с `renew-certificates`.',
   'Access to the hosts, and a master that works.': 'Доступ к хостам и хотя бы один работающий master-узел.',
-  'the host (all that are not Ready because of their certificate)':
-    'хост (по умолчанию все, кто не Ready из-за сертификата)',
+  'the host (default: all hosts that are NotReady because of an expired certificate)': 'хост (по умолчанию все, кто не Ready из-за сертификата)',
   'An expiry date in the future.': 'Дата окончания ещё не наступила.',
   'The node is Ready': 'Узел в состоянии Ready',
   '`Ready`, within half a minute.': '`Ready` не позже чем через полминуты.',
-  '`journalctl -u kubelet` on the host says what is missing': 'причину покажет `journalctl -u kubelet` на этом хосте',
+  'run `journalctl -u kubelet` on the host to see what is missing': 'причину покажет `journalctl -u kubelet` на этом хосте',
   'On your machine, set the variables for the host that the step copies files to or from, then run:':
     'На своём компьютере задайте переменные хоста, с которым шаг обменивается файлами, и выполните:',
   'the directory `hosts/$node` next to the directory of this document':
     'каталог `hosts/$node` рядом с каталогом этого документа',
-  'the addresses of all masters, with spaces between them': 'адреса всех master-узлов через пробел',
+  'the addresses of all masters, separated by spaces': 'адреса всех master-узлов через пробел',
   'Runbooks of {cluster}': 'Ранбуки кластера {cluster}',
   'If something is wrong, run this from this directory:': 'При сбое начните с этой команды в текущем каталоге:',
   'It changes nothing. Each line that starts with `!` is a problem and ends with what to do. Fix the first one, then run it again.':
@@ -361,10 +319,8 @@ export const COMMON: RunbookCatalogue = {
     '`./status.sh` назовёт master-узел и скажет, вернётся ли он сам. Другие master-узлы пока не перезапускайте',
   'Stop the source of the excess writes, then run `./free-space.sh`':
     'Остановите источник лишних записей, затем `./free-space.sh`',
-  '`./status.sh` names the slow master. No runbook helps: find what else uses its disk, or give etcd a faster one':
-    '`./status.sh` назовёт медленный master-узел. Скрипта для этого нет: выясните, что ещё нагружает его диск, или выделите etcd более быстрый',
-  'The alert has the command that shows why. Until the CronJob works again, run `./back-up.sh` for a backup, or `./free-space.sh` for a defragmentation':
-    'В алерте есть команда, которая покажет причину. Пока CronJob не работает, делайте резервные копии через `./back-up.sh`, а дефрагментацию — через `./free-space.sh`',
+  '`./status.sh` names the slow master. There is no runbook for this: find what else uses its disk, or give etcd a faster disk': '`./status.sh` назовёт медленный master-узел. Скрипта для этого нет: выясните, что ещё нагружает его диск, или выделите etcd более быстрый',
+  'The alert includes the command that shows the cause. Until the CronJob works again, run `./back-up.sh` for a backup, or `./free-space.sh` for defragmentation': 'В алерте есть команда, которая покажет причину. Пока CronJob не работает, делайте резервные копии через `./back-up.sh`, а дефрагментацию — через `./free-space.sh`',
   'By symptom': 'По симптомам',
   symptom: 'симптом',
   'check first': 'что проверить',
@@ -416,7 +372,7 @@ export const COMMON: RunbookCatalogue = {
   'somebody has deleted something': 'кто-то удалил нужные объекты',
   'Is it in a snapshot?': 'Они есть в снимке?',
   'the whole cluster has to go back to a snapshot': 'весь кластер нужно вернуть к снимку',
-  'Can you accept losing everything written since?': 'Всё, что записано после снимка, можно потерять?',
+  'Can you accept losing everything written since the snapshot?': 'Всё, что записано после снимка, можно потерять?',
   'cannot list the nodes: kubectl fails on every master. See why: %s':
     'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s',
   '%s is low on disk space and is evicting Pods. Check with %s':
@@ -455,11 +411,10 @@ export const COMMON: RunbookCatalogue = {
   'a certificate expires in %s days. %s': 'до конца срока сертификата осталось дней: %s. %s',
   'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s':
     'kubelet запускает также манифест %s. Если это лишняя копия, уберите её: %s',
-  'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s':
-    'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s',
+  'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s': 'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s',
   'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s':
     'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s',
-  'Free its space': 'Освободите в нём место',
+  'Compact and defragment etcd': 'Выполните compaction и дефрагментацию etcd',
   'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s':
     'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s',
   'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s':
@@ -498,8 +453,7 @@ export const COMMON: RunbookCatalogue = {
     'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s',
   'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:':
     'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем',
-  'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:':
-    'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:',
+  'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:': 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:',
   'etcd does not run%s. Is its data or disk damaged?': 'etcd не запущен%s. Повреждены данные или диск?',
   'Check again when the others are healthy: %s': 'Проверьте ещё раз, когда заработают остальные: %s',
   'Follow the documentation of your release': 'Действуйте по документации вашей версии',
@@ -513,8 +467,7 @@ export const COMMON: RunbookCatalogue = {
   '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s':
     '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s',
   'somebody has deleted a namespace': 'кто-то удалил пространство имён',
-  'Its database may still be readable, without the last writes. Save it: %s. Then %s':
-    'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
+  'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s': 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
   'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':
     'Все потеряны безвозвратно? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые master-узлы и запустите %s',
   'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s':
@@ -547,14 +500,10 @@ export const COMMON: RunbookCatalogue = {
   'The backup has the keys of the cluster': 'В резервной копии есть ключи кластера',
   'The certificates and keys of the three CAs, `sa.key`, and the encryption config if the API server uses one.':
     'Сертификаты и ключи трёх CA, `sa.key` и конфигурация шифрования, если API-сервер её использует.',
-  'copy the missing files to the master from another one, and make the backup again':
-    'скопируйте недостающие файлы на этот master-узел с другого и сделайте резервную копию заново',
+  'copy the missing files to the master from another one, then take the backup again': 'скопируйте недостающие файлы на этот master-узел с другого и сделайте резервную копию заново',
   'the last backup on this machine lacks keys: %s. Make a new one: %s':
     'в последней резервной копии на этой машине не хватает ключей: %s. Сделайте новую: %s',
-  'Written for {product} {known}, the newest release that this version of kvorum knows. Read the release notes of {version} first.':
-    'Написано для {product} {known} — новейшего релиза, известного этой версии kvorum. Сначала прочитайте примечания к релизу {version}.',
-  '`kubernetes.tar` next to the snapshot, or `/dev/null` if there is none with the keys':
-    '`kubernetes.tar` рядом со снимком или `/dev/null`, если архива с ключами нет',
-  'The list of nodes. The new kubeconfig is /etc/kubernetes/admin.conf from any master, with a server address that your machine can reach. It grants full access.':
-    'Список узлов. Новый kubeconfig — это /etc/kubernetes/admin.conf любого master-узла с адресом сервера, доступным с вашей машины. Он даёт все права.',
+  'Written for {product} {known}, the newest release known to this version of kvorum. Read the release notes of {version} first.': 'Написано для {product} {known} — новейшего релиза, известного этой версии kvorum. Сначала прочитайте примечания к релизу {version}.',
+  'the `kubernetes.tar` with the keys, next to the snapshot, or `/dev/null` if there is none': '`kubernetes.tar` рядом со снимком или `/dev/null`, если архива с ключами нет',
+  'kubectl prints the list of nodes. To get a new kubeconfig, copy /etc/kubernetes/admin.conf from any master and set a server address that your machine can reach. It grants full access.': 'Список узлов. Новый kubeconfig — это /etc/kubernetes/admin.conf любого master-узла с адресом сервера, доступным с вашей машины. Он даёт все права.',
 };

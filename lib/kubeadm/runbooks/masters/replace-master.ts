@@ -31,7 +31,7 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.',
+      'If the master is healthy, reboot it with `restart-masters` or recreate it with `rebuild-masters`. If quorum is lost, use `recover-quorum`.',
     ),
     needs: text(
       'A replacement machine. The old one must be powered off or have its disk wiped. A failed disk must be replaced.',

@@ -39,7 +39,7 @@ export function scaleMasters(
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
-    notFor: text('While a master is lost: `replace-master` comes first.'),
+    notFor: text('If a master is lost, `replace-master` comes first.'),
     needs: requireNoAlerts(
       coming.length === 0
         ? ONLY_ACCESS
@@ -95,7 +95,7 @@ function takeOutWorker(machine: Machine): readonly Step[] {
       expect: text('No kubelet.conf is left.'),
       look: 'ls /etc/kubernetes',
       seconds: 120,
-      back: text('let it join again as a worker'),
+      back: text('join the host to the cluster again as a worker'),
       effects: [],
     },
   ];

@@ -33,7 +33,7 @@ pending() {
   fi
 }
 
-# The host has looked for an update
+# The host has checked for an update
 is_fetch_update() {
   on "$1" << 'HOST'
 answer test "$(stat -c %Y /var/lib/kvorum/update-fetched 2> /dev/null || echo 0)" -ge "$since"

@@ -22,7 +22,7 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'update-masters',
     purpose: text('Updates the operating system of the masters, one at a time.'),
-    notFor: text('While a master is lost: `replace-master`.'),
+    notFor: text('If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(ONLY_ACCESS),
     options: [SINCE],
     steps: [
@@ -62,9 +62,9 @@ function fetchUpdate({ name }: RunbookHost): Step {
   return {
     ...BASH.step('fetch_update', { pending }),
     id: `fetch-${name}`,
-    title: text('The host has looked for an update'),
+    title: text('The host has checked for an update'),
     hosts: [name],
-    expect: text('A new release waits for the next boot. If there is none, go on with the next master.'),
+    expect: text('A new release is downloaded and waits for the next boot. If there is no update, continue with the next master.'),
     look: STATUS,
     seconds: 900,
     back: text('the host runs its old release until it reboots'),
@@ -84,9 +84,9 @@ function newRelease({ name }: RunbookHost): Step {
   return {
     ...BASH.step('new_release'),
     id: `release-${name}`,
-    title: text('The host has not gone back to its old release'),
+    title: text('The host has not rolled back to its old release'),
     hosts: [name],
-    expect: text('The release that was waiting.'),
+    expect: text('The host runs the release that was staged.'),
     look: 'grep ^VERSION= /etc/os-release',
     seconds: 600,
     back: text('find out why the release does not boot before you update another master: `journalctl -b -1`'),

@@ -5,7 +5,7 @@ opening() {
 # The installer has the address of the program in it.
 check_new_address() {
   if [ -n "$new_address" ] && ! grep -qx " *advertiseAddress: $new_address" "$(dirname "$0")/../hosts/$dead/kubeadm.yaml"; then
-    refuse "the program has another address for $dead. Change it to $new_address, and run the synth again"
+    refuse "the program has another address for $dead. Change it to $new_address, and run the program again"
   fi
 }
 
@@ -13,7 +13,7 @@ do_install_and_join() {
   "$installer" --runbook-step join "$1"
 }
 
-# The balancers of all hosts know the masters
+# The load balancers on all hosts list the current masters
 is_update_balancers() {
   differences=$("$installer" --check --runbook-step balancers 2> "$work/skipped") || { cat "$work/skipped" >&2 && return 1; }
   skipped=$(sed -n 's/^warning: //p' "$work/skipped" | head -n 1)

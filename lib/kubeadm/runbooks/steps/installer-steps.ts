@@ -37,7 +37,7 @@ export function updateBalancers({ installer }: KubeadmRunbookCluster, id = 'bala
     {
       ...BASH.step('update_balancers'),
       id,
-      title: text('The balancers of all hosts know the masters'),
+      title: text('The load balancers on all hosts list the current masters'),
       hosts: ['workstation'],
       expect: text('No differences are listed.'),
       look: '"$installer" --check --runbook-step balancers',

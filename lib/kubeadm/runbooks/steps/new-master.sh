@@ -3,7 +3,7 @@ is_clear_host() {
   left=$(on "$1" << 'HOST'
 if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
 for file in @marks@; do
-  if [ -e "$file" ]; then echo "it was a master" && return; fi
+  if [ -e "$file" ]; then echo "the host was previously a master" && return; fi
 done
 HOST
   )

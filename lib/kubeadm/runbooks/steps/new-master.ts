@@ -37,7 +37,7 @@ export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine:
   const task =
     joins === 'boot'
       ? text('Boot a machine with the Ignition config of this host. It joins automatically.')
-      : text('Install a machine as you have installed the other masters, up to `kubeadm join`.');
+      : text('Set up a machine the same way as the other masters, but stop before `kubeadm join`.');
   return provideMachine(machine, addHostKeyHint(task));
 }
 
@@ -53,19 +53,19 @@ export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Ma
     id: stepId('clear', machine),
     title: text('The host has no leftovers from a previous installation'),
     hosts: [machine.name],
-    expect: text('No /var/lib/etcd/member. The old data are in /var/lib/etcd-old, until you remove them.'),
+    expect: text('/var/lib/etcd/member no longer exists. The old data stays in /var/lib/etcd-old until you remove it.'),
     look: 'ls /var/lib/etcd /var/lib/etcd-old',
     seconds: 180,
     takes: '3 s',
-    back: text('its old data are in /var/lib/etcd-old'),
+    back: text('the old data is in /var/lib/etcd-old'),
     effects: [{ type: 'clear', host: machine.name }],
   };
   if (hasEtcd) return step;
   return {
     ...step,
-    expect: text('No manifest of the API server is left.'),
+    expect: text('The manifest of the API server is gone.'),
     look: 'ls /etc/kubernetes/manifests',
-    back: text('let it join again'),
+    back: text('join the host to the cluster again'),
   };
 }
 
@@ -110,11 +110,11 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
     id: stepId('join', machine),
     title: text('The host is a master'),
     hosts: [machine.name],
-    expect: text('The host is in the list, `started` and `false` at the end.'),
+    expect: text('The host is in the list. Its line shows `started` and has `false` at the end.'),
     look: 'etcdctl member list',
     seconds: 900,
     takes: '25 s',
-    back: text('a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'),
+    back: text('rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'),
     effects: [{ type: 'join', host: machine.name }],
   };
   if (cluster.hasEtcd) return step;
@@ -123,7 +123,7 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
     question: BASH.lines('is_master_without_member'),
     expect: text('The node has the role `control-plane`.'),
     look: 'kubectl get --raw /readyz && kubectl get nodes -l node-role.kubernetes.io/control-plane',
-    back: text('a retry continues from the failed attempt; to give up, run `kubeadm reset` on the host'),
+    back: text('rerun the script to continue the failed attempt. To abandon it, run `kubeadm reset` on the host'),
   };
 }
 
