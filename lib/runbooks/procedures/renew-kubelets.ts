@@ -7,7 +7,7 @@ import source from './renew-kubelets.sh';
 
 const BASH = new BashFile(source);
 const VALID = text('The kubelet has a certificate that is valid');
-const OLD_ONE = text('the new certificate has the old one next to it, in /var/lib/kubelet/pki');
+const OLD_ONE = text('to revert the certificate, use the old one next to it in /var/lib/kubelet/pki');
 
 /**
  * Issues new certificates to kubelets that were off when their renewal was due. A kubelet cannot request one with an

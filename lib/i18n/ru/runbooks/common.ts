@@ -293,7 +293,7 @@ export const COMMON: RunbookCatalogue = {
   'If workers stay NotReady, their kubelet certificates have also expired after months offline: run `renew-kubelets`.': 'Если worker-узлы остались NotReady, за месяцы простоя истекли и сертификаты их kubelet: выполните `renew-kubelets`.',
   'You have a valid kubeconfig': 'У вас есть действующий kubeconfig',
   'The kubelet has a certificate that is valid': 'У kubelet действующий сертификат',
-  'the new certificate has the old one next to it, in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
+  'to revert the certificate, use the old one next to it in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
   'Renews expired kubelet certificates on hosts that were off for months.':
     'Выдаёт новый сертификат kubelet, если старый истёк, пока хост месяцами был выключен.',
   'If no API server answers, run `renew-certificates` first.': 'Если не отвечает ни один API-сервер, начните с `renew-certificates`.',
