@@ -206,7 +206,7 @@ export class ClusterApp extends App {
 
   private synthesize(earlier: readonly Finding[] = []): Synthesis {
     if (this.#isSynthesizing) {
-      const message = 'synth, render or synthYaml is called while the app is synthesized';
+      const message = 'synth, render or synthYaml was called while a synth of the app is already running';
       raise(new KvorumError(APP.nestedSynth, this, { message }));
     }
     this.#isSynthesizing = true;

@@ -85,7 +85,7 @@ export function plainRequest(request: AuditRequest): PlainRequest {
   }
   if ((given.verb ?? '') === '') problems.push({ message: 'the request lacks a verb', property: 'verb' });
   if ((given.resource === undefined) === (given.path === undefined)) {
-    problems.push({ message: 'the request must have either a resource or a path', allowed: 'resource, or path' });
+    problems.push({ message: 'the request has both a resource and a path, or neither', allowed: 'resource, or path' });
   }
   for (const property of OF_RESOURCES) {
     if (given.path === undefined || given[property] === undefined) continue;
@@ -96,7 +96,7 @@ export function plainRequest(request: AuditRequest): PlainRequest {
   }
   const [resource = '', own = ''] = typeof given.resource === 'string' ? given.resource.split(/\/(.*)/s) : [];
   if (own !== '' && given.subresource !== undefined && given.subresource !== own) {
-    problems.push({ message: 'the resource names another subresource', property: 'subresource', given: own });
+    problems.push({ message: '`resource` contains a subresource that differs from `subresource`', property: 'subresource', given: own });
   }
   if (problems.length > 0) {
     raise(joinErrors(problems.map((details) => new KvorumError(AUDIT.badRequest, undefined, details))));

@@ -92,7 +92,7 @@ function validateResource(entry: AuditResources, minor: number, path: Path): rea
   const { group = '', resources = [], resourceNames = [] } = entry;
   const problems = validateGroup(group, minor, [...path, 'group']);
   if (resourceNames.length === 0 || resources.length > 0) return problems;
-  const details = { message: 'resourceNames need at least one resource', given: resourceNames.map(show).join(', ') };
+  const details = { message: 'resourceNames is set, but the entry lists no resources', given: resourceNames.map(show).join(', ') };
   return [...problems, { type: AUDIT.namesWithoutResources, path: [...path, 'resourceNames'], details }];
 }
 
@@ -105,7 +105,7 @@ function validateGroup(group: string, minor: number, path: Path): readonly Diagn
   }
   const bare = group.split('/')[0]?.toLowerCase() ?? '';
   const details = {
-    message: group.includes('/') ? 'the group holds a version' : 'the group is not a DNS name',
+    message: group.includes('/') ? 'the API group includes a version' : 'the group is not a DNS name',
     given: show(group),
     ...(group !== bare && SUBDOMAIN.test(bare) && { fix: `write ${bare}` }),
   };
@@ -115,6 +115,6 @@ function validateGroup(group: string, minor: number, path: Path): readonly Diagn
 function validateMix(rule: AuditRuleSpec, path: Path): readonly Diagnostic<PolicyPlace>[] {
   const others = (['resources', 'namespaces'] as const).filter((name) => (rule[name] ?? []).length > 0);
   if ((rule.nonResourceURLs ?? []).length === 0 || others.length === 0) return [];
-  const details = { message: `the rule has nonResourceURLs, and ${others.join(' and ')}` };
+  const details = { message: `the rule has nonResourceURLs, and ${others.join(' and ')}, which cannot be combined` };
   return [{ type: AUDIT.mixedRule, path: [...path, 'nonResourceURLs'], details }];
 }

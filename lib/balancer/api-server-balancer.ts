@@ -147,7 +147,7 @@ function validateBalancer(props: ApiServerBalancerProps): readonly Diagnostic[] 
     const { address, port: own = API_SERVER_PORT } = server;
     if (own !== port || (address !== bind && !(address.startsWith('127.') && bind === '*'))) return;
     const more = { given: `${address}:${own}` };
-    problems.push(problem(BALANCER.portTaken, `servers[${i}]`, 'the server is the balancer itself', more));
+    problems.push(problem(BALANCER.portTaken, `servers[${i}]`, 'the server is the balancer itself, so connections would loop', more));
   });
   return problems;
 }

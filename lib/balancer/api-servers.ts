@@ -20,7 +20,7 @@ export function mastersOf({ hosts }: HostPlan): readonly PlannedHost[] {
 export function apiServersOf(context: ClusterContext, plan: HostPlan, purpose: string): readonly ApiServer[] {
   const masters = mastersOf(plan);
   if (masters.length === 0) {
-    const message = 'the infrastructure has no masters, which would be the servers of the load balancer';
+    const message = 'the infrastructure has no masters, so the server list of the load balancer would be empty';
     raise(new KvorumError(BALANCER.noServers, context.chart, { message, property: 'endpoint' }));
   }
   return masters.map((host) => ({ name: host.name, address: context.fixedAddressOf(host, purpose) }));

@@ -92,7 +92,7 @@ function validateHost({ hosts }: { readonly hosts: readonly BalancerHost[] }): r
     }
     const own = Cidr.lenient(host.address)?.toString();
     if (own === subnet) return [];
-    const message = `${host.name} is in ${own}, and ${hosts[0]?.name} in ${subnet}`;
+    const message = `the hosts are in different subnets: ${host.name} is in ${own}, and ${hosts[0]?.name} in ${subnet}`;
     return [
       problem(KEEPALIVED.addressOutside, `${at}.address`, message, { ...more, allowed: `an address of ${subnet}` }),
     ];

@@ -209,7 +209,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     if (hosts.length === 1) {
       const given = hosts.map((host) => host.name).join(', ');
       report.report(KEEPALIVED.oneHost, {
-        message: 'only one host can hold the virtual address',
+        message: 'only one host can hold the virtual address, so it cannot fail over',
         property: 'endpoint',
         given,
       });
@@ -297,7 +297,7 @@ function validateEndpoint(props: KeepalivedEndpointProps): readonly Diagnostic[]
       problem(
         KEEPALIVED.noInterface,
         'interface',
-        'interface applies only if the load balancer runs on the masters',
+        'interface has no effect here: it applies only if the load balancer runs on the masters',
         more,
       ),
     );

@@ -80,7 +80,7 @@ export const CHANGES = {
     title: "a key differs from the running cluster's key",
     explanation:
       'The lock has digests of the CAs, of the key of service accounts, and of the key that encrypts Secrets. A host with other keys could not join the cluster, or read its data.',
-    fix: 'restore the key from where the cluster was made, or from /etc/kubernetes of a master; if the cluster was re-created, run `kvorum accept --forget` with its name',
+    fix: 'restore the key from the secrets that the cluster was created with, or from /etc/kubernetes of a master; if the cluster was re-created, run `kvorum accept --forget` with its name',
     source: 'kvorum',
   }),
 } as const;

@@ -105,10 +105,10 @@ function firstMasterOf(context: OwnedContext, hosts: readonly Host[], name: stri
   const names = masters.map((host) => host.name).join(', ');
   return raise(
     new KvorumError(ROLES.noSuchMaster, context.chart, {
-      message: `the infrastructure names no master ${name}`,
+      message: `the infrastructure has no master named ${name}`,
       property: 'firstMaster',
       given: name,
-      allowed: names === '' ? 'nothing: the infrastructure names no hosts' : names,
+      allowed: names === '' ? 'nothing: the infrastructure lists no hosts' : names,
     }),
   );
 }

@@ -185,7 +185,7 @@ export class DeckhouseArchiveCopy extends Construct {
     this.resource = createCronJob(this, 'Resource', filled, podSpec(filled));
     warnOfCopy(this, filled.offCluster, filled.encryption);
     if (filled.name.length > LONGEST_NAME && filled.offCluster instanceof RcloneRemote) {
-      const details = { message: 'old copies would never be removed', property: 'name', given: filled.name };
+      const details = { message: 'the name is too long, so old copies would never be removed', property: 'name', given: filled.name };
       Findings.of(this).report(ETCD.longName, details);
     }
   }

@@ -118,7 +118,7 @@ export function auditOf(
 ): { readonly audit?: AuditPolicy | AuditLogOptions } {
   const { audit, controlPlaneManager } = props;
   if (audit !== undefined && ofCluster !== undefined) {
-    raise(new KvorumError(TWO_POLICIES, path, { message: 'audit is given twice', property: 'audit' }));
+    raise(new KvorumError(TWO_POLICIES, path, { message: 'audit is given twice: on the cluster and on Deckhouse', property: 'audit' }));
   }
   if (audit !== undefined) return { audit };
   if (ofCluster !== undefined) return { audit: ofCluster };

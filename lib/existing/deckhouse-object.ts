@@ -36,7 +36,7 @@ export function validateTable(object: SourceObject, ofCluster: DeckhouseRelease)
   const release = describingRelease(object, ofCluster);
   if (release === undefined) {
     const more = { given: object.apiVersion, allowed: apiVersionOf(table, ofCluster) };
-    return [problem(EXISTING.oldApiVersion, 'apiVersion', `${object.identity} is not checked`, more)];
+    return [problem(EXISTING.oldApiVersion, 'apiVersion', `${object.identity} is not checked, because kvorum does not know this apiVersion`, more)];
   }
   const { apiVersion: _apiVersion, kind: _kind, metadata, ...body } = value;
   const references = secretsOfObject(object)

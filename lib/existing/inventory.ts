@@ -181,7 +181,7 @@ export class Inventory {
   private valueOf(file: SourceText, offset: number, node: SourceNode, depth: number): unknown {
     if (node.type === 'scalar') {
       if (node.isInteger && !Number.isSafeInteger(node.value)) {
-        const details = { message: 'a program would round this number', fix: 'quote it, if the field takes a string' };
+        const details = { message: 'this number is too large, and would be rounded', fix: 'quote it, if the field takes a string' };
         this.report(file, offset, node, EXISTING.lostText, details);
       }
       return node.value;

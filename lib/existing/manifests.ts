@@ -120,11 +120,11 @@ export class Manifests extends Construct {
     const { unique, problems: repeated } = withoutRepeats(documents.filter((one) => !one.isConfiguration));
     const leftOut = documents
       .filter((one) => one.isConfiguration)
-      .map((one) => one.placed(problem(EXISTING.notManifest, 'kind', `the ${one.kind} is left out`)));
+      .map((one) => one.placed(problem(EXISTING.notManifest, 'kind', `the ${one.kind} is left out, because kubectl cannot apply it`)));
     errors.attempt(() => report(this, [...inventory.problems, ...leftOut]));
     errors.attempt(() => throwIfProblems(this, repeated.map(withPlace)));
     for (const { name } of [...inventory.filesOf('template'), ...inventory.filesOf('encrypted')]) {
-      errors.add(new KvorumError(EXISTING.notRendered, this, { message: `${name} cannot be applied as it is` }));
+      errors.add(new KvorumError(EXISTING.notRendered, this, { message: `${name} cannot be applied as it is: it is a template, or is encrypted` }));
     }
     const objects = unique.flatMap((source) => errors.attempt(() => this.add(source, options)) ?? []);
     errors.throwAll();

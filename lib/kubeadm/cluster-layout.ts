@@ -20,7 +20,7 @@ export function layoutOf(
   const { hosts } = input.hosts;
   const refuseWith = (type: FindingType, details: FindingDetails): never =>
     raise(new KvorumError(type, context.chart, details));
-  if (context.arbiter) refuseWith(CLUSTER.arbiter, { message: 'the cluster has an arbiter', property: 'replicas' });
+  if (context.arbiter) refuseWith(CLUSTER.arbiter, { message: 'the cluster has an arbiter, which kubeadm does not support', property: 'replicas' });
   const masters = hosts
     .filter(({ role }) => role === 'master')
     .map((host): Master => ({
@@ -36,7 +36,7 @@ export function layoutOf(
   const endpoint = api ?? endpointOf(inOrder);
   if (endpoint === undefined) {
     return refuseWith(CLUSTER.noEndpoint, {
-      message: `the cluster has ${masters.length} masters`,
+      message: `the cluster has ${masters.length} masters, but no endpoint`,
       property: 'endpoint',
     });
   }

@@ -57,7 +57,7 @@ export class LibvirtHosts implements IInfrastructure {
   /** Rejects Deckhouse, which writes no machine configs. */
   public conflicts({ distribution }: ClusterChoice): readonly FindingDetails[] {
     if (distribution.name !== 'Deckhouse') return [];
-    const message = 'the machines are set up from machine configs, and Deckhouse writes none';
+    const message = 'Deckhouse cannot run on libvirt: the machines are set up from machine configs, and Deckhouse writes none';
     const fix = 'use distribution: new Kubeadm({ ... }), or create the machines yourself and use ExistingHosts';
     return [{ message, property: 'infrastructure', given: this.name, fix }];
   }

@@ -43,7 +43,7 @@ function* validateHypervisor(props: LibvirtHostsProps): Iterable<Diagnostic> {
   const { hypervisors, hosts = {}, bridge } = props;
   const active = activeHypervisors(props);
   if (active.length === 0) {
-    yield problem(LIBVIRT.badHypervisors, 'hypervisors', 'none of them is active', { fix: 'add a hypervisor' });
+    yield problem(LIBVIRT.badHypervisors, 'hypervisors', 'no hypervisor can run machines: none of them is active', { fix: 'add a hypervisor' });
   }
   for (const [i, hypervisor] of hypervisors.entries()) {
     const at = `hypervisors[${i}]`;
@@ -118,7 +118,7 @@ export function* validateDomain(
   }
   const recorded = deployed?.hosts ?? {};
   for (const given of retired.filter((host) => names.includes(host) || Object.hasOwn(recorded, host))) {
-    const message = `the host is still in the ${names.includes(given) ? 'program' : 'lock'}`;
+    const message = `the host is retired, but is still in the ${names.includes(given) ? 'program' : 'lock'}`;
     yield problem(LIBVIRT.notRetired, 'infrastructure.retired', message, { given });
   }
   const owners = new Map<string, string>();
@@ -131,7 +131,7 @@ export function* validateDomain(
   }
   for (const [host, { zone }] of Object.entries(recorded)) {
     if (zone === undefined || hypervisors.some(({ name }) => name === zone)) continue;
-    yield problem(LIBVIRT.forgottenHypervisor, 'infrastructure.hypervisors', `the lock has ${host} on ${zone}`);
+    yield problem(LIBVIRT.forgottenHypervisor, 'infrastructure.hypervisors', `the lock has ${host} on ${zone}, but that hypervisor is missing from the program`);
   }
 }
 

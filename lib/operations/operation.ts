@@ -318,7 +318,7 @@ function planScaling(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refu
       return createRejection(
         OPERATIONS.notServed,
         'a master cannot become a worker in a cluster with an arbiter',
-        'let them be removed',
+        'remove the masters instead: set former to removed',
       );
     }
     return noArbiterHere(
@@ -328,7 +328,7 @@ function planScaling(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refu
   if (of.platform === 'kubeadm') return of.runbooks.scaleMasters({ to, former });
   if (former === 'removed') return of.runbooks.scaleMasters({ to });
   if (of.platform === 'cloud') {
-    const instead = 'let them be removed, and add nodes to another group';
+    const instead = 'remove the masters instead, and add nodes to another group';
     return createRejection(OPERATIONS.notServed, 'dhctl cannot turn a master into a worker', instead);
   }
   const wrong = checkMasterChange(cluster, hosts, without(hosts, cluster.masters), without(cluster.masters, hosts));

@@ -56,7 +56,7 @@ export function checkHostPlan(context: ClusterContext, given: unknown, distribut
 function checkHost(host: unknown, at: string, problems: HostProblems): void {
   const fields = isPlain(host) ? host : {};
   if (!HOST_ROLES.includes(fields.role as HostRole)) {
-    const details = { message: 'the host has no role', property: `${at}.role`, given: show(fields.role) };
+    const details = { message: 'the host has no valid role', property: `${at}.role`, given: show(fields.role) };
     problems.add(TOPOLOGY.badHost, { ...details, allowed: HOST_ROLES.join(', ') });
   }
   checkHostFields(fields, at, problems);
@@ -70,7 +70,7 @@ function checkHost(host: unknown, at: string, problems: HostProblems): void {
 function checkLabelNames(hosts: readonly Host[], distribution: string, problems: HostProblems): void {
   for (const { name } of hosts.filter((host) => host.name.includes('.') || host.name.length > 63)) {
     problems.add(ROLES.hostName, {
-      message: `${distribution} only accepts host names without dots, of at most 63 characters`,
+      message: `the host name is invalid: ${distribution} only accepts host names without dots, of at most 63 characters`,
       property: 'infrastructure',
       given: name,
       fix: `name the host ${name.split('.')[0]}`,

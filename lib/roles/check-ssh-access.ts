@@ -16,7 +16,7 @@ export function checkAccess(ssh: SshAccess | undefined, at: string, problems: Ho
   // A value in the wrong place might be a secret: only its type is shown.
   const report = (property: string, message: string, given: unknown): void =>
     problems.add(TOPOLOGY.badAccess, { message, property: `${at}${property}`, given: typeName(given) });
-  if (!isPlain(ssh)) return report('', 'the access is not an object', ssh);
+  if (!isPlain(ssh)) return report('', 'the SSH access is not an object', ssh);
   const { user, privateKey, sudoPassword, port, extraArgs, ...unknown } = ssh as unknown as SshAccess;
   if (typeof user !== 'string' || !USER_NAME_PATTERN.pattern.test(user))
     report('.user', 'this is not a user name', user);

@@ -13,7 +13,7 @@ export function etcdDiskAdvice({ etcdQuota }: DistributionPlan, size: number): r
   const quota = etcdQuota / 2 ** 30;
   const needed = Math.ceil(2 * quota + 1);
   if (needed <= size) return [];
-  const message = `the database may reach ${Number(quota.toFixed(1))} GiB, and the disk also needs space for a copy of it`;
+  const message = `the database may reach ${Number(quota.toFixed(1))} GiB, and the disk is too small for it and a copy of it`;
   const more = { given: `${size} GiB`, allowed: `at least ${needed} GiB` };
   return [problem(ROLES.smallEtcdDisk, 'infrastructure.masters.etcdDiskSize', message, more)];
 }

@@ -47,7 +47,7 @@ function validateInstall({ name, enabled, install }: SystemdUnitProps): readonly
   if (enabled !== true) return [];
   const { WantedBy = [], RequiredBy = [], Also = [], Alias = [], more = [] } = install ?? {};
   if ([...WantedBy, ...RequiredBy, ...Also, ...Alias, ...more].length > 0) return [];
-  return [problem(UNITS.notInstalled, 'install', `nothing would start ${name}`)];
+  return [problem(UNITS.notInstalled, 'install', `nothing would start ${name}: it is enabled, but has no Install section`)];
 }
 
 function validateService(service: SystemdServiceSection): readonly Diagnostic[] {
@@ -61,7 +61,7 @@ function validateService(service: SystemdServiceSection): readonly Diagnostic[] 
     add('ExecStart', 'the service has no command to start', 'give ExecStart');
   }
   if (ExecStart.length > 1 && !isOneshot) {
-    add('ExecStart', `${ExecStart.length} commands need Type oneshot`, 'set Type to oneshot, or give one command');
+    add('ExecStart', `${ExecStart.length} commands need Type oneshot, but the service has another type`, 'set Type to oneshot, or give one command');
   }
   if (isOneshot && (Restart === 'always' || Restart === 'on-success')) {
     add(

@@ -124,7 +124,7 @@ export class SystemdDropIn {
   public constructor(props: SystemdDropInProps) {
     const given = checkProps('', DROP_IN, props);
     const { contents, problems } = renderSections(given);
-    const empty = problem(CORE.requiredField, 'unit', 'a drop-in without sections has no effect');
+    const empty = problem(CORE.requiredField, 'unit', 'no section is set, and a drop-in without sections has no effect');
     throwIfProblems('', contents === undefined ? [empty] : problems);
     this.of = given.of;
     this.name = `${given.name}.conf`;

@@ -82,7 +82,7 @@ export function checkConfig<C extends object>(
       ? judged
       : Object.fromEntries(Object.entries(judged).filter(([name]) => !setByCloud.includes(name)));
   const problems = [
-    ...setByCloud.map((name) => problem(TERRAFORM.readOnly, name, `the cloud sets ${name}`)),
+    ...setByCloud.map((name) => problem(TERRAFORM.readOnly, name, `the cloud sets ${name}, so the program cannot set it`)),
     ...checkSchema(table.config, settable, '', ANY_TARGET),
   ];
   throwIfProblems(path, problems.length > 0 ? problems : table.rules(judged));

@@ -27,7 +27,7 @@ export function setStateAddress(
   const addresses = taken(stack);
   const other = addresses.get(address);
   if (other !== undefined && isAttached(other)) {
-    const message = `${other.node.path} has the address ${address}`;
+    const message = `${other.node.path} already has the address ${address} in the Terraform state`;
     raise(new KvorumError(TERRAFORM.sameAddress, resource, { message, given: name }));
   }
   addresses.set(address, resource);

@@ -22,7 +22,7 @@ export function checkZone(construct: Construct, zone: YandexZone, property: stri
     const there = all.filter((other) => isAttached(other) && !other.node.scopes.some((scope) => spokenFor.has(scope)));
     if (there[0] !== construct) return [];
     const more = there.length === 1 ? '' : `, and of ${there.length - 1} more`;
-    const message = `${zone} is the zone of ${construct.node.path}${more}`;
+    const message = `${zone} accepts no new machines, but is the zone of ${construct.node.path}${more}`;
     return [{ type: CLOUD.fullZone, scope: construct, details: { message, property, given: zone } }];
   });
 }

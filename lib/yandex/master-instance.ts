@@ -87,7 +87,7 @@ export class MasterInstance extends Construct {
     setStateAddress(disk, `${host}${ETCD}`);
     if (size < LEAST_ETCD_DISK) {
       const details = {
-        message: 'the disk is too small',
+        message: 'the disk is too small to be fast enough for etcd',
         given: `${size} GB`,
         allowed: `at least ${LEAST_ETCD_DISK} GB`,
       };

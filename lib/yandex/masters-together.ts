@@ -61,7 +61,7 @@ function zoneFindings(masters: readonly Master[]): readonly Finding[] {
   return [...zones].flatMap(([zone, count]) => {
     const left = masters.length - count;
     if (left >= quorumOf(masters.length)) return [];
-    const message = `if ${zone} fails, only ${left} of ${masters.length} masters are left`;
+    const message = `if ${zone} fails, only ${left} of ${masters.length} masters are left, which is not a quorum`;
     const allowed = `at least ${quorumOf(masters.length)} are needed`;
     const scope = masters.find(({ props }) => props.subnet.zone === zone)!.construct;
     return [{ type: CLOUD.quorumInZone, scope, details: { message, allowed, property: 'subnet' } }];
@@ -74,7 +74,7 @@ function groupFindings(masters: readonly Master[]): readonly Finding[] {
   return [...groups].flatMap(([id, count]) => {
     if (count <= MOST_IN_GROUP) return [];
     const scope = grouped.filter(({ props }) => props.placementGroupId === id)[MOST_IN_GROUP]!.construct;
-    const message = `the group has ${count} masters`;
+    const message = `the group has ${count} masters, more than the cloud allows in a placement group`;
     const allowed = `at most ${MOST_IN_GROUP}`;
     return [{ type: CLOUD.spreadGroup, scope, details: { message, allowed, property: 'placementGroupId' } }];
   });
@@ -85,7 +85,7 @@ function replacingFindings(masters: readonly Master[]): readonly Finding[] {
   if (second === undefined) return [];
   const hosts = masters.filter(({ props }) => props.replacing === true).map(({ props }) => props.host);
   const details = {
-    message: `${hosts.join(' and ')} are to be replaced`,
+    message: `${hosts.join(' and ')} are to be replaced at the same time`,
     property: 'replacing',
     allowed: 'one of them',
   };

@@ -37,7 +37,7 @@ function quotaAdvice(props: YandexCloudProps, masters: number): FindingDetails |
     property: 'infrastructure.quotas',
     given: short.map(({ need, unit }) => `${need} ${unit}`).join(', '),
     allowed: short.map(({ quota, unit }) => `${quota} ${unit}`).join(', '),
-    fix: `have them raised in the console, then state them: quotas: { ${short.map(({ key, need }) => `${key}: ${need}`).join(', ')} }`,
+    fix: `request higher quotas in the cloud console, then set them in the program: quotas: { ${short.map(({ key, need }) => `${key}: ${need}`).join(', ')} }`,
   };
 }
 

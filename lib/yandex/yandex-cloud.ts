@@ -92,7 +92,7 @@ export class YandexCloud implements IInfrastructure {
   /** Rejects Deckhouse, whose installer creates the machines. */
   public conflicts({ distribution }: ClusterChoice): readonly FindingDetails[] {
     if (distribution.name !== 'Deckhouse') return [];
-    const message = 'the installer of Deckhouse creates the machines itself';
+    const message = 'Deckhouse cannot use this infrastructure: the installer of Deckhouse creates the machines itself';
     const fix = 'use infrastructure: new DhctlYandexCloud({ ... }) of kvorum/deckhouse';
     return [{ message, property: 'infrastructure', given: this.name, fix }];
   }
@@ -199,7 +199,7 @@ export class YandexCloud implements IInfrastructure {
       new RetiredMasterInstance(stacks.add(host, { hosts: [], destroys: host }), host, { host });
       if (!leaving.some(({ name }) => name === host)) continue;
       const details = {
-        message: 'the host is still a master in the lock',
+        message: 'the host is retired, but is still a master in the lock',
         property: 'infrastructure.retired',
         given: host,
       };
@@ -348,7 +348,7 @@ function validateHost(
           }),
         ]),
     ...left.map((given) =>
-      problem(CLOUD.noSuchHost, 'infrastructure.retired', 'the host is still in the cluster', { given }),
+      problem(CLOUD.noSuchHost, 'infrastructure.retired', 'the host is retired, but is still in the cluster', { given }),
     ),
   ];
 }

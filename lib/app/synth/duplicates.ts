@@ -42,7 +42,7 @@ export function findDuplicateObjects(root: IConstruct, documents: readonly Rende
 
 function clustersTogether(root: IConstruct, clusters: readonly IConstruct[]): Finding {
   const given = clusters.map(nameOf).join(', ');
-  const message = `the app holds ${clusters.length} clusters, and their manifests are in one folder`;
+  const message = `the app holds ${clusters.length} clusters, and their manifests are in one folder, so one kubectl apply would mix them`;
   const fix =
     "give each its own app, new ClusterApp({ outdir: 'out/NAME/dist' }), and cdk8s.yaml the line `output: out`; " +
     'or acknowledge this';
@@ -101,7 +101,7 @@ export function validatePath(pending: readonly PendingFile[], places: OutputPlac
 function unusablePath(path: string, root: string): string | undefined {
   const parts = path.split('/');
   if (parts.some((part) => part === '' || part === '.' || part === '..')) {
-    return 'the path of a file leads out of its folder, or holds an empty part';
+    return 'the path of a file leads out of its folder, or has an empty segment';
   }
   if (parts.some((part) => Buffer.byteLength(part) > LONGEST_NAME)) {
     return `a name in the path of a file is longer than ${LONGEST_NAME} bytes`;

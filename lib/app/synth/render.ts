@@ -97,7 +97,7 @@ export class Renderer {
     }
     if (found.foreign.length > 0) return undefined;
     for (const key of found.terraform) {
-      const message = 'the value is known only after terraform apply';
+      const message = 'the value is known only after terraform apply, but the manifest is written before that';
       this.errors.push(new KvorumError(APP.tokenInManifest, path, { message, property: at(key) }));
     }
     for (const key of found.placeholders) {

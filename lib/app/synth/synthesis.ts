@@ -114,7 +114,7 @@ function checkLateConstructs(app: App, tree: ConstructIndex): KvorumError[] {
     construct.node.scope === undefined || known.has(construct.node.scope);
   return now
     .filter((construct) => !known.has(construct) && isTopmost(construct))
-    .map((construct) => new KvorumError(APP.lateConstruct, construct, { message: 'it was created during the synth' }));
+    .map((construct) => new KvorumError(APP.lateConstruct, construct, { message: 'it was created during the synth, too late to be written' }));
 }
 
 interface RenderedTree {

@@ -111,7 +111,7 @@ class StackRun {
       // cdktf.out, where a clean-up would delete it as output.
       new this.cdktf.LocalBackend(stack, { path: `../../../terraform.${stack.node.id}.tfstate` });
     } else if (backend.name === 'local' && isAbsolute(backend.props?.path ?? '')) {
-      const message = 'the path of the local backend is absolute, and is written to cdk.tf.json';
+      const message = 'the path of the local backend is absolute, and is written to cdk.tf.json, which then differs between machines';
       const fix = `give a path relative to the stack's folder, for example ../../../terraform.${stack.node.id}.tfstate`;
       this.findings.push({ type: APP.absoluteStatePath, scope: stack, details: { message, fix } });
     }

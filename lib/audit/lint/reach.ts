@@ -17,7 +17,7 @@ const DEAD = ruleLint(
     const earlier = firstCovering(policy, rule, index);
     if (earlier < 0) return;
     const { level } = policy.rules[earlier]!;
-    report([], { message: `rules[${earlier}], of level ${level}, matches every request of this rule` });
+    report([], { message: `rules[${earlier}], of level ${level}, matches every request of this rule, so this rule is never reached` });
   },
 );
 

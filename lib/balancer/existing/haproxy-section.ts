@@ -175,9 +175,9 @@ function valueOf(shape: AnySchema, word: string): string | number {
 function syntaxProblem([keyword, first = '', second = '']: readonly string[]): string | undefined {
   // Variables and quotes are resolved by haproxy.
   if (/["'$]/.test(first + second)) return undefined;
-  if (keyword === 'timeout' && !TIME.test(second)) return 'a timeout is a number with us, ms, s, m, h or d';
+  if (keyword === 'timeout' && !TIME.test(second)) return 'the timeout is invalid: a valid one is a number with a unit (us, ms, s, m, h or d)';
   if (keyword === 'mode' && !MODES.includes(first)) return 'the mode is neither tcp nor http';
-  if (keyword === 'server' && second === '') return 'a server needs a name and an address';
+  if (keyword === 'server' && second === '') return 'the line is incomplete: a server needs a name and an address';
   const place = keyword === 'bind' ? first : keyword === 'server' ? second : '';
   return Number(place.split(':').at(-1)) > PORT_RANGE.max ? `the port is above ${PORT_RANGE.max}` : undefined;
 }

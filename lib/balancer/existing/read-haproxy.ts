@@ -119,7 +119,7 @@ function sectionsOf(text: string, notes: ConfigNotes): readonly Section[] {
     else
       notes.problems.push({
         type: BALANCER_FILE.haproxySyntax,
-        details: { message: 'the line is in no section' },
+        details: { message: 'the line is outside any section' },
         span: line,
       });
   }

@@ -87,20 +87,20 @@ export function validatePeer(
         vrrp.virtual_router_id !== peer.virtual_router_id,
         BALANCER_FILE.deafPeers,
         'virtual_router_id',
-        `${otherName} has the id ${peer.virtual_router_id}`,
+        `${otherName} has the id ${peer.virtual_router_id}, which differs from this one, so both hosts would hold the address`,
       ],
       [
         passwordOf(vrrp) !== passwordOf(peer),
         BALANCER_FILE.deafPeers,
         'authentication',
-        `${otherName} has another password`,
+        `${otherName} has another password, so both hosts would hold the address`,
       ],
       [gap === 0, KEEPALIVED.equalPriorities, 'priority', `${otherName} has the same priority`],
       [
         loss <= Math.abs(gap),
         BALANCER_FILE.neverMoves,
         'priority',
-        `the priority is ${Math.abs(gap)} away from that of ${otherName}, and a failure costs only ${loss}`,
+        `the priority is ${Math.abs(gap)} away from that of ${otherName}, and a failure costs only ${loss}, so the address never moves`,
       ],
     ] as const;
     return checks.flatMap(([isWrong, type, key, message]) =>

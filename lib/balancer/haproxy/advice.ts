@@ -31,7 +31,7 @@ function nameAdvice({ frontends, backends = [], stats }: HaproxyProps): readonly
   return backends.flatMap(({ name }, i) => {
     if (!names.has(name)) return [];
     const details = {
-      message: `the name ${name} is also used by a frontend`,
+      message: `the name ${name} is also used by a frontend, which haproxy 3.3 and later rejects`,
       property: `backends[${i}].name`,
       given: name,
     };
@@ -46,7 +46,7 @@ function checkAdvice(backend: HaproxyBackend, property: string, defaults: Haprox
   const isBlind = requests === undefined && !extra.some((keyword) => HTTP_CHECKS.includes(keyword));
   if (isBlind || servers.some(({ check }) => check !== true)) {
     const message = isBlind
-      ? `the servers of ${backend.name} are checked without a request`
+      ? `the servers of ${backend.name} are checked without a request, so a failing API server stays in rotation`
       : `not every server of ${backend.name} is checked`;
     return [{ type: HAPROXY.blindCheck, details: { message, property } }];
   }

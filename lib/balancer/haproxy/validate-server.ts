@@ -42,14 +42,14 @@ function validateAddress(address: string, property: string): readonly Diagnostic
 
 function validateVerify(options: HaproxyServerOptions, at: string): readonly Diagnostic[] {
   if (options.verify === undefined) {
-    return [problem(HAPROXY.noVerify, `${at}.verify`, 'checks use TLS, and verify is not set')];
+    return [problem(HAPROXY.noVerify, `${at}.verify`, 'checks use TLS, but verify is not set')];
   }
   if (options.verify === 'none' || options['ca-file'] !== undefined) return [];
-  return [problem(HAPROXY.noVerify, `${at}.ca-file`, 'the certificate is verified, and no CA is named')];
+  return [problem(HAPROXY.noVerify, `${at}.ca-file`, 'the certificate is verified, but ca-file is not set')];
 }
 
 function validateHost({ hdr }: HaproxyCheckRequest, at: string): readonly Diagnostic[] {
   if (hdr === undefined || Object.keys(hdr).some((name) => name.toLowerCase() === 'host')) return [];
   const more = { allowed: 'a header Host in addition to the others', fix: "add Host: 'kubernetes'" };
-  return [problem(CORE.requiredField, `${at}.hdr.Host`, 'HTTP/1.1 needs the header Host', more)];
+  return [problem(CORE.requiredField, `${at}.hdr.Host`, 'the Host header is missing, which HTTP/1.1 requires', more)];
 }

@@ -87,7 +87,7 @@ function validateBind({ frontends, stats }: HaproxyProps): readonly Diagnostic[]
     const others = seen.get(port) ?? [];
     seen.set(port, [...others, { address: own, at }]);
     const more = { given: at };
-    if (Number(port) > 65_535) return [problem(HAPROXY.sharedBind, property, `there is no port ${port}`, more)];
+    if (Number(port) > 65_535) return [problem(HAPROXY.sharedBind, property, `there is no port ${port}: the highest is 65535`, more)];
     const other = others.find((taken) => taken.address === own || taken.address === '*' || own === '*');
     return other === undefined
       ? []
@@ -131,7 +131,7 @@ function validateFrontend(
       problem(HAPROXY.unknownBackend, property, `there is no backend ${target}`, { given: target, allowed }),
     );
   } else if (found !== undefined && modeOf(found, defaults) !== mode) {
-    const message = `the mode of the frontend is ${mode}, that of the backend ${modeOf(found, defaults)}`;
+    const message = `the frontend has mode ${mode}, but its backend has mode ${modeOf(found, defaults)}`;
     problems.push(problem(HAPROXY.otherMode, property, message, { given: found.name }));
   }
   const watched = frontend['monitor-fail']?.nbsrv;
@@ -197,7 +197,7 @@ function validateTimeout(
 ): Diagnostic[] {
   return names
     .filter((name) => section.timeout?.[name] === undefined && defaults.timeout?.[name] === undefined)
-    .map((name) => problem(HAPROXY.noTimeout, `${at}.timeout.${name}`, `there is no timeout ${name}`));
+    .map((name) => problem(HAPROXY.noTimeout, `${at}.timeout.${name}`, `there is no timeout ${name} in this section or in the defaults`));
 }
 
 function validateTunnel(backend: HaproxyBackend, at: string, { timeout = {} }: HaproxyDefaults): readonly Diagnostic[] {
@@ -236,7 +236,7 @@ function validateLog({ global, defaults = {}, frontends }: HaproxyProps): readon
     const format = (['tcplog', 'httplog'] as const).find((name) => option[name] ?? defaults.option?.[name]);
     const targets = log === 'global' ? global?.log : log;
     if (format === undefined || (targets !== undefined && targets.length > 0)) return [];
-    const message = log === 'global' ? 'it logs to global, which has no log' : 'it has no log';
+    const message = log === 'global' ? 'the frontend logs to global, which has no log' : 'it has no log';
     return [problem(HAPROXY.noLog, `frontends[${i}].option.${format}`, message)];
   });
 }

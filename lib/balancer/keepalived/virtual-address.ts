@@ -212,7 +212,7 @@ export function validateAddress({
   }
   if (hosts.length > MOST_HOSTS) {
     const more = { given: `${hosts.length} hosts`, allowed: `at most ${MOST_HOSTS}` };
-    problems.push(problem(KEEPALIVED.tooManyHosts, 'hosts', 'there are too many hosts', more));
+    problems.push(problem(KEEPALIVED.tooManyHosts, 'hosts', 'there are too many hosts for one virtual address', more));
   }
   return [...problems, ...validatePriority(hosts)];
 }

@@ -225,7 +225,7 @@ function validateInstance(props: PreemptingInstanceProps): readonly Diagnostic[]
     problems.push(problem(KEEPALIVED.badPeers, 'unicastPeers', 'the host is among its own peers', more));
   }
   if (props.track === undefined && weights.length === 0) {
-    problems.push(problem(KEEPALIVED.noTrack, 'track', 'neither track nor weights is given'));
+    problems.push(problem(KEEPALIVED.noTrack, 'track', 'neither track nor weights is given, so the address stays on a host whose load balancer has failed'));
   }
   weights.forEach(({ weight }, i) => {
     if (weight !== 0) return;

@@ -68,7 +68,7 @@ export function upgradeEffect(runbook: string, maxStep = 1): FieldEffect {
     // Without a version number, the platform chooses the version and upgrades automatically.
     if (from === undefined || to === undefined) return { effect: 'disrupts nodes' };
     if (to.minor < from.minor || (to.minor === from.minor && to.patch < from.patch)) {
-      return { effect: 'refused', note: 'an older version cannot read the data of a newer one' };
+      return { effect: 'refused', note: 'this is a downgrade: an older version cannot read the data of a newer one' };
     }
     if (to.minor > from.minor + maxStep) {
       const limit = maxStep === 1 ? 'one minor version' : `${maxStep} minor versions`;

@@ -11,7 +11,7 @@ export function printCompletion({ words }: Args<'completion'>, out: TextSink): n
   const shell = requireOneArgument(words, 'name', 'shell');
   if (!Object.hasOwn(SCRIPTS, shell)) {
     const known = COMMANDS.completion.completes.join(', ');
-    throw new UsageError(`there are scripts for ${known}, not for ${JSON.stringify(shell)}`);
+    throw new UsageError(`there is no completion script for ${JSON.stringify(shell)}, only for ${known}`);
   }
   out.write(SCRIPTS[shell as keyof typeof SCRIPTS]());
   return EXIT.ok;

@@ -67,7 +67,7 @@ function objectsOf({ folder }: AppPlan): readonly PlannedObjects[] {
 function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | undefined): readonly PlannedObjects[] {
   const names = [...new Set(apps.flat().flatMap(({ cluster }) => cluster ?? []))];
   if (name === undefined) {
-    if (names.length > 1) throw new UsageError(`name one of the clusters: ${names.join(', ')}`);
+    if (names.length > 1) throw new UsageError(`the program has several clusters; name one of the clusters: ${names.join(', ')}`);
     return apps.flat();
   }
   const app = apps.find((parts) => parts.some(({ cluster }) => cluster === name));

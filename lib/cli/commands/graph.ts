@@ -49,7 +49,7 @@ function renderGraph(maps: readonly ClusterMap[], { svg, json }: Args<'graph'>['
       2,
     )}\n`;
   if (svg !== true) return maps.map(renderTable).join('\n');
-  if (others.length > 0) throw new UsageError(`name one of the clusters: ${maps.map(({ name }) => name).join(', ')}`);
+  if (others.length > 0) throw new UsageError(`the program has several clusters; name one of the clusters: ${maps.map(({ name }) => name).join(', ')}`);
   return renderTopologySvg(first);
 }
 

@@ -29,7 +29,7 @@ const SEVERAL_DEFINITIONS =
 export function importCluster({ words, values }: Args<'import'>, out: TextSink, err: TextSink): number {
   const { context, into = 'cluster' } = values;
   if (words.length === 0 && context === undefined)
-    throw new UsageError('name files or folders, or a cluster with --context');
+    throw new UsageError('there is nothing to import: name files or folders, or a cluster with --context');
   if (context === '') throw new UsageError('--context requires the name of a context');
   checkVersions(values);
   const masters = (values.master ?? []).map(masterOf);
@@ -43,7 +43,7 @@ export function importCluster({ words, values }: Args<'import'>, out: TextSink, 
   const { objects } = inventory;
   const unreadable = inventory.problems.filter(({ type }) => type.level === 'error');
   for (const finding of sortFindings(unreadable)) err.write(`${finding.toString()}\n\n`);
-  if (unreadable.length > 0) throw new CommandError('nothing was written: a program would lack these objects');
+  if (unreadable.length > 0) throw new CommandError('nothing was written: the objects above cannot be read, and would be missing from the program');
   const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
   const program = generateProgram({ name: packageNameFor(folder), inventory, objects, verdict, masters });
   const { draft } = program;

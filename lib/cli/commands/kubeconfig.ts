@@ -73,7 +73,7 @@ export function writeAdminKubeconfig(
 }
 
 function onlyCluster(clusters: readonly SynthesizedCluster[]): SynthesizedCluster {
-  if (clusters.length > 1) throw new UsageError(`name one cluster: ${clusters.map(({ name }) => name).join(', ')}`);
+  if (clusters.length > 1) throw new UsageError(`the program has several clusters; name one cluster: ${clusters.map(({ name }) => name).join(', ')}`);
   return clusters[0]!;
 }
 

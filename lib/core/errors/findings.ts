@@ -113,7 +113,7 @@ export class Findings {
       const details = { message: `the check is ${typeName(check)}`, allowed: 'a function' };
       raise(new KvorumError(CORE.wrongType, this.scope, details));
     }
-    if (checksRunning) raise(new KvorumError(CORE.lateCheck, this.scope, { message: 'it is too late for a check' }));
+    if (checksRunning) raise(new KvorumError(CORE.lateCheck, this.scope, { message: 'it is too late for a check: the checks are already running' }));
     this.checks.push(check);
   }
 

@@ -128,7 +128,7 @@ export function withAudit(
       joinErrors(
         contradictions.map((key) => {
           const details = {
-            message: `audit sets ${JSON.stringify(audit[key])}`,
+            message: `this setting contradicts \`audit\`, which sets it to ${JSON.stringify(audit[key])}`,
             property: `settings.apiserver.${key}`,
           };
           return new KvorumError(CONTRADICTION, path, { ...details, given: JSON.stringify(given[key]) });

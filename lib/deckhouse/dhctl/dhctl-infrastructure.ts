@@ -61,7 +61,7 @@ export function nodeGroupsOfProvider(groups: unknown): readonly DhctlNodeGroup[]
 export function rejectDistribution(context: ClusterContext): never {
   return raise(
     new KvorumError(DECKHOUSE.dhctlNeedsDeckhouse, context.chart, {
-      message: 'dhctl would have to create the machines, but the distribution does not use it',
+      message: 'dhctl would have to create the machines, but the distribution does not use dhctl',
       property: 'infrastructure',
       allowed: 'distribution: new Deckhouse(...)',
     }),

@@ -226,7 +226,7 @@ function checkArbiter(context: ClusterContext, arbiter: YandexArbiter | undefine
   if (context.arbiter === (arbiter !== undefined)) return;
   raise(
     new KvorumError(DECKHOUSE.arbiterMachine, context.chart, {
-      message: context.arbiter ? 'the arbiter has no machine' : 'an arbiter is described, and the cluster has none',
+      message: context.arbiter ? 'the arbiter has no machine' : 'the infrastructure has an arbiter machine, and the cluster has no arbiter',
       property: 'infrastructure.arbiter',
       given: `replicas ${context.replicas}`,
       fix: context.arbiter ? 'add infrastructure.arbiter' : "remove it, or set replicas: '2+arbiter'",

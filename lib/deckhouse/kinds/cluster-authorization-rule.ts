@@ -176,7 +176,7 @@ function validateNamespace({ labelSelector, matchAny }: AuthorizedNamespaces): r
   const at = 'spec.namespaceSelector';
   if (matchAny === false) {
     const details = {
-      message: 'matchAny can only be true',
+      message: 'matchAny has an invalid value: it can only be true',
       property: `${at}.matchAny`,
       given: 'false',
       allowed: 'true',

@@ -98,7 +98,7 @@ function validateLogin(body: FieldValues, _name: string, release: DeckhouseRelea
       };
     });
   if (!release.isAtLeast('1.71') && (passwordHash === undefined || passwordHash === null)) {
-    const message = 'the field passwordHash is missing, which is required before 1.71';
+    const message = 'the field passwordHash is missing, but releases before 1.71 require it';
     problems.push({
       type: CORE.requiredField,
       details: { message, property: 'spec.passwordHash', fix: 'add passwordHash' },

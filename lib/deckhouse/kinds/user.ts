@@ -67,7 +67,7 @@ function validateCapital(body: FieldValues, _name: string, release: DeckhouseRel
   const { email } = (isUnresolved(body.spec) ? {} : body.spec) as Partial<UserSpec>;
   if (typeof email !== 'string' || email === email.toLowerCase() || !release.isAtLeast('1.73')) return [];
   const details = {
-    message: 'the address has capital letters',
+    message: 'the email address has capital letters',
     property: 'spec.email',
     given: show(email),
     allowed: email.toLowerCase(),

@@ -98,7 +98,7 @@ export class ManagedHosts {
         if (host.role !== 'worker')
           return [problem(TOPOLOGY.badHost, at, `${host.name} is not a worker`, { fix: 'leave it out' })];
         if (!(`StaticInstance/${host.name}` in objects)) return [];
-        const message = `${host.name} would lose its StaticInstance, and Deckhouse would wipe it`;
+        const message = `${host.name} would lose its StaticInstance, and Deckhouse would wipe the host`;
         return [problem(TOPOLOGY.badHost, at, message, { fix: 'put hosts that join by script into a new group' })];
       });
   }

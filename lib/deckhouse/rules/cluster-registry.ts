@@ -107,7 +107,7 @@ export const REGISTRY_SETTINGS_AGREE = objectRule<ModuleConfigFields>(
       const at = `${REGISTRY}.${section}`;
       if (SECTIONS[section] !== mode) {
         report(at, {
-          message: `the section is for the mode ${SECTIONS[section]}`,
+          message: `the section is for the mode ${SECTIONS[section]}, but the mode is ${mode}`,
           given: `mode ${mode}`,
           fix: `set mode: '${SECTIONS[section]}'`,
         });
@@ -157,10 +157,10 @@ export const REGISTRY_FITS_THE_CLUSTER = treeRule(
     if (mode === 'Local')
       report(module.scope, `${REGISTRY}.mode`, { message: 'dhctl does not install in this mode', given: mode });
     if (mode === 'Proxy' && clusterType === 'Cloud')
-      report(module.scope, `${REGISTRY}.mode`, { message: 'only static clusters have this mode', given: mode });
+      report(module.scope, `${REGISTRY}.mode`, { message: 'this is a cloud cluster, but only static clusters have this mode', given: mode });
     if (defaultCRI === 'NotManaged')
       report(cluster.scope, 'defaultCRI', {
-        message: 'the registry settings need a runtime that Deckhouse manages',
+        message: 'the container runtime is NotManaged, but the registry settings need a runtime that Deckhouse manages',
         given: defaultCRI,
       });
   },

@@ -168,7 +168,7 @@ export const ONE_PLACE_FOR_THE_VERSION = treeRule(
     )
       return;
     report(module.object.scope, 'spec.settings.kubernetesVersion', {
-      message: `ClusterConfiguration sets ${fallback}`,
+      message: `the Kubernetes version is set twice: ClusterConfiguration sets ${fallback}`,
       given,
     });
   },

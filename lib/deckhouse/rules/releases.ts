@@ -86,7 +86,7 @@ export const NETWORKS_ARE_SET_ONCE = treeRule(
     for (const key of NETWORK_FIELDS) {
       const [current, old] = networkSettings(tree, key);
       if (old !== undefined && current?.value === old.value)
-        report(old.from.scope, key, { message: 'control-plane-manager sets it too', given: old.value });
+        report(old.from.scope, key, { message: 'the field is set in ClusterConfiguration, and control-plane-manager sets it too', given: old.value });
     }
   },
 );

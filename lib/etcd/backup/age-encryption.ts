@@ -94,7 +94,7 @@ export class AgeEncryption {
 function validateMixedKey(recipients: readonly string[]): readonly Diagnostic[] {
   if (new Set(recipients.map((key) => key.startsWith('age1pq1'))).size === 1) return [];
   const more = { allowed: 'keys of one kind', fix: 'use only post-quantum keys, or none' };
-  return [problem(CORE.wrongFormat, 'recipients', 'age does not mix post-quantum keys with others', more)];
+  return [problem(CORE.wrongFormat, 'recipients', 'the list mixes post-quantum keys with others, which age does not support', more)];
 }
 
 /** Runs before the schema check, whose errors show the given value. */
@@ -102,7 +102,7 @@ function rejectPrivateKeys({ recipients }: { readonly recipients: unknown }): vo
   if (!Array.isArray(recipients)) return;
   recipients.forEach((recipient, i) => {
     if (typeof recipient !== 'string' || !/secret|private/i.test(recipient)) return;
-    const details = { message: 'the value is a private key', property: `recipients[${i}]` };
+    const details = { message: 'the value is a private key, but a public key is expected', property: `recipients[${i}]` };
     raise(new KvorumError(ETCD.privateKeyForPublic, undefined, details));
   });
 }

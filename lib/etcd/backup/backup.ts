@@ -76,7 +76,7 @@ const VOLATILE = /^\/(?:run|tmp|dev|var\/run|var\/tmp)(?:\/|$)/;
 
 function validateValue(props: EtcdBackupProps): readonly Diagnostic[] {
   const { version, image, restoreImage, hostPath, encryption, controlPlaneFiles, drill } = props;
-  const plainKeys = { message: 'the files would not be encrypted', property: 'controlPlaneFiles' };
+  const plainKeys = { message: 'the control plane files contain keys, and would not be encrypted', property: 'controlPlaneFiles' };
   return [
     ...validateEtcdImage(image, 'image', version),
     ...(restoreImage === undefined ? [] : validateEtcdImage(restoreImage, 'restoreImage', version)),

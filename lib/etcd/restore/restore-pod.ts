@@ -67,7 +67,7 @@ export class EtcdRestorePod extends Construct {
     if (checked.offCluster !== undefined) warnOfShell(this, checked.offCluster);
     if (isDatabaseOfMember(checked)) {
       Findings.of(this).report(ETCD.copyOfMember, {
-        message: 'the file belongs to the member on the node',
+        message: 'the file is the database of the etcd member on the node, and may change while it is read',
         property: 'snapshotPath',
         given: show(checked.snapshotPath),
       });

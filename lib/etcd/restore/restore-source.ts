@@ -93,7 +93,7 @@ export function validateSource(props: EtcdRestorePodProps): readonly Diagnostic[
       details: { message: `the field ${property} is missing`, property, fix: `add ${property}` },
     }));
   if (encryption !== undefined && encryption.identity === undefined) {
-    const details = { message: 'the Pod does not have a private key', property: 'encryption.identitySecretName' };
+    const details = { message: 'the Pod does not have a private key to decrypt the snapshot', property: 'encryption.identitySecretName' };
     problems.push({ type: ETCD.restoreCannotDecrypt, details });
   }
   return [...problems, ...(snapshotPath === undefined ? [] : validateSnapshotPath(snapshotPath, props))];

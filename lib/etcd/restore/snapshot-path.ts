@@ -58,9 +58,9 @@ export function validateSnapshotPath(path: string, props: EtcdRestorePodProps): 
   }
   if (isEncrypted || packing !== undefined) return [];
   if (LIVE_DATA.test(path) && !isDatabaseOfMember(props))
-    return problem('this belongs to the running etcd', 'save a snapshot with etcdctl, and name it');
+    return problem('this belongs to the running etcd, and is not a snapshot', 'save a snapshot with etcdctl, and name it');
   if (isFolder && props.toolImage === undefined) {
-    return problem('this is the folder of a backup', `name ${path}/snapshot.db, or set \`toolImage\``);
+    return problem('this is the folder of a backup, not a snapshot file', `name ${path}/snapshot.db, or set \`toolImage\``);
   }
   if (path.endsWith('/member/snap/db') && props.copiedDatabase !== true) {
     return problem('this is a copy of a member, without a hash', 'set `copiedDatabase: true`');

@@ -73,7 +73,7 @@ export function validateApiServerFile(
     }
     const closed = flag === AUTHENTICATION && typeof content === 'string' ? closedProbes(content) : [];
     if (closed.length === 0) return ofAuthorization(flag, `files[${i}].flag`);
-    const message = `probes of ${closed.join(' and ')} would get 401`;
+    const message = `probes of ${closed.join(' and ')} would get 401, because the file does not allow them anonymously`;
     return [problem(CLUSTER.anonymous, `distribution.files[${i}].content`, message, { fix: `write ${OPEN_PROBES}` })];
   });
   return [

@@ -206,7 +206,7 @@ function validateResource(extenders: readonly KubeadmSchedulerExtender[]): reado
         };
         return [{ type: KUBEADM.managedResource, details }];
       }
-      const details = { message: 'the resource is already managed', property, given: name, fix: 'name it once' };
+      const details = { message: 'the resource is already managed by an extender', property, given: name, fix: 'name it once' };
       return known ? [{ type: KUBEADM.managedResource, details }] : [];
     }),
   );

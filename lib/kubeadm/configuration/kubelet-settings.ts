@@ -122,14 +122,14 @@ function validateTaint({ extraArgs }: KubeadmProps, hosts: ClusterPlan['hosts'])
   if (given === undefined || tainted === undefined) return [];
   const more = { given, fix: 'leave the flag out, and add these taints to those of the hosts' };
   const property = 'distribution.extraArgs.kubelet.register-with-taints';
-  return [problem(CLUSTER.ownedFlag, property, `it would replace the taints of ${tainted.name}`, more)];
+  return [problem(CLUSTER.ownedFlag, property, `this flag would replace the taints of ${tainted.name}`, more)];
 }
 
 function validateField(fields: object, at: string, minor: number): readonly Diagnostic[] {
   const refused = Object.keys(fields).flatMap((name) => {
     if (Object.hasOwn(OWNED, name)) {
       return [
-        problem(CLUSTER.ownedFlag, `${at}.${name}`, 'the field cannot be set', { fix: `leave it out: ${OWNED[name]}` }),
+        problem(CLUSTER.ownedFlag, `${at}.${name}`, 'the field cannot be set, because kvorum manages it', { fix: `leave it out: ${OWNED[name]}` }),
       ];
     }
     const since = KUBELET_FIELDS_SINCE[name] ?? 0;
@@ -158,23 +158,23 @@ function cgroupConflicts(settings: KubeletSettings): readonly (string | false)[]
   const has = (field: keyof KubeletSettings): boolean => (settings[field] ?? '') !== '';
   const reservesCpu = has('reservedSystemCPUs') || (systemReserved?.cpu ?? kubeReserved?.cpu) !== undefined;
   return [
-    ...enforcedCgroups(settings).map((field) => !has(field) && `enforceNodeAllocatable needs ${field}`),
+    ...enforcedCgroups(settings).map((field) => !has(field) && `enforceNodeAllocatable needs ${field}, which is not set`),
     settings.cgroupsPerQOS === false &&
       enforceNodeAllocatable.some((what) => what !== 'none') &&
-      'without cgroupsPerQOS, enforceNodeAllocatable must be empty',
+      'without cgroupsPerQOS, enforceNodeAllocatable must be empty, but it is not',
     enforceNodeAllocatable.includes('none') &&
       enforceNodeAllocatable.length > 1 &&
       'none cannot be combined with other values of enforceNodeAllocatable',
     settings.memoryManagerPolicy === 'Static' &&
       (settings.reservedMemory ?? []).length === 0 &&
-      'the Static memoryManagerPolicy needs reservedMemory',
-    has('systemCgroups') && !has('cgroupRoot') && 'systemCgroups needs cgroupRoot',
+      'the Static memoryManagerPolicy needs reservedMemory, which is not set',
+    has('systemCgroups') && !has('cgroupRoot') && 'systemCgroups needs cgroupRoot, which is not set',
     has('reservedSystemCPUs') &&
       (has('systemReservedCgroup') || has('kubeReservedCgroup')) &&
       'reservedSystemCPUs cannot be combined with systemReservedCgroup or kubeReservedCgroup',
     settings.cpuManagerPolicy === 'static' &&
       !reservesCpu &&
-      'the static cpuManagerPolicy needs cpu in systemReserved or kubeReserved, or reservedSystemCPUs',
+      'the static cpuManagerPolicy needs cpu in systemReserved or kubeReserved, or reservedSystemCPUs, but none is set',
   ];
 }
 
@@ -189,17 +189,17 @@ function limitConflicts(settings: KubeletSettings): readonly (string | false)[] 
     ...Object.keys(settings.evictionSoft ?? {}).map(
       (signal) =>
         settings.evictionSoftGracePeriod?.[signal] === undefined &&
-        `evictionSoft needs an evictionSoftGracePeriod for ${signal}`,
+        `evictionSoft needs an evictionSoftGracePeriod for ${signal}, which is not set`,
     ),
-    low >= high && `imageGCLowThresholdPercent (${low}) must be below imageGCHighThresholdPercent (${high})`,
+    low >= high && `imageGCLowThresholdPercent (${low}) is too high: it must be below imageGCHighThresholdPercent (${high})`,
     settings.serializeImagePulls === true &&
       maxParallelImagePulls > 1 &&
       'maxParallelImagePulls cannot be combined with serializeImagePulls',
     seconds(settings.shutdownGracePeriodCriticalPods) > seconds(settings.shutdownGracePeriod) &&
-      'shutdownGracePeriodCriticalPods must not exceed shutdownGracePeriod',
+      'shutdownGracePeriodCriticalPods exceeds shutdownGracePeriod',
     (settings.shutdownGracePeriodByPodPriority ?? []).length > 0 &&
       seconds(settings.shutdownGracePeriod) > 0 &&
       'shutdownGracePeriodByPodPriority cannot be combined with shutdownGracePeriod',
-    (settings.containerLogMaxFiles ?? 2) < 2 && 'containerLogMaxFiles must be at least 2',
+    (settings.containerLogMaxFiles ?? 2) < 2 && 'containerLogMaxFiles is too low: it must be at least 2',
   ];
 }

@@ -146,6 +146,6 @@ function otherFolders({ certificatesDir, localEtcd }: ExistingKubeadmProps): rea
     { property: 'distribution.localEtcd.dataDir', given: localEtcd?.dataDir, allowed: '/var/lib/etcd' },
   ];
   return folders.flatMap(({ property, allowed, given = allowed }) =>
-    posix.resolve(given) === allowed ? [] : [{ message: 'no runbooks are written', property, given, allowed }],
+    posix.resolve(given) === allowed ? [] : [{ message: 'no runbooks are written, because this is not the default folder', property, given, allowed }],
   );
 }

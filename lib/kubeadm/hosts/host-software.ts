@@ -74,6 +74,6 @@ export function btrfsAdvice(
     .filter((machine) => !(machine.toButane().storage?.filesystems ?? []).some(({ format }) => format === 'btrfs'))
     .map(({ host }) => host);
   if (hosts.length === 0) return [];
-  const message = 'no part creates a btrfs filesystem';
+  const message = 'the storage driver is btrfs, but no part creates a btrfs filesystem';
   return [problem(HOST.noBtrfs, 'distribution.runtime.storageDriver', message, { given: hosts.join(', ') })];
 }

@@ -74,7 +74,7 @@ export class ClusterNetwork {
     const [, own] = /"Network"\s*:\s*"([^"]*)"/.exec(manifest) ?? [];
     if (own !== undefined && own !== podSubnet) {
       const more = { given: podSubnet, allowed: `${own}, as in the manifest` };
-      throwIfProblems('', [problem(CLUSTER.otherPodSubnet, 'podSubnet', 'the manifest has another network', more)]);
+      throwIfProblems('', [problem(CLUSTER.otherPodSubnet, 'podSubnet', 'podSubnet differs from the Pod network in the manifest', more)]);
     }
     return new ClusterNetwork(podSubnet, undefined, manifest);
   }

@@ -43,7 +43,7 @@ export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly Diagnos
   if (!(room <= hosts.length)) return [];
   // Other Pod networks may assign addresses themselves.
   const isFatal = room < hosts.length && `${path}${text}`.includes('kube-flannel');
-  const message = `each host takes a /${mask}: there is room for ${room}, and the cluster has ${hosts.length}`;
+  const message = `the Pod network is too small: each host takes a /${mask}: there is room for ${room}, and the cluster has ${hosts.length}`;
   const more = { given: pods.toString(), allowed: `a /${mask - Math.ceil(Math.log2(hosts.length + 1))} or larger` };
   return [problem(isFatal ? CLUSTER.noPodNetwork : CLUSTER.fewPodNetworks, PODS, message, more)];
 }
@@ -78,7 +78,7 @@ export function podRoom(mask: number): { readonly mostPods: number; readonly mes
   // Excludes the network, gateway and broadcast addresses.
   const room = 2 ** (32 - mask) - 3;
   // Host-network Pods need no address.
-  return { mostPods: room + HOST_PODS, message: `a /${mask} has addresses for ${room} Pods` };
+  return { mostPods: room + HOST_PODS, message: `a /${mask} has addresses for only ${room} Pods, but maxPods allows more` };
 }
 
 /** The prefix length of each node's IPv4 network. */

@@ -99,7 +99,7 @@ export function requireKnownKeys(
   };
 }
 
-const FROM = 'from where the cluster was made, or from';
+const FROM = 'from the secrets that the cluster was created with, or from';
 
 function ofPublicKey(pem: string): string {
   return digestOf(pem.trim(), DIGITS);

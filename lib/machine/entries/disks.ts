@@ -187,7 +187,7 @@ function validateFilesystem({ format, label = '', path, options }: MachineFilesy
   if (tooLong !== undefined) problems.push(problem(STORAGE.labelTooLong, 'label', tooLong, { given: show(label) }));
   if (format === 'swap' && path !== undefined) {
     problems.push(
-      problem(CORE.wrongFormat, 'path', 'swap space cannot have a mount path', {
+      problem(CORE.wrongFormat, 'path', 'path is set, but swap space cannot have a mount path', {
         given: show(path),
         allowed: 'nothing',
       }),

@@ -149,7 +149,7 @@ export function directoryEntries(path: string, part: string, props: MachineDirec
 function validateParent({ ensureParents, path }: MachineDirectory): readonly Diagnostic[] {
   if (ensureParents === undefined || isBelow(path, ensureParents)) return [];
   const more = { given: ensureParents, allowed: 'a directory above it' };
-  return [problem(CORE.wrongFormat, 'ensureParents', `${path} is not below it`, more)];
+  return [problem(CORE.wrongFormat, 'ensureParents', `${path} is not below the directory in ensureParents`, more)];
 }
 
 function isBelow(path: string, folder: string): boolean {

@@ -180,7 +180,7 @@ export class PartRecorder implements IMachine {
     );
     for (const device of devices) {
       if (isKernelName(device))
-        this.addFinding(STORAGE.kernelName, { message: 'the name of a device may change', given: device });
+        this.addFinding(STORAGE.kernelName, { message: 'the name of a device may change at the next boot, because the kernel assigns it', given: device });
     }
   }
 

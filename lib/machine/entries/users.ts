@@ -185,7 +185,7 @@ function renameFields(value: object): Readonly<Record<string, unknown>> {
 function validateUser({ shouldExist, ...user }: MachineUser): readonly Diagnostic[] {
   const keys = (user.sshAuthorizedKeys ?? []).flatMap((key, i) => validateSshKey(`sshAuthorizedKeys[${i}]`, key));
   if (shouldExist !== false || Object.keys(user).length === 1) return keys;
-  const message = 'a removed user cannot have other fields';
+  const message = 'the user is marked as removed, but has other fields';
   return [...keys, problem(CORE.wrongFormat, 'shouldExist', message, { given: Object.keys(user).join(', ') })];
 }
 

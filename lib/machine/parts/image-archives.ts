@@ -112,5 +112,5 @@ export class ImageArchives implements IMachinePart {
 }
 
 function validateLoader({ before }: ImageArchivesProps): readonly Diagnostic[] {
-  return before.length > 0 ? [] : [problem(PARTS.badLoader, 'before', 'no unit waits for the images')];
+  return before.length > 0 ? [] : [problem(PARTS.badLoader, 'before', '`before` is empty, so no unit waits for the images')];
 }

@@ -63,6 +63,6 @@ function validateParameter({ parameters }: KernelParametersProps): readonly Diag
     }
     if (/^[!-~]+(?:[ \t][!-~]+)*$/.test(String(value))) return [];
     const more = { given: show(value), allowed: 'printable ASCII words' };
-    return [problem(PARTS.badSysctl, at, 'the value cannot be written', more)];
+    return [problem(PARTS.badSysctl, at, 'the value cannot be written to a sysctl file', more)];
   });
 }

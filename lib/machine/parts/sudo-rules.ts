@@ -140,7 +140,7 @@ function validateRule({ rules }: SudoRulesProps): readonly Diagnostic[] {
     const add = (property: string, message: string, more: { given?: string; allowed?: string } = {}): unknown =>
       problems.push(problem(ACCESS.badSudoRule, `${at}.${property}`, message, more));
     if ((rule.user === undefined) === (rule.group === undefined)) {
-      add('user', 'the rule needs either a user or a group', { given: rule.user === undefined ? 'neither' : 'both' });
+      add('user', 'the rule has both a user and a group, or neither', { given: rule.user === undefined ? 'neither' : 'both' });
     }
     if (rule.commands === 'ALL') return problems;
     rule.commands.forEach(({ program, args }, j) => {
@@ -148,7 +148,7 @@ function validateRule({ rules }: SudoRulesProps): readonly Diagnostic[] {
         const more = { given: show(program), allowed: 'an absolute path of letters, digits and . _ + @ -' };
         add(`commands[${j}].program`, 'the program is not an absolute path', more);
       } else if (program.endsWith('/') && args !== undefined) {
-        add(`commands[${j}].args`, 'a directory cannot have arguments');
+        add(`commands[${j}].args`, 'the program is a directory, so it cannot have arguments');
       }
       args?.forEach((arg, k) => {
         // sudo compares a single string: `a b` would allow `a` and `b` as well. A `^` in front makes it a regular expression.
@@ -158,7 +158,7 @@ function validateRule({ rules }: SudoRulesProps): readonly Diagnostic[] {
           given: show(arg),
           allowed: 'printable ASCII without spaces and backslashes, no ^ in front, not ""',
         };
-        add(`commands[${j}].args[${k}]`, 'the argument cannot be written', more);
+        add(`commands[${j}].args[${k}]`, 'the argument cannot be written to a sudoers file', more);
       });
     });
     return problems;

@@ -31,7 +31,7 @@ function validateType({ type = 'external', listener }: Block): readonly Diagnost
     one[type === 'external' ? 'internal_address_spec' : 'external_address_spec'] === undefined
       ? []
       : [
-          problem(RESOURCE.listenerType, `listener[${i}]`, `the load balancer is ${type}`, {
+          problem(RESOURCE.listenerType, `listener[${i}]`, `the load balancer is ${type}, but the listener has the other kind of address`, {
             allowed: `${type}AddressSpec`,
           }),
         ],

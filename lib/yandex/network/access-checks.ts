@@ -27,7 +27,7 @@ export function validateAccess(
     const message = 'every Pod can read the Ignition config of its host, with keys of the cluster, from the metadata';
     problems.push(problem(CLOUD.keysInMetadata, 'infrastructure.os', message, { given: os.name }));
     if (backend === undefined)
-      problems.push(problem(CLOUD.localState, 'infrastructure.backend', 'the stacks have no backend'));
+      problems.push(problem(CLOUD.localState, 'infrastructure.backend', 'the stacks have no backend, so their state, with the keys of the cluster, is a local file'));
   }
   return problems;
 }

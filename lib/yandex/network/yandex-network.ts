@@ -242,7 +242,7 @@ function validateOverlap(all: readonly ZoneRange[]): readonly Diagnostic[] {
     const fix =
       `set a range for the new one in ranges, for example the range of a zone that the network never had: ` +
       `ranges: { '${zone}': '...' }`;
-    return [problem(CLOUD.ranges, `ranges.${zone}`, `it overlaps that of ${other.zone}`, { given: range, fix })];
+    return [problem(CLOUD.ranges, `ranges.${zone}`, `the range overlaps that of the zone ${other.zone}`, { given: range, fix })];
   });
 }
 

@@ -191,7 +191,7 @@ function missingCloud(body: FieldValues): readonly Diagnostic[] {
   const { clusterType, cloud } = body;
   if (clusterType !== 'Cloud' || (cloud !== undefined && cloud !== null) || isUnresolved(cloud)) return [];
   const details = {
-    message: 'a cluster of type Cloud does not name a cloud',
+    message: 'a cluster of type Cloud does not name a cloud: `cloud` is missing',
     property: 'cloud',
     fix: 'add cloud with provider and prefix',
   };

@@ -98,7 +98,7 @@ export const TYPE_FITS_THE_CLUSTER = treeRule(
       const { nodeType } = group.fields.spec;
       const property = propertyAt(group, 'spec.nodeType');
       if (isMaster(group) && nodeType === 'CloudEphemeral') {
-        const message = 'the masters cannot be short-lived machines';
+        const message = 'the master group is CloudEphemeral, but short-lived machines cannot run etcd';
         report(group.scope, property, {
           message,
           given: nodeType,

@@ -320,6 +320,6 @@ export const MASTERS_HAVE_A_SHELL = objectRule<NodeGroupFields>(
   KINDS,
   ({ name, fields: { spec } }, report) => {
     if (name === 'master' && spec.systemType === 'Immutable')
-      report('spec.systemType', { message: 'the masters have no SSH', given: 'Immutable' });
+      report('spec.systemType', { message: 'the masters have no SSH, so runbooks cannot log in to them', given: 'Immutable' });
   },
 );

@@ -265,7 +265,7 @@ export const ETCD_FITS_ITS_DISK = treeRule(
     const needed = Math.ceil(quota * (hasArchive ? 3 : 2) + 1);
     if (needed <= etcdDiskSizeGb) return;
     report(cloud.scope, 'masterNodeGroup.instanceClass.etcdDiskSizeGb', {
-      message: `the database may reach ${Number(quota.toFixed(1))} GiB, and its copies need room, too`,
+      message: `the database may reach ${Number(quota.toFixed(1))} GiB, and the disk is too small for it and its copies`,
       given: `${etcdDiskSizeGb} GB`,
       allowed: `at least ${needed} GB`,
     });

@@ -118,7 +118,7 @@ export const GROUPS_CAN_GROW = treeRule(
     for (const [group, zones] of groupsOf(tree)) {
       if (group.fields.spec.nodeType !== 'CloudEphemeral' || !zones.includes(FULL_ZONE)) continue;
       report(group.scope, 'spec.cloudInstances.zones', {
-        message: `the group has machines in ${FULL_ZONE}`,
+        message: `the group has machines in ${FULL_ZONE}, which accepts no new machines`,
         given: zones.join(', '),
         allowed: newZones(tree.releaseOf(group)).join(', '),
       });

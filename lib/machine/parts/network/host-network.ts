@@ -95,16 +95,16 @@ function validateNetwork(props: HostNetworkProps): readonly Diagnostic[] {
   const matches = [mac, interfaceName, device].filter((match) => match !== undefined).length;
   if (matches !== 1) {
     const more = { given: matches === 0 ? 'none of them' : 'several', allowed: 'mac, interfaceName or device' };
-    problems.push(problem(CORE.requiredField, 'mac', 'exactly one of mac, interfaceName and device must be set', more));
+    problems.push(problem(CORE.requiredField, 'mac', 'the interface is not identified: exactly one of mac, interfaceName and device must be set', more));
   }
   const all = props.addresses?.map((address, i) => ({ address, at: `addresses[${i}]` }));
   const ipv4 = all?.filter(({ address }) => !isIpv6(address)) ?? [];
   const addresses = ipv4.length === 0 ? undefined : ipv4.map(({ address }) => address);
   if (all === undefined && dhcp === false && acceptRa !== true) {
-    problems.push(problem(PARTS.noAddress, 'addresses', 'the interface does not get an address'));
+    problems.push(problem(PARTS.noAddress, 'addresses', 'the interface does not get an address: it has neither addresses nor DHCP'));
   }
   if (addresses === undefined && gateway !== undefined && (dhcp !== false || all !== undefined)) {
-    const message = 'without a static address the network of the gateway is unknown';
+    const message = 'gateway is set, but without a static address the network of the gateway is unknown';
     problems.push(
       problem(PARTS.badGateway, 'gateway', message, { given: gateway, fix: 'give `addresses`, or leave it to DHCP' }),
     );

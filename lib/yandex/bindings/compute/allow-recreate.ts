@@ -6,6 +6,6 @@ import { RESOURCE } from '../../codes';
 /** Reports that the provider may recreate a machine or disk even though the plan does not show it. */
 export function reportRecreation(scope: IConstruct, allowRecreate: unknown): void {
   if (allowRecreate !== true) return;
-  const details = { message: 'a change may destroy it although the plan shows an in-place change' };
+  const details = { message: 'with allowRecreate, a change may destroy the resource although the plan shows an in-place change' };
   Findings.of(scope).report(RESOURCE.recreation, { ...details, property: 'allowRecreate', given: 'true' });
 }

@@ -106,7 +106,7 @@ export function validatePort({ protocol, port, fromPort, toPort }: Judged, at: s
   const property = (name: string): string => (at === '' ? name : `${at}.${name}`);
   const given = [port, fromPort, toPort].filter((each) => each !== undefined);
   if ((protocol === 'ICMP' || protocol === 'IPV6_ICMP') && given.some((each) => each !== -1)) {
-    return [problem(RESOURCE.ports, property('protocol'), 'the protocol has no ports', { given: protocol })];
+    return [problem(RESOURCE.ports, property('protocol'), 'ports are set, but the protocol has no ports', { given: protocol })];
   }
   if ((fromPort === undefined) !== (toPort === undefined)) {
     const missing = fromPort === undefined ? 'fromPort' : 'toPort';
