@@ -118,18 +118,15 @@ test('no text, error or open file ever holds a secret, wherever it is put and wh
   expect(written).toBeGreaterThan(0);
 });
 
-test.each(Object.keys(places))(
-  'a secret put into %s alone is not told, and is written only where it may be',
-  (name) => {
-    const { text, isWritten } = told(
-      at('out'),
-      (app) => places[name]!(app, sources.env!()),
-      YamlOutputType.FILE_PER_CHART,
-    );
-    for (const form of forms) expect(text).not.toContain(form);
-    expect(isWritten).toBe(['data', 'deep', 'file', 'late', 'rule'].includes(name));
-  },
-);
+test.each(Object.keys(places))('a secret used only in %s is not printed, and is written only where allowed', (name) => {
+  const { text, isWritten } = told(
+    at('out'),
+    (app) => places[name]!(app, sources.env!()),
+    YamlOutputType.FILE_PER_CHART,
+  );
+  for (const form of forms) expect(text).not.toContain(form);
+  expect(isWritten).toBe(['data', 'deep', 'file', 'late', 'rule'].includes(name));
+});
 
 test('a write that fails midway leaves no secret behind', () => {
   const write = fs.writeFileSync;
@@ -144,7 +141,7 @@ test('a write that fails midway leaves no secret behind', () => {
   expect(textsBelow(at('out'))).toEqual({});
 });
 
-test('a hash of a file with a secret stands only where the secret could be read anyway', () => {
+test('the hash of a file with a secret appears only where the secret is readable anyway', () => {
   const app = new ClusterApp({ outdir: at('out/dist') });
   places.file!(app, sources.env!());
   app.synth();

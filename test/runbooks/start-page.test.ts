@@ -19,17 +19,20 @@ interface AlertRules {
 
 const PAGES = ['README.md', 'README.ru.md'] as const;
 
-test.each(Object.entries(SHAPES))('%s: it names files that are next to it, and every script', (_, shape) => {
-  const files = runbooksOf(shape);
-  const names = files.map(({ name }) => name);
-  for (const page of PAGES) {
-    const text = files.find(({ name }) => name === page)!.text();
-    const scripts = new Set([...text.matchAll(/\.\/([\w-]+\.sh)/g)].map(([, name]) => name!));
-    const links = [...text.matchAll(/\]\(([^)]+)\)/g)].map(([, name]) => name!);
-    expect([...scripts, ...links].filter((name) => !names.includes(name))).toEqual([]);
-    expect(names.filter((name) => name.endsWith('.sh') && !scripts.has(name))).toEqual([]);
-  }
-});
+test.each(Object.entries(SHAPES))(
+  '%s: the start page names files that are next to it, and every script',
+  (_, shape) => {
+    const files = runbooksOf(shape);
+    const names = files.map(({ name }) => name);
+    for (const page of PAGES) {
+      const text = files.find(({ name }) => name === page)!.text();
+      const scripts = new Set([...text.matchAll(/\.\/([\w-]+\.sh)/g)].map(([, name]) => name!));
+      const links = [...text.matchAll(/\]\(([^)]+)\)/g)].map(([, name]) => name!);
+      expect([...scripts, ...links].filter((name) => !names.includes(name))).toEqual([]);
+      expect(names.filter((name) => name.endsWith('.sh') && !scripts.has(name))).toEqual([]);
+    }
+  },
+);
 
 test.each([
   ['a kubeadm cluster', kubeadmShape(3), ['renew-certificates', 'recover-quorum'], ['replace-arbiter']],
@@ -54,7 +57,7 @@ test('the documentation has the same table, with all rows', () => {
   expect(page).toContain(renderSymptomTable(symptoms({ master: 'master-2' }), 'en'));
 });
 
-test('each alert names a section of it, and has a row there', () => {
+test('each alert refers to a section of the start page, and has a row there', () => {
   const chart = Testing.chart();
   new EtcdAlerts(chart, 'etcd', { members: 5 });
   new EtcdDefragmentation(chart, 'defragmentation', { toolImage: 'docker.io/curlimages/curl:8.14.1', alerts: {} });

@@ -47,23 +47,26 @@ const ALL = {
   'an etcd of five': etcdShape(5),
 };
 
-test.each(Object.entries(ALL))('%s: with up to two masters lost there is a way from each repair', (_, shape) => {
-  const names = clusterOf(shape).masterNames;
-  const states = [1, 2].filter((count) => count <= names.length).flatMap((count) => choices(names, count));
-  for (const dead of states) {
-    for (const name of Object.keys(REPAIRS)) {
-      // The platform has no such runbook at all, and says so in every state.
-      const isNone = Plan.isRefusal(REPAIRS[name]!().plan(shape)) && name === 'replace-arbiter';
-      const hosts = name === 'replace-master' ? dead : [undefined];
-      for (const host of isNone ? [] : hosts) {
-        const way = wayFrom(name, host, shape, dead);
-        expect([dead, name, /^(a plan|by hand)$/.test(way) ? 'out' : way]).toEqual([dead, name, 'out']);
+test.each(Object.entries(ALL))(
+  '%s: with up to two masters lost, each repair leads to a plan or to manual steps',
+  (_, shape) => {
+    const names = clusterOf(shape).masterNames;
+    const states = [1, 2].filter((count) => count <= names.length).flatMap((count) => choices(names, count));
+    for (const dead of states) {
+      for (const name of Object.keys(REPAIRS)) {
+        // The platform has no such runbook at all, and says so in every state.
+        const isNone = Plan.isRefusal(REPAIRS[name]!().plan(shape)) && name === 'replace-arbiter';
+        const hosts = name === 'replace-master' ? dead : [undefined];
+        for (const host of isNone ? [] : hosts) {
+          const way = wayFrom(name, host, shape, dead);
+          expect([dead, name, /^(a plan|by hand)$/.test(way) ? 'out' : way]).toEqual([dead, name, 'out']);
+        }
       }
     }
-  }
-});
+  },
+);
 
-test.each(Object.entries(ALL))('%s: what begins is what helps', (_, shape) => {
+test.each(Object.entries(ALL))('%s: only a repair that helps can begin', (_, shape) => {
   const { masterNames: names, hasEtcd, arbiter } = clusterOf(shape);
   for (const dead of names.length === 1 ? [] : choices(names, 1)) {
     const name = dead[0] === arbiter ? 'replace-arbiter' : 'replace-master';

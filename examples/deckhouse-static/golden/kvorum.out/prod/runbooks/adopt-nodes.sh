@@ -4,13 +4,13 @@
 #   adopt-nodes.sh --node HOST [--credentials WORD]
 #
 #   --node       the node to adopt
-#   --credentials the name of its SSHCredentials (static-nodes)
+#   --credentials the name of its SSHCredentials (default: static-nodes)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # adopt-nodes.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=adopt-nodes
-plan=bc591516ec4fffd7
+plan=0678181ffc0a9d89
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -74,7 +74,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -164,7 +164,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -303,13 +303,13 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
     'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
@@ -318,13 +318,13 @@ in_russian() {
     'Spare machines are blocked from joining') printf '%s\n' 'Резервным машинам запрещено присоединяться' ;;
     'remove the labels node.deckhouse.io/allow-bootstrap and kvorum/in-reserve from them') printf '%s\n' 'снимите с них метки node.deckhouse.io/allow-bootstrap и kvorum/in-reserve' ;;
     'The group selects its machines by a label') printf '%s\n' 'Группа выбирает свои машины по метке' ;;
-    'none is needed: it selects nothing yet') printf '%s\n' 'не нужен: пока он ничего не выбирает' ;;
+    'not needed: the selector matches no machines yet') printf '%s\n' 'не нужен: селектор пока не выбирает ни одной машины' ;;
     'The node has a StaticInstance') printf '%s\n' 'У узла есть StaticInstance' ;;
     'delete the StaticInstance while its phase is Pending') printf '%s\n' 'удалите StaticInstance, пока он в фазе Pending' ;;
     'The group count includes the node') printf '%s\n' 'Узел учтён в count группы' ;;
     'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false, delete it while it is Pending, and lower the count') printf '%s\n' 'поставьте на StaticInstance метку node.deckhouse.io/allow-bootstrap=false, удалите его в фазе Pending и уменьшите число' ;;
-    'Deckhouse manages the machine, and the node is the same') printf '%s\n' 'Deckhouse управляет машиной, а узел прежний' ;;
-    'none is needed. To take it out of the cluster: remove-nodes') printf '%s\n' 'не нужен. Чтобы вывести узел из кластера: remove-nodes' ;;
+    'Deckhouse manages the machine, and the node is the same object as before') printf '%s\n' 'Deckhouse управляет машиной, а узел прежний' ;;
+    'not needed. To take it out of the cluster, run remove-nodes') printf '%s\n' 'не нужен. Чтобы вывести узел из кластера: remove-nodes' ;;
     'Spare machines are available again') printf '%s\n' 'Резервные машины снова доступны' ;;
     'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     'Set bootstrapped: false for the host in the program and run kvorum accept before you apply its manifests again. Then resume the GitOps controller.') printf '%s\n' 'Укажите в программе bootstrapped: false для этого хоста и выполните kvorum accept, прежде чем снова применять манифесты. После этого GitOps-контроллер можно возобновить.' ;;
@@ -519,11 +519,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -593,11 +593,11 @@ if [ -z "$found" ]; then echo "no: apply the SSHCredentials $credentials" && ret
 ready=$(kube get node "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 provider=$(kube get node "$1" -o 'jsonpath={.spec.providerID}')
-if [ -z "$provider" ]; then echo "no: the node has no providerID, and Deckhouse would not find it" && return; fi
+if [ -z "$provider" ]; then echo "no: the node has no providerID, so Deckhouse would not find it" && return; fi
 instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
 if [ -n "$instance" ]; then
   kept=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/node-uid}')
-  if [ -n "$kept" ]; then echo yes; else echo "no: a StaticInstance of its name waits for a new machine: delete it"; fi
+  if [ -n "$kept" ]; then echo yes; else echo "no: a StaticInstance of its name waits for a new machine: delete that StaticInstance"; fi
   return
 fi
 group=$(kube get node "$1" -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/group}')
@@ -608,7 +608,7 @@ phases=$(kube get staticinstances --selector="$labels" \
 used=$(awk -v own="$1" '$1 != own && /Running|Bootstrapping|Cleaning/ { n++ } END { print n + 0 }' <<< "$phases")
 rules=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.labelSelector.matchExpressions}')
 if [ -n "$rules" ]; then echo "no: the group $group selects its machines by expressions, not by labels" && return; fi
-if [ "${count:-0}" -gt "$used" ]; then echo "no: the group $group waits for another machine: its count is $count, and it has $used" && return; fi
+if [ "${count:-0}" -gt "$used" ]; then echo "no: the group $group waits for another machine: its count is $count, but it has only $used" && return; fi
 echo yes
 }
 
@@ -697,7 +697,7 @@ used=$(awk -v own="$1" '$1 != own && /Running|Bootstrapping|Cleaning/ { n++ } EN
 kube patch nodegroup "$group" --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$((used + 1))}}}"
 }
 
-# Deckhouse manages the machine, and the node is the same
+# Deckhouse manages the machine, and the node is the same object as before
 is_is_adopted() {
 about "$1"
 phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
@@ -760,11 +760,11 @@ keep_cluster
 if [ -z "$node" ]; then refuse '--node is missing'; fi
 if [[ " master-0 worker-0 worker-1 frontend-0 frontend-1 " != *" $node "* ]]; then refuse "--node: $node is not one of master-0 worker-0 worker-1 frontend-0 frontend-1"; fi
 if [ -z "$credentials" ]; then credentials=static-nodes; fi
-if [[ ! $credentials =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--credentials: only letters, digits and . _ -"; fi
+if [[ ! $credentials =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--credentials: only letters, digits and . _ - are allowed"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='members kubectl queue node reserve selector instance count adopted queue-after reserve-after members-after'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -789,18 +789,18 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing has been done yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
 step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 step node can_be_adopted 30 "$node" 'The node can be adopted' 'nothing was changed by this step'
 step reserve keep_reserve 60 "$node" 'Spare machines are blocked from joining' 'remove the labels node.deckhouse.io/allow-bootstrap and kvorum/in-reserve from them'
-step selector group_has_selector 60 "$node" 'The group selects its machines by a label' 'none is needed: it selects nothing yet'
+step selector group_has_selector 60 "$node" 'The group selects its machines by a label' 'not needed: the selector matches no machines yet'
 step instance announce_node 60 "$node" 'The node has a StaticInstance' 'delete the StaticInstance while its phase is Pending'
 step count make_room 60 "$node" 'The group count includes the node' 'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false, delete it while it is Pending, and lower the count'
-step adopted is_adopted 600 "$node" 'Deckhouse manages the machine, and the node is the same' 'none is needed. To take it out of the cluster: remove-nodes'
+step adopted is_adopted 600 "$node" 'Deckhouse manages the machine, and the node is the same object as before' 'not needed. To take it out of the cluster, run remove-nodes'
 step queue-after queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 step reserve-after free_reserve 60 workstation 'Spare machines are available again' 'nothing to roll back'
-step members-after members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step members-after members_answer 60 serving 'Every etcd member is known and answers' 'nothing has been done yet'
 }
 again=yes
 while [ -n "$again" ]; do

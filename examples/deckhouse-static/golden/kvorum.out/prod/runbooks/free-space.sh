@@ -8,7 +8,7 @@
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # free-space.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -162,7 +162,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -301,18 +301,18 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The etcd history is compacted') printf '%s\n' 'История ревизий etcd сжата (compaction)' ;;
-    'none: compacted revisions cannot be restored and are not needed') printf '%s\n' 'невозможен: старые ревизии не восстановить, но они и не нужны' ;;
+    'not possible: compacted revisions cannot be restored, but they are not needed') printf '%s\n' 'невозможен: старые ревизии не восстановить, но они и не нужны' ;;
     'The etcd database on the host is defragmented') printf '%s\n' 'База etcd на хосте дефрагментирована' ;;
     'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     'etcd accepts writes') printf '%s\n' 'etcd принимает записи' ;;
@@ -508,11 +508,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -759,8 +759,8 @@ command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='members tools backup compact defragment-master-0 members-after-master-0 defragment-master-1 members-after-master-1 defragment-master-2 members-after-master-2 disarm'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -785,16 +785,16 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing has been done yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
-step compact compact 60 serving 'The etcd history is compacted' 'none: compacted revisions cannot be restored and are not needed'
+step compact compact 60 serving 'The etcd history is compacted' 'not possible: compacted revisions cannot be restored, but they are not needed'
 step defragment-master-0 defragment 180 master-0 'The etcd database on the host is defragmented' 'nothing to roll back'
-step members-after-master-0 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step members-after-master-0 members_answer 60 serving 'Every etcd member is known and answers' 'nothing has been done yet'
 step defragment-master-1 defragment 180 master-1 'The etcd database on the host is defragmented' 'nothing to roll back'
-step members-after-master-1 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step members-after-master-1 members_answer 60 serving 'Every etcd member is known and answers' 'nothing has been done yet'
 step defragment-master-2 defragment 180 master-2 'The etcd database on the host is defragmented' 'nothing to roll back'
-step members-after-master-2 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step members-after-master-2 members_answer 60 serving 'Every etcd member is known and answers' 'nothing has been done yet'
 step disarm disarm 60 serving 'etcd accepts writes' 'nothing to roll back'
 }
 again=yes

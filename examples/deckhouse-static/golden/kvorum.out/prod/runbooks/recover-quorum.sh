@@ -3,13 +3,13 @@
 #
 #   recover-quorum.sh [--survivor MASTER]
 #
-#   --survivor   the master whose data is kept (the one with the newest data)
+#   --survivor   the master whose data is kept (default: the one with the newest data)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # recover-quorum.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=recover-quorum
-plan=c83b2f009cc40d8f
+plan=94d5092eaae81fc1
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -73,7 +73,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -302,18 +302,18 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'Quorum is still lost') printf '%s\n' 'Кворума по-прежнему нет' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
     'The other reachable masters are stopped') printf '%s\n' 'Остальные доступные master-узлы остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests, удалите пустой каталог и выполните systemctl enable --now kubelet bashible.timer' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
+    'The API servers on these masters are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
@@ -322,22 +322,22 @@ in_russian() {
     'The snapshot is restored next to the current etcd data') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
     'The restored data is in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
-    'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
+    'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
     'etcd is running and accepts writes') printf '%s\n' 'etcd работает и принимает записи' ;;
     'the old data is kept next to the new data') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
-    'The API servers run') printf '%s\n' 'API-серверы работают' ;;
+    'The API servers are running') printf '%s\n' 'API-серверы работают' ;;
     'find out why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
-    'It is the only etcd member, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
+    'The surviving master is the only etcd member and responds') printf '%s\n' 'Уцелевший master-узел — единственный участник etcd, и он отвечает' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'The API has no nodes of the other machines') printf '%s\n' 'В API нет узлов остальных машин' ;;
-    'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
+    'The Node objects of the other machines are deleted') printf '%s\n' 'Объекты Node остальных машин удалены' ;;
+    'each Node object is recreated when its machine rejoins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
     'Deckhouse releases the other machines') printf '%s\n' 'Deckhouse освобождает остальные машины' ;;
     'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый master-узел' ;;
     'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'Node fencing is active again') printf '%s\n' 'Fencing узлов снова работает' ;;
     'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     'The recovery is complete') printf '%s\n' 'Восстановление кворума завершено' ;;
@@ -533,11 +533,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -661,7 +661,7 @@ crictl ps --quiet | xargs --no-run-if-empty --max-args=1 --max-procs=20 crictl s
 HOST
 }
 
-# Their API servers are stopped
+# The API servers on these masters are stopped
 is_stop_api_to_recover() {
 about "$1"
 on "$1" << 'HOST'
@@ -827,7 +827,7 @@ systemctl restart kubelet
 HOST
 }
 
-# The API servers run
+# The API servers are running
 is_start_static_api() {
 about "$1"
 on "$1" << 'HOST'
@@ -846,7 +846,7 @@ systemctl restart kubelet
 HOST
 }
 
-# It is the only etcd member, and answers
+# The surviving master is the only etcd member and responds
 is_survivor_answers() {
 about "$1"
 on "$1" << 'HOST'
@@ -870,7 +870,7 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# The API has no nodes of the other machines
+# The Node objects of the other machines are deleted
 is_forget_lost_nodes() {
 about "$1"
 node=$(kube get node "$1" --ignore-not-found -o name)
@@ -995,8 +995,8 @@ if [ -z "$survivor" ]; then survivor=''; fi
 case " $masters  " in *" $survivor "*) ;; *) refuse "--survivor: $survivor is not one of $masters" ;; esac
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='tools lost fence stop-api stop-etcd salvage prepare swap start-etcd start-api members kubectl nodes release queue works fencing end'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -1038,15 +1038,15 @@ for host in $masters; do
 done
 # A run that goes on has stopped the others itself.
 if [ -n "$stopped" ] && [ -z "$survivor" ] && [ "$newest" != 999999999999999999 ]; then
-  refuse "etcd on $stopped is not running and may have the newest data. Start it, or name --survivor"
+  refuse "etcd on $stopped is not running and may have the newest data. Start it, or choose a master with --survivor"
 fi
 survivor=${survivor:-$found}
 if [ -z "$survivor" ]; then refuse 'no master answers'; fi
 for host in $masters; do
   case " $silent $survivor " in *" $host "*) ;; *) others="$others $host" ;; esac
 done
-say "The data of $survivor are kept."
-if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
+say "The data of $survivor is kept."
+if [ -n "$silent" ]; then say "These masters do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 # Before anything is stopped, also on the others.
 if [ "$mode" = run ]; then confirm "$cluster" && confirmed=stop-api; fi
 restored=/var/lib/etcd/replaced-$identity
@@ -1071,22 +1071,22 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing was done yet'
+step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step lost still_lost 5 'master-0 master-1 master-2' 'Quorum is still lost' 'nothing was stopped yet'
 step fence fence_static_masters 120 "$others" 'The other reachable masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer'
-step stop-api stop_api_to_recover 120 "$survivor" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
+step stop-api stop_api_to_recover 120 "$survivor" 'The API servers on these masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
 step salvage salvage 300 "$survivor" 'The data of the surviving master is saved in a snapshot' 'start its etcd again'
 step prepare prepare_restore 600 "$survivor" 'The snapshot is restored next to the current etcd data' 'remove /var/lib/etcd/restored-* on each host'
-step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*'
 step start-etcd start_etcd 120 "$survivor" 'etcd is running and accepts writes' 'the old data is kept next to the new data'
-step start-api start_static_api 300 "$survivor" 'The API servers run' 'find out why it does not start: crictl logs'
-step members survivor_answers 60 "$survivor" 'It is the only etcd member, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step start-api start_static_api 300 "$survivor" 'The API servers are running' 'find out why it does not start: crictl logs'
+step members survivor_answers 60 "$survivor" 'The surviving master is the only etcd member and responds' 'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*'
 step kubectl right_kubectl 300 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
-step nodes forget_lost_nodes 300 "$gone" 'The API has no nodes of the other machines' 'a node comes back when its machine joins'
+step nodes forget_lost_nodes 300 "$gone" 'The Node objects of the other machines are deleted' 'each Node object is recreated when its machine rejoins'
 step release release_instance 900 "$gone" 'Deckhouse releases the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
-step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step fencing resume_fencing 120 "$survivor" 'Node fencing is active again' 'nothing to roll back'
 step end end_recovery 30 "$survivor" 'The recovery is complete' 'nothing to roll back'
 }

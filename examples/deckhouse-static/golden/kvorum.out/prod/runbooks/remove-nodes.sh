@@ -9,7 +9,7 @@
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # remove-nodes.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=remove-nodes
-plan=da76db7b73024275
+plan=04831982490d59aa
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -73,7 +73,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -302,13 +302,13 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
     'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
@@ -317,15 +317,15 @@ in_russian() {
     'The node is drained') printf '%s\n' 'Поды вытеснены с узла (drain)' ;;
     'Spare machines are blocked from joining') printf '%s\n' 'Резервным машинам запрещено присоединяться' ;;
     'remove the labels node.deckhouse.io/allow-bootstrap and kvorum/in-reserve from them') printf '%s\n' 'снимите с них метки node.deckhouse.io/allow-bootstrap и kvorum/in-reserve' ;;
-    'The new count of its group is noted') printf '%s\n' 'Новое число узлов группы записано' ;;
+    'The new count of its group is noted in an annotation') printf '%s\n' 'Новое число узлов группы записано в аннотацию' ;;
     'remove the annotation kvorum/group-after') printf '%s\n' 'удалите аннотацию kvorum/group-after' ;;
     'Deckhouse has cleaned the host') printf '%s\n' 'Deckhouse очистил хост' ;;
-    'the host is empty; it can be added again as a new one') printf '%s\n' 'хост пуст; его можно добавить снова как новый' ;;
-    'Nothing of the cluster is on the host') printf '%s\n' 'На хосте не осталось ничего от кластера' ;;
+    'the host is empty after the wipe; you can add it again as a new one') printf '%s\n' 'хост очищен; его можно добавить снова как новый' ;;
+    'No file or service of the cluster is left on the host') printf '%s\n' 'На хосте не осталось файлов и служб кластера' ;;
     'The Node object of the worker is deleted') printf '%s\n' 'Объект Node worker-узла удалён' ;;
-    'let it join again as a worker') printf '%s\n' 'присоедините его снова как worker-узел' ;;
-    'The group has one machine less') printf '%s\n' 'В группе на одну машину меньше' ;;
-    'raise the count again: Deckhouse takes in a machine in reserve') printf '%s\n' 'увеличьте число снова: Deckhouse возьмёт машину из резерва' ;;
+    'join the host to the cluster again as a worker') printf '%s\n' 'снова присоедините хост к кластеру как worker-узел' ;;
+    'The group count is lowered by one') printf '%s\n' 'count группы уменьшен на единицу' ;;
+    'raise the count again: Deckhouse then uses a machine in reserve') printf '%s\n' 'увеличьте число снова: Deckhouse возьмёт машину из резерва' ;;
     'The machine is no longer registered in Deckhouse') printf '%s\n' 'Машина больше не зарегистрирована в Deckhouse' ;;
     'apply the StaticInstance again') printf '%s\n' 'примените StaticInstance снова' ;;
     'Spare machines are available again') printf '%s\n' 'Резервные машины снова доступны' ;;
@@ -522,11 +522,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -635,7 +635,7 @@ reserve=$(kube get staticinstances --selector='node.deckhouse.io/allow-bootstrap
 for one in $reserve; do kube label staticinstance "$one" node.deckhouse.io/allow-bootstrap=false kvorum/in-reserve= --overwrite; done
 }
 
-# The new count of its group is noted
+# The new count of its group is noted in an annotation
 is_note_group() {
 about "$1"
 instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
@@ -677,13 +677,13 @@ about "$1"
 kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
-# Nothing of the cluster is on the host
+# No file or service of the cluster is left on the host
 is_clean_up_worker() {
 about "$1"
 node=$(kube get node "$1" --ignore-not-found -o name)
 if [ -z "$node" ]; then echo yes && return; fi
 on "$1" << 'HOST'
-if [ -e /var/lib/bashible ]; then echo "no: /var/lib/bashible is there"; else echo yes; fi
+if [ -e /var/lib/bashible ]; then echo "no: /var/lib/bashible still exists"; else echo yes; fi
 HOST
 }
 do_clean_up_worker() {
@@ -707,7 +707,7 @@ about "$1"
 kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# The group has one machine less
+# The group count is lowered by one
 is_lower_count() {
 about "$1"
 instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
@@ -782,8 +782,8 @@ if [ -z "$node" ]; then refuse '--node is missing'; fi
 if [[ " worker-0 worker-1 frontend-0 frontend-1 " != *" $node "* ]]; then refuse "--node: $node is not one of worker-0 worker-1 frontend-0 frontend-1"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='members kubectl queue worker drain reserve group clean clear worker-node count queue-after forget reserve-after'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -808,17 +808,17 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing has been done yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
 step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 step worker worker 120 "$node" 'The host is a worker' 'nothing was changed by this step'
 step drain drain 600 "$node" 'The node is drained' 'kubectl uncordon'
 step reserve keep_reserve 60 "$node" 'Spare machines are blocked from joining' 'remove the labels node.deckhouse.io/allow-bootstrap and kvorum/in-reserve from them'
-step group note_group 60 "$node" 'The new count of its group is noted' 'remove the annotation kvorum/group-after'
-step clean give_back_worker 1500 "$node" 'Deckhouse has cleaned the host' 'the host is empty; it can be added again as a new one' "$node"
-step clear clean_up_worker 900 "$node" 'Nothing of the cluster is on the host' 'the host is empty; it can be added again as a new one' "$node"
-step worker-node forget_worker 60 "$node" 'The Node object of the worker is deleted' 'let it join again as a worker'
-step count lower_count 60 "$node" 'The group has one machine less' 'raise the count again: Deckhouse takes in a machine in reserve'
+step group note_group 60 "$node" 'The new count of its group is noted in an annotation' 'remove the annotation kvorum/group-after'
+step clean give_back_worker 1500 "$node" 'Deckhouse has cleaned the host' 'the host is empty after the wipe; you can add it again as a new one' "$node"
+step clear clean_up_worker 900 "$node" 'No file or service of the cluster is left on the host' 'the host is empty after the wipe; you can add it again as a new one' "$node"
+step worker-node forget_worker 60 "$node" 'The Node object of the worker is deleted' 'join the host to the cluster again as a worker'
+step count lower_count 60 "$node" 'The group count is lowered by one' 'raise the count again: Deckhouse then uses a machine in reserve'
 step queue-after queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 step forget forget_worker_instance 60 "$node" 'The machine is no longer registered in Deckhouse' 'apply the StaticInstance again'
 step reserve-after free_reserve 60 workstation 'Spare machines are available again' 'nothing to roll back'

@@ -8,7 +8,7 @@
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # renew-certificates.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=renew-certificates
-plan=f613d14a7319a942
+plan=214aeda6524950dd
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -162,7 +162,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -301,13 +301,13 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
-    'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
+    'to revert the certificate, use the old one next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
     'No certificate has expired') printf '%s\n' 'Ни один сертификат не истёк' ;;
     'unpack the archive in /var/lib/kvorum') printf '%s\n' 'распакуйте архив из /var/lib/kvorum' ;;
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
@@ -315,8 +315,8 @@ in_russian() {
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again') printf '%s\n' 'на доступных master-узлах сертификаты уже новые. Если какой-то master-узел потерян безвозвратно, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.') printf '%s\n' 'Если worker-узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит renew-kubelets.' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'If workers stay NotReady, their kubelet certificates have also expired after months offline: run renew-kubelets.') printf '%s\n' 'Если worker-узлы остались NotReady, за месяцы простоя истекли и сертификаты их kubelet: выполните renew-kubelets.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -508,11 +508,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -658,8 +658,8 @@ if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
   reached=yes
   "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
-  echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
-  echo "Your own kubeconfig has expired with the others. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
+  echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server named in that file')"
+  echo "Your own kubeconfig has expired too. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has expired'
 fi
@@ -736,8 +736,8 @@ command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='kubelets ended kubeconfig members works-master-0 works-master-1 works-master-2'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -762,13 +762,13 @@ fi
 # --- the plan
 
 all_steps() {
-step kubelets renew_own_kubelet 60 'master-0 master-1 master-2' 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
+step kubelets renew_own_kubelet 60 'master-0 master-1 master-2' 'The kubelet has a certificate that is valid' 'to revert the certificate, use the old one next to it in /var/lib/kubelet/pki'
 step ended sign_ended 120 'master-0 master-1 master-2' 'No certificate has expired' 'unpack the archive in /var/lib/kvorum'
 step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step members members_answer 300 serving 'Every etcd member is known and answers' 'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again'
-step works-master-0 deckhouse_master_works 300 master-0 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step works-master-1 deckhouse_master_works 300 master-1 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step works-master-2 deckhouse_master_works 300 master-2 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works-master-0 deckhouse_master_works 300 master-0 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works-master-1 deckhouse_master_works 300 master-1 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works-master-2 deckhouse_master_works 300 master-2 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes
 while [ -n "$again" ]; do
@@ -779,5 +779,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.')"
+say "$(in_language 'If workers stay NotReady, their kubelet certificates have also expired after months offline: run renew-kubelets.')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

@@ -3,13 +3,13 @@
 #
 #   renew-kubelets.sh [--node WORD]
 #
-#   --node       the host (all that are not Ready because of their certificate)
+#   --node       the host (default: all hosts that are NotReady because of an expired certificate)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # renew-kubelets.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=renew-kubelets
-plan=e4ff9d8b430138e7
+plan=77a88dd1eee87744
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -73,7 +73,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -302,15 +302,15 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
-    'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
+    'to revert the certificate, use the old one next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
     'The node is Ready') printf '%s\n' 'Узел в состоянии Ready' ;;
-    'journalctl -u kubelet on the host says what is missing') printf '%s\n' 'причину покажет journalctl -u kubelet на этом хосте' ;;
+    'run journalctl -u kubelet on the host to see what is missing') printf '%s\n' 'причину покажет journalctl -u kubelet на этом хосте' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -503,11 +503,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -612,11 +612,11 @@ trap 'rm -rf "$work"' EXIT
 command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$node" ]; then node=''; fi
-if [[ ! $node =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--node: only letters, digits and . _ -"; fi
+if [[ ! $node =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--node: only letters, digits and . _ - are allowed"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='kubelet ready'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -665,8 +665,8 @@ fi
 # --- the plan
 
 all_steps() {
-step kubelet renew_kubelet 60 "$node" 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
-step ready node_ready 180 "$node" 'The node is Ready' 'journalctl -u kubelet on the host says what is missing'
+step kubelet renew_kubelet 60 "$node" 'The kubelet has a certificate that is valid' 'to revert the certificate, use the old one next to it in /var/lib/kubelet/pki'
+step ready node_ready 180 "$node" 'The node is Ready' 'run journalctl -u kubelet on the host to see what is missing'
 }
 again=yes
 while [ -n "$again" ]; do

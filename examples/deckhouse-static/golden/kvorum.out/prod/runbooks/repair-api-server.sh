@@ -9,7 +9,7 @@
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # repair-api-server.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=repair-api-server
-plan=fad4bb885871559c
+plan=009468164efdb53b
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -73,7 +73,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -302,16 +302,16 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The API server rejects one of its flags') printf '%s\n' 'API-сервер не принимает один из параметров' ;;
-    'check the end of its log: an API server cannot start without etcd') printf '%s\n' 'посмотрите конец его лога: без etcd API-сервер не запустится' ;;
+    'check the end of the API server log. Also check etcd: an API server cannot start without it') printf '%s\n' 'посмотрите конец лога API-сервера. Проверьте и etcd: без него API-сервер не запустится' ;;
     'The API server on the master responds') printf '%s\n' 'API-сервер master-узла отвечает' ;;
     'move the manifest back from /var/lib/kvorum/before-repair') printf '%s\n' 'верните манифест из /var/lib/kvorum/before-repair' ;;
-    'Correct the Secret audit-policy in kube-system now, or the ModuleConfig control-plane-manager. Otherwise Deckhouse writes the same flag again.') printf '%s\n' 'Сразу исправьте секрет audit-policy в kube-system или ModuleConfig control-plane-manager, иначе Deckhouse снова запишет тот же параметр.' ;;
+    'Correct the Secret audit-policy in kube-system or the ModuleConfig control-plane-manager right away. Otherwise Deckhouse writes the same flag again.') printf '%s\n' 'Сразу исправьте секрет audit-policy в kube-system или ModuleConfig control-plane-manager, иначе Deckhouse снова запишет тот же параметр.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -503,11 +503,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -560,7 +560,7 @@ on "$1" << 'HOST'
 for one in $addresses; do
   said=$(kubectl --server="https://$one:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
   if [ "$said" = ok ]; then
-    echo "another API server answers, so fix the cause with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host, which writes a missing manifest again" >&2
+    echo "another API server answers, so fix the cause with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host: it recreates the missing manifest" >&2
     exit 1
   fi
 done
@@ -619,8 +619,8 @@ if [ -z "$master" ]; then refuse '--master is missing'; fi
 case " $masters  " in *" $master "*) ;; *) refuse "--master: $master is not one of $masters" ;; esac
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='reason flag'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -645,7 +645,7 @@ fi
 # --- the plan
 
 all_steps() {
-step reason flag_refused 120 "$master" 'The API server rejects one of its flags' 'check the end of its log: an API server cannot start without etcd'
+step reason flag_refused 120 "$master" 'The API server rejects one of its flags' 'check the end of the API server log. Also check etcd: an API server cannot start without it'
 step flag take_out_flag 1800 "$master" 'The API server on the master responds' 'move the manifest back from /var/lib/kvorum/before-repair'
 }
 again=yes
@@ -657,5 +657,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'Correct the Secret audit-policy in kube-system now, or the ModuleConfig control-plane-manager. Otherwise Deckhouse writes the same flag again.')"
+say "$(in_language 'Correct the Secret audit-policy in kube-system or the ModuleConfig control-plane-manager right away. Otherwise Deckhouse writes the same flag again.')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

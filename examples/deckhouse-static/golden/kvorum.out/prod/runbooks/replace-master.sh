@@ -9,7 +9,7 @@
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # replace-master.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=replace-master
-plan=c71a588746c601d0
+plan=47aba0ffbcb438c3
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -73,7 +73,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -302,13 +302,13 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other etcd member answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
@@ -316,30 +316,30 @@ in_russian() {
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
     'The lost member has sent no traffic for 15 s') printf '%s\n' 'От потерянного участника нет трафика 15 с' ;;
     'The lost member is removed from etcd') printf '%s\n' 'Потерянный участник удалён из etcd' ;;
-    'none is needed: the others go on without it, and a new machine takes its place') printf '%s\n' 'не нужен: остальные работают без него, а его место займёт новая машина' ;;
+    'not needed: the other members keep working, and a new machine replaces the lost one') printf '%s\n' 'не нужен: остальные участники продолжают работать, а потерянную машину заменит новая' ;;
     'Deckhouse releases the lost machine') printf '%s\n' 'Deckhouse освобождает потерянную машину' ;;
     'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый master-узел' ;;
-    'The API has no node of the lost machine') printf '%s\n' 'В API нет узла потерянной машины' ;;
-    'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
+    'The node of the lost machine is deleted from the cluster') printf '%s\n' 'Узел потерянной машины удалён из кластера' ;;
+    'each Node object is recreated when its machine rejoins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
     'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
     'The machine is up and reachable') printf '%s\n' 'Машина подготовлена и доступна' ;;
-    'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.') printf '%s\n' 'Установите машину с ОС, которую поддерживает Deckhouse, с пользователем и ключом из её SSHCredentials.' ;;
+    'the cluster works without this machine, but has fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
+    'Set up a machine with an operating system that Deckhouse supports. Add the user and the key of its SSHCredentials.') printf '%s\n' 'Установите машину с ОС, которую поддерживает Deckhouse, с пользователем и ключом из её SSHCredentials.' ;;
     'The machine has a pending StaticInstance') printf '%s\n' 'У машины есть StaticInstance в фазе Pending' ;;
-    'the cluster works without it') printf '%s\n' 'кластер работает и без неё' ;;
-    'The phase is Pending. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.') printf '%s\n' 'Фаза Pending. У master-узла, который установил dhctl, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.' ;;
+    'the cluster works without this machine') printf '%s\n' 'кластер работает и без этой машины' ;;
+    'The phase is Pending. A master that dhctl has set up has no StaticInstance. Create one, with the host name as the value of its name, and the label node.deckhouse.io/allow-bootstrap=false.') printf '%s\n' 'Фаза Pending. У master-узла, который установил dhctl, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.' ;;
     'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
-    'there is none: what was on the host is gone') printf '%s\n' 'его нет: прежнее содержимое хоста удалено' ;;
+    'not possible: the previous data on the host is gone') printf '%s\n' 'невозможен: прежние данные на хосте удалены' ;;
     'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
     'fix the unreachable member first') printf '%s\n' 'сначала восстановите недоступного участника' ;;
     'The master group count includes the machine') printf '%s\n' 'Машина учтена в count группы master' ;;
-    'lower the count again while the machine waits') printf '%s\n' 'уменьшите число снова, пока машина ждёт' ;;
+    'lower the group count again while the machine is still Pending') printf '%s\n' 'снова уменьшите count группы, пока машина в фазе Pending' ;;
     'The host is a master') printf '%s\n' 'Хост стал master-узлом' ;;
     'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host') printf '%s\n' 'поставьте на StaticInstance метку node.deckhouse.io/allow-bootstrap=false: Deckhouse очистит хост' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'The StaticInstance has no label of this runbook') printf '%s\n' 'На StaticInstance нет метки этой процедуры' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'The StaticInstance has no label left over from this runbook') printf '%s\n' 'На StaticInstance не осталось метки этого ранбука' ;;
     'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
@@ -533,11 +533,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -730,7 +730,7 @@ on serving << 'HOST'
 state=$(standing "$dead_address")
 if [ "$state" = absent ]; then echo yes && return; fi
 if [ "$state" = voter ]; then answer serves "$dead_address" && return; fi
-echo "no: it is $state"
+echo "no: the version and Ready status of the node are $state"
 HOST
 }
 do_remove_lost_member() {
@@ -760,7 +760,7 @@ about "$1"
 kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
-# The API has no node of the lost machine
+# The node of the lost machine is deleted from the cluster
 is_forget_lost_node() {
 about "$1"
 mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
@@ -819,7 +819,7 @@ is_empty_host() {
 about "$1"
 left=$(on "$1" << 'HOST'
 for path in /var/lib/etcd/member /var/lib/bashible; do
-  if [ -e "$path" ]; then echo "$path is there" && return; fi
+  if [ -e "$path" ]; then echo "$path still exists" && return; fi
 done
 HOST
 )
@@ -906,7 +906,7 @@ in_order ${coming-}
 HOST
 }
 
-# The StaticInstance has no label of this runbook
+# The StaticInstance has no label left over from this runbook
 is_remove_mark() {
 about "$1"
 mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
@@ -953,8 +953,8 @@ if [ -z "$dead" ]; then refuse '--dead is missing'; fi
 case " $masters  " in *" $dead "*) ;; *) refuse "--dead: $dead is not one of $masters" ;; esac
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='others tools backup kubectl silence remove release node queue machine instance clear others-wait group join works label queue-after'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -999,23 +999,23 @@ fi
 # --- the plan
 
 all_steps() {
-step others others_answer 10 serving 'Every other etcd member answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step others others_answer 10 serving 'Every other etcd member answers' 'nothing has been done yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
 step silence wait_for_silence 180 "$others" 'The lost member has sent no traffic for 15 s' 'nothing was changed yet'
-step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'none is needed: the others go on without it, and a new machine takes its place' "$dead"
+step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'not needed: the other members keep working, and a new machine replaces the lost one' "$dead"
 step release release_lost_instance 900 "$dead" 'Deckhouse releases the lost machine' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
-step node forget_lost_node 300 "$dead" 'The API has no node of the lost machine' 'a node comes back when its machine joins'
+step node forget_lost_node 300 "$dead" 'The node of the lost machine is deleted from the cluster' 'each Node object is recreated when its machine rejoins'
 step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
-step machine provide_static_host 7200 "$dead" 'The machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.'
-step instance instance_waits 7200 "$dead" 'The machine has a pending StaticInstance' 'the cluster works without it' '' 'The phase is Pending. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.'
-step clear empty_host 900 "$dead" 'The host has no leftovers from a previous installation' 'there is none: what was on the host is gone' "$dead"
+step machine provide_static_host 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Set up a machine with an operating system that Deckhouse supports. Add the user and the key of its SSHCredentials.'
+step instance instance_waits 7200 "$dead" 'The machine has a pending StaticInstance' 'the cluster works without this machine' '' 'The phase is Pending. A master that dhctl has set up has no StaticInstance. Create one, with the host name as the value of its name, and the label node.deckhouse.io/allow-bootstrap=false.'
+step clear empty_host 900 "$dead" 'The host has no leftovers from a previous installation' 'not possible: the previous data on the host is gone' "$dead"
 step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
-step group group_has_room 60 workstation 'The master group count includes the machine' 'lower the count again while the machine waits'
+step group group_has_room 60 workstation 'The master group count includes the machine' 'lower the group count again while the machine is still Pending'
 step join take_in_again 2400 "$dead" 'The host is a master' 'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host'
-step works deckhouse_master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step label remove_mark 60 "$dead" 'The StaticInstance has no label of this runbook' 'nothing to roll back'
+step works deckhouse_master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step label remove_mark 60 "$dead" 'The StaticInstance has no label left over from this runbook' 'nothing to roll back'
 step queue-after queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 }
 again=yes

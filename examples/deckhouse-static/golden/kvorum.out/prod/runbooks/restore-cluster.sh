@@ -3,16 +3,16 @@
 #
 #   restore-cluster.sh --snapshot FILE [--survivor MASTER] [--round WORD] [--foreign WORD]
 #
-#   --snapshot   the snapshot, on this machine
-#   --survivor   the master that stays (the one that dhctl has set up)
-#   --round      a new number each time you restore the same snapshot again (1)
-#   --foreign    yes if the snapshot comes from a cluster on other machines (no)
+#   --snapshot   the snapshot file on this machine
+#   --survivor   the master that is kept (default: the one that dhctl has set up)
+#   --round      to restore the same snapshot again, pass a new number each time (default: 1)
+#   --foreign    yes if the snapshot comes from a cluster on other machines (default: no)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # restore-cluster.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=e39fbbf28b5fdb2a
+plan=4550fdda2e98acc7
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -76,7 +76,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export PATH=$PATH:/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
@@ -166,7 +166,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -305,46 +305,46 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The snapshot is restored next to the current etcd data') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
-    'The master has the CA of the snapshot, or its keys are at hand') printf '%s\n' 'У master-узла тот же CA, что в снимке, или прежние ключи найдены' ;;
+    'The master has the CA of the snapshot, or the old keys are available') printf '%s\n' 'У master-узла тот же CA, что в снимке, или прежние ключи найдены' ;;
     'remove /var/lib/kvorum/keys-* on the master') printf '%s\n' 'удалите /var/lib/kvorum/keys-* на master-узле' ;;
     'The lost masters are still unreachable') printf '%s\n' 'Потерянные master-узлы по-прежнему недоступны' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
+    'The API servers on these masters are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests. Снимите аннотацию node-manager.deckhouse.io/fencing-disable с узлов, у которых есть kvorum.io/fencing' ;;
     'The other reachable masters are stopped') printf '%s\n' 'Остальные доступные master-узлы остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests, удалите пустой каталог и выполните systemctl enable --now kubelet bashible.timer' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
     'The restored data is in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
-    'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
+    'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
     'The master has the keys of the snapshot') printf '%s\n' 'На master-узле ключи кластера из снимка' ;;
-    'unpack kubernetes.tar from the folder of the old etcd data, and put those data back') printf '%s\n' 'распакуйте kubernetes.tar из каталога старых данных etcd и верните эти данные' ;;
+    'unpack kubernetes.tar from the folder of the old etcd data, and move that data back') printf '%s\n' 'распакуйте kubernetes.tar из каталога старых данных etcd и верните эти данные' ;;
     'etcd is running and accepts writes') printf '%s\n' 'etcd работает и принимает записи' ;;
     'the old data is kept next to the new data') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
-    'The API servers run') printf '%s\n' 'API-серверы работают' ;;
+    'The API servers are running') printf '%s\n' 'API-серверы работают' ;;
     'find out why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
-    'It is the only etcd member, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
+    'The surviving master is the only etcd member and responds') printf '%s\n' 'Уцелевший master-узел — единственный участник etcd, и он отвечает' ;;
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'The API has no nodes of the other machines') printf '%s\n' 'В API нет узлов остальных машин' ;;
-    'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
+    'The Node objects of the other machines are deleted') printf '%s\n' 'Объекты Node остальных машин удалены' ;;
+    'each Node object is recreated when its machine rejoins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
     'Deckhouse releases the other machines') printf '%s\n' 'Deckhouse освобождает остальные машины' ;;
     'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый master-узел' ;;
     'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'Node fencing is active again') printf '%s\n' 'Fencing узлов снова работает' ;;
     'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     'The restore is complete') printf '%s\n' 'Восстановление из снимка завершено' ;;
@@ -540,11 +540,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -655,7 +655,7 @@ fi
 if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
   hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
   printf '%b' "$hash" >> "$file"
-  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
+  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: use another one' && exit 1; }
 fi
 known=$foreign
 for one in $addresses; do
@@ -676,13 +676,13 @@ mv /var/lib/etcd/part-$identity /var/lib/etcd/restored-$identity
 HOST
 }
 
-# The master has the CA of the snapshot, or its keys are at hand
+# The master has the CA of the snapshot, or the old keys are available
 is_find_old_keys() {
 about "$1"
 on "$1" << 'HOST'
 keys=/var/lib/kvorum/keys-$identity
 if [ -e "$restored" ] || [ -e "$keys/same" ]; then echo yes && return; fi
-if [ -e "$keys/pki" ]; then echo 'yes: this master has another CA than the backup, and gets the old keys'; else echo no; fi
+if [ -e "$keys/pki" ]; then echo 'yes: this master has another CA than the backup, so the old keys will be installed'; else echo no; fi
 HOST
 }
 do_find_old_keys() {
@@ -731,7 +731,7 @@ if [ -n "$is_same" ]; then
 elif [ -n "$(encryption .)" ]; then
   if [ -z "$(encryption /etc/kubernetes)" ]; then
     cd / && rm -rf "$keys.part"
-    echo 'the Secrets in the snapshot are encrypted, but this API server does not encrypt. Set apiserver.encryptionEnabled in control-plane-manager first' && exit 1
+    echo 'the Secrets in the snapshot are encrypted, but this API server does not have encryption enabled. Set apiserver.encryptionEnabled in control-plane-manager first' && exit 1
   fi
   old=$(encryption .)
   cp "${old#*/kubernetes/}" encryption.yaml
@@ -750,7 +750,7 @@ on "$1" <<< true > /dev/null 2>&1 || status=$?
 if [ "$status" = 255 ]; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
 }
 
-# Their API servers are stopped
+# The API servers on these masters are stopped
 is_stop_api() {
 about "$1"
 on "$1" << 'HOST'
@@ -971,7 +971,7 @@ systemctl restart kubelet
 HOST
 }
 
-# The API servers run
+# The API servers are running
 is_start_static_api() {
 about "$1"
 on "$1" << 'HOST'
@@ -990,7 +990,7 @@ systemctl restart kubelet
 HOST
 }
 
-# It is the only etcd member, and answers
+# The surviving master is the only etcd member and responds
 is_survivor_answers() {
 about "$1"
 on "$1" << 'HOST'
@@ -1006,7 +1006,7 @@ answer test -e "$restored/kubernetes.tar"
 HOST
 )
 if [ "$replaced" = no ] || kube get namespace kube-system > /dev/null 2>&1; then
-  if [ -e "$work/admin.conf" ]; then echo "yes: type in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
+  if [ -e "$work/admin.conf" ]; then echo "yes: run in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
 else
   echo "no: your kubeconfig is for the replaced CA. Run: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
 fi
@@ -1045,7 +1045,7 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# The API has no nodes of the other machines
+# The Node objects of the other machines are deleted
 is_forget_lost_nodes() {
 about "$1"
 node=$(kube get node "$1" --ignore-not-found -o name)
@@ -1178,13 +1178,13 @@ is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot has a 
 if [ -z "$survivor" ]; then survivor=master-0; fi
 case " $masters  " in *" $survivor "*) ;; *) refuse "--survivor: $survivor is not one of $masters" ;; esac
 if [ -z "$round" ]; then round=1; fi
-if [[ ! $round =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--round: only letters, digits and . _ -"; fi
+if [[ ! $round =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--round: only letters, digits and . _ - are allowed"; fi
 if [ -z "$foreign" ]; then foreign=no; fi
-if [[ ! $foreign =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--foreign: only letters, digits and . _ -"; fi
+if [[ ! $foreign =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--foreign: only letters, digits and . _ - are allowed"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='tools prepare keys silent stop-api fence stop-etcd swap keys-back start-etcd start-api members kubeconfig kubectl nodes release queue works fencing end'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -1224,7 +1224,7 @@ for host in $masters; do
     *) refuse "$host is reachable, but the check failed: exit code $status" ;;
   esac
 done
-if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
+if [ -n "$silent" ]; then say "These masters do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 gone="$silent$others"
 read -ra leaving <<< "${gone:-none}"
 if [ "$mode" = run ]; then
@@ -1245,24 +1245,24 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing was done yet'
+step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step prepare prepare_restore 600 "$survivor" 'The snapshot is restored next to the current etcd data' 'remove /var/lib/etcd/restored-* on each host'
-step keys find_old_keys 600 "$survivor" 'The master has the CA of the snapshot, or its keys are at hand' 'remove /var/lib/kvorum/keys-* on the master'
+step keys find_old_keys 600 "$survivor" 'The master has the CA of the snapshot, or the old keys are available' 'remove /var/lib/kvorum/keys-* on the master'
 step silent still_silent 5 'master-0 master-1 master-2' 'The lost masters are still unreachable' 'nothing was stopped yet'
-step stop-api stop_api 120 "$survivor $others" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing' "$cluster"
+step stop-api stop_api 120 "$survivor $others" 'The API servers on these masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing' "$cluster"
 step fence fence_static_masters 120 "$others" 'The other reachable masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer'
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
-step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
-step keys-back put_old_keys 120 "$survivor" 'The master has the keys of the snapshot' 'unpack kubernetes.tar from the folder of the old etcd data, and put those data back'
+step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*'
+step keys-back put_old_keys 120 "$survivor" 'The master has the keys of the snapshot' 'unpack kubernetes.tar from the folder of the old etcd data, and move that data back'
 step start-etcd start_etcd 120 "$survivor" 'etcd is running and accepts writes' 'the old data is kept next to the new data'
-step start-api start_static_api 300 "$survivor" 'The API servers run' 'find out why it does not start: crictl logs'
-step members survivor_answers 60 "$survivor" 'It is the only etcd member, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step start-api start_static_api 300 "$survivor" 'The API servers are running' 'find out why it does not start: crictl logs'
+step members survivor_answers 60 "$survivor" 'The surviving master is the only etcd member and responds' 'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*'
 step kubeconfig take_old_ca 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step kubectl right_kubectl 300 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
-step nodes forget_lost_nodes 300 "$gone" 'The API has no nodes of the other machines' 'a node comes back when its machine joins'
+step nodes forget_lost_nodes 300 "$gone" 'The Node objects of the other machines are deleted' 'each Node object is recreated when its machine rejoins'
 step release release_instance 900 "$gone" 'Deckhouse releases the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
-step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step fencing resume_fencing 120 "$survivor" 'Node fencing is active again' 'nothing to roll back'
 step end end_restore 30 "$survivor" 'The restore is complete' 'nothing to roll back'
 }

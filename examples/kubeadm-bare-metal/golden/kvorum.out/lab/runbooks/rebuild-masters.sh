@@ -9,7 +9,7 @@
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # rebuild-masters.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=rebuild-masters
-plan=6811ba7433677244
+plan=642182497e475d95
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -300,13 +300,13 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
@@ -314,23 +314,23 @@ in_russian() {
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
     'The node is drained') printf '%s\n' 'Поды вытеснены с узла (drain)' ;;
     'The host does not hold the API virtual IP') printf '%s\n' 'На хосте нет виртуального IP-адреса API' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
+    'The API servers on these masters are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
-    'Its member is removed from etcd') printf '%s\n' 'Его участник удалён из etcd' ;;
-    'let it join again') printf '%s\n' 'присоедините его снова' ;;
+    'The host is removed from etcd') printf '%s\n' 'Хост удалён из etcd' ;;
+    'join the host to the cluster again') printf '%s\n' 'снова присоедините хост к кластеру' ;;
     'The Node object is deleted') printf '%s\n' 'Объект Node удалён' ;;
-    'the node comes back when its host joins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
+    'the node is registered again when its host rejoins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
     'The new machine is up and reachable') printf '%s\n' 'Новая машина запущена и доступна' ;;
-    'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
+    'the cluster works without this machine, but has fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
+    'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.') printf '%s\n' 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает ключ новой машины, выполните ssh-keygen -R с её адресом.' ;;
     'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
-    'its old data are in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
+    'the old data is in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
     'fix the unreachable member first') printf '%s\n' 'сначала восстановите недоступного участника' ;;
     'The host is a master') printf '%s\n' 'Хост стал master-узлом' ;;
-    'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
+    'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -523,11 +523,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -744,7 +744,7 @@ if systemctl cat keepalived > /dev/null 2>&1; then systemctl disable --now keepa
 HOST
 }
 
-# Their API servers are stopped
+# The API servers on these masters are stopped
 is_stop_api_of_member() {
 about "$1"
 state=$(on serving << 'HOST'
@@ -783,7 +783,7 @@ done
 HOST
 }
 
-# Its member is removed from etcd
+# The host is removed from etcd
 is_remove_member_of_member() {
 about "$1"
 state=$(on serving << 'HOST'
@@ -854,7 +854,7 @@ about "$1"
 left=$(on "$1" << 'HOST'
 if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
 for file in /var/lib/kvorum/member; do
-  if [ -e "$file" ]; then echo "it was a master" && return; fi
+  if [ -e "$file" ]; then echo "the host was previously a master" && return; fi
 done
 HOST
 )
@@ -980,8 +980,8 @@ if [ -z "$since" ]; then refuse '--since is missing'; fi
 if [[ ! $since =~ ^[0-9]+$ ]]; then since=$(date -d "$since" +%s) || refuse "--since: not a valid date or time"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='members tools backup kubectl drain-master01 balancer-master01 stop-api-master01 remove-master01 node-master01 machine-master01 clear-master01 others-wait-master01 join-master01 works-master01 drain-master02 balancer-master02 stop-api-master02 remove-master02 node-master02 machine-master02 clear-master02 others-wait-master02 join-master02 works-master02 drain-master03 balancer-master03 stop-api-master03 remove-master03 node-master03 machine-master03 clear-master03 others-wait-master03 join-master03 works-master03'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -1007,40 +1007,40 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing has been done yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
 step drain-master01 drain_of_member 600 master01 'The node is drained' 'kubectl uncordon'
 step balancer-master01 stop_balancer_of_member 60 master01 'The host does not hold the API virtual IP' 'systemctl enable --now keepalived'
-step stop-api-master01 stop_api_of_member 120 master01 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
-step remove-master01 remove_member_of_member 60 master01 'Its member is removed from etcd' 'let it join again'
-step node-master01 forget_node 60 master01 'The Node object is deleted' 'the node comes back when its host joins'
-step machine-master01 rebuild_machine 7200 master01 'The new machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear-master01 clear_host 180 master01 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step stop-api-master01 stop_api_of_member 120 master01 'The API servers on these masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
+step remove-master01 remove_member_of_member 60 master01 'The host is removed from etcd' 'join the host to the cluster again'
+step node-master01 forget_node 60 master01 'The Node object is deleted' 'the node is registered again when its host rejoins'
+step machine-master01 rebuild_machine 7200 master01 'The new machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.'
+step clear-master01 clear_host 180 master01 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait-master01 others_wait 60 master01 'The existing etcd members respond' 'fix the unreachable member first'
-step join-master01 start_join 900 master01 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
-step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step join-master01 start_join 900 master01 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
+step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step drain-master02 drain_of_member 600 master02 'The node is drained' 'kubectl uncordon'
 step balancer-master02 stop_balancer_of_member 60 master02 'The host does not hold the API virtual IP' 'systemctl enable --now keepalived'
-step stop-api-master02 stop_api_of_member 120 master02 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
-step remove-master02 remove_member_of_member 60 master02 'Its member is removed from etcd' 'let it join again'
-step node-master02 forget_node 60 master02 'The Node object is deleted' 'the node comes back when its host joins'
-step machine-master02 rebuild_machine 7200 master02 'The new machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear-master02 clear_host 180 master02 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step stop-api-master02 stop_api_of_member 120 master02 'The API servers on these masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
+step remove-master02 remove_member_of_member 60 master02 'The host is removed from etcd' 'join the host to the cluster again'
+step node-master02 forget_node 60 master02 'The Node object is deleted' 'the node is registered again when its host rejoins'
+step machine-master02 rebuild_machine 7200 master02 'The new machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.'
+step clear-master02 clear_host 180 master02 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait-master02 others_wait 60 master02 'The existing etcd members respond' 'fix the unreachable member first'
-step join-master02 start_join 900 master02 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
-step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step join-master02 start_join 900 master02 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
+step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step drain-master03 drain_of_member 600 master03 'The node is drained' 'kubectl uncordon'
 step balancer-master03 stop_balancer_of_member 60 master03 'The host does not hold the API virtual IP' 'systemctl enable --now keepalived'
-step stop-api-master03 stop_api_of_member 120 master03 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
-step remove-master03 remove_member_of_member 60 master03 'Its member is removed from etcd' 'let it join again'
-step node-master03 forget_node 60 master03 'The Node object is deleted' 'the node comes back when its host joins'
-step machine-master03 rebuild_machine 7200 master03 'The new machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear-master03 clear_host 180 master03 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step stop-api-master03 stop_api_of_member 120 master03 'The API servers on these masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
+step remove-master03 remove_member_of_member 60 master03 'The host is removed from etcd' 'join the host to the cluster again'
+step node-master03 forget_node 60 master03 'The Node object is deleted' 'the node is registered again when its host rejoins'
+step machine-master03 rebuild_machine 7200 master03 'The new machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.'
+step clear-master03 clear_host 180 master03 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait-master03 others_wait 60 master03 'The existing etcd members respond' 'fix the unreachable member first'
-step join-master03 start_join 900 master03 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
-step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step join-master03 start_join 900 master03 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
+step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes
 while [ -n "$again" ]; do

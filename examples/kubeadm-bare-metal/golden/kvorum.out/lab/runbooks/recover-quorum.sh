@@ -3,13 +3,13 @@
 #
 #   recover-quorum.sh [--survivor MASTER]
 #
-#   --survivor   the master whose data is kept (the one with the newest data)
+#   --survivor   the master whose data is kept (default: the one with the newest data)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # recover-quorum.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=recover-quorum
-plan=1d5db7d81b46d89f
+plan=60dab372566dab23
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -300,18 +300,18 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'Quorum is still lost') printf '%s\n' 'Кворума по-прежнему нет' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
     'The other reachable masters are stopped') printf '%s\n' 'Остальные доступные master-узлы остановлены' ;;
     'their data in /var/lib/etcd is untouched: start etcd on them again') printf '%s\n' 'их данные в /var/lib/etcd не изменены: снова запустите на них etcd' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
+    'The API servers on these masters are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
@@ -320,12 +320,12 @@ in_russian() {
     'The snapshot is restored next to the current etcd data') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
     'The restored data is in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
-    'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
+    'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
     'etcd is running and accepts writes') printf '%s\n' 'etcd работает и принимает записи' ;;
     'the old data is kept next to the new data') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
-    'The API servers run') printf '%s\n' 'API-серверы работают' ;;
+    'The API servers are running') printf '%s\n' 'API-серверы работают' ;;
     'find out why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
-    'It is the only etcd member, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
+    'The surviving master is the only etcd member and responds') printf '%s\n' 'Уцелевший master-узел — единственный участник etcd, и он отвечает' ;;
     'The recovery is complete') printf '%s\n' 'Восстановление кворума завершено' ;;
     'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).') printf '%s\n' 'Теперь в кластере один master-узел. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
@@ -520,11 +520,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -648,7 +648,7 @@ systemctl start kubelet
 HOST
 }
 
-# Their API servers are stopped
+# The API servers on these masters are stopped
 is_stop_api_to_recover() {
 about "$1"
 on "$1" << 'HOST'
@@ -814,7 +814,7 @@ systemctl restart kubelet
 HOST
 }
 
-# The API servers run
+# The API servers are running
 is_start_api() {
 about "$1"
 on "$1" << 'HOST'
@@ -832,7 +832,7 @@ systemctl restart kubelet
 HOST
 }
 
-# It is the only etcd member, and answers
+# The surviving master is the only etcd member and responds
 is_survivor_answers() {
 about "$1"
 on "$1" << 'HOST'
@@ -890,8 +890,8 @@ if [ -z "$survivor" ]; then survivor=''; fi
 case " $masters  " in *" $survivor "*) ;; *) refuse "--survivor: $survivor is not one of $masters" ;; esac
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='tools lost fence stop-api stop-etcd salvage prepare swap start-etcd start-api members end'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -933,15 +933,15 @@ for host in $masters; do
 done
 # A run that goes on has stopped the others itself.
 if [ -n "$stopped" ] && [ -z "$survivor" ] && [ "$newest" != 999999999999999999 ]; then
-  refuse "etcd on $stopped is not running and may have the newest data. Start it, or name --survivor"
+  refuse "etcd on $stopped is not running and may have the newest data. Start it, or choose a master with --survivor"
 fi
 survivor=${survivor:-$found}
 if [ -z "$survivor" ]; then refuse 'no master answers'; fi
 for host in $masters; do
   case " $silent $survivor " in *" $host "*) ;; *) others="$others $host" ;; esac
 done
-say "The data of $survivor are kept."
-if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
+say "The data of $survivor is kept."
+if [ -n "$silent" ]; then say "These masters do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 # Before anything is stopped, also on the others.
 if [ "$mode" = run ]; then confirm "$cluster" && confirmed=stop-api; fi
 restored=/var/lib/etcd/replaced-$identity
@@ -964,17 +964,17 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing was done yet'
+step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step lost still_lost 5 'master01 master02 master03' 'Quorum is still lost' 'nothing was stopped yet'
 step fence fence 120 "$others" 'The other reachable masters are stopped' 'their data in /var/lib/etcd is untouched: start etcd on them again'
-step stop-api stop_api_to_recover 120 "$survivor" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
+step stop-api stop_api_to_recover 120 "$survivor" 'The API servers on these masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
 step salvage salvage 300 "$survivor" 'The data of the surviving master is saved in a snapshot' 'start its etcd again'
 step prepare prepare_restore 600 "$survivor" 'The snapshot is restored next to the current etcd data' 'remove /var/lib/etcd/restored-* on each host'
-step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*'
 step start-etcd start_etcd 120 "$survivor" 'etcd is running and accepts writes' 'the old data is kept next to the new data'
-step start-api start_api 300 "$survivor" 'The API servers run' 'find out why it does not start: crictl logs'
-step members survivor_answers 60 "$survivor" 'It is the only etcd member, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step start-api start_api 300 "$survivor" 'The API servers are running' 'find out why it does not start: crictl logs'
+step members survivor_answers 60 "$survivor" 'The surviving master is the only etcd member and responds' 'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*'
 step end end_recovery 30 "$survivor" 'The recovery is complete' 'nothing to roll back'
 }
 again=yes

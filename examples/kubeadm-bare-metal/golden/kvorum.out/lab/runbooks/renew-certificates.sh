@@ -3,13 +3,13 @@
 #
 #   renew-certificates.sh [--since TIME]
 #
-#   --since      skip work done after this time (12 hours ago)
+#   --since      do not repeat work that was done after this time (default: 12 hours ago)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # renew-certificates.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-certificates
-plan=aa940c83b12f0d61
+plan=4eff210f51937314
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -300,13 +300,13 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
-    'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
+    'to revert the certificate, use the old one next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
     'No certificate has expired') printf '%s\n' 'Ни один сертификат не истёк' ;;
     'unpack the archive in /var/lib/kvorum') printf '%s\n' 'распакуйте архив из /var/lib/kvorum' ;;
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
@@ -314,15 +314,15 @@ in_russian() {
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again') printf '%s\n' 'на доступных master-узлах сертификаты уже новые. Если какой-то master-узел потерян безвозвратно, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The certificates of the host are new') printf '%s\n' 'Сертификаты хоста обновлены' ;;
+    'The certificates on the host are renewed') printf '%s\n' 'Сертификаты хоста обновлены' ;;
     'Everything on the host works with the new certificates') printf '%s\n' 'Всё на хосте работает с новыми сертификатами' ;;
     'move what is in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните всё из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.') printf '%s\n' 'Если worker-узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит renew-kubelets.' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'If workers stay NotReady, their kubelet certificates have also expired after months offline: run renew-kubelets.') printf '%s\n' 'Если worker-узлы остались NotReady, за месяцы простоя истекли и сертификаты их kubelet: выполните renew-kubelets.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -514,11 +514,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -617,8 +617,8 @@ if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
   reached=yes
   "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
-  echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
-  echo "Your own kubeconfig has expired with the others. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
+  echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server named in that file')"
+  echo "Your own kubeconfig has expired too. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has expired'
 fi
@@ -764,13 +764,13 @@ rm -rf /var/lib/kvorum/backup
 HOST
 }
 
-# The certificates of the host are new
+# The certificates on the host are renewed
 is_renew_certificates() {
 about "$1"
 on "$1" << 'HOST'
 for file in /etc/kubernetes/*.conf /etc/kubernetes/pki/apiserver*.crt /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/etcd/*.crt; do
   case $file in */ca.crt | */kubelet.conf | */bootstrap-kubelet.conf) continue ;; esac
-  if [ "$(stat -c %Y "$file")" -lt "$since" ]; then echo "no: $file is old" && return; fi
+  if [ "$(stat -c %Y "$file")" -lt "$since" ]; then echo "no: $file is old and has not been renewed" && return; fi
 done
 echo yes
 HOST
@@ -882,8 +882,8 @@ if [ -z "$since" ]; then since=$(($(date +%s) - 43200)); fi
 if [[ ! $since =~ ^[0-9]+$ ]]; then since=$(date -d "$since" +%s) || refuse "--since: not a valid date or time"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='kubelets ended kubeconfig members tools backup renew-master01 restart-master01 works-master01 renew-master02 restart-master02 works-master02 renew-master03 restart-master03 works-master03'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -908,21 +908,21 @@ fi
 # --- the plan
 
 all_steps() {
-step kubelets renew_own_kubelet 60 'master01 master02 master03' 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
+step kubelets renew_own_kubelet 60 'master01 master02 master03' 'The kubelet has a certificate that is valid' 'to revert the certificate, use the old one next to it in /var/lib/kubelet/pki'
 step ended renew_ended 60 'master01 master02 master03' 'No certificate has expired' 'unpack the archive in /var/lib/kvorum'
 step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step members members_answer 120 serving 'Every etcd member is known and answers' 'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again'
-step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
-step renew-master01 renew_certificates 60 master01 'The certificates of the host are new' 'unpack the archive in /var/lib/kvorum'
+step renew-master01 renew_certificates 60 master01 'The certificates on the host are renewed' 'unpack the archive in /var/lib/kvorum'
 step restart-master01 restart_pods 300 master01 'Everything on the host works with the new certificates' 'move what is in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
-step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step renew-master02 renew_certificates 60 master02 'The certificates of the host are new' 'unpack the archive in /var/lib/kvorum'
+step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step renew-master02 renew_certificates 60 master02 'The certificates on the host are renewed' 'unpack the archive in /var/lib/kvorum'
 step restart-master02 restart_pods 300 master02 'Everything on the host works with the new certificates' 'move what is in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
-step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step renew-master03 renew_certificates 60 master03 'The certificates of the host are new' 'unpack the archive in /var/lib/kvorum'
+step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step renew-master03 renew_certificates 60 master03 'The certificates on the host are renewed' 'unpack the archive in /var/lib/kvorum'
 step restart-master03 restart_pods 300 master03 'Everything on the host works with the new certificates' 'move what is in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
-step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes
 while [ -n "$again" ]; do
@@ -933,5 +933,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.')"
+say "$(in_language 'If workers stay NotReady, their kubelet certificates have also expired after months offline: run renew-kubelets.')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

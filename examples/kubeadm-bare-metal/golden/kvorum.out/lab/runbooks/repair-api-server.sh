@@ -9,7 +9,7 @@
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # repair-api-server.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-api-server
-plan=443e089b9ccb5c21
+plan=03e42c531548be7e
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -300,18 +300,18 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Its audit policy keeps the API server from starting') printf '%s\n' 'API-сервер не запускается из-за политики аудита' ;;
-    'for a broken manifest or a stray copy: repair-host. An API server cannot start without etcd') printf '%s\n' 'если испорчен манифест или рядом лежит его копия, запустите repair-host. Без etcd API-сервер не запустится' ;;
+    'The audit policy prevents the API server from starting') printf '%s\n' 'API-сервер не запускается из-за политики аудита' ;;
+    'for a broken manifest or a stray copy of it, run repair-host. Also check etcd: an API server cannot start without it') printf '%s\n' 'если испорчен манифест или рядом лежит его копия, запустите repair-host. Проверьте и etcd: без него API-сервер не запустится' ;;
     'The API server on the master responds') printf '%s\n' 'API-сервер master-узла отвечает' ;;
-    'look for another reason: crictl logs of the API server') printf '%s\n' 'ищите другую причину: crictl logs API-сервера' ;;
+    'look for another reason in the crictl logs of the API server container') printf '%s\n' 'ищите другую причину: crictl logs API-сервера' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    "It logs the metadata of every request now. Check your own policy with kvorum audit check, then put it back. The planned one is in ../hosts/$master/$master.bu, where the program has made the hosts.") printf '%s\n' "Теперь он пишет метаданные каждого запроса. Проверьте свою политику через kvorum audit check и верните её. Исходная политика — в ../hosts/$master/$master.bu, если хосты создавала программа." ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    "The API server now uses a fallback policy that logs the metadata of every request. Check your own policy with kvorum audit check, then put it back. If the program has created the hosts, the original policy is in ../hosts/$master/$master.bu.") printf '%s\n' "Теперь API-сервер работает с запасной политикой и пишет метаданные каждого запроса. Проверьте свою политику через kvorum audit check и верните её. Исходная политика — в ../hosts/$master/$master.bu, если хосты создавала программа." ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -503,11 +503,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -527,7 +527,7 @@ step() {
 
 # --- what is asked and done
 
-# Its audit policy keeps the API server from starting
+# The audit policy prevents the API server from starting
 is_policy_refused() {
 about "$1"
 on "$1" << 'HOST'
@@ -536,7 +536,7 @@ if curl --silent --fail --insecure --max-time 5 --output /dev/null "https://$add
 if [ -n "$(find /var/lib/kvorum -name 'refused-policy-*' -mmin -60 2> /dev/null)" ]; then echo yes && return; fi
 # The newest container may only have begun.
 logs=$(find /var/log/pods -path '*_kube-apiserver-*/kube-apiserver/*.log' -size +0 -printf '%T@ %p\n' 2> /dev/null | sort -rn | head -n 2 | cut -d ' ' -f 2-)
-if [ -z "$logs" ]; then echo "no: it has no log in /var/log/pods, so the cause is unknown. repair-host looks at its manifest" && return; fi
+if [ -z "$logs" ]; then echo "no: it has no log in /var/log/pods, so the cause is unknown. Run repair-host to check its manifest" && return; fi
 last=$(while read -r log; do tail -n 3 "$log"; done <<< "$logs")
 if grep -q 'loading audit policy file' <<< "$last"; then echo yes; else echo "no: its log shows no audit policy error. Last line: $(tail -n 1 "$(head -n 1 <<< "$logs")" | cut -d ' ' -f 4- | cut -c 1-300)"; fi
 HOST
@@ -622,8 +622,8 @@ if [ -z "$master" ]; then refuse '--master is missing'; fi
 case " $masters  " in *" $master "*) ;; *) refuse "--master: $master is not one of $masters" ;; esac
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='reason policy works'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -648,9 +648,9 @@ fi
 # --- the plan
 
 all_steps() {
-step reason policy_refused 120 "$master" 'Its audit policy keeps the API server from starting' 'for a broken manifest or a stray copy: repair-host. An API server cannot start without etcd'
-step policy replace_audit_policy 180 "$master" 'The API server on the master responds' 'look for another reason: crictl logs of the API server'
-step works master_works 300 "$master" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step reason policy_refused 120 "$master" 'The audit policy prevents the API server from starting' 'for a broken manifest or a stray copy of it, run repair-host. Also check etcd: an API server cannot start without it'
+step policy replace_audit_policy 180 "$master" 'The API server on the master responds' 'look for another reason in the crictl logs of the API server container'
+step works master_works 300 "$master" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes
 while [ -n "$again" ]; do
@@ -661,5 +661,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language "It logs the metadata of every request now. Check your own policy with kvorum audit check, then put it back. The planned one is in ../hosts/$master/$master.bu, where the program has made the hosts.")"
+say "$(in_language "The API server now uses a fallback policy that logs the metadata of every request. Check your own policy with kvorum audit check, then put it back. If the program has created the hosts, the original policy is in ../hosts/$master/$master.bu.")"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

@@ -3,13 +3,13 @@
 #
 #   repair-host.sh --node HOST
 #
-#   --node       the host, one at a time
+#   --node       the host to repair, one at a time
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # repair-host.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-host
-plan=4950bd88a81567e5
+plan=96270c2847247a86
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -300,8 +300,8 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
@@ -313,7 +313,7 @@ in_russian() {
     'No manifest is broken: kube-apiserver') printf '%s\n' 'Испорченных манифестов нет: kube-apiserver' ;;
     'No manifest is broken: kube-controller-manager, kube-scheduler') printf '%s\n' 'Испорченных манифестов нет: kube-controller-manager, kube-scheduler' ;;
     'Everything on the host answers') printf '%s\n' 'На хосте всё отвечает' ;;
-    'the reason is in journalctl -u kubelet, or at the end of a log below /var/log/pods') printf '%s\n' 'причину ищите в journalctl -u kubelet или в конце логов в /var/log/pods' ;;
+    'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods') printf '%s\n' 'причину ищите в journalctl -u kubelet или в конце логов в /var/log/pods' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -506,11 +506,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -543,7 +543,7 @@ for file in /etc/kubernetes/manifests/*; do
     copies+=("$file")
   fi
 done
-if [ "${#copies[@]}" = 0 ]; then echo yes; else echo "no: the kubelet runs ${copies[*]}, too"; fi
+if [ "${#copies[@]}" = 0 ]; then echo yes; else echo "no: the kubelet also runs ${copies[*]}"; fi
 HOST
 }
 do_put_copies_away() {
@@ -670,10 +670,10 @@ as_planned() {
   differences "$1" > /dev/null
 }
 for pod in $silent; do
-  if ! as_planned "$pod"; then echo "no: $pod.yaml is not as planned" && return; fi
+  if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
-echo "yes: the manifest is good, and yet this does not answer:$silent"
+echo "yes: the manifest is correct, but this component still does not answer:$silent"
 HOST
 }
 do_put_manifests_back_etcd() {
@@ -784,10 +784,10 @@ as_planned() {
   differences "$1" > /dev/null
 }
 for pod in $silent; do
-  if ! as_planned "$pod"; then echo "no: $pod.yaml is not as planned" && return; fi
+  if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
-echo "yes: the manifest is good, and yet this does not answer:$silent"
+echo "yes: the manifest is correct, but this component still does not answer:$silent"
 HOST
 }
 do_put_manifests_back_api_server() {
@@ -897,10 +897,10 @@ as_planned() {
   differences "$1" > /dev/null
 }
 for pod in $silent; do
-  if ! as_planned "$pod"; then echo "no: $pod.yaml is not as planned" && return; fi
+  if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
-echo "yes: the manifest is good, and yet this does not answer:$silent"
+echo "yes: the manifest is correct, but this component still does not answer:$silent"
 HOST
 }
 do_put_manifests_back_controllers() {
@@ -1019,8 +1019,8 @@ if [ -z "$node" ]; then refuse '--node is missing'; fi
 if [[ " master01 master02 master03 worker01 worker02 worker03 " != *" $node "* ]]; then refuse "--node: $node is not one of master01 master02 master03 worker01 worker02 worker03"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='copies haproxy keepalived etcd api-server controllers works'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -1120,7 +1120,7 @@ step keepalived put_keepalived_back 60 "$node" 'keepalived runs with its planned
 step etcd put_manifests_back_etcd 180 "$node" 'No manifest is broken: etcd' 'the old files are in /var/lib/kvorum/before-repair'
 step api-server put_manifests_back_api_server 180 "$node" 'No manifest is broken: kube-apiserver' 'the old files are in /var/lib/kvorum/before-repair'
 step controllers put_manifests_back_controllers 180 "$node" 'No manifest is broken: kube-controller-manager, kube-scheduler' 'the old files are in /var/lib/kvorum/before-repair'
-step works host_answers 180 "$node" 'Everything on the host answers' 'the reason is in journalctl -u kubelet, or at the end of a log below /var/log/pods'
+step works host_answers 180 "$node" 'Everything on the host answers' 'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods'
 }
 again=yes
 while [ -n "$again" ]; do

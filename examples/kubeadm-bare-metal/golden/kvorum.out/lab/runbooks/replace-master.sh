@@ -4,13 +4,13 @@
 #   replace-master.sh --dead MASTER [--address ADDRESS]
 #
 #   --dead       the master that is lost
-#   --address    the new machine address, if it differs
+#   --address    the address of the new machine, if it differs from the old one
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # replace-master.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=ee3aafe813dc4bae
+plan=8c3c6d08691daa96
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -73,7 +73,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -162,7 +162,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -301,13 +301,13 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other etcd member answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
@@ -315,20 +315,20 @@ in_russian() {
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
     'The lost member has sent no traffic for 15 s') printf '%s\n' 'От потерянного участника нет трафика 15 с' ;;
     'The lost member is removed from etcd') printf '%s\n' 'Потерянный участник удалён из etcd' ;;
-    'none is needed: the others go on without it, and a new machine takes its place') printf '%s\n' 'не нужен: остальные работают без него, а его место займёт новая машина' ;;
+    'not needed: the other members keep working, and a new machine replaces the lost one') printf '%s\n' 'не нужен: остальные участники продолжают работать, а потерянную машину заменит новая' ;;
     'The Node object is deleted') printf '%s\n' 'Объект Node удалён' ;;
-    'the node comes back when its host joins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
+    'the node is registered again when its host rejoins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
     'The machine is up and reachable') printf '%s\n' 'Машина подготовлена и доступна' ;;
-    'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
+    'the cluster works without this machine, but has fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
+    'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает ключ новой машины, выполните ssh-keygen -R с её адресом.' ;;
     'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
-    'its old data are in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
+    'the old data is in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
     'fix the unreachable member first') printf '%s\n' 'сначала восстановите недоступного участника' ;;
     'The host is a master') printf '%s\n' 'Хост стал master-узлом' ;;
-    'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
+    'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -521,11 +521,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -718,7 +718,7 @@ on serving << 'HOST'
 state=$(standing "$dead_address")
 if [ "$state" = absent ]; then echo yes && return; fi
 if [ "$state" = voter ]; then answer serves "$dead_address" && return; fi
-echo "no: it is $state"
+echo "no: the version and Ready status of the node are $state"
 HOST
 }
 do_remove_lost_member() {
@@ -764,7 +764,7 @@ about "$1"
 left=$(on "$1" << 'HOST'
 if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
 for file in /var/lib/kvorum/member; do
-  if [ -e "$file" ]; then echo "it was a master" && return; fi
+  if [ -e "$file" ]; then echo "the host was previously a master" && return; fi
 done
 HOST
 )
@@ -888,8 +888,8 @@ if [ -z "$new_address" ]; then new_address=$(address_of "$dead"); fi
 if [[ ! $new_address =~ ^[a-z0-9][a-z0-9.-]*$ ]]; then refuse "--address: $new_address is not an address"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='others tools backup kubectl silence remove node machine clear others-wait join works'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -932,18 +932,18 @@ fi
 # --- the plan
 
 all_steps() {
-step others others_answer 10 serving 'Every other etcd member answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step others others_answer 10 serving 'Every other etcd member answers' 'nothing has been done yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
 step silence wait_for_silence 180 "$others" 'The lost member has sent no traffic for 15 s' 'nothing was changed yet'
-step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'none is needed: the others go on without it, and a new machine takes its place' "$dead"
-step node forget_node 60 "$dead" 'The Node object is deleted' 'the node comes back when its host joins'
-step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear clear_host 180 "$dead" 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'not needed: the other members keep working, and a new machine replaces the lost one' "$dead"
+step node forget_node 60 "$dead" 'The Node object is deleted' 'the node is registered again when its host rejoins'
+step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.'
+step clear clear_host 180 "$dead" 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
-step join start_join 900 "$dead" 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
-step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
+step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes
 while [ -n "$again" ]; do

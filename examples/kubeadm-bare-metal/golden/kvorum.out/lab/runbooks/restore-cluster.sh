@@ -3,15 +3,15 @@
 #
 #   restore-cluster.sh --snapshot FILE [--round WORD] [--foreign WORD]
 #
-#   --snapshot   the snapshot, on this machine
-#   --round      a new number each time you restore the same snapshot again (1)
-#   --foreign    yes if the snapshot comes from a cluster on other machines (no)
+#   --snapshot   the snapshot file on this machine
+#   --round      to restore the same snapshot again, pass a new number each time (default: 1)
+#   --foreign    yes if the snapshot comes from a cluster on other machines (default: no)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # restore-cluster.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -48,7 +48,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-cluster
-plan=c9982158270cab77
+plan=fea6ad6bd1e769f2
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -74,7 +74,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -302,27 +302,27 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The snapshot is restored next to the current etcd data') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
+    'The API servers on these masters are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
     'The restored data is in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
-    'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
+    'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
     'etcd is running and accepts writes') printf '%s\n' 'etcd работает и принимает записи' ;;
     'the old data is kept next to the new data') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
-    'The API servers run') printf '%s\n' 'API-серверы работают' ;;
+    'The API servers are running') printf '%s\n' 'API-серверы работают' ;;
     'find out why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'To restore the same snapshot again later, add --round 2. Otherwise the restore counts as already done.') printf '%s\n' 'Чтобы позже восстановить тот же снимок ещё раз, добавьте --round 2. Иначе восстановление считается уже выполненным.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -515,11 +515,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -630,7 +630,7 @@ fi
 if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
   hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
   printf '%b' "$hash" >> "$file"
-  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
+  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: use another one' && exit 1; }
 fi
 known=$foreign
 for one in $addresses; do
@@ -651,7 +651,7 @@ mv /var/lib/etcd/part-$identity /var/lib/etcd/restored-$identity
 HOST
 }
 
-# Their API servers are stopped
+# The API servers on these masters are stopped
 is_stop_api() {
 about "$1"
 on "$1" << 'HOST'
@@ -748,7 +748,7 @@ systemctl restart kubelet
 HOST
 }
 
-# The API servers run
+# The API servers are running
 is_start_api() {
 about "$1"
 on "$1" << 'HOST'
@@ -820,13 +820,13 @@ if [ -z "$snapshot" ]; then refuse '--snapshot is missing'; fi
 if [ ! -r "$snapshot" ]; then refuse "--snapshot: $snapshot cannot be read"; fi
 is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot has a newer format than this script supports. Use the runbooks of the newer kvorum"
 if [ -z "$round" ]; then round=1; fi
-if [[ ! $round =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--round: only letters, digits and . _ -"; fi
+if [[ ! $round =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--round: only letters, digits and . _ - are allowed"; fi
 if [ -z "$foreign" ]; then foreign=no; fi
-if [[ ! $foreign =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--foreign: only letters, digits and . _ -"; fi
+if [[ ! $foreign =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--foreign: only letters, digits and . _ - are allowed"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='tools prepare stop-api stop-etcd swap start-etcd start-api works-master01 works-master02 works-master03'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -854,16 +854,16 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 'master01 master02 master03' 'The etcd binaries are on the hosts' 'nothing was done yet'
+step tools find_tools 20 'master01 master02 master03' 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step prepare prepare_restore 600 'master01 master02 master03' 'The snapshot is restored next to the current etcd data' 'remove /var/lib/etcd/restored-* on each host'
-step stop-api stop_api 120 'master01 master02 master03' 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
+step stop-api stop_api 120 'master01 master02 master03' 'The API servers on these masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
 step stop-etcd stop_etcd 60 'master01 master02 master03' 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
-step swap swap_data 60 'master01 master02 master03' 'The restored data is in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step swap swap_data 60 'master01 master02 master03' 'The restored data is in place' 'on every host, stop etcd and replace the member directory with the one in /var/lib/etcd/replaced-*'
 step start-etcd start_etcd 120 'master01 master02 master03' 'etcd is running and accepts writes' 'the old data is kept next to the new data'
-step start-api start_api 300 'master01 master02 master03' 'The API servers run' 'find out why it does not start: crictl logs'
-step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step start-api start_api 300 'master01 master02 master03' 'The API servers are running' 'find out why it does not start: crictl logs'
+step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -3,16 +3,16 @@
 #
 #   restore-objects.sh --snapshot FILE --kind WORD [--namespace WORD] [--name WORD]
 #
-#   --snapshot   the snapshot, on this machine
-#   --kind       the kind, as in kubectl: configmaps, deployments.apps; all: the whole --namespace
-#   --namespace  its namespace, unless the kind has none
-#   --name       the name of one object (all of the kind)
+#   --snapshot   the snapshot file on this machine
+#   --kind       the kind of object, as in kubectl (configmaps, deployments.apps), or all for everything in --namespace
+#   --namespace  the namespace of the objects; omit it if the kind is cluster-scoped
+#   --name       the name of one object (default: all objects of the kind)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # restore-objects.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-objects
-plan=e2d8ddf4df70c49c
+plan=65f58d6b4eecf08a
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -75,7 +75,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -164,7 +164,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -303,21 +303,21 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'A temporary API server serves the snapshot on localhost of a master') printf '%s\n' 'Временный API-сервер отдаёт снимок на localhost master-узла' ;;
-    'the last step removes everything again') printf '%s\n' 'последний шаг всё уберёт' ;;
-    'The objects are in a file on your machine') printf '%s\n' 'Объекты лежат в файле на вашем компьютере' ;;
-    'The cluster has the objects') printf '%s\n' 'Объекты есть в кластере' ;;
+    'A temporary API server serves the snapshot on the loopback address of a master') printf '%s\n' 'Временный API-сервер отдаёт снимок на localhost master-узла' ;;
+    'the last step of this runbook cleans everything up') printf '%s\n' 'последний шаг всё уберёт' ;;
+    'The objects are saved in a file on your machine') printf '%s\n' 'Объекты сохранены в файл на вашем компьютере' ;;
+    'The objects exist in the cluster') printf '%s\n' 'Объекты есть в кластере' ;;
     "run kubectl delete on the objects listed in $found.created; if that file does not exist, nothing was created") printf '%s\n' "выполните kubectl delete для объектов из $found.created; если файла нет, ничего не создано" ;;
-    'Nothing of the snapshot is left on the master') printf '%s\n' 'На master-узле ничего не осталось от снимка' ;;
+    'The temporary copy of the snapshot is removed from the master') printf '%s\n' 'Временная копия снимка удалена с master-узла' ;;
     'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
@@ -511,11 +511,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -616,13 +616,13 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# A temporary API server serves the snapshot on localhost of a master
+# A temporary API server serves the snapshot on the loopback address of a master
 is_serve_snapshot() {
 about "$1"
 if [ -s "$found" ]; then echo yes && return; fi
 on "$1" << 'HOST'
 if kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes --request-timeout=5s get --raw=/readyz > /dev/null; then echo yes && return; fi
-if [ -e /var/lib/kvorum/objects ]; then echo "no: it is not ready. On $host, journalctl -u kvorum-objects-api -u kvorum-objects-etcd says why"; else echo no; fi
+if [ -e /var/lib/kvorum/objects ]; then echo "no: the temporary API server is not ready. To see why, run journalctl -u kvorum-objects-api -u kvorum-objects-etcd on $host"; else echo no; fi
 HOST
 }
 do_serve_snapshot() {
@@ -647,7 +647,7 @@ fi
 if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
   hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
   printf '%b' "$hash" >> "$file"
-  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
+  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: use another one' && exit 1; }
 fi
 etcdutl snapshot restore snapshot.db --data-dir=data
 cp "/proc/$(pgrep -o -x kube-apiserver)/exe" apiserver
@@ -667,7 +667,7 @@ systemd-run --quiet --collect --unit=kvorum-objects-api timeout 900 sh "$PWD/aga
 HOST
 }
 
-# The objects are in a file on your machine
+# The objects are saved in a file on your machine
 is_find_objects() {
 about "$1"
 answer test -s "$found"
@@ -706,7 +706,7 @@ HOST
 printf "%s\n" "$objects" > "$found"
 }
 
-# The cluster has the objects
+# The objects exist in the cluster
 is_create_objects() {
 about "$1"
 if kube get -f - < "$found" > /dev/null; then echo yes; else echo no; fi
@@ -732,7 +732,7 @@ kube create --dry-run=server -f - < "$work/missing"
 kube create -o name -f - < "$work/missing" >> "$found.created"
 }
 
-# Nothing of the snapshot is left on the master
+# The temporary copy of the snapshot is removed from the master
 is_stop_serving() {
 about "$1"
 on "$1" << 'HOST'
@@ -789,15 +789,15 @@ if [ -z "$snapshot" ]; then refuse '--snapshot is missing'; fi
 if [ ! -r "$snapshot" ]; then refuse "--snapshot: $snapshot cannot be read"; fi
 is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot has a newer format than this script supports. Use the runbooks of the newer kvorum"
 if [ -z "$object_kind" ]; then refuse '--kind is missing'; fi
-if [[ ! $object_kind =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--kind: only letters, digits and . _ -"; fi
+if [[ ! $object_kind =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--kind: only letters, digits and . _ - are allowed"; fi
 if [ -z "$object_namespace" ]; then object_namespace=''; fi
-if [[ ! $object_namespace =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--namespace: only letters, digits and . _ -"; fi
+if [[ ! $object_namespace =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--namespace: only letters, digits and . _ - are allowed"; fi
 if [ -z "$object_name" ]; then object_name=''; fi
-if [[ ! $object_name =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--name: only letters, digits and . _ -"; fi
+if [[ ! $object_name =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--name: only letters, digits and . _ - are allowed"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='tools kubectl serve find create end'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -828,12 +828,12 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 "$helper" 'The etcd binaries are on the hosts' 'nothing was done yet'
+step tools find_tools 20 "$helper" 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
-step serve serve_snapshot 180 "$helper" 'A temporary API server serves the snapshot on localhost of a master' 'the last step removes everything again'
-step find find_objects 60 "$helper" 'The objects are in a file on your machine' 'the last step removes everything again'
-step create create_objects 60 workstation 'The cluster has the objects' "run kubectl delete on the objects listed in $found.created; if that file does not exist, nothing was created"
-step end stop_serving 60 "$helper" 'Nothing of the snapshot is left on the master' 'nothing to roll back'
+step serve serve_snapshot 180 "$helper" 'A temporary API server serves the snapshot on the loopback address of a master' 'the last step of this runbook cleans everything up'
+step find find_objects 60 "$helper" 'The objects are saved in a file on your machine' 'the last step of this runbook cleans everything up'
+step create create_objects 60 workstation 'The objects exist in the cluster' "run kubectl delete on the objects listed in $found.created; if that file does not exist, nothing was created"
+step end stop_serving 60 "$helper" 'The temporary copy of the snapshot is removed from the master' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -2,7 +2,7 @@
 # Checks the masters of lab and changes nothing.
 #
 # A line that begins with ! reports a problem and ends with what to do about it.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # Messages are in Russian if LANG is Russian, or with --lang ru.
 # Exit codes: 0 no problems, 4 problems found, 5 a master could not be checked.
 
@@ -53,7 +53,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -142,7 +142,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -208,8 +208,8 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
@@ -226,7 +226,7 @@ in_russian() {
     'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s') printf '%s\n' 'kubelet запускает также манифест %s. Если это лишняя копия, уберите её: %s' ;;
     'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s') printf '%s\n' 'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s' ;;
     'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s' ;;
-    'Free its space') printf '%s\n' 'Освободите в нём место' ;;
+    'Compact and defragment etcd') printf '%s\n' 'Выполните compaction и дефрагментацию etcd' ;;
     'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s' ;;
     'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s') printf '%s\n' 'диск с %s заполнен. Старые журналы можно удалить сразу, затем уберите лишнее, и всё остальное поднимется само: %s' ;;
     'only %s MB are left for %s. Check with %s') printf '%s\n' 'осталось всего %s МБ для %s. Что занимает диск, покажет %s' ;;
@@ -250,13 +250,13 @@ in_russian() {
     'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s') printf '%s\n' 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s' ;;
     'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s') printf '%s\n' 'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s' ;;
     'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
-    'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:') printf '%s\n' 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:' ;;
+    'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:') printf '%s\n' 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:' ;;
     'etcd does not run%s. Is its data or disk damaged?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
     'Lost permanently, and %s, too?') printf '%s\n' 'Потерян безвозвратно, и %s тоже?' ;;
     'Check again when the others are healthy: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
     'Follow the documentation of your release') printf '%s\n' 'Действуйте по документации вашей версии' ;;
     'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s') printf '%s\n' 'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s' ;;
-    'Its database may still be readable, without the last writes. Save it: %s. Then %s') printf '%s\n' 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s' ;;
+    'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s') printf '%s\n' 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s' ;;
     '%s does not answer (%s)') printf '%s\n' '%s не отвечает (%s)' ;;
     'etcd does not run on %s%s') printf '%s\n' 'etcd не запущен на %s%s' ;;
     'All lost permanently?') printf '%s\n' 'Все потеряны безвозвратно?' ;;
@@ -288,13 +288,13 @@ in_russian() {
     '%s is not Ready and could not be checked: %s. Try %s') printf '%s\n' '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s' ;;
     '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s') printf '%s\n' '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s' ;;
     'cannot list the nodes: kubectl fails on every master. See why: %s') printf '%s\n' 'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s' ;;
-    '%s runs Kubernetes %s, and %s is planned. %s') printf '%s\n' 'на %s Kubernetes %s, а в программе %s. %s' ;;
+    '%s runs Kubernetes %s, and %s is the version in your program. %s') printf '%s\n' 'на %s Kubernetes %s, а в программе %s. %s' ;;
     'Was it upgraded by hand? Give the program the same version') printf '%s\n' 'Обновляли вручную? Укажите в программе ту же версию' ;;
-    '%s is a master, and should not be. %s') printf '%s\n' '%s — master-узел, хотя в программе его среди master-узлов нет. %s' ;;
+    '%s is a master, and should not be one according to your program. %s') printf '%s\n' '%s — master-узел, хотя в программе его среди master-узлов нет. %s' ;;
     'Was it added by hand? Add it to the program') printf '%s\n' 'Добавили вручную? Внесите его в программу' ;;
     '%s is low on disk space and is evicting Pods. Check with %s') printf '%s\n' 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s' ;;
     '%s is missing among the nodes. %s') printf '%s\n' '%s нет среди узлов кластера. %s' ;;
-    'Is it on? It joins when it boots. See why it does not: %s') printf '%s\n' 'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s' ;;
+    'Is it powered on? It should join at boot. See why it does not: %s') printf '%s\n' 'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s' ;;
     '%s hold the address %s at the same time. Is VRRP blocked between them? Try %s') printf '%s\n' '%s одновременно держат адрес %s. Между ними не проходит VRRP? Проверьте: %s' ;;
     'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s') printf '%s\n' 'адреса %s нет ни на одном master-узле. keepalived поднимает его там, где работают haproxy и API-сервер. Они работают? Тогда %s' ;;
     'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s') printf '%s\n' 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с master-узла, он даёт полные права: %s' ;;
@@ -416,7 +416,7 @@ judge_space() {
       read -r size file <<< "${said[$host beside]}"
       found 20 4 "$host" 'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
     elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
-      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Free its space')")"
+      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
     elif [ -n "${said[$host alone]-}" ]; then
       found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s' "$place" "$(at "$host" "df -h $place")"
     else
@@ -582,7 +582,7 @@ why_broken() {
   if [ -n "${said[$host read-only]-}" ]; then
     tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
   elif [ "$last" = 'a runbook has stopped it' ]; then
-    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:' "$last"
+    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
   else
     tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
   fi
@@ -625,7 +625,7 @@ judge_lost_majority() {
     host=$left
     # Where only the log is damaged, the database is newer than any backup.
     if [ -z "$last" ] || [[ ${said[$host words-etcd]-} =~ walpb|wal:|WAL ]]; then
-      cure=$(tell 'Its database may still be readable, without the last writes. Save it: %s. Then %s' "$(at "$host" 'cat /var/lib/etcd/member/snap/db') > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+      cure=$(tell 'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s' "$(at "$host" 'cat /var/lib/etcd/member/snap/db') > etcd.db" './restore-cluster.sh --snapshot etcd.db')
     else
       cure="./restore-cluster.sh --snapshot $last"
     fi
@@ -672,12 +672,12 @@ judge_members() {
     *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
   esac
   case $alarms in
-    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Free its space')")" ;;
+    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
     *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
   esac
   read -r size quota <<< "${said[$host size]-}" || true
   if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
-    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Free its space')")"
+    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
   fi
 }
 # cut_off WHAT: the host does not reach something on another one that works.
@@ -1242,11 +1242,11 @@ for name in "${!nodes[@]}"; do
   IFS='|' read -r ready pressure version labels reason <<< "${nodes[$name]}"
   case "$version " in
     v1.35.4' ' | v1.35.4.* | ' ') ;;
-    *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is planned. %s' "$name" "${version#v}" 1.35.4 "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
+    *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is the version in your program. %s' "$name" "${version#v}" 1.35.4 "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
   esac
   case "$labels/ $masters " in
     *" $name "*) ;;
-    *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master, and should not be. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
+    *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master, and should not be one according to your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
   esac
   case " $masters worker01 worker02 worker03 " in *" $name "*) ;; *) continue ;; esac
   # What is wrong with a master itself was said before.
@@ -1261,7 +1261,7 @@ for name in "${!nodes[@]}"; do
 done
 for name in $masters worker01 worker02 worker03; do
   if [ "${#nodes[@]}" != 0 ] && [ -z "${nodes[$name]-}" ] && [ "${state[$name]-answers}" = answers ]; then
-    found 72 4 '' '%s is missing among the nodes. %s' "$name" "$(tell 'Is it on? It joins when it boots. See why it does not: %s' "$(at "$name" "journalctl -u kvorum-join -n 20")")"
+    found 72 4 '' '%s is missing among the nodes. %s' "$name" "$(tell 'Is it powered on? It should join at boot. See why it does not: %s' "$(at "$name" "journalctl -u kvorum-join -n 20")")"
   fi
 done
 # Without an API server nobody takes it: that is said already.

@@ -3,13 +3,13 @@
 #
 #   update-masters.sh [--since TIME]
 #
-#   --since      skip work done after this time (12 hours ago)
+#   --since      do not repeat work that was done after this time (default: 12 hours ago)
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # update-masters.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=update-masters
-plan=125ee80a9185dde7
+plan=1e0a36608ed08a2e
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -72,7 +72,7 @@ shopt -s inherit_errexit
 export LC_ALL=C
 unset ETCDCTL_API
 export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# A host may have the programs of etcd only inside of its container.
+# A host may have the etcd binaries only inside the etcd container.
 export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
 export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -300,26 +300,26 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      waits: %s') printf '%s\n' '      ждём: %s' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'Automatic reboots are disabled on the masters') printf '%s\n' 'Автоматическая перезагрузка master-узлов отключена' ;;
     'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml') printf '%s\n' 'снимите маску с locksmithd.service или удалите /etc/zincati/config.d/90-reboots.toml' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The host has looked for an update') printf '%s\n' 'Хост проверил наличие обновления' ;;
+    'The host has checked for an update') printf '%s\n' 'Хост проверил наличие обновления' ;;
     'the host runs its old release until it reboots') printf '%s\n' 'до перезагрузки хост работает на старом релизе' ;;
     'No update waits for a reboot') printf '%s\n' 'Нет обновления, которое ждёт перезагрузки' ;;
-    'when it does not come back: replace-master') printf '%s\n' 'если он не вернулся: replace-master' ;;
-    'The host has not gone back to its old release') printf '%s\n' 'Хост не откатился на старый релиз' ;;
+    'reboots cannot be undone. Check the host, and if it does not come back, run replace-master') printf '%s\n' 'перезагрузку не отменить. Проверьте хост и, если он не вернулся, выполните replace-master' ;;
+    'The host has not rolled back to its old release') printf '%s\n' 'Хост не откатился на старый релиз' ;;
     'find out why the release does not boot before you update another master: journalctl -b -1') printf '%s\n' 'прежде чем обновлять следующий master-узел, выясните, почему релиз не загружается: journalctl -b -1' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -512,11 +512,11 @@ step() {
         failures=$((failures + 1)) reason=$(tail -n 1 "$log")
         # What changes nothing in the cluster does not depend on its mood.
         if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, and is tried again: %s' "$reason" && shown=$reason; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
         sleep 2
       fi
     else
-      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -687,7 +687,7 @@ rm -rf /var/lib/kvorum/backup
 HOST
 }
 
-# The host has looked for an update
+# The host has checked for an update
 is_fetch_update() {
 about "$1"
 on "$1" << 'HOST'
@@ -739,7 +739,7 @@ systemd-run --quiet --on-active=1s systemctl reboot
 HOST
 }
 
-# The host has not gone back to its old release
+# The host has not rolled back to its old release
 is_new_release() {
 about "$1"
 on "$1" << 'HOST'
@@ -798,8 +798,8 @@ if [ -z "$since" ]; then since=$(($(date +%s) - 43200)); fi
 if [[ ! $since =~ ^[0-9]+$ ]]; then since=$(date -d "$since" +%s) || refuse "--since: not a valid date or time"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='members reboots tools backup fetch-master01 members-master01 reboot-master01 release-master01 works-master01 fetch-master02 members-master02 reboot-master02 release-master02 works-master02 fetch-master03 members-master03 reboot-master03 release-master03 works-master03'
-if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
-trap 'give_up 30 "It was ended."' INT TERM
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
@@ -824,25 +824,25 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 300 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step members members_answer 300 serving 'Every etcd member is known and answers' 'nothing has been done yet'
 step reboots no_own_reboots 30 'master01 master02 master03' 'Automatic reboots are disabled on the masters' 'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml'
-step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing has been done yet'
 step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
-step fetch-master01 fetch_update 900 master01 'The host has looked for an update' 'the host runs its old release until it reboots'
-step members-master01 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step reboot-master01 boot_update 900 master01 'No update waits for a reboot' 'when it does not come back: replace-master'
-step release-master01 new_release 600 master01 'The host has not gone back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
-step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step fetch-master02 fetch_update 900 master02 'The host has looked for an update' 'the host runs its old release until it reboots'
-step members-master02 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step reboot-master02 boot_update 900 master02 'No update waits for a reboot' 'when it does not come back: replace-master'
-step release-master02 new_release 600 master02 'The host has not gone back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
-step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step fetch-master03 fetch_update 900 master03 'The host has looked for an update' 'the host runs its old release until it reboots'
-step members-master03 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step reboot-master03 boot_update 900 master03 'No update waits for a reboot' 'when it does not come back: replace-master'
-step release-master03 new_release 600 master03 'The host has not gone back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
-step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step fetch-master01 fetch_update 900 master01 'The host has checked for an update' 'the host runs its old release until it reboots'
+step members-master01 members_answer 60 serving 'Every etcd member is known and answers' 'nothing has been done yet'
+step reboot-master01 boot_update 900 master01 'No update waits for a reboot' 'reboots cannot be undone. Check the host, and if it does not come back, run replace-master'
+step release-master01 new_release 600 master01 'The host has not rolled back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
+step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step fetch-master02 fetch_update 900 master02 'The host has checked for an update' 'the host runs its old release until it reboots'
+step members-master02 members_answer 60 serving 'Every etcd member is known and answers' 'nothing has been done yet'
+step reboot-master02 boot_update 900 master02 'No update waits for a reboot' 'reboots cannot be undone. Check the host, and if it does not come back, run replace-master'
+step release-master02 new_release 600 master02 'The host has not rolled back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
+step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step fetch-master03 fetch_update 900 master03 'The host has checked for an update' 'the host runs its old release until it reboots'
+step members-master03 members_answer 60 serving 'Every etcd member is known and answers' 'nothing has been done yet'
+step reboot-master03 boot_update 900 master03 'No update waits for a reboot' 'reboots cannot be undone. Check the host, and if it does not come back, run replace-master'
+step release-master03 new_release 600 master03 'The host has not rolled back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
+step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes
 while [ -n "$again" ]; do
