@@ -45,8 +45,8 @@ interface GuardedApp {
 }
 
 /**
- * Prints a one-line hint on adopting clusters that are not in the lock. A program is run many times before its cluster
- * exists, so the hint appears only if the output has changed and `printSynthSummary` prints too.
+ * Prints a one-line hint on adopting clusters that are not in the lock. A program runs many times before its cluster
+ * exists, so the hint appears only next to the summary of `printSynthSummary`, and only if the output has changed.
  */
 export function printAdoptionHint({ kvorumOutdir, lockFile }: GuardedApp, folders: readonly OutputFolder[]): void {
   if (lockFile === undefined || isQuiet() || 'it' in globalThis || !(isCi() || process.stderr.isTTY)) return;

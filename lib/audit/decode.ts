@@ -41,7 +41,8 @@ class Decoder {
   public readonly problems: Diagnostic<PolicyPlace>[] = [];
   // The decoder's current path. It is copied only when a problem is reported.
   private readonly path: PathStep[] = [];
-  // Longer lists that the same field had earlier: the server's decoder writes new values into the old lists.
+  // The earlier, longer lists of the same field. They are kept because the server's decoder writes new values into the
+  // old list.
   private readonly former = new WeakMap<readonly unknown[], readonly unknown[]>();
 
   /**

@@ -20,7 +20,7 @@ export function resourcePath(pattern: string): ResourcePath | undefined {
   if (version === undefined || version === '' || group.includes('*') || version.includes('*')) return undefined;
   const words = names.map((name) => name.replaceAll('*', ''));
   if (names.every((name) => name === '')) return undefined;
-  // A namespace precedes its resources; on its own, the namespace is the resource.
+  // In `namespaces/NAME/…`, the resource follows the name. If nothing follows, the namespace itself is the resource.
   const [first, , ...inside] = words;
   const [resource = '', , subresource = ''] = first === 'namespaces' && inside.length > 0 ? inside : words;
   const isNamed = resource !== '' && !(first === 'namespaces' && inside.length === 0);

@@ -36,7 +36,7 @@ export function withClusterPath<T>({ chart }: ClusterContext, make: () => T): T 
   }
 }
 
-/** Reports the advice about a configuration that several hosts share once, on the cluster. */
+/** Reports advice about a shared configuration once, on the cluster, instead of on each host. */
 export function reportOnce({ chart }: ClusterContext, haproxy: Haproxy): void {
   for (const { type, details } of haproxy._advice()) {
     const property = type === HAPROXY.unverifiedChecks ? 'endpoint.ca' : 'endpoint';

@@ -74,7 +74,7 @@ function addExtension(machine: IMachine, unit: ProgramUnit, release: ReleaseDown
   const version = program === 'keepalived' ? `v${release.version}` : release.version;
   addBakeryExtension(machine, { name: program, version, source: release, before: [`${program}.service`] });
   if (program === 'keepalived') {
-    // The first drop-in replaces the command. The second would undo `systemctl stop`.
+    // These drop-ins are disabled: the first would replace the command, and the second would undo `systemctl stop`.
     disableDropIn(machine, 'keepalived.service.d/10-keepalived.conf');
     disableDropIn(machine, 'multi-user.target.d/10-keepalived.conf');
   }

@@ -91,7 +91,7 @@ export interface MultiMasterClusterProps extends ChartProps {
   readonly moved?: Readonly<Record<string, string>>;
 }
 
-/** Validated props. Only `roles/former-strategies.ts` handles the differences of strategies with the deprecated roles. */
+/** Validated props. Strategies that implement the deprecated roles are adapted only in `roles/former-strategies.ts`. */
 export type CheckedClusterProps = MultiMasterClusterProps & {
   readonly distribution?: IDistribution;
   readonly infrastructure?: IInfrastructure;

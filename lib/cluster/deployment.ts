@@ -79,7 +79,10 @@ function watchUnguarded(cluster: RecordedCluster): void {
   Findings.of(chart).report(planModule().CHANGES.fewerMasters, details);
 }
 
-/** The number of masters in an earlier synth's record, or 0 if there is none. The next synth overwrites the record regardless. */
+/**
+ * The number of masters in an earlier synth's record, or 0 if there is none. The next synth overwrites that record in
+ * any case.
+ */
 function mastersAt(path: string, name: string): number {
   if (!existsSync(path)) return 0;
   try {

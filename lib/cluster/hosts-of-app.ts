@@ -35,7 +35,7 @@ export function compareHosts(cluster: IConstruct, hosts: readonly Host[]): void 
 }
 
 const addressOf = ({ address }: Host): string | undefined => address.ifFixed;
-// Short names are role names, such as master-0, and repeat across clusters.
+// Short names such as master-0 describe a role and repeat across clusters, so they are not compared.
 const nameOf = ({ name }: Host): string | undefined => (name.includes('.') ? name : undefined);
 
 /** One finding for each pair of clusters that share a value, reported at the later cluster. */

@@ -9,8 +9,8 @@ import { CLUSTER } from './codes';
 const rendered = new Set<IConstruct>();
 
 /**
- * Prints at process exit which of a cluster's files a plain cdk8s.App has not written. Only then is it known whether
- * the program writes them itself.
+ * At process exit, prints the cluster's files that a plain cdk8s.App has not written. Until then, the program could
+ * still write them itself.
  */
 export function watchPlainApp(cluster: IConstruct): void {
   // Tests need objects, not files. Test runners define the global `it`.

@@ -74,7 +74,7 @@ function mergeHeldValues(descriptions: readonly ClusterDescription[]): ClusterRe
   return all;
 }
 
-/** Removes from the contents the paths whose values are already in the fields. */
+/** Removes the paths from `contents` whose values are already recorded in `fields`. */
 function withoutFields(contents: Readonly<Record<string, Contents>>, fields: object): ClusterRecord['contents'] {
   return Object.fromEntries(
     Object.entries(contents).map(([object, places]) => [

@@ -17,8 +17,8 @@ import type { OwnedContext } from './owned-context';
 /**
  * Finds the problems of a distribution whose hosts were rejected.
  *
- * It is bound to placeholder masters. Its errors about them and about the endpoint are side effects of that, and are
- * omitted.
+ * The distribution is bound to placeholder masters. Errors about these masters or the endpoint are caused by the
+ * placeholders, and are omitted.
  */
 export function validateDistribution(context: OwnedContext, choice: ClusterChoice, errors: ErrorCollector): void {
   const { distribution, audit, etcd, scheduler } = choice;

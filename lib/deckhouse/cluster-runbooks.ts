@@ -290,8 +290,8 @@ function prefixOf({ dhctl }: DeckhouseCluster): string | undefined {
 }
 
 /**
- * What changed in the master machines that dhctl creates: the image, or the zones of some. Undefined outside Yandex
- * Cloud, because the library has no schemas for the other clouds' fields.
+ * What changed in the master machines that dhctl creates: their image, or the zones of some masters. Undefined outside
+ * Yandex Cloud, because the library has no schemas for the other clouds' fields.
  */
 function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefined): RebuildMastersProps | undefined {
   const yandex = [cluster.dhctl?.yandex, cluster.dhctl?.cloud].find(

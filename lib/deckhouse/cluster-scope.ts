@@ -39,7 +39,7 @@ export function groupByCluster(root: IConstruct, constructs: readonly IConstruct
   return { all: [...roots, root], of: (construct) => homes.get(construct) ?? root };
 }
 
-/** Outermost charts or marked clusters that contain the same object as another one. */
+/** The outermost charts and marked clusters that define an object which another of them also defines. */
 function chartsApart(constructs: readonly IConstruct[]): readonly IConstruct[] {
   const homes = new Map<string, Set<IConstruct>>();
   for (const construct of constructs) {
@@ -74,7 +74,7 @@ export function clusterNameOf(scope: IConstruct): string {
   return found.node.id;
 }
 
-/** The identity of an object that is unique in a cluster: kind and name for an object, kind for a dhctl document. */
+/** The identity that makes an object unique in its cluster: kind and name, or only the kind for a dhctl document. */
 function identityOf(construct: IConstruct): string | undefined {
   if (ApiObject.isApiObject(construct)) {
     return construct.apiGroup === 'deckhouse.io' ? `${construct.kind}/${construct.name}` : undefined;

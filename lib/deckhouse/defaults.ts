@@ -64,8 +64,8 @@ export function withDefaults(
 const NETWORKS = { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' } as const;
 
 /**
- * The ClusterConfiguration fields. If the program sets `network` in control-plane-manager, the fields deprecated in
- * 1.78 are not added.
+ * The ClusterConfiguration fields. The defaults for fields that 1.78 deprecates are added only if the program does not
+ * set `network` in control-plane-manager.
  */
 export function installOptions({ install, controlPlaneManager }: DeckhouseProps): InstallOptions {
   if (controlPlaneManager?.network !== undefined) return install ?? {};
@@ -78,7 +78,7 @@ export function installOptions({ install, controlPlaneManager }: DeckhouseProps)
   };
 }
 
-/** `network` of control-plane-manager, with defaults for the networks that the program sets neither there nor in `install`. */
+/** The `network` settings of control-plane-manager. A network that is set neither there nor in `install` gets its default. */
 function networkSettings({ install, controlPlaneManager }: DeckhouseProps): ControlPlaneManagerSettings {
   const network = controlPlaneManager?.network;
   if (!isPlain(network)) return {};

@@ -147,8 +147,9 @@ export class DeckhouseRelease {
   }
 
   /**
-   * The release for which a construct writes: the release of the nearest scope that has one, otherwise the default. The
-   * default causes one warning per app, at the first scope that used it, which you can acknowledge there or above.
+   * The release for which a construct writes: the release of the nearest scope that has one, otherwise the default.
+   * Using the default causes one warning per app, at the first scope that used it. Acknowledge the warning at that
+   * scope or above.
    */
   public static for(scope: IConstruct): DeckhouseRelease {
     const found = DeckhouseRelease.find(scope);

@@ -105,8 +105,8 @@ export function serveCommand({ dataDir, member, clientPort, serverFiles }: Serve
     `--listen-peer-urls=${member.peerUrl}`,
     `--initial-advertise-peer-urls=${member.peerUrl}`,
     `--initial-cluster=${member.initialCluster}`,
-    // Ignored if there is data. Without data, the member looks for peers and gives up, so it never serves an empty
-    // store.
+    // This flag is ignored if there is data. Without data, the member looks for peers and gives up, so it never serves
+    // an empty store.
     '--initial-cluster-state=existing',
     ...(serverFiles === undefined
       ? []

@@ -16,8 +16,8 @@ import { secretsOfObject } from './object-secrets';
 import type { SourceObject } from './source-object';
 
 /**
- * The release whose schema describes an object. This is the cluster's release or, for an older API version that is
- * still served, the last release that stored it. Undefined if no schema describes the object.
+ * The release whose schema describes an object, usually the cluster's. For an older API version that is still served,
+ * it is the last release that stored that version. Undefined if no schema describes the object.
  */
 export function describingRelease(
   { table, apiVersion }: SourceObject,

@@ -238,7 +238,7 @@ export function embeddedFile(object: SourceObject, key: string): SourceText | un
   return content === undefined ? undefined : new SourceText({ name: key, content }, outer);
 }
 
-/** Undefined for a file that is read as documents. */
+/** The format of a file. Undefined for a file that is read as documents. */
 function formatOf({ name, text, input }: SourceText): FileFormat | undefined {
   if (/\.(?:bu|fcc)$/.test(name)) return 'butane';
   if (name.endsWith('.ign')) return 'ignition';
@@ -258,7 +258,7 @@ function formatOf({ name, text, input }: SourceText): FileFormat | undefined {
   return isKeepalived ? 'keepalived' : 'haproxy';
 }
 
-/** Scripts in manifests also contain braces, so braces count only if they broke the document. */
+/** Whether a document is a template. Scripts in manifests also contain braces, so braces count only if parsing failed. */
 function isTemplate({ name, text }: SourceText, { start, end, problem }: StreamDocument): boolean {
   if (problem === undefined) return false;
   const document = text.slice(start, end);

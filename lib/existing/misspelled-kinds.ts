@@ -11,7 +11,7 @@ const CHECKED_KINDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['kubelet.config.k8s.io', ['KubeletConfiguration']],
 ]);
 
-/** The known kind from which a kind differs only in case, character width, punctuation or a plural. */
+/** The known kind that `kind` was meant to be: they differ only in case, character width, punctuation or a plural. */
 export function meantKind(kind: string, known: readonly string[]): string | undefined {
   if (known.includes(kind)) return undefined;
   const stem = (name: string): string =>

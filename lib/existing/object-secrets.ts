@@ -86,7 +86,7 @@ const WITHOUT_SECRETS = ['CustomResourceDefinition', 'SealedSecret', 'ExternalSe
 // In other kinds, a field with the name `secret` refers to a Secret.
 const HAVE_SECRET = ['EncryptionConfiguration', 'OAuth2Client'];
 
-/** The schema of a field, or of the field that a misspelled name refers to, so that a misspelled secret stays secret. */
+/** The schema of a field. A misspelled name gets the schema of the intended field, so that a misspelled secret stays secret. */
 function fieldSchema(shape: AnySchema | undefined, name: string): AnySchema | undefined {
   if (shape?.type !== 'object' || ['apiVersion', 'kind', 'metadata'].includes(name)) return undefined;
   const meant = Object.hasOwn(shape.fields, name) ? name : findClosest(name, Object.keys(shape.fields));
@@ -100,7 +100,7 @@ export const secretsOfObject = onceFor((object: SourceObject): readonly ObjectSe
   return found;
 });
 
-// Anything that `mapSecrets` treats as a secret without a schema has one of these in its key, value or kind.
+// A quick pre-check: every secret that `mapSecrets` finds without a schema matches this in its key, value or kind.
 const SIGNS = new RegExp(`${SECRET_HINT.source}|"annotations"`, 'i');
 
 /** Most objects have no secrets, and a single search detects that much faster than checking each field. */

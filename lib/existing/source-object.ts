@@ -70,7 +70,10 @@ export class SourceObject {
     this.identity = [this.kind, this.namespace, this.name].filter(Boolean).join('/');
   }
 
-  /** Whether a program such as dhctl or kubeadm reads it from a file, so that it cannot be applied to a cluster. */
+  /**
+   * Whether the document is a configuration file for a program such as dhctl or kubeadm, and so cannot be applied to a
+   * cluster.
+   */
   public get isConfiguration(): boolean {
     if (this.table !== undefined) return !('name' in this.table);
     return (

@@ -45,9 +45,9 @@ export function existingRunbooks(plan: ExistingPlan, deployed: ClusterRecord | u
 }
 
 /**
- * The runbooks that bring the deployed cluster to the state in the program: first the version, because new machines
- * come with the new one, then the settings, the masters, the external etcd members, the hosts that move, and the
- * workers to remove.
+ * The runbooks that bring the deployed cluster to the state in the program. The version comes first, because new
+ * machines get the new version. Then come the settings, the masters, the external etcd members, the hosts that move,
+ * and the workers to remove.
  */
 export function changePlans(
   plan: ClusterPlan,
@@ -181,7 +181,7 @@ function reconfigurePlans(
     (key) => (fields[key] ?? deployed.fields[key])?.change === 'is set when the cluster is made',
   );
   if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return [];
-  // The settings include the external etcd members, which must be changed in their own order.
+  // The settings include the external etcd members, whose change has its own order of steps.
   if (etcdPlans(plan, deployed, runbooks).length > 0) return [];
   return [
     runbooks.reconfigureControlPlane({ ...settings, newCertificates: changed.some((key) => key.endsWith('certSANs')) }),

@@ -122,7 +122,10 @@ export class ConstructIndex {
     return this.at(number) as ApiObject;
   }
 
-  /** The charts or stacks that a construct stands for in a dependency: the one that it belongs to, otherwise those below it. */
+  /**
+   * The charts or stacks that a dependency on this construct refers to: the enclosing one or, if there is none, those
+   * below the construct.
+   */
   public unitsOf(number: number): number[] {
     const own = this.units[number]!;
     if (own >= 0) return [own];

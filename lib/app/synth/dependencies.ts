@@ -68,7 +68,8 @@ export class Dependencies {
     targets.forEach((list, source) => {
       for (const target of list) noteUnits(chartOf(tree, source), chartOf(tree, target), { source, target });
     });
-    // cdk8s rejects a dependency unless both sides are in a chart. Here it becomes one between charts and stacks.
+    // cdk8s rejects a dependency unless both sides are in a chart. Here it becomes a dependency between charts and
+    // stacks.
     for (const declared of outside) {
       for (const source of tree.unitsOf(declared.source)) {
         for (const target of tree.unitsOf(declared.target)) noteUnits(source, target, declared);

@@ -115,7 +115,10 @@ function unusablePath(path: string, root: string): string | undefined {
 const LONGEST_NAME = 255;
 const LONGEST_PATH = 4095;
 
-/** On case-insensitive file systems, `A` and `a` are the same file. On some, so are the two encodings of an accent. */
+/**
+ * On case-insensitive file systems, `A` and `a` are the same file. Some also treat the two Unicode encodings of an
+ * accented letter as equal.
+ */
 function placeKey(root: string, path: string): string {
   return `${root}/${path}`.normalize('NFC').toLowerCase();
 }

@@ -87,7 +87,7 @@ function filePerChart(charts: readonly RenderedChart[], layout: ManifestLayout, 
   for (const { chart, documents } of charts) {
     const plan = own.get(chart)!;
     const open = isSecretsChart(chart) ? documents : documents.filter(isOpen);
-    // A chart that only has secrets does not leave an empty file; a chart without objects does, as under cdk8s.
+    // A chart that has only secrets gets no empty main file. A chart without objects gets an empty file, as in cdk8s.
     if (open.length > 0 || documents.length === 0) put(plan, chart, open);
   }
   // A second pass, so that a chart's own objects come first in a shared file.
@@ -164,7 +164,8 @@ function pendingFile(
   if (encryptionSecret === undefined || secrets.length === 0) return new PendingFile(file);
   return new PendingFile({
     ...file,
-    // A different name lets the .gitignore line for plain-text secrets stay in place and keep working.
+    // Encrypted files get a different name, so the .gitignore line for plain-text secrets can stay and does not match
+    // them.
     path: `${path.slice(0, path.length - extension.length)}.sops${extension}`,
     secrets: [...secrets, { secret: encryptionSecret, scope: charts[0]! }],
     encryptedKeys: [...new Set(documents.flatMap(keysToEncrypt))].sort(),

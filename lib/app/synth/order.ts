@@ -19,9 +19,9 @@ interface Walked {
  */
 export class SynthOrder {
   private readonly size: number;
-  /** The nearest construct at or above, in the same chart, that depends on something; -1 when there is none. */
+  /** For each construct, the nearest one that has a dependency: itself or an ancestor in the same chart. -1 if there is none. */
   private readonly anchors: readonly number[];
-  /** Charts with a nested chart in which something depends on the outer chart's own constructs. */
+  /** Charts whose own constructs are a dependency of something in one of their nested charts. */
   private readonly reachedFromInside = new Set<number>();
   /** Charts with dependencies between their own constructs. */
   private readonly ordered = new Set<number>();
@@ -82,7 +82,7 @@ export class SynthOrder {
     return this.walk(chart, (i) => this.chart(i) === chart).order.filter((i) => this.tree.isObject(i));
   }
 
-  /** Visits the part of the graph below `top` that is `inside`. */
+  /** Visits the nodes below `top` for which `inside` returns true. */
   private walk(top: number, inside: (i: number) => boolean): Walked {
     const members: number[] = [];
     for (let i = top; i < this.tree.ends[top]!; i++) if (inside(i)) members.push(i);

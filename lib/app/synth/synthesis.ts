@@ -105,7 +105,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
   });
 }
 
-/** Reports constructs that a lazy value, a check or a validation has added, because they are not in any file. */
+/** Reports constructs that were added by a lazy value, a check or a validation. They come too late to be written to a file. */
 function checkLateConstructs(app: App, tree: ConstructIndex): KvorumError[] {
   if (tree.isComplete()) return [];
   const now = new ConstructIndex(app).constructs;

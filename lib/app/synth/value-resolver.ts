@@ -22,8 +22,8 @@ export interface ResolveFailure {
  */
 export class Markers {
   private readonly values: (SecretValue | undefined)[] = [];
-  // A string in the program that imitated another object's marker would be written with that secret's value. So markers
-  // contain a number that no input can guess. It is never written, because all markers are replaced.
+  // Markers contain a random number, because a string that imitated a marker would be replaced with the secret's value.
+  // The number is never written, because all markers are replaced.
   private readonly start = `${RESERVED}${randomUUID()}:`;
   private readonly marker = new RegExp(`${this.start}(\\d+)${END}`, 'g');
 
@@ -90,7 +90,7 @@ export class ValueResolver implements IResolver {
   public markers: Markers | undefined;
   /** The object that is being rendered. A lazy value may render another one meanwhile. */
   public current: ApiObject | undefined;
-  /** Secrets of other objects that were marked since the current one began. */
+  /** Secrets of other objects that were marked while the current object was being rendered. */
   public readonly borrowed: SecretValue[] = [];
   /** The failures of the current synth. */
   public readonly failures: ResolveFailure[] = [];

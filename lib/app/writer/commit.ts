@@ -68,7 +68,7 @@ export class Commit {
     }
   }
 
-  /** Puts the lists in place. */
+  /** Moves the lists of written files into place. */
   public moveLists(): void {
     for (const list of this.props.lists) give(list);
     const { dropped } = this.props;
@@ -80,7 +80,7 @@ export class Commit {
     this.props.needed.undo();
   }
 
-  /** Removes an old file, and its parent folders, if an earlier run created them and they are now empty. */
+  /** Removes an old file. Also removes parent folders that an earlier run created and that are now empty. */
   private remove(folder: OutputFolder, path: string): void {
     const file = join(folder.root, path);
     // The file at this path may be new: from another output folder, or with a name that differs only in case.

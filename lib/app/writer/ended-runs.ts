@@ -149,7 +149,10 @@ function planOf(
 
 const NOTHING = new Uint8Array();
 
-/** The move for a file that has not been renamed yet. If neither path has its content, the file is reported as missing. */
+/**
+ * The move for a file that has not been renamed yet. If neither the temporary file nor the target has the expected
+ * content, the file is reported as missing.
+ */
 function moveOf(temporary: string, target: string, shown: string, file: JournalFile, missing: string[]): Move[] {
   if (isFolder(dirname(temporary)) && hashAt(temporary) === file.hash) return [{ temporary, target, shown }];
   if (hashAt(target) !== file.hash) missing.push(shown);
@@ -164,7 +167,7 @@ function hashAt(path: string): string | undefined {
   }
 }
 
-/** Removes the folders from earlier runs that the killed run has emptied, innermost first. */
+/** Removes the folders that earlier runs created and the killed run emptied, innermost first. */
 function removeEmptied(folder: OutputFolder): void {
   for (const path of [...folder.madeBefore].sort((a, b) => b.length - a.length)) {
     attempt(() => rmdirSync(join(folder.root, path)));

@@ -218,10 +218,7 @@ export class OutputFolder {
     return entry.isDirectory() ? isOldFolder(path) : this.staleSet.has(path);
   }
 
-  /**
-   * The state of a file of an earlier synth. Only a regular file that is not reached through a symbolic link counts
-   * as that file.
-   */
+  /** The state of a file from an earlier synth. It must still be a regular file, with no symbolic link in its path. */
   private stateOf(path: string, hash: string): 'unchanged' | 'changed' | 'gone' {
     try {
       if (!this.isOwnPath(path) || this.stat(path)?.isFile() !== true) return 'gone';

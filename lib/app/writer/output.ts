@@ -25,9 +25,10 @@ export type OutputPlaces = Readonly<Record<OutputFolder, string>>;
 export type Caller = 'cdk8s' | 'cdktf' | 'nobody';
 
 /**
- * The folders that a run may write to, grouped by list of written files. A cdktf run must not touch the other folders.
+ * The folders that a run may write to, grouped by the list of written files that they share. A cdktf run must not touch
+ * the other folders.
  *
- * @param hasStacks Whether there are files for the stacks folder. If there are none, now or earlier, it is not ours.
+ * @param hasStacks Whether there are files for the stacks folder. If there never were any, the folder is not ours.
  */
 export function outputsOf(places: OutputPlaces, caller: Caller, hasStacks: boolean): Output[] {
   const outputs: Output[] = [];

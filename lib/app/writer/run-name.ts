@@ -41,8 +41,8 @@ export class RunName {
   }
 
   /**
-   * Whether the run has exited, for any reason. A thread writes synchronously, so an older run of this thread always
-   * has.
+   * Whether the run has exited, for any reason. Writing is synchronous, so an older run of this thread has always
+   * exited.
    *
    * @returns undefined if that is unknown, because the process is on another host or in another container.
    */

@@ -208,7 +208,7 @@ export class Writer {
       ),
       lists: journalFiles(lists),
     };
-    // Without an old file there is no older state that a power cut could mix with the new one.
+    // Syncing is needed only if old files change: a power cut could then leave a mix of old and new files.
     const isSynced = this.folders.some((folder) => folder.changesFiles);
     return { commit, writeDown: () => writeJournal(run, journal, isSynced) };
   }

@@ -6,10 +6,7 @@ import { isInside, isOfVersion, isRecord, isTextList, NewerRecordError, toMap, U
 
 /** Names of the lists, in the folder that keeps them. */
 export const LIST_NAME = '.written.json';
-/**
- * The list of files with secrets has mode 0600 itself. A weak secret can be guessed from its file's hash, so the hash
- * is only readable by someone who could read the secret anyway.
- */
+/** The list of files with secrets also has mode 0600, because a weak secret can be guessed from its file's hash. */
 export const SECRET_LIST_NAME = '.written-secrets.json';
 
 /** The files that a synth wrote to one folder. */

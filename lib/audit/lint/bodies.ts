@@ -167,7 +167,7 @@ const SUBRESOURCES = policyLint(
   },
 );
 
-// Logging it for some users is enough: omitting the others is deliberate.
+// It is enough that the subresource is logged for some users: omitting the others is deliberate.
 function isLogged({ rules }: AuditPolicySpec, resource: string, subresource: string): boolean {
   return rules.some(({ level, resources = [], nonResourceURLs = [] }) => {
     if (level === 'None' || nonResourceURLs.length > 0) return false;

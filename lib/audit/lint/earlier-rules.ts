@@ -7,7 +7,10 @@ import { onceFor } from '../../core/once-for';
 type Places = readonly number[];
 /** A set of rules with one bit per rule, so that one CPU operation handles 32 rules. */
 type RuleSet = Uint32Array;
-/** Maps each name in one kind of list to the rules that have it. `undefined` maps to the rules that the list does not limit. */
+/**
+ * For one rule field, such as `users`: maps each name to the rules that list it. `undefined` maps to the rules that the
+ * field does not limit.
+ */
 type Index = ReadonlyMap<string | undefined, Places>;
 
 /** Rules are compared individually if there are at most `FEW`, or at most one in `RARE` of the policy's rules. */
@@ -36,9 +39,9 @@ const LIMITS = {
 type List = keyof typeof LIMITS;
 
 /**
- * Indexes a policy's rules by the names in their lists. To cover another rule, a rule must have all of that rule's
- * names in each list that limits it. Only such rules are compared, because comparing all pairs takes minutes for
- * thousands of rules.
+ * Indexes a policy's rules by the names in their lists, because comparing all pairs takes minutes for thousands of
+ * rules. Rule A can cover rule B only if each list that limits A contains all of B's names, so only such pairs are
+ * compared.
  */
 class EarlierRules {
   private readonly indices = new Map<List, Index>();
@@ -67,7 +70,7 @@ class EarlierRules {
     return this.meeting(conditions, before);
   }
 
-  /** For each name in a rule, the rules that have that name, a wider one, or no such limit. */
+  /** For each name in a rule, the rules that match it: they list that name or a wider one, or leave the list empty. */
   private *conditionsFor(rule: AuditRuleProps): Generator<readonly Places[]> {
     const { resources = [], nonResourceURLs = [] } = rule;
     for (const list of NAME_LISTS) yield* this.having(list, rule[list] ?? [], (name) => [name]);

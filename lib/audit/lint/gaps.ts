@@ -24,7 +24,7 @@ const HIDDEN_SECRETS = policyLint(
       if (isOfSome(rule)) return;
       const { verbs = [], namespaces = [] } = rule;
       const matched = [...READS, ...WRITES].filter((verb) => verbs.length === 0 || verbs.includes(verb));
-      // The empty name stands for objects outside namespaces, which Secrets are not.
+      // The empty namespace means cluster-scoped objects, so it never matches a Secret.
       const places = namespaces.length === 0 ? [EVERYWHERE] : namespaces.filter((name) => name !== '');
       const hidden = places.flatMap((place) => {
         const own = matched.filter((verb) => ![EVERYWHERE, place].some((one) => decided.has(`${verb} ${one}`)));

@@ -177,7 +177,7 @@ const CLUSTER_SCOPED = ruleLint(
     const namespaces = rule.namespaces ?? [];
     if (namespaces.length === 0 || namespaces.includes('')) return;
     for (const named of namedResources(rule)) {
-      // A request for a namespace object carries its name as the namespace.
+      // In a request for a Namespace object, the object's name is also the request's namespace.
       if (knownResource(named)?.namespaced !== false || named.resource === 'namespaces') continue;
       report(named.path, { message: `${named.resource} are cluster-scoped`, given: namespaces.map(show).join(', ') });
     }

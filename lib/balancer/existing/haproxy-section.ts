@@ -102,7 +102,7 @@ export class SectionReader {
       case 'server':
         return this.readServer(rest, line);
       case 'default-server':
-        // It applies only to the servers below it, but the model writes it above all servers.
+        // `default-server` applies only to the servers below it, but the model writes it above all servers.
         return (
           this.set(path, { ...fieldsAt(this.fields, keyword), ...this.serverOptions(rest, line) }, line) &&
           this.fields.server === undefined
@@ -182,7 +182,10 @@ function syntaxProblem([keyword, first = '', second = '']: readonly string[]): s
   return Number(place.split(':').at(-1)) > PORT_RANGE.max ? `the port is above ${PORT_RANGE.max}` : undefined;
 }
 
-/** The requests of `option httpchk` and `http-check`; undefined if the model would not send and expect the same. */
+/**
+ * The requests of `option httpchk` and `http-check`. Undefined if the model cannot express the same requests and
+ * expected responses.
+ */
 function checkRequests(lines: readonly ConfigLine[]): readonly Draft[] | undefined {
   const options = lines.filter(({ words }) => words[0] === 'option');
   const given = options[0]?.words.slice(2) ?? [];

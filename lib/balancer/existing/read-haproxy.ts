@@ -30,9 +30,10 @@ interface Section {
 
 const WORD = /#|(?:"(?:[^"\\]|\\.){0,2048}"|'[^']{0,2048}'|\\.|[^\s#]){1,4096}/g;
 const OF_CHECKS = /^(?:(?:http|tcp)-check|option (?:httpchk|tcp-check|log-health-checks))$/;
-// These findings do not depend on lines that the model lacks.
+// These findings hold even if the model could not represent some lines.
 const ALWAYS_SOUND: readonly FindingType[] = [HAPROXY.repeatedName, HAPROXY.unknownBackend];
-// If the model lacks a line with this keyword, that line may supply what the finding reports as missing.
+// A line with one of these keywords may supply what the finding reports as missing, if the model could not represent
+// that line.
 const DEPENDS_ON: ReadonlyMap<FindingType, RegExp> = new Map([
   [HAPROXY.noTimeout, /^timeout/],
   [HAPROXY.shortTunnel, /^timeout/],
@@ -130,7 +131,7 @@ function belongsTo(type: SectionType, { words }: ConfigLine): boolean {
   return schemaAt(type, ...keywordOf(words.join(' ')).split(' ')) !== undefined;
 }
 
-/** Moves TLS from each server to the check requests, where the model has it. Returns whether any server used it. */
+/** Moves the TLS setting from each server to the check requests, where the model keeps it. Returns whether any server used TLS. */
 function moveTlsToChecks(
   { fields, checkedByTls }: SectionReader,
   defaults: SectionReader | undefined,

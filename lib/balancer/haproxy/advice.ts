@@ -77,7 +77,10 @@ function plainCheckAdvice(
   return [{ type: HAPROXY.plainCheck, details: { message, property, given: plain } }];
 }
 
-/** The extra line that enables HTTP checks, unless another line sets TLS or another port for them, or expects the rejection. */
+/**
+ * The extra line that enables HTTP checks. Undefined if another line sets TLS or a different port for the checks, or
+ * expects them to be rejected.
+ */
 function plainExtraCheck(lines: readonly string[]): string | undefined {
   if (lines.some((line) => /^\s*http-check\s+(?:connect\s.*\b(?:ssl|port)|expect\s.*\b400)\b/.test(line)))
     return undefined;

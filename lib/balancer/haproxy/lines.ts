@@ -144,7 +144,7 @@ function optionLine([name, set]: readonly [string, boolean | number | HaproxyFor
   return `option ${name}${except}`;
 }
 
-/** Every further request needs its own `connect` line. The first one gets one only if it uses TLS. */
+/** Each request after the first needs its own `connect` line. The first needs one only if it uses TLS. */
 function checks(requests: readonly HaproxyCheckRequest[]): readonly string[] {
   const connects = requests.length > 1 || requests.some(({ ssl, sni }) => ssl === true || sni !== undefined);
   return [

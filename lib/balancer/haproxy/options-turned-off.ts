@@ -16,8 +16,8 @@ const WITHOUT_NO: Readonly<Partial<Record<keyof HaproxyOptions, Place>>> = {
 };
 
 /**
- * Rewrites `false` options that haproxy has no line for. If one section turns off an option from `defaults`, the option
- * moves into all the other sections.
+ * Rewrites `false` options that haproxy cannot express with `no option`. If one section turns off an option from
+ * `defaults`, the option moves from `defaults` into all the other sections.
  */
 export function withOptionsTurnedOff(props: HaproxyProps): HaproxyProps {
   return (Object.keys(WITHOUT_NO) as (keyof HaproxyOptions)[]).reduce(withOneTurnedOff, props);

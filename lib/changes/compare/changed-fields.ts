@@ -4,7 +4,7 @@ import { keysOf, split } from '../lock/object-keys';
 import { resolveAlias } from '../lock/stored-values';
 import { isTracked } from '../lock/tracked-fields';
 
-/** The part of a record that lists its fields, and which fields its writer tracked. */
+/** The fields of a record, and the list of fields that the release that wrote it tracked. */
 export type RecordedFields = Pick<ClusterRecord, 'fields' | 'tracked'>;
 
 /** The keys of the fields whose values differ, in alphabetical order. */
@@ -19,7 +19,10 @@ export function fieldValue({ fields }: RecordedFields, key: string): unknown {
   return resolveAlias(key, fields[key]?.value);
 }
 
-/** Whether both writers tracked a field. If only one of them did, a difference comes from the library, not from the program. */
+/**
+ * Whether a field is tracked in both records. If it is tracked in only one, a difference comes from the library, not
+ * from the program.
+ */
 export function isCompared(before: RecordedFields, after: RecordedFields, key: string): boolean {
   const [object = '', property] = split(key);
   const wasTracked = isTracked(before, object, property);

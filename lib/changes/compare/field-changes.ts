@@ -32,7 +32,7 @@ function displayedValue(record: ClusterRecord, key: string): unknown {
   return isDigest(value) ? undefined : value;
 }
 
-/** One row for each kind with fields that the library that wrote the lock did not track. */
+/** One row for each kind that has fields which were not tracked when the lock was written. */
 export function listUncomparedFields({ before, after }: Records): readonly Row[] {
   const propertiesByKind = new Map<string, Set<string>>();
   for (const [key, { change }] of Object.entries(after.fields)) {

@@ -39,7 +39,7 @@ export const COMMON_EFFECTS = {
  */
 export function fieldEffect(effects: FieldEffects, before?: RecordedField, after?: RecordedField): Verdict {
   const { change } = (after ?? before)!;
-  // An obstacle exists in the running cluster, so the deployed side is used.
+  // An obstacle is a property of the running cluster, so it is taken from the deployed record.
   const { obstacle } = (before ?? after)!;
   if (obstacle !== undefined) return { effect: 'unknown', note: obstacleLabel(obstacle) };
   const effect = effects[change] ?? (COMMON_EFFECTS as FieldEffects)[change] ?? COMMON_EFFECTS.unknown;

@@ -30,7 +30,7 @@ export function listLeavingWorkers({ before, after }: Records, runbook: string):
 /**
  * Rows for the workers that are added, removed or moved.
  *
- * @param reported Earlier rows. A worker that one of them is about gets no second row.
+ * @param reported Earlier rows. A worker that already has one gets no second row.
  */
 export function diffWorkers({ before, after, platforms }: Comparison, reported: readonly Row[]): readonly Row[] {
   const reportedHosts = new Set(reported.map(({ target }) => hostOf(target, platforms)));

@@ -74,7 +74,7 @@ function addedOrRemovedRow(comparison: Comparison, key: string): Row {
   return { ...startObjectRow(key), ...values, effect: defaultEffect(key), ...verdict };
 }
 
-/** A new master, and any host that leaves, also has the row of its runbook. */
+/** A new master and any removed host also get a separate row for their runbook. */
 function machinePresenceEffect({ before, after }: Records, host: string): Verdict {
   const isNewWorker = !Object.hasOwn(before.hosts, host) && after.hosts[host]?.role === 'worker';
   return isNewWorker ? { effect: 'adds or removes nodes' } : { effect: 'in place', note: 'only its machine config' };
@@ -89,7 +89,7 @@ function diffEditedObject(comparison: Comparison, key: string, reported: readonl
   const rows = (properties ?? [])
     .filter(({ property }) => !reported.some((row) => covers(row, property)))
     .map((changed) => ({ ...startObjectRow(key), ...changed, ...verdictAt(changed.property) }));
-  // If a stack differs only in its resources, those have rows.
+  // If a stack differs only in its resources, the rows of those resources are enough.
   if (rows.length > 0 || reported.length > 0 || (kindOf(key) === STACK && properties !== undefined)) return rows;
   const machineVerdict = kindOf(key) === MACHINE ? machineEditEffect(comparison, nameOf(key)) : undefined;
   return [{ ...startObjectRow(key), ...verdictAt(), ...machineVerdict }];
@@ -102,7 +102,7 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
   const from = recordedContents(before, key);
   const to = recordedContents(after, key);
   if (from === undefined || to === undefined) return undefined;
-  // A value is either among a record's fields or in its contents, and two releases can differ in which.
+  // A record stores a value either in its fields or in its contents, depending on the release that wrote it.
   const withFields = ({ fields }: ClusterRecord, contents: Contents): Contents => ({
     ...Object.fromEntries(keysOf(from, to).map((property) => [property, fields[`${key} ${property}`]?.value])),
     ...contents,

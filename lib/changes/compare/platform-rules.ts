@@ -51,7 +51,7 @@ export function firstResult<T>(
   return platforms.map(rule).find((result) => result !== undefined);
 }
 
-/** The name of the host that a target is, or belongs to. Undefined for other targets. */
+/** The host name of a target that is a host or belongs to one. Undefined for other targets. */
 export function hostOf({ type, name }: Target, platforms: readonly PlatformRules[]): string | undefined {
   if (type !== 'object') return type === 'host' ? name : undefined;
   const kind = kindOf(name);

@@ -14,10 +14,10 @@ interface Location {
 const LOCATION_PROPERTIES: readonly (string | undefined)[] = ['zone', 'hypervisor'];
 
 /**
- * Rows for control plane machines that keep their address but get another zone label. The output may stay the same, but the
- * failures that the cluster survives do not.
+ * Rows for control plane machines that keep their address but get another zone label. The output may stay the same, but
+ * the cluster survives different failures.
  *
- * @param reported Earlier rows. A machine that moves has one of those.
+ * @param reported Earlier rows. A machine that moves already has one.
  */
 export function diffZones({ before, after, platforms }: Comparison, reported: readonly Row[]): readonly Row[] {
   // A lock without a route has no zones for these machines.

@@ -26,7 +26,7 @@ export function listHeldValues(
 ): readonly HeldValue[] {
   const from = valuesOf(deployed);
   const to = valuesOf(wanted);
-  // If the lock lacks an object's content, as for objects with secrets, its old form cannot be written.
+  // An object's old form can be written only if the lock has its content. Objects with secrets have none there.
   const isKnown = ({ objects }: ClusterRecord, values: object, key: string): boolean =>
     Object.hasOwn(values, key) || !Object.hasOwn(objects, key);
   const held = new Map<string, HeldValue>();

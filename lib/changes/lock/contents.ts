@@ -14,7 +14,7 @@ const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace'];
 
 const DIGITS = 8;
 const LONGEST = 100;
-/** About a hundred networks. A longer line in the lock cannot be reviewed. */
+/** Enough for about a hundred networks. A longer line in the lock cannot be reviewed. */
 const LONGEST_LIST = 2000;
 /** For objects that the library does not know, deeper paths add little information and would grow the lock. */
 const DEEPEST = 3;
@@ -91,7 +91,10 @@ function leavesOf(document: unknown, deepest: number, leaf: (value: unknown) => 
   return found;
 }
 
-/** The fields of an object, or the entries of a list by name, because an index shifts when earlier entries change. */
+/**
+ * The fields of an object, or the entries of a list. Entries are keyed by name, because an index shifts when earlier
+ * entries change.
+ */
 function entriesOf(value: unknown): readonly (readonly [string, unknown])[] | undefined {
   if (isPlain(value)) return Object.keys(value).length === 0 ? undefined : Object.entries(value);
   if (!Array.isArray(value) || value.length === 0) return undefined;

@@ -20,7 +20,7 @@ function entries(value: unknown, depth: number, deepest: number): string {
   const present = Object.keys(value).filter((key) => value[key] !== undefined);
   if (present.length === 0) return '{}';
   if (depth >= deepest) return JSON.stringify(sortKeys(value));
-  // The version comes first, so that a reader of a different version sees it immediately.
+  // The version comes first, so that anyone who reads the file sees it immediately.
   const keys = depth === 0 ? present : present.sort();
   const indent = '  '.repeat(depth + 1);
   // Held values are nested one level deeper, by runbook.

@@ -131,7 +131,7 @@ export class Lock {
    * Reports each cluster that the program seems to have renamed. Other clusters in the lock are not reported, because
    * they may belong to another program.
    *
-   * @param known The names in the lock of the program's clusters.
+   * @param known The names under which the lock stores the program's clusters.
    * @param others The program's clusters that are not in the lock, by name.
    * @internal
    */

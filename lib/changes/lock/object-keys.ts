@@ -1,4 +1,4 @@
-/** `NodeGroup/worker spec.kubelet` is a property of an object; `StaticInstance/master-1` an object. */
+/** Splits a key into object and property, as in `NodeGroup/worker spec.kubelet`. `StaticInstance/master-1` has no property. */
 export function split(key: string): readonly string[] {
   const at = key.indexOf(' ');
   return at < 0 ? [key] : [key.slice(0, at), key.slice(at + 1)];

@@ -4,7 +4,7 @@ import { kindOf } from './object-keys';
 /**
  * The fields that the writer of a record tracks, by kind or object. `spec.kubelet` includes everything below it,
  * `!spec.kubelet.x` excludes a part, `nodeGroups.*.replicas` matches every list entry, and `*` matches everything. A
- * tracked field that is missing from the record was unset. For an untracked field, that is unknown.
+ * tracked field that is missing from the record was unset. The value of an untracked field is unknown.
  */
 export type TrackedFields = Readonly<Record<string, readonly string[]>>;
 
@@ -47,7 +47,7 @@ export const OF_VERSION_1: TrackedFields = {
   release: ['*'],
 };
 
-/** Props that have been tracked since they were introduced. If an older record lacks one, so does its cluster. */
+/** Props that have been tracked since they were introduced. If an older record lacks one, the cluster does not set it. */
 const ALWAYS_TRACKED: TrackedFields = { kubeadm: ['auditLog', 'certSANs', 'encryptionKeyNumber', 'folders'] };
 
 /** The kind of Terraform stacks in a record's digests. */
@@ -62,7 +62,7 @@ export const FILE = 'file';
 export const MACHINE = 'machine';
 /** Security groups and their rules are recorded in full: they hold no secrets, and a reviewer has to see who can reach a cluster. */
 export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./;
-/** The scripts that prepare hypervisors and create machines. Not every lock that has files has these. */
+/** The scripts that prepare hypervisors and create machines. Some locks record other files but not these. */
 export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
 
 /**

@@ -137,7 +137,7 @@ function aloneOf({ isText, alone }: Flag): string | undefined {
   return isText === true ? alone : 'true';
 }
 
-/** Go programs take the first byte as the letter, and do so twice for a non-ASCII letter. */
+/** Quotes a flag letter as Go programs do: they take only the first byte, and do that twice for a non-ASCII letter. */
 function quotedLetter(letters: string): string {
   const byte = Buffer.from(letters)[0]!;
   const letter = String.fromCharCode(byte < 0x80 ? byte : 0xc3);

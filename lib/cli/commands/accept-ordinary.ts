@@ -48,7 +48,7 @@ export function acceptOrdinary(
   const options = { folder: '.', seconds: parseTimeout(undefined) };
   return planProgram(program, options, err, (apps) => {
     const planned = appsOf(apps, values.lock);
-    // The lock must get what was applied, which is the output of the last synth.
+    // The lock must record what was applied, which is the output of the last synth.
     const mismatches = compareWithLastSynth(planned, words).filter(({ differences }) => differences !== undefined);
     if (mismatches.length > 0) throw new CommandError(`nothing was accepted.\n${describeMismatches(mismatches)}`);
     const locked = planned.map(({ places, clusters, isOfLock }) => ({

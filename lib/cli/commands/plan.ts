@@ -120,8 +120,8 @@ function compare(apps: readonly PlannedApp[], names: readonly string[], output?:
 }
 
 /**
- * If only the library has changed since the lock was written, marks the rows as its changes. Fields that the lock lacks then get
- * no row, because the program cannot have changed them.
+ * Attributes the rows to the library update if the program is unchanged since the lock was written. Fields that the
+ * lock lacks then get no row, because the program cannot have changed them.
  *
  * @param program Returns the digest of the program. It reads every file, so it is only called after an update.
  */

@@ -25,6 +25,6 @@ export function verify({ words, values }: Args<'verify'>, out: TextSink, err: Te
     err.write(error === undefined ? (stderr ?? '') : `${error.message}\n`);
     return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
   });
-  // A cluster that could not be checked takes precedence over one that is known to differ.
+  // The exit code for "could not be checked" takes precedence over the one for "differs".
   return Math.max(...codes);
 }

@@ -94,7 +94,7 @@ function updateNote(known: readonly PlacedCluster[]): string {
   return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours separately.\n`;
 }
 
-/** Fields that the update starts to track are not changes, but nothing guards them until the lock has them. */
+/** Fields that a library update starts to track are not changes, but they are unguarded until the lock records them. */
 function newFieldsPart(known: readonly PlacedCluster[]): readonly string[] {
   return known
     .filter(({ hasNewFields }) => hasNewFields)

@@ -183,7 +183,7 @@ Object.defineProperty(KvorumError.prototype, Symbol.for('nodejs.util.inspect.cus
   },
 });
 
-/** A list that has the methods of an Array, but that the runtime and test runners do not recognize as one. */
+/** A list with the methods of an Array. The runtime and test runners do not recognize it as an Array, so they do not print it. */
 function unprintedList<T>(items: readonly T[]): readonly T[] {
   const hidden = { length: { value: items.length }, toJSON: { value: () => items } };
   const spreads = { [Symbol.isConcatSpreadable]: { value: true } };

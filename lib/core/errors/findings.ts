@@ -151,7 +151,7 @@ export class Findings {
 
 type AnyCheck = Parameters<Findings['addCheck']>[0];
 
-// Module state, because a check may call the public `addCheck` on any construct, so this cannot be an argument.
+// Module state rather than an argument, because a check may call the public `addCheck` on any construct.
 let checksRunning = false;
 
 function whileChecking(check: AnyCheck): ReturnType<AnyCheck> {
@@ -170,8 +170,8 @@ function forgedTypeError({ type, scope }: Finding): KvorumError {
   return new KvorumError(CORE.forgedKind, scope, { message, given: show(type.code) });
 }
 
-// A plain cdk8s.App calls validations without arguments, so they look up by tree root whether findings are being
-// collected, and which ones were printed.
+// Module state, keyed by tree root, because a plain cdk8s.App calls validations without arguments. It records whether
+// findings are being collected, and which ones were printed.
 const collecting = new WeakSet<IConstruct>();
 const printed = new WeakMap<IConstruct, Set<string>>();
 

@@ -33,7 +33,7 @@ export function rememberProps(
   known.set(scope, { props, given });
 }
 
-/** Adds the program's prop to an error, if its name differs from the property's. */
+/** Adds the name of the program's prop to an error, if it differs from the name of the property. */
 export function withProp(root: IConstruct, error: KvorumError): KvorumError {
   let scope: IConstruct | undefined = root;
   const steps = error.path

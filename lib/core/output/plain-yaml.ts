@@ -155,7 +155,7 @@ const GO_NUMBER = /^(?:[-+]?(?:0x[\da-f]+|0o[0-7]+|0b[01]+|(?:\.\d+|\d+(?:\.\d*)
 // Characters in positions where they are YAML syntax.
 const INDICATOR = /^[\t ,[\]{}#&*!|>'"%@`]|^[-?](?:[\t ]|$)|:[\t ]|[\t ]#|[\t :]$/;
 
-// Whatever YAML 1.1 reads as a number, a boolean, a date or null begins like this.
+// How every YAML 1.1 number, boolean, date or null begins.
 const MAYBE_A_VALUE = /^(?:$|[-+.\deE~nNyYtTfFoO])/;
 
 const inCases = (word: string): readonly string[] => [

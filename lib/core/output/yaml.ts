@@ -66,8 +66,8 @@ function serializeWithLibrary(document: unknown): string | undefined {
 }
 
 /**
- * Whether the library corrupts a multi-line string. It does not state the indentation of a block that begins with a tab
- * or has only whitespace, and in quotes it double-escapes a line that is a single space.
+ * Whether the YAML library would corrupt a multi-line string. The library omits the indentation indicator of a block
+ * that begins with a tab or has only whitespace. In quotes, it double-escapes a line that is a single space.
  */
 function isMisreadBlock(value: string): boolean {
   if (!value.includes('\n')) return false;

@@ -239,7 +239,7 @@ class Checker {
       const given = of.filter((key) => value[key] !== undefined && value[key] !== null);
       if (given.length > 1) {
         const message = `${given.join(' and ')} exclude each other`;
-        // Two choices may share fields.
+        // Two choices may share fields, and would then report the same problem twice.
         if (said.has(message)) continue;
         said.add(message);
         this.problem(CORE.severalOfChoice, at, {
@@ -288,7 +288,7 @@ class Checker {
     above.pop();
   }
 
-  /** Reports the problem, if there is one, and returns whether there was. */
+  /** Reports `details` as a problem if it is defined, and returns whether it was. */
   private isLost(details: FindingDetails | undefined, at: string): boolean {
     if (details !== undefined) this.problem(CORE.wrongFormat, at, details);
     return details !== undefined;

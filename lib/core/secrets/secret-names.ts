@@ -1,5 +1,5 @@
-// Heuristics for detecting secrets without a schema. The lists are narrowest if a false match would change a user's
-// file, and widest if it would only hide a value.
+// Heuristics for detecting secrets without a schema. A list is narrow where a false match would change a user's file,
+// and broad where it would only hide a value.
 
 /** The endings of field names that hold a secret, as a regular expression. */
 export const SECRET_NAMES =

@@ -281,8 +281,8 @@ export class SecretValue {
   /**
    * Resolves the value. Only the app calls this, and only for output with mode 0600.
    *
-   * @param known The values that this synth has read. With them, errors name the prop that the secret was passed to.
-   * Without them, a single secret is read and the caller supplies its location.
+   * @param known The values that this synth has read. If given, errors name the prop that the secret was passed to. If
+   * omitted, a single secret is read and the caller adds its location to errors.
    * @internal
    */
   public _resolve(known?: ReadSecrets): string {

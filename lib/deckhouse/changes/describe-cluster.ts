@@ -48,8 +48,8 @@ const HELD: readonly HeldField[] = [
  * Describes a Deckhouse cluster: its release, the values that cannot simply be changed once it runs, and the values
  * that only runbooks may change.
  *
- * @param masters The names of the masters and the arbiter. A StaticInstance is matched to them by its name or by the
- * group's labels.
+ * @param masters The names of the masters and the arbiter. A StaticInstance belongs to one of them if its name or the
+ * group's labels match.
  */
 export function describeCluster(
   { chart }: ClusterContext,
@@ -73,7 +73,8 @@ export function describeCluster(
   const cluster = documents.get('ClusterConfiguration');
   const yandex = documents.get('YandexClusterConfiguration');
   const manager = fieldsAt(documents.get('ModuleConfig/control-plane-manager'), 'spec', 'settings');
-  // A network keeps its key when it moves to control-plane-manager, so that the move does not show as a network change.
+  // Networks set in control-plane-manager are recorded under their ClusterConfiguration keys, so that moving a value
+  // there does not show as a change.
   for (const { property, value, change } of listGuardedFields(
     rootShape(CLUSTER_CONFIGURATION),
     manager.network,
@@ -127,7 +128,7 @@ const pathsOfModule = onceFor((shape: ObjectSchema) => guardedPaths(shape));
 /**
  * The fields for which the schemas define a change effect, whether or not the cluster sets them.
  *
- * @param kinds The kinds of the cluster's documents. Of the clouds with open schemas, a lock lists only the one in use.
+ * @param kinds The kinds of the cluster's documents. A cloud with an open schema is listed only if the cluster uses it.
  */
 function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription['tracked']> {
   const tables = ALL_KINDS.filter(({ kind, isOpen }) => isOpen !== true || kinds.includes(kind));
@@ -145,9 +146,8 @@ function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription
 }
 
 /**
- * Whether an object holds module settings. Their format depends on the release, and an older release cannot read it.
- * The `deckhouse` module is excluded: it selects the channel that delivers the new release, so its settings cannot wait
- * for that release.
+ * Whether an object holds module settings, whose new format an older release cannot read. The `deckhouse` module is
+ * excluded: it selects the channel that delivers the new release, so its settings cannot wait for that release.
  */
 function isModuleSettings(identity: string, document: unknown): boolean {
   const isMeant = identity.startsWith('ModuleConfig/') && identity !== 'ModuleConfig/deckhouse';

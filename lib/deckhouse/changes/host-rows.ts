@@ -26,8 +26,8 @@ function listAdoptedNodes({ before, after }: Records): readonly Row[] {
 }
 
 /**
- * Nodes that should stay but lose their StaticInstance, through `bootstrapped: true` or without `ssh`. Their group's
- * count drops. For masters, that can cost the quorum, so the change is held back.
+ * Nodes that should stay but lose their StaticInstance, because of `bootstrapped: true` or a missing `ssh`. Their
+ * group's count drops. For masters, that can cost the quorum, so the change is held back.
  */
 function listAbandonedNodes({ before, after }: Records): readonly Row[] {
   const note = 'the count of its group decreases, and Deckhouse cleans up a machine: keep its StaticInstance';
@@ -39,7 +39,7 @@ function listAbandonedNodes({ before, after }: Records): readonly Row[] {
   });
 }
 
-/** Hosts that have the same role in both records, and a StaticInstance only in the second. */
+/** Hosts that have the same role in both records, but a StaticInstance only in `to`. */
 function hostsThatGainInstance(from: ClusterRecord, to: ClusterRecord): readonly string[] {
   const hasInstance = ({ objects }: ClusterRecord, name: string): boolean =>
     Object.hasOwn(objects, `StaticInstance/${name}`);

@@ -10,8 +10,8 @@ export interface ObjectEffect extends Verdict {
 }
 
 /**
- * Effects by kind or by object. They are not in the field schemas, because the lock would then have to store scripts
- * and certificates in full, and because they also apply to objects that a program writes by hand.
+ * Effects by kind or by object. They are not in the field schemas for two reasons: the lock would have to store scripts
+ * and certificates in full, and the effects also apply to hand-written objects.
  */
 export const OBJECT_EFFECTS: Readonly<Record<string, ObjectEffect>> = {
   NodeGroupConfiguration: {

@@ -40,7 +40,10 @@ export function listRegroupedNodes({ before, after }: Records): readonly Row[] {
   });
 }
 
-/** A record stores static workers and their groups in full, because they are held back while a worker is removed. */
+/**
+ * Reads the groups from the held values. Static workers and their groups are stored there in full, because they are
+ * held back while a worker is removed.
+ */
 function groupsOf({ held }: ClusterRecord): readonly Group[] {
   const objects = Object.entries(held[REMOVE_NODES] ?? {});
   const instances = objects.filter(([key]) => kindOf(key) === 'StaticInstance');

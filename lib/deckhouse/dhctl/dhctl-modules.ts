@@ -37,7 +37,7 @@ function moduleOf(object: ApiObject): Module | undefined {
   const { name } = object;
   if (typeof manifest.spec.enabled !== 'boolean' && name !== 'global') return undefined;
   if (PlatformObject.isPlatformObject(object)) return { name, document: object._written(manifest) };
-  // The source of the secrets is unknown for an object from another library.
+  // An object from another library is skipped if it has secrets, because their source is unknown.
   return hasPlaceholder(JSON.stringify(manifest)) ? undefined : { name, document: plainDocument(manifest) };
 }
 

@@ -182,7 +182,7 @@ export function validateInlet(spec: ByInlet, release: DeckhouseRelease): readonl
   if (enableIstioSidecar === true && inlet === 'HostWithFailover') {
     refuse('enableIstioSidecar', "Istio's sidecar does not work with the inlet HostWithFailover", 'remove it');
   }
-  // Later controllers all have HTTP/3.
+  // From 1.70 on, every controller version supports HTTP/3.
   const needsVersion = (enableHTTP3 === true && !release.isAtLeast('1.70')) || nginxProfilingEnabled === true;
   if (needsVersion && controllerVersion !== '1.10') {
     const message = `${enableHTTP3 === true ? 'HTTP/3' : 'profiling'} needs the controller version to be set explicitly to 1.10`;

@@ -202,8 +202,8 @@ export interface NodeTemplate {
 
 const LABELS = map(text(LABEL_VALUE_FORM), LABEL_KEY_FORM);
 
-// The CRD pattern is not anchored: it accepts `a b!`, which matches nothing. It does require one lower-case letter or
-// digit, which a label value need not have.
+// The CRD pattern is not anchored, so it accepts `a b!`, which matches no label. Unlike a label value, the string must
+// contain a lower-case letter or digit.
 export const SELECTOR_VALUE = {
   ...LABEL_VALUE_FORM,
   pattern: /^(?=.*[a-z0-9])([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/,

@@ -6,8 +6,8 @@ import type { Host } from '../../topology/host';
 import { groupOf } from '../../topology/host';
 
 /**
- * The cluster's hosts after dhctl has run: dhctl sets up the first master, so it is a node before all others. If the
- * program states for any master whether it is already a node, the program's values are used instead.
+ * The cluster's hosts, with the first master marked as joined because dhctl sets it up. If the program sets this for
+ * any master, the program's values are used instead.
  */
 export function hostsAfterDhctl(hosts: readonly Host[], firstMaster: Host | undefined): readonly Host[] {
   const masters = hosts.filter(({ role }) => role === 'master');

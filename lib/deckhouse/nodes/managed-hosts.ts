@@ -115,13 +115,14 @@ export class ManagedHosts {
     return this.givenSelectorOf(group) ?? { matchLabels: { [selectorLabel]: group } };
   }
 
-  /** The group options for how many of the given hosts the cluster sets up itself. */
+  /** The group's `count` and `labelSelector` for those of `hosts` that the cluster sets up itself. */
   public countOf(
     group: string,
     hosts: readonly Host[],
   ): { readonly count?: number; readonly labelSelector?: LabelSelector } {
     const count = hosts.filter((host) => this.isManaged(host)).length;
-    // A selector set by the program belongs to an existing cluster, where it cannot be removed.
+    // A selector that the program sets is always written: it comes from an existing cluster, where it cannot be
+    // removed.
     return count === 0 && this.givenSelectorOf(group) === undefined
       ? {}
       : { count, labelSelector: this.selectorOf(group) };

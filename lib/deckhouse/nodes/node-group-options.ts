@@ -33,10 +33,10 @@ export function toGroupProps<T>(table: FieldsOf<T>): Readonly<Record<keyof T, ty
   return Object.fromEntries(Object.keys(table).map((name) => [name, ANYTHING])) as Record<keyof T, typeof ANYTHING>;
 }
 
-/** The traits among the props of a group. */
+/** The group props that `NodeGroupTraits` defines. */
 export const TRAITS = toGroupProps<NodeGroupTraits>({ ...TEMPLATE_FIELDS, ...COMMON_FIELDS });
 
-/** The options among the props of a group. */
+/** The group props that `NodeGroupOptions` defines. */
 export const OPTIONS = { ...TRAITS, name: ANYTHING, release: ANYTHING } satisfies FieldsOf<NodeGroupOptions>;
 
 /** Base class of the node groups: a NodeGroup as the child `Resource`, and its name. */

@@ -154,8 +154,8 @@ export function withoutLineBreak(password: SecretValue): SecretValue {
 }
 
 /**
- * Validates the key before encoding it: the layer below would report an error about base64, which the user of this
- * construct never sees.
+ * Validates the key before encoding it. Otherwise the error would be about base64, which the user of this construct
+ * never sees.
  */
 function encodeKey(key: SecretValue): SecretValue {
   return key._tidied(tidyPrivateKey).checked(privateKeyProblem).base64();

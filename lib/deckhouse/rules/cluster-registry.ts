@@ -182,7 +182,7 @@ export const DECKHOUSE_HAS_SETTINGS = objectRule<ModuleConfigFields>(
   },
 );
 
-// The earliest available schema that lists more editions.
+// The earliest release whose available schema allows a proxy in more editions.
 const PROXY_FOR_MORE_EDITIONS = '1.76';
 
 export const PROXY_IS_OF_THE_EDITION = treeRule(

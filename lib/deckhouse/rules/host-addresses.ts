@@ -15,7 +15,10 @@ interface AddressedHost {
   readonly address: Ipv4;
 }
 
-/** Hosts that are reported at one place: all infrastructure hosts together, and every other StaticInstance separately. */
+/**
+ * Hosts whose problems are reported together. All infrastructure hosts share one place, and every other StaticInstance
+ * has its own.
+ */
 interface HostsAtPlace {
   readonly place: Place;
   readonly hosts: readonly AddressedHost[];

@@ -47,7 +47,7 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
   },
   KIND,
   ({ name, fields: { spec }, release }, report) => {
-    // Without settings the version should be removed, which is a separate finding.
+    // A ModuleConfig without settings should have no version at all, which another rule reports.
     const module = typedModule(name);
     if (module === undefined || typeof spec.version !== 'number' || hasNoSettings(spec)) return;
     const newest = release.settingsVersion(module);

@@ -22,7 +22,7 @@ export interface Network {
 /** All networks of a cluster that can be read. */
 export function collectNetworks(tree: RenderedTree): readonly Network[] {
   const cloud = cloudConfiguration(tree);
-  // The first one that is set is the narrowest.
+  // Use the first of the cloud's network fields that is set, which is the narrowest.
   const [ofNodes] = (cloudOfKind(cloud?.kind)?.networks ?? []).flatMap((property) => {
     const value = stringAt(cloud?.fields, ...property.split('.'));
     return value === undefined ? [] : [{ value, from: cloud, property }];

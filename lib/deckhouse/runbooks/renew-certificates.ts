@@ -36,7 +36,7 @@ export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
       renewExpired(cluster),
       // The arbiter has no CA to sign kubelet certificates. The two masters have a quorum without it.
       ...(arbiter === undefined ? [] : [{ ...renewKubelet(SIGN_KUBELET), id: 'kubelet-arbiter', hosts: [arbiter] }]),
-      // Other runbooks need kubectl, such as the one for a lost master, which may have to run next.
+      // The next runbook, such as the one for a lost master, may need kubectl.
       ensureOwnKubeconfig(),
       checkMembers(cluster, { seconds: 300, back: LOST_MASTER }),
       ...masters.map((host) => checkHostHealth(cluster, host)),

@@ -241,7 +241,7 @@ export const CONTROL_PLANE_MANAGER = object<ControlPlaneManagerSettings>({
       ),
     }),
   ),
-  // It is a flag of the controller manager, and a quarter of it is in the configuration of each kubelet.
+  // This becomes a controller manager flag, and a quarter of the value goes into each kubelet's configuration.
   nodeMonitorGracePeriodSeconds: optional(integer({ unit: 's' }), {
     platformDefault: '40',
     change: 'restarts the control plane and kubelet',

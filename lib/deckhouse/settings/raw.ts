@@ -103,8 +103,8 @@ function validateGateway(module: TypedModule, settings: unknown, target: Target)
 }
 
 /**
- * The schema with fields tied to settings versions instead of releases: a later release accepts an older version and
- * converts it.
+ * Returns the schema with its fields tied to settings versions instead of releases, because a later release accepts an
+ * older version and converts it.
  */
 function byVersion(shape: AnySchema): ObjectSchema {
   const { fields, choices }: Pick<ObjectSchema, 'fields' | 'choices'> =

@@ -56,8 +56,8 @@ export function backupPod(props: FilledBackupProps): Spec {
         ? []
         : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...controlPlaneContainers(props)]),
       script(props, 'store', [WORK, BACKUPS]),
-      // Runs after the store step, so that an unreachable remote does not lose the backup, and before the prune, so
-      // that nothing is removed in that case.
+      // The copy runs after the store step, so that an unreachable remote does not lose the backup. It runs before the
+      // prune, so that nothing is removed if it fails.
       ...(offCluster?.copyTo(transport) ?? []),
     ],
     script(props, 'prune', [WORK, BACKUPS]),

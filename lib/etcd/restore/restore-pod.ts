@@ -23,7 +23,7 @@ import { isDatabaseOfMember } from './snapshot-path';
 export type { EtcdRestorePodProps } from './restore-props';
 
 const CLIENT_PORT = 2379;
-// Below the mount point: a volume's own entries, such as lost+found, would be in the way of a restore.
+// A subfolder of the mount point, because a volume's own entries, such as lost+found, would block a restore.
 const DATA_DIR = `${STORE.mountPath}/data`;
 const PEER_URL = 'http://127.0.0.1:2380';
 const MEMBER: RestoredMember = {

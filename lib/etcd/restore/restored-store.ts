@@ -28,11 +28,14 @@ function storeAt(clientPort: number, serverFiles?: ClientFiles): RestoredStore {
 }
 
 /**
- * The store in the Pod's own network, where nothing else can reach it and no ports conflict. That is why the real
- * member is reached at the node's address rather than on the node's loopback.
+ * The restored store in the Pod's own network, where nothing else can reach it and no ports conflict. From there, the
+ * real member is reached at the node's address, not on loopback.
  */
 export const IN_POD = storeAt(2379);
-/** The store in the node's network, where etcd's ports are in use and other processes must not be able to read it. */
+/**
+ * The restored store in the node's network. There, etcd's usual ports are taken, and other processes must not be able
+ * to read the store.
+ */
 export const ON_HOST = storeAt(12379, {
   caFile: `${PKI.mountPath}/ca.crt`,
   certFile: `${PKI.mountPath}/server.crt`,

@@ -42,7 +42,7 @@ export function detectForm(path: string): SnapshotForm {
   return { isFolder: FOLDER.test(path), isEncrypted: inner !== path, packing };
 }
 
-/** Reports a path that cannot provide a snapshot with the other props. */
+/** Reports a path that, given the other props, cannot provide a snapshot. */
 export function validateSnapshotPath(path: string, props: EtcdRestorePodProps): readonly Diagnostic[] {
   const problem = (message: string, fix: string): readonly Diagnostic[] => [
     { type: ETCD.notASnapshot, details: { message, property: 'snapshotPath', given: show(path), fix } },
@@ -68,7 +68,7 @@ export function validateSnapshotPath(path: string, props: EtcdRestorePodProps): 
   return [];
 }
 
-/** Whether the file is the database of the node's member, and the program declares it as a copy without a hash. */
+/** Whether the file is the database of the etcd member on the node, and the program declares it as a copy without a hash. */
 export function isDatabaseOfMember({ snapshotPath, copiedDatabase }: EtcdRestorePodProps): boolean {
   return copiedDatabase === true && snapshotPath === '/var/lib/etcd/member/snap/db';
 }

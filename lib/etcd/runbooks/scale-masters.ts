@@ -79,7 +79,10 @@ function checkNoClients({ places }: EtcdRunbookCluster, machine: Machine): Step 
   });
 }
 
-/** Checks that no API server runs during a restore that cannot raise the revision, because it would keep serving its cache. */
+/**
+ * Checks that all API servers are stopped, for a restore that cannot raise the revision. A running one would keep
+ * serving its cache.
+ */
 export function checkApiServersStopped({ places, masterNames }: EtcdRunbookCluster): Step {
   return {
     ...BASH.step('clients_gone', { port: places.clientPort, unless_done: BASH.lines('unless_restored') }),

@@ -44,7 +44,8 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
     some.flatMap((object) => validateObject(object, release).problems).filter(({ type }) => type.level === 'error')
       .length;
   const refused = objects.filter((object) => refusals([object], usual) > 0);
-  // Another release is a better guess only if it fully accepts a rejected object, because one problem may hide another.
+  // Another release is a better guess only if it fully accepts an object that the usual release rejects, because one
+  // problem may hide another.
   const [best = usual] = [
     usual,
     ...all.filter((release) => refused.some((object) => refusals([object], release) === 0)),

@@ -10,8 +10,8 @@ import { KUBEADM_PROPS } from '../kubeadm-props';
 import { INSTALLER_FIELD } from './installer-effects';
 
 /**
- * The prefix of an external etcd member's property, followed by its URL. Each member has one, so a plan lists those
- * that change.
+ * The property prefix for external etcd members; the member's URL follows it. With one property per member, a plan
+ * lists only those that change.
  */
 const ETCD_MEMBER = 'etcd.external ';
 

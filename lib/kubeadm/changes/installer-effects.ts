@@ -1,7 +1,7 @@
 import type { Verdict } from '../../changes/compare/field-effects';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 
-/** The field that is in the record of a cluster if `apply.sh` sets up its hosts. It is stored in locks. */
+/** A cluster's record has this field if `apply.sh` sets up its hosts. The string is stored in locks. */
 export const INSTALLER_FIELD = 'kubeadm installer';
 
 /** The files of a machine config that a host reads only while it joins. */

@@ -9,7 +9,7 @@ export const ENCRYPTION_FILE = '/etc/kubernetes/encryption/config.yaml';
  * Encrypts Secrets with the key, and keeps data that was written earlier readable.
  *
  * Until a rotation is accepted, a rebuilt master reads with both keys and writes with the former one. The placeholder
- * has only the new key, because the lock records it and must describe the cluster after the rotation.
+ * has only the new key: the lock records the placeholder, and must describe the cluster after the rotation.
  */
 export function encryptionConfiguration({ props, formerKey }: ClusterPlan): SecretValue {
   const all = [

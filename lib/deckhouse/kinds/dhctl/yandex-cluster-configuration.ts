@@ -255,7 +255,7 @@ export const YANDEX_CLUSTER_CONFIGURATION_FIELDS: FieldsOf<YandexClusterConfigur
   ),
   withNATInstance: optional(
     object<YandexNatInstance>({
-      // The schemas of 1.76 and later give it no type at all.
+      // In the schemas of 1.76 and later, this field has no type.
       internalSubnetCIDR: optional(text(NETWORK_FORM), { since: '1.69', instead: 'use internalSubnetID' }),
       internalSubnetID: optional(ID),
       externalSubnetID: optional(ID),

@@ -27,7 +27,7 @@ export function renderedObjectOf(scope: IConstruct): RenderedObject<FieldValues>
         : undefined;
   if (!isPlain(manifest)) return undefined;
   const own = isOwn(scope);
-  // Patches can put null where rendering left it out; it counts as absent.
+  // A patch can set a field to null after rendering has dropped nulls. Such a field counts as absent.
   const present =
     own || isOfDeckhouse({ own, manifest }) ? (snapshot(manifest, scope.node.path) as typeof manifest) : manifest;
   const release = own ? scope.release : (DeckhouseRelease.find(scope) ?? DeckhouseRelease.DEFAULT);

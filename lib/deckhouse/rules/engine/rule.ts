@@ -50,8 +50,8 @@ export type Report = (property: string, details: Omit<FindingDetails, 'property'
 /**
  * Reports a problem at a construct.
  *
- * Hand-written objects are not checked. If one of the library's own objects conflicts with them, the problem is
- * reported at that object, given as `instead`.
+ * Hand-written objects are not checked. If one conflicts with an object of the library, the problem is reported at the
+ * library's object, given as `instead`.
  */
 export type ReportAt = (
   scope: IConstruct,

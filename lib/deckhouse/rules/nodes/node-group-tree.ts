@@ -178,7 +178,7 @@ export const TAINTS_ARE_TOLERATED = treeRule(
   (tree, report) => {
     const global = tree.moduleConfig('global');
     if (global === undefined) return;
-    // For a hand-written group it is reported at the settings of this program.
+    // For a hand-written group, the problem is reported at the program's global settings.
     const instead = { scope: global.scope, property: 'spec.settings.modules.placement.customTolerationKeys' };
     for (const { place, group, key, known } of findUntoleratedTaints(tree)) {
       const details = {

@@ -6,7 +6,7 @@ import { treeRule } from '../engine/rule';
 
 const DEDICATED = 'dedicated.deckhouse.io';
 
-/** The values of that taint that each role's components tolerate. */
+/** The `dedicated.deckhouse.io` taint values that each role's components tolerate. */
 const TOLERATED: Readonly<Record<string, readonly string[]>> = {
   system: ['system'],
   frontend: ['frontend'],
@@ -27,7 +27,7 @@ const MODULES: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** What may follow `node-role.deckhouse.io/`, and the values that the components on such nodes tolerate. */
+/** The names that may follow `node-role.deckhouse.io/`, each with the taint values that its components tolerate. */
 const PLACED = Object.entries(TOLERATED).flatMap(([role, values]) => [
   { what: 'role', name: role, values },
   ...MODULES[role]!.map((name) => ({ what: 'module', name, values: [name, ...values] })),

@@ -69,7 +69,8 @@ function bootstrappedMasters({ scope }: RenderedObject<NodeGroupFields>): number
   return (scope as { [BOOTSTRAPPED_MASTERS]?: number })[BOOTSTRAPPED_MASTERS];
 }
 
-// dhctl sets up one master itself. Unless it was adopted, it has no StaticInstance and is not part of the count.
+// The number of masters that are not part of the group's count. dhctl sets up one master itself, which has no
+// StaticInstance unless it was adopted.
 function bootstrappedOutside(tree: RenderedTree, group: RenderedObject<NodeGroupFields>): number {
   const known = bootstrappedMasters(group);
   if (known !== undefined) return known;
@@ -86,7 +87,7 @@ function arbiterGroups(tree: RenderedTree): readonly RenderedObject<NodeGroupFie
   );
 }
 
-/** Where a problem with a hand-written arbiter is reported: at the masters, if the program creates them. */
+/** Where to report a problem with a hand-written arbiter: at the master group, if the program creates it. */
 function atMasters(tree: RenderedTree): Place | undefined {
   const masters = mastersOf(tree);
   const own = masters?.from.own === true ? masters : undefined;

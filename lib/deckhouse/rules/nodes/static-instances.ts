@@ -75,7 +75,8 @@ export const GROUPS_SELECT_THEIR_INSTANCES = treeRule(
     if (groups.length < 2) return;
     const hasSelector = (g: RenderedObject<NodeGroupFields>): boolean =>
       !isEmptySelector(g.fields.spec.staticInstances?.labelSelector);
-    // A hand-written group without a selector is reported at one of the library's own groups, if those all have one.
+    // If all of the library's own groups have a selector, a hand-written group without one is reported at the first of
+    // them.
     const own = groups.every((g) => !g.own || hasSelector(g)) ? groups.find((g) => g.own) : undefined;
     const instead = own && { scope: own.scope, property: 'spec.staticInstances.labelSelector' };
     for (const group of groups) {

@@ -207,8 +207,8 @@ export function askForNewMachine(machine: Machine): Step {
 }
 
 /**
- * Runs a step only while the lost master's kubelet is not reporting. A kubelet that reports belongs either to a machine
- * that is not lost, or to the new machine that is about to join, in which case a resumed run waits until it has joined.
+ * Runs a step only while the lost master's kubelet is not reporting. If it reports, either the machine is not lost, or
+ * the new machine is about to join. In the second case, a resumed run waits until it has joined.
  */
 export function requireSilentKubelet(step: Step): Step {
   return {

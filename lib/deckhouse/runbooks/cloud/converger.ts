@@ -38,7 +38,10 @@ export function resumeConverger(): Step {
   };
 }
 
-/** Pauses the automatic converge around some steps. Once dhctl has done its part of them, a rerun does not pause it again. */
+/**
+ * Pauses the automatic converge around some steps. A rerun does not pause it again once dhctl has finished its work in
+ * those steps.
+ */
 export function withoutConverger(steps: readonly Step[]): readonly Step[] {
   const pause = pauseConverger();
   const tasks = steps.filter(({ isByHand }) => isByHand === true).map(({ kind, hosts }) => `${kind}:${hosts[0]}`);

@@ -13,7 +13,10 @@ import source from './back-up-arbiter.sh';
 
 const BASH = new BashFile(source);
 
-/** Saves the data of the etcd arbiter after both masters were lost. It has the only copy, and cannot run a control plane with it. */
+/**
+ * Saves the data of the etcd arbiter after both masters were lost. The arbiter has the only copy, but cannot run a
+ * control plane.
+ */
 export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Refusal {
   const arbiter = cluster.host(cluster.arbiter ?? '');
   if (arbiter === undefined) return withoutArbiter('back-up saves the data of the masters');
@@ -70,7 +73,7 @@ function salvageArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost)
   };
 }
 
-/** Saves the snapshot in a folder named differently from other snapshots, which may be older than the last writes. */
+/** Saves the snapshot in a folder with a distinct name, because other snapshots may be older than the last writes. */
 function keepSnapshot({ name }: RunbookHost): Step {
   return {
     ...BASH.step('keep_snapshot'),

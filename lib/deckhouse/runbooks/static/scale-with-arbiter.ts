@@ -146,8 +146,8 @@ function planArrivals(
 }
 
 /**
- * Removes the arbiter, and also the second master if only one remains. That master is removed last: if a machine is
- * lost while there are two members, the other one has the data and an API server.
+ * Removes the arbiter and, when scaling to one master, also the second master. The arbiter goes first: if one of the
+ * last two members is then lost, the other has both the data and an API server.
  */
 function planArbiterDeparture(
   cluster: DeckhouseRunbookCluster,

@@ -50,7 +50,7 @@ export function labelArbiter(machine: Machine): Step {
   };
 }
 
-/** Ensures that the arbiter group's count allows for the new machine. */
+/** Ensures that the arbiter group's count includes the new machine. */
 export function ensureArbiterRoom(): Step {
   return {
     ...makeRoomInGroup(),

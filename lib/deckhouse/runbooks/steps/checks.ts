@@ -14,7 +14,7 @@ const NOTHING_DONE = text('nothing was changed by this step');
 /** `d8 system queue list` does the same, but older releases do not have it. */
 const QUEUE = 'kubectl -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list';
 
-/** Waits until the Deckhouse queue is empty. An earlier change would collide with one that is still in progress. */
+/** Waits until the Deckhouse queue is empty, so that the next change does not collide with one that is still in progress. */
 export function waitForEmptyQueue(id = 'queue'): Step {
   return {
     ...BASH.step('queue_empty'),

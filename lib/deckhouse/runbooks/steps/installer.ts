@@ -16,12 +16,12 @@ export class Installer {
   /** @param staying The masters that dhctl may connect to, in numeric order. Those that are not Ready are left out. */
   public constructor(private readonly staying: readonly RunbookHost[]) {}
 
-  /** A step in which the configuration is changed. */
+  /** Adds the commands for editing the configuration to a step. */
   public edits(step: Step): Step {
     return this.with(step, ['terraform check', 'config edit provider-cluster-configuration']);
   }
 
-  /** A step in which machines are created or deleted. */
+  /** Adds the commands for creating or deleting machines to a step. */
   public converges(step: Step): Step {
     return this.with(step, ['converge']);
   }

@@ -12,8 +12,8 @@ const BASH = new BashFile(source);
 const ALLOW = 'kubectl get staticinstances -L node.deckhouse.io/allow-bootstrap';
 
 /**
- * Has Deckhouse release the other machines, and not set them up again automatically. A machine that is reachable now or
- * later is cleaned up, because it has the old cluster's data.
+ * Makes Deckhouse release the other machines, without setting them up again automatically. Each machine is cleaned up
+ * as soon as it is reachable, because it has the old cluster's data.
  */
 function releaseOthers(hosts: readonly string[]): Step {
   return {
@@ -67,7 +67,8 @@ export function letGoOfOthers(
         'The same text on your machine and on the master. If kubectl does not work there, take the addresses of the lost masters out of the files in /etc/kubernetes/kubernetes-api-proxy.',
       ),
     },
-    // Webhooks reject writes of Deckhouse's objects while their Pods are on lost masters, and those Pods move only once the nodes are gone.
+    // While their Pods are on lost masters, webhooks reject writes to Deckhouse objects. The Pods move only after the
+    // nodes are deleted.
     forgetOtherNodes(others),
     ...first,
     // Cloud machines have no StaticInstance.
@@ -115,7 +116,7 @@ export function askForStaticInstance({ name }: Machine, expect = MASTER_WAITS): 
   };
 }
 
-/** Ensures that the master group's count allows for the machine. */
+/** Ensures that the master group's count includes the machine. */
 export function makeRoomInGroup(): Step {
   return {
     ...BASH.step('group_has_room'),

@@ -10,8 +10,8 @@ const VALUES = { find_fenced: BASH.lines('find_fenced') };
 export const SET_MAINTENANCE = BASH.lines('set_maintenance');
 
 /**
- * A step that stops the last API server, with a pause of node fencing before it. They are one step, so that fencing is
- * not paused unless the operator has confirmed the stop.
+ * A step that pauses node fencing and then stops the last API server. Both are in one step, so that fencing is paused
+ * only after the operator has confirmed the stop.
  *
  * @param more Additional script lines to run on the hosts before the stop.
  */
