@@ -6,7 +6,10 @@ import type { Settings } from './libvirt-hosts-props';
 
 const CPU_MODES = ['host-passthrough', 'host-model', 'maximum'];
 
-/** A video device, without which the boot loader of Debian's cloud images may not start. Only `virsh screenshot` shows it. */
+/**
+ * A video device. Without one, the boot loader of Debian's cloud images may not start. Its output is only visible with
+ * `virsh screenshot`.
+ */
 const VIDEO = `    <video>
       <model type='vga'/>
     </video>`;
@@ -82,7 +85,7 @@ function diskXml({ serial }: Disk, index: number, files: string): string {
     </disk>`;
 }
 
-/** A virtio disk and not a CD-ROM, for which the kernel of Debian's `genericcloud` image may have no driver. */
+/** The seed is a virtio disk, because the kernel of Debian's `genericcloud` image may have no CD-ROM driver. */
 function seedXml(index: number, files: string): string {
   return `    <disk type='file' device='disk'>
       <driver name='qemu' type='raw'/>
@@ -96,7 +99,10 @@ function targetName(index: number): string {
   return `vd${String.fromCharCode('a'.charCodeAt(0) + index)}`;
 }
 
-/** libvirt redefines a domain only if its UUID is the same. Version 8 is for UUIDs that an application derives. */
+/**
+ * A stable UUID, because libvirt redefines a domain only if its UUID is the same. UUID version 8 is for UUIDs that an
+ * application derives.
+ */
 function uuidOf(name: string): string {
   return digestOf(`kvorum ${name}`, 30).replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-8$3-8$4-');
 }

@@ -66,7 +66,10 @@ export function planDomains(settings: Settings, deployed: ClusterRecord | undefi
   });
 }
 
-/** If names followed only the order of the list, removing one address would rename all hosts after it. */
+/**
+ * Existing hosts keep their names. If names only followed the list order, removing one address would rename all hosts
+ * after it.
+ */
 function hostNames(
   role: Domain['role'],
   addresses: readonly string[],
@@ -75,7 +78,7 @@ function hostNames(
 ): readonly string[] {
   const recorded = deployed === undefined ? [] : recordedHosts(deployed, role);
   const known = new Map(recorded.map(({ name, address }) => [address, name]));
-  // Without a lock, skipping a retired name would shift the names of hosts that exist.
+  // Retired names are skipped only if there is a lock. Without one, skipping would shift the names of existing hosts.
   const taken = new Set([...addresses.map((address) => known.get(address)), ...(deployed ? retired : [])]);
   let number = 0;
   const nextFree = (): string => {

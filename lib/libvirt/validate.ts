@@ -147,7 +147,7 @@ export function* validatePlacement(
     const left = masters.length - here.length;
     const spare = tolerated(masters.length) - here.length;
     const message = `the loss of ${name} would leave ${left} of ${masters.length} masters: ${costOfLoss(left, spare)}`;
-    // A cluster behind NAT is a trial.
+    // A cluster behind NAT is only a trial setup, so it gets only the warning.
     const type = spare < 0 && !nat ? LIBVIRT.majorityOnOne : LIBVIRT.sharedHypervisor;
     const more = { given: `${here.join(', ')} on ${name}`, allowed: 'one master on each hypervisor' };
     yield problem(type, 'infrastructure.hypervisors', message, more);

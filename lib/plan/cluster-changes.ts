@@ -120,8 +120,8 @@ export class ClusterChanges {
 }
 
 /**
- * A digest of a cluster. It excludes how and from which files the last change was accepted, and the keys, which not
- * every synth can read.
+ * A digest of a cluster. It excludes the keys, which not every synth can read, and the details of the last accept: how
+ * it was done, and from which files.
  */
 export function digestOfCluster({
   accepted: _accepted,

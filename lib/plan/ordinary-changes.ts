@@ -54,7 +54,7 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
     return { record: { ...wanted, ...(keys === undefined ? {} : { keys }) }, taken, left };
   }
   const record = withZones(mixed(deployed, wanted, taken, left), taken);
-  // Every remaining change must still show up later, because a guard that disappeared would go unnoticed.
+  // Every change that is not accepted must still show up in the next plan. Otherwise a guard could disappear unnoticed.
   const rest = new Set(compareClusters(record, wanted).map(serializeRow));
   const isWhole = left.every((change) => rest.has(serializeRow(change)));
   const isSafe = compareClusters(deployed, record).every(isTaken);
@@ -106,7 +106,7 @@ function mixed(
     objects: mergeRecords(deployed.objects, wanted.objects, isWhole),
     contents: {
       ...mergeRecords(contents, wantedContents, isWhole),
-      // An object that a runbook holds back may have changed in its other fields.
+      // An object that a runbook holds back may also have ordinary changes in its other fields.
       ...Object.fromEntries(
         Object.keys(contents)
           .filter((object) => !isWhole(object) && Object.hasOwn(wantedContents, object))

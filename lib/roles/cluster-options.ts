@@ -46,8 +46,8 @@ export interface ClusterOptions {
 }
 
 /**
- * A cluster option that not every distribution supports. An unsupported option is rejected, so that its absence is not
- * first noticed on the day that it is needed.
+ * A cluster option that not every distribution supports. An unsupported option is rejected, so that users do not
+ * discover the missing feature only when they need it.
  */
 export type ClusterOption = 'audit' | 'endpoint' | 'etcd.backup' | 'etcd.external' | 'scheduler';
 

@@ -109,7 +109,7 @@ function hostsOf(
 // Only workers have groups of their own.
 const FIELDS = ['name', 'address', 'zone', 'labels', 'taints', 'kubelet', 'bootstrapped', 'ssh', 'os', 'parts'];
 const WORKER_FIELDS = [...FIELDS, 'group'];
-// A planned host has these fields in a different form.
+// The fields that have a different form in a planned host.
 const OWN_FIELDS = ['address', 'os', 'parts'];
 
 function readHost(given: unknown, role: HostRole, at: string, all: MachineOfAll, problems: HostProblems): PlannedHost {

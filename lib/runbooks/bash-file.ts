@@ -70,7 +70,7 @@ function split(body: string): readonly (RunbookCommand | RunbookCopy)[] {
       endOwn();
       commands.push(copy);
     } else if (/^(\w+=\$\()?on \S+ << /.test(line)) {
-      // The document would show this as a command to type, but the operator's shell has no `on`.
+      // The document would show this line as a command to type, but `on` is not defined in the operator's shell.
       throw new Error(`a step runs lines on "$1" or on serving, not: ${line}`);
     } else {
       own.push(line);

@@ -47,7 +47,7 @@ export function checkObservedState(
         );
   }
   if (isLost || isForAnyLoss) return undefined;
-  // The first lost host is the procedure's target. The others stand for any host.
+  // A case's first lost host is the procedure's target and must match. For the others, only their number matters.
   const fits = ({ lost: [about, ...others] }: ProcedureCase): boolean =>
     about === undefined ? dead.length === 0 : dead.includes(about) && others.length === new Set(dead).size - 1;
   if (cases.some(fits)) return undefined;

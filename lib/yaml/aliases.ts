@@ -1,8 +1,8 @@
 import type { RawNode } from './node';
 
 const MERGE_TAG = 'tag:yaml.org,2002:merge';
-// Go's parsers count what they decode. The share that may come from aliases falls from 99 % for small documents to 10
-// %.
+// Go's parsers limit the share of decoded values that come from aliases: 99 % in small documents, falling to 10 % in
+// large ones.
 const SMALL = 400_000;
 const LARGE = 4_000_000;
 

@@ -20,8 +20,8 @@ export function throwYamlError(message: string, offset: number, end?: number): n
 }
 
 /**
- * If a no-break space follows the colon, reports it as the cause of the error at an offset: it looks like a space, but
- * does not end a key.
+ * Reports a no-break space after the colon as the cause of the error at `offset`. It looks like a space, but does not
+ * end a key.
  */
 export function rejectNoBreakSpace(text: string, colon: number, offset: number): void {
   if (text.startsWith(':\u00a0', colon))

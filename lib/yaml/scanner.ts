@@ -13,7 +13,7 @@ import { TokenQueue } from './token';
 /**
  * The parser whose rules apply: yaml.v2, which Kubernetes uses, or yaml.v3, which Butane uses.
  *
- * - v3 looks two tokens further ahead, so it reports an error that close after the first document.
+ * - v3 looks two tokens further ahead, so it also reports errors within that distance after the first document.
  * - v3 accepts a tab before a comment where v2 does not.
  */
 export type YamlDialect = 'v2' | 'v3';
@@ -193,7 +193,7 @@ export class Scanner {
 
   private endOfStream(): void {
     const { cursor } = this;
-    // The end is on a separate line, so that nothing before it can still become a key.
+    // The end of the stream counts as a separate line, so that no earlier token can still become a key.
     const at = cursor.column === 0 ? cursor.at : cursor.length + 1;
     cursor.line += 1;
     this.endOfBlocks(at);

@@ -30,8 +30,8 @@ export class SimpleKeys {
   }
 
   /**
-   * Closes a bracket level. Go's parsers then stop holding back that level's token. After `[]`, in which no key
-   * started, that is the token of the brackets themselves.
+   * Closes a bracket level. Go's parsers then release the token that was held back for that level. For `[]`, in which
+   * no key started, that is the token of the brackets themselves.
    */
   public close(level: number): void {
     const outer = this.keys[level - 1]!;

@@ -17,8 +17,8 @@ const KEPT = 1 << 7;
 
 const STYLES: readonly ScalarStyle[] = ['plain', 'single', 'double', 'literal', 'folded'];
 
-// The cells of a node: its kind and flags, two offsets, and a value that depends on its kind. For a scalar, that is the
-// start of its text (or its index in `kept`); for a collection, the node after it; for an alias, its target.
+// The cells of a node: its kind and flags, two offsets, and one value. For a scalar, the value is the start of its text
+// or its index in `kept`. For a collection, it is the node after the collection. For an alias, it is the target.
 const CELLS = 4;
 const START = 1;
 const END = 2;

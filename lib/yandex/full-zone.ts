@@ -10,7 +10,7 @@ import { FULL_ZONE, NEW_ZONES, zonesFix } from './facts/zones';
 
 // The constructs of each program in a closed zone.
 const residents = onceFor<IConstruct, Construct[]>(() => []);
-// Stacks that belong to a cluster, which reports on their contents itself.
+// Stacks that belong to a cluster. The cluster itself reports the zones of their contents.
 const spokenFor = new WeakSet<IConstruct>();
 
 /** Reports, once per program, that something is created in a zone that accepts no new machines. */
@@ -27,7 +27,7 @@ export function checkZone(construct: Construct, zone: YandexZone, property: stri
   });
 }
 
-/** Excludes a stack from `checkZone`, because its cluster reports on its contents. */
+/** Excludes a stack from `checkZone`, because its cluster reports those problems. */
 export function excludeFromZoneCheck(stack: IConstruct): void {
   spokenFor.add(stack);
 }

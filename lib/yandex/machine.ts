@@ -18,8 +18,8 @@ const METADATA = { 'serial-port-enable': '1' };
 /**
  * Creates the machine of a host.
  *
- * Only `replacing` destroys it; a newer image or different user data does not. The plan fails for any other change that
- * would destroy it.
+ * The machine is destroyed only with `replacing`, not for a newer image or different user data. The plan fails for any
+ * other change that would destroy it.
  *
  * @param scope The construct of the host. The machine is its child `Resource`.
  * @param secondaryDisk Disks that are created separately.
@@ -71,7 +71,7 @@ export function makeMachine(
 const IMAGE = 'boot_disk[0].initialize_params[0].image_id';
 const PLACE = ['zone', 'network_interface[0].subnet_id', 'network_interface[0].ip_address'];
 
-// Only a new machine gets user data: an update would restore a config that has been erased.
+// Only a new machine gets user data. Updating an existing one would restore a config that has been erased.
 const REPLACED: TerraformResourceLifecycle = { ignoreChanges: ['metadata'] };
 const KEPT: TerraformResourceLifecycle = { preventDestroy: true, ignoreChanges: ['metadata', IMAGE] };
 const KEPT_IN_PLACE: TerraformResourceLifecycle = { ...KEPT, ignoreChanges: ['metadata', IMAGE, ...PLACE] };

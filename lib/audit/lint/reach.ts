@@ -85,7 +85,7 @@ export const WILDCARD: Lint = ruleLint(
 /** Lints for which requests reach a rule. */
 export const REACH_LINTS: readonly Lint[] = [DEAD, ALL_STAGES, NOTHING];
 
-/** Whether the rule at `index` is the one that decides how the requests in `question` are logged. */
+/** Whether the requests in `question` reach the rule at `index`, meaning that no earlier rule covers them. */
 export function reaches(policy: AuditPolicySpec, index: number, question: AuditRuleSpec): boolean {
   return firstCovering(policy, question, index) < 0;
 }

@@ -1,10 +1,7 @@
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { decimal, either, object, optional, text } from '../../core/schema/schema';
 
-/**
- * Formats that the settings of several modules share. They match the Deckhouse schemas, except where the code that
- * reads the settings disagrees.
- */
+/** Formats that the settings of several modules share. They match the Deckhouse schemas, as far as their readers agree. */
 
 /** The name of an ingress class. */
 export const INGRESS_CLASS = text({

@@ -44,7 +44,7 @@ export function toRelease(
   return { version, settings: wrapSecrets(MODULES[module], settings) as Settings, problems };
 }
 
-/** 1.78 converts version 2 of these modules' settings, so programs that were written for version 2 keep their output. */
+/** 1.78 converts version 2 of these settings, so programs that were written for version 2 keep their output. */
 function neededVersion(module: TypedModule, settings: unknown): number {
   if (module === 'user-authn') return 2;
   if (module !== 'global') return Infinity;

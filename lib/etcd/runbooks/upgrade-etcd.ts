@@ -81,7 +81,7 @@ function installNewEtcd({ name }: RunbookHost, to: EtcdVersion, folder: string |
   });
 }
 
-/** Restarts the member with the new binaries. The last member stays the leader until its own turn. */
+/** Restarts the member with the new binaries. The last member stays the leader until it is upgraded itself. */
 function upgradeMember(cluster: EtcdRunbookCluster, { name }: RunbookHost, to: EtcdVersion): Step {
   const leader = handOverTo(cluster, cluster.masterNames.at(-1)!);
   return {

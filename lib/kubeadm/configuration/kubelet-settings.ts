@@ -146,7 +146,10 @@ function validateField(fields: object, at: string, minor: number): readonly Diag
   return [...checkSchema(KUBELET_FIELDS, fields, at, ANY_TARGET), ...refused];
 }
 
-/** Combinations of individually valid fields that make a kubelet exit; false for each rule that is satisfied. */
+/**
+ * Checks for combinations of individually valid fields that make a kubelet exit. The result has false for each rule
+ * that is satisfied.
+ */
 export function findKubeletConflicts(given: KubeletSettings): readonly (string | false)[] {
   // In YAML, a key without a value is null.
   const settings = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null));

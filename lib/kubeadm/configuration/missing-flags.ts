@@ -29,7 +29,7 @@ export function validateMissingFlag(
     const value = flags[flag] ?? '';
     return item === undefined ? value !== '' : value.split(',').includes(item);
   };
-  // Together with these files, the flags are rejected anyway.
+  // The OIDC and mode flags are skipped if the matching config file is set: that combination is rejected anyway.
   const oidc = has('authentication-config') ? undefined : Object.keys(flags).find((flag) => flag.startsWith('oidc-'));
   const modes = has('authorization-config') ? [] : MODE_FILES;
   const needs: readonly (readonly [Setting, needed: Setting])[] = [

@@ -68,7 +68,7 @@ export class BootstrapToken implements IMachinePart {
           Description: 'Make the bootstrap token valid for another day',
           conditions: [{ test: 'PathExists', value: ADMIN_CONFIG }],
         },
-        // If creating the new token fails, the old one has already been deleted.
+        // Restarts on failure, because the old token is already deleted when creating the new one fails.
         service: {
           Type: 'oneshot',
           ExecStart: [SystemdCommand.of(['/bin/sh', script])],
@@ -78,7 +78,7 @@ export class BootstrapToken implements IMachinePart {
       }),
     );
     if (acceptJoins === true) machine.addUnit(tokenTimer('kvorum-token.timer'));
-    // apply.sh creates its own tokens. Hosts that boot from Ignition may join at any time, and have only this one.
+    // apply.sh creates its own tokens. Hosts that boot from Ignition may join at any time, and have only this token.
     if (acceptJoins === undefined && phase === 'bootstrap' && !usesInstaller(this.plan)) this.renewUntilJoined(machine);
   }
 
@@ -108,7 +108,7 @@ function tokenTimer(name: string): SystemdUnit {
     name,
     enabled: true,
     unit: { Description: 'Keep the bootstrap token valid' },
-    // An interval since the last run would never elapse on a host that has never run the service.
+    // Uses a calendar: an interval since the last run would never elapse on a host that has never run the service.
     timer: { OnCalendar: ['*-*-* 00/8:00:00'], RandomizedDelaySec: '1h' },
     install: { WantedBy: ['timers.target'] },
   });

@@ -17,8 +17,9 @@ export interface ScriptInput {
 const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
 
 /**
- * The preflight checks that would fail on a retry because of kubeadm's own files and components that still run. If the
- * checks are ignored, kubeadm reuses them. Checks for things that a first attempt must not find are not included.
+ * The preflight checks that fail on a retry, because kubeadm's own files exist and its components still run. With these
+ * checks ignored, kubeadm reuses the files and components. Checks for things that a first attempt must not find are not
+ * included.
  */
 function retryPreflightChecks({ isMaster }: ScriptInput): readonly string[] {
   const ports = isMaster ? [API_SERVER_PORT, 10257, 10259, 2379, 2380, 10250] : [10250];

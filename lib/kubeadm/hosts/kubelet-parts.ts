@@ -13,15 +13,18 @@ import type { KubeadmProps } from '../kubeadm-props';
 import { PATCHES } from './paths';
 
 /**
- * Parameters that the kubelet sets on startup, or requires with `protectKernelDefaults`, and that differ from the
- * kernel defaults.
+ * Kernel parameters whose defaults do not suit the kubelet. It sets them on startup, or requires them with
+ * `protectKernelDefaults`.
  */
 const CHANGED = { 'vm.overcommit_memory': 1, 'kernel.panic': 10, 'kernel.panic_on_oops': 1 };
 /** The kubelet's other required parameters, which match the kernel defaults. */
 const USUAL = { 'vm.panic_on_oom': 0, 'kernel.keys.root_maxkeys': 1_000_000, 'kernel.keys.root_maxbytes': 25_000_000 };
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: { ...CHANGED, ...USUAL } });
 
-/** An automatic update of Fedora CoreOS can turn on swap in zram long after the join. The patch with the program's settings sorts later. */
+/**
+ * Allows swap, because an automatic Fedora CoreOS update can turn on zram swap long after the join. The patch with the
+ * program's settings sorts after this one.
+ */
 const ALLOW_SWAP: IMachinePart = markSameOnAllHosts({
   name: 'kubelet-swap',
   bind: (machine: IMachine) =>
@@ -34,8 +37,8 @@ const ALLOW_SWAP: IMachinePart = markSameOnAllHosts({
 });
 
 /**
- * The parts for a host's kubelet settings. Settings for all hosts are also a patch: the configuration that kubeadm
- * stores in the cluster is written only once, so new machines would never see a change.
+ * The parts for a host's kubelet settings. Even settings for all hosts are written as a patch: kubeadm stores its
+ * configuration in the cluster only once, so new machines would never see a change there.
  */
 export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): readonly IMachinePart[] {
   const ofSystem = host.machine?.os?.name === 'Fedora CoreOS' ? [ALLOW_SWAP] : [];

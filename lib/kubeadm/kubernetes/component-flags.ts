@@ -1,4 +1,5 @@
-// Updated by scripts/component-flags.mjs. Add a flag that `--help` hides by hand: the script keeps it if the binary accepts it.
+// Updated by scripts/component-flags.mjs. Flags that `--help` hides must be added by hand; the script keeps them if the
+// binary accepts them.
 
 /** The flags of the Kubernetes components, and the admission plugins, by the range of minor versions that have them. */
 export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {

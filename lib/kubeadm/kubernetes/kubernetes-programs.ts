@@ -259,7 +259,7 @@ function releaseDownloads(options: KubernetesReleaseOptions, { tag }: Kubernetes
   );
 }
 
-/** The kubelet unit that kubeadm expects: kubeadm writes the files that it refers to, and then starts it. */
+/** The kubelet unit that kubeadm expects. kubeadm writes the files that the unit refers to, and then starts the unit. */
 function kubeletUnit(directory: string, os: MachineOs): SystemdUnit {
   const program = `${directory}/kubelet`;
   // Before late 2025, the SELinux policy of Fedora CoreOS did not let systemd run files in /opt. An upgrade replaces the files.

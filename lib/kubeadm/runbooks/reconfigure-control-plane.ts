@@ -111,7 +111,7 @@ function keepConfiguration(): Step {
 
 /**
  * Restarts a master's components with the new settings, one at a time. Its etcd is not touched. Old manifests are not
- * moved to the folder for stopped manifests, because a recovery would start the API server from what it finds there.
+ * moved to the folder for stopped manifests, because a recovery would start the API server from them.
  */
 function applySettings(
   cluster: KubeadmRunbookCluster,

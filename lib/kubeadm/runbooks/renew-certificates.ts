@@ -33,7 +33,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
       // certificates expire.
       renewOwnKubelets(signKubelet(cluster), cluster.masterNames),
       renewEnded(cluster),
-      // Other runbooks need kubectl, such as the one for a lost master, which may have to run next.
+      // The next runbook, such as the one for a lost master, may need kubectl.
       ensureOwnKubeconfig(),
       // Members that have new certificates need a moment to find each other.
       checkMembers(cluster, { seconds: 120, back: LOST_MASTER }),

@@ -74,8 +74,8 @@ function linesOf(cluster: KubeadmRunbookCluster): Lines {
 }
 
 /**
- * Moves duplicate manifests away. With two manifests for one component, the kubelet uses either, and would use the copy
- * to restart what a runbook has stopped.
+ * Moves duplicate manifests away. If a component has two, the kubelet may use either one, and would restart a stopped
+ * component from the copy.
  */
 function moveDuplicatesAway(): Step {
   return {
@@ -94,7 +94,7 @@ function moveDuplicatesAway(): Step {
 /**
  * Restores the planned manifests of components that do not respond.
  *
- * @param needs The component that these depend on to respond.
+ * @param needs Another component, which must respond before these can.
  */
 function restoreManifests(lines: Lines, id: string, pods: readonly string[], needs?: string): Step {
   const isEtcd = id === 'etcd';

@@ -146,7 +146,7 @@ function rewriteSecrets({ hasEtcd, masterNames }: KubeadmRunbookCluster, keys: K
   };
 }
 
-/** A restore that first checks the key: with a snapshot from before a rotation, no API server would become ready. */
+/** Adds a key check to the start of a restore. With a snapshot from before a key rotation, no API server would become ready. */
 export function withKeyOfSnapshot(
   { masterNames, encryptionKeyNumber }: KubeadmRunbookCluster,
   restore: Procedure,

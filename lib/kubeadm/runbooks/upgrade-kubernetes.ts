@@ -108,12 +108,12 @@ function installNewKubeadm(cluster: KubeadmRunbookCluster, { version, folder }: 
   return withDownload(cluster, step, 'kubeadm');
 }
 
-/** With an installer, hosts download the binaries that the operator would have to provide otherwise. */
+/** If the cluster has an installer, hosts download the binaries. Otherwise the operator provides them. */
 function withDownload({ installer }: KubeadmRunbookCluster, step: Step, name: 'kubeadm' | 'kubelet'): Step {
   return installer === undefined || step.isByHand === true ? step : { ...step, commands: downloadCommands(name) };
 }
 
-/** Keeps etcd leadership on the last master until its own turn. */
+/** Keeps etcd leadership on the last master until that master is upgraded. */
 function keepLeader(cluster: KubeadmRunbookCluster): string {
   return handOverTo(cluster, cluster.masterNames.at(-1)!);
 }

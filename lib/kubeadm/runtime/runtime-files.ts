@@ -25,7 +25,7 @@ export function crioFiles(options: CrioOptions, pauseImage: string): readonly (M
   const { pluginDirectory = CRIO_PLUGINS, mirrors = [], storageDriver } = options;
   const accounts = mirrors.filter(({ login }) => login !== undefined);
   const crio = {
-    // The image's options are for its own driver, and another one rejects them.
+    // Clear the image's storage options: they are for its own driver, and another driver rejects them.
     ...(storageDriver !== undefined && { storage_driver: storageDriver, storage_option: [] }),
     runtime: { cgroup_manager: 'systemd' },
     image: {

@@ -71,8 +71,8 @@ export function requireKnownKeys(
     });
   const pair = (secret: SecretValue, file: string, digest: (value: string) => string): SecretValue =>
     held(secret, file, digest, `restore it and its private key ${FROM} /etc/kubernetes/${file} of a master`);
-  // A wrong service account key, which is reported separately, would also change the digest of a correct encryption
-  // key.
+  // The digest is keyed with the service account key. If that key is wrong, which is reported separately, even a
+  // correct encryption key gets a different digest.
   const ofEncryptionKey = (value: string): string | undefined =>
     ofPublicKey(serviceAccount.publicKey._resolve()) === known[SERVICE_ACCOUNT.publicKey]
       ? computeHmac(value, serviceAccount.privateKey._resolve())

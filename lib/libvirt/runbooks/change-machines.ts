@@ -109,7 +109,10 @@ function changeMaster(cluster: RunbookCluster, host: RunbookHost): Step {
   return { ...step, kind: 'change_master', commands };
 }
 
-/** Waits for a worker to come back. A node stays Ready for 40 seconds after its host stops, so the boot is also compared. */
+/**
+ * Waits for a worker to come back. A node stays Ready for 40 seconds after its host stops, so the step also checks that
+ * the host has rebooted.
+ */
 function waitForWorker(host: RunbookHost): Step {
   return {
     ...BASH.step('worker_back'),

@@ -66,7 +66,7 @@ function checkChildConfig(text: string, path: Path, spec: Spec, compat: boolean)
   }
   const found = checkConfig(read.config, struct, document, spec);
   if (compat) {
-    // Upstream looks up the paths of the inner config in the outer text. It finds unused keys with another parser,
+    // Upstream looks up the paths of the inner config in the outer text. It finds unused keys with a second parser,
     // which rejects numbers that do not fit in a float.
     return hasHugeNumber(document.root) ? found.filter(({ rule }) => !KEY_RULES.has(rule)) : found;
   }

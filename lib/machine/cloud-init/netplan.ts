@@ -5,7 +5,8 @@ import type { InterfaceMatch } from '../parts/network/interface-match';
 import type { InterfaceNetwork } from '../parts/network/interface-network';
 import { matchOf, NetworkDevice } from '../parts/network/network-device';
 
-// The installer never changes the network, so these are claims and not files of the machine config.
+// The installer never changes the network, so the definitions are stored as claimed settings, not as files of the
+// machine config.
 const DEFINITIONS = 'the netplan definitions of ';
 const SEED = 'the source of the network config';
 

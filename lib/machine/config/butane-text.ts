@@ -48,9 +48,10 @@ export function renderButane(config: ButaneConfig, comment: string): string {
   return `# ${comment}\n${marker.written(text)}`;
 }
 
-// Strings that need quoting: those with characters that YAML must escape, those that the writer puts in a block where
-// parsers would read a leading tab as indentation, and those that Go parses as numbers but the writer treats as
-// strings.
+// Three kinds of strings need quoting:
+// - those with characters that YAML must escape;
+// - those that the writer would put in a block, where parsers read a leading tab as indentation;
+// - those that Go parses as numbers but the writer treats as strings.
 const UNPRINTABLE = new RegExp(`[\\u007f-\\u009f\\u2028\\u2029\\ufdd0-\\ufdef\\ufeff\\ufffe\\uffff${INVISIBLE}]`, 'g');
 const QUOTED = [new RegExp(UNPRINTABLE.source), /^[ \n]*\t/, /(?:^|[ ])[-+]?0o[0-7_]+(?::[ ]|:?$)/m];
 

@@ -5,8 +5,8 @@ import { encodeJsonString } from '../ignition/write';
 import { encodeDataUrl } from '../syntax/data-url';
 
 /**
- * Derives the Ignition JSON of a config that differs from a transpiled one only in file contents, which have values
- * instead of placeholders. This avoids transpiling every config of a large cluster twice.
+ * Derives a config's Ignition JSON from that of an already transpiled config. The two may differ only in file contents:
+ * secret values instead of placeholders. This avoids transpiling every config of a large cluster twice.
  *
  * @param json The JSON of the transpiled config, with uncompressed contents.
  * @param before The transpiled config.
@@ -17,7 +17,8 @@ export function withOtherContents(json: string, before: ButaneConfig, after: But
   const old = before.storage?.files ?? [];
   const fresh = after.storage?.files ?? [];
   if (hasNoBase64(json) || !isDeepStrictEqual(withoutTexts(before, old), withoutTexts(after, fresh))) return undefined;
-  // Files keep their order. The contents of merged configs come before them.
+  // Files keep their order in the JSON. The search starts at `storage`, because the contents of merged configs come
+  // before it.
   let read = json.indexOf('"storage":{');
   let result = json.slice(0, read);
   for (const [i, file] of old.entries()) {

@@ -22,8 +22,8 @@ export class CheckContext {
   }
 
   /**
-   * Adds a finding for `problem`, if it is set, under the rule that has this message. Any other message, such as a
-   * decoder's, is reported under the last rule.
+   * Adds a finding if `problem` is set. It uses the rule with that message, or the last rule for any other message,
+   * such as a decoder's.
    */
   public addProblem(problem: string | undefined, at: Path, ...rules: readonly ReportRule[]): void {
     if (problem === undefined) return;

@@ -37,15 +37,15 @@ export function renderDiskCommands(config: ButaneConfig): readonly string[] {
   ];
 }
 
-/** A run that skips a mount unit, as `apply.sh` does on members, leaves its disk alone too. */
+/** A run that skips a mount unit also skips its disk. `apply.sh` does that on cluster members. */
 function renderCommand(mount: Mount | undefined, words: readonly string[]): string {
   const unit = quoteBashWord(`/etc/systemd/system/${mount?.name}`);
   return `if is_selected ${unit}; then ${words.map(quoteBashWord).join(' ')}; fi`;
 }
 
 /**
- * Removes the directories that exist only for mounts from a config. Services such as containerd change their modes, and
- * the installer would revert that on every run.
+ * Returns the config without the directories that exist only as mount points. Services such as containerd change their
+ * modes, and the installer would revert that on every run.
  */
 export function withoutMountPoints(config: ButaneConfig): ButaneConfig {
   const { filesystems = [], directories } = config.storage ?? {};

@@ -2,7 +2,7 @@ import type { ButaneFile } from '../butane/config';
 import { INSTALLER } from '../codes/installer';
 import type { IMachine } from '../config/machine';
 
-// A machine config has no entries for things that only an installer can do, so a part requests them with a small file.
+// A part requests installer-only work by adding a small file, because a machine config has no entries for such work.
 // The lock and the plan then track the request like any other file, and the host keeps a record of it.
 const PACKAGES = '/etc/kvorum/installer/packages/';
 const DOWNLOADS = '/etc/kvorum/installer/downloads/';

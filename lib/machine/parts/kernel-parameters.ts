@@ -48,7 +48,10 @@ export class KernelParameters implements IMachinePart {
   }
 }
 
-/** The first separator in a name determines the meaning of the other one: net/ipv4/conf/eth0.1 is net.ipv4.conf.eth0/1. */
+/**
+ * Converts a parameter name to dotted form. If the first separator is a slash, dots and slashes are swapped:
+ * net/ipv4/conf/eth0.1 is net.ipv4.conf.eth0/1.
+ */
 function toDottedName(name: string): string {
   const isDotted = name.search(/[./]/) === name.indexOf('.');
   return isDotted ? name : name.replace(/[./]/g, (char) => (char === '/' ? '.' : '/'));

@@ -151,8 +151,8 @@ function validateRule({ rules }: SudoRulesProps): readonly Diagnostic[] {
         add(`commands[${j}].args`, 'a directory cannot have arguments');
       }
       args?.forEach((arg, k) => {
-        // sudo compares a single string: `a b` would allow `a` and `b` as well. A `^` in front makes it a regular expression.
-        // A lone pair of quotes means no arguments.
+        // sudo compares the arguments as one string, so the argument `a b` would also allow the two arguments `a` and
+        // `b`. A leading `^` makes a regular expression. A lone pair of quotes means no arguments.
         if (/^(?!\^|""$)[!-[\]-~]+$/.test(arg)) return;
         const more = {
           given: show(arg),

@@ -1,7 +1,7 @@
-// These schemas do not use those of core/shape.ts, which define the values that a program may pass for a field. They
-// describe how Butane reads and Ignition writes: the JSON field order, the keys by which lists are merged, Go's type
-// names, and fields that have another type in an older spec. A schema with one entry per name cannot express the last
-// of these.
+// These schemas are separate from those of core/schema/schema.ts, which define the values that a program may pass.
+// These describe how Butane reads and Ignition writes: the JSON field order, the keys by which lists are merged, and
+// Go's type names. A field may also have another type in an older spec, which a schema with one entry per name cannot
+// express.
 
 /** The type of a single value. */
 export type ScalarType = 'string' | 'int' | 'bool';

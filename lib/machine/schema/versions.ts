@@ -48,7 +48,7 @@ const VARIANTS: Readonly<Record<ButaneVariant, readonly Spec[]>> = {
 /** The first Ignition release that supports a spec, by the spec's minor number. */
 export const FIRST_IGNITION: readonly string[] = [
   ...['2.0.0', '2.3.0', '2.7.0', '2.11.0', '2.15.0', '2.20.0', '2.26.0'],
-  // The experimental spec replaced the previous one in the release that stabilized it.
+  // The experimental spec, which appeared in the release that stabilized the previous spec.
   '2.26.0',
 ];
 

@@ -28,11 +28,11 @@ export function gzipIfBelow(bytes: Uint8Array, limit: number): Buffer | undefine
 }
 
 /**
- * The length of the bytes as Go compresses them. It is exact for short contents, and up to five bytes off for long
- * ones, for which a compressor uses dynamic Huffman blocks.
+ * The length of the bytes as Go compresses them. It is exact for short contents. For long ones, which use dynamic
+ * Huffman blocks, it is up to five bytes off.
  *
- * Go ends with an empty block, as zlib does on a flush. It also finds repeats of the very first bytes, which zlib does
- * only after a dictionary, so this uses a dictionary of bytes that do not occur in them.
+ * Go ends with an empty block, as zlib does on a flush. Go also finds repeats of the very first bytes, which zlib does
+ * only with a dictionary. So this passes a dictionary of bytes that do not occur in the contents.
  */
 function lengthInGo(bytes: Uint8Array): number {
   const used = new Set(bytes);

@@ -31,7 +31,7 @@ export function isTypicalMode(mode: number, kind: 'file' | 'directory'): boolean
   const classes = [other, group, user];
   const isNested = (other & ~group) === 0 && (group & ~user) === 0;
   if (!isNested || !classes.every(isUsual)) return false;
-  // It is not typical if one class may execute while the next may read but not execute: rwxr-----.
+  // A mode is not typical if one class may execute, but the next class may only read: rwxr-----.
   if (grows(other, group) || grows(group, user)) return false;
   if ((user & 4) === 0) return false;
   return kind === 'directory' ? isTypicalDirectory(mode, user) : isTypicalFile(mode, user);

@@ -82,7 +82,7 @@ const CHANGES: Changes = {
     if (!canWrite(now)) return now.hasEtcd ? 'etcd has no quorum' : 'no API server answers';
     if (host !== undefined && !now.members.has(host)) return `${host} is not an etcd member`;
     const silent = [...now.members].find(([name, { isLive, isLearner }]) => {
-      // Masters without etcd do not need each other.
+      // With an external etcd, masters do not depend on each other, so only `host` is checked.
       const isMeant = now.hasEtcd ? name !== except && !lost.includes(name) : name === host;
       return isMeant && (!isLive || isLearner);
     });
@@ -283,7 +283,10 @@ function markRestarted(now: Situation, host: string): Outcome {
   return needsCheck(now) ?? unchecked(now);
 }
 
-/** With an external etcd, a host is a master as soon as its API server runs. It gets the others' member list. */
+/**
+ * With an external etcd, a host is a master as soon as its API server runs. It gets the same etcd member list as the
+ * other masters.
+ */
 function joinedAlone(now: Situation, host: string): Situation {
   const [other = host] = now.members.keys();
   const { etcdServers } = hostOf(now, other);

@@ -76,7 +76,7 @@ function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[
       hasData && hasMachine && !isBeyondRepair(ailments) && !members.includes(name) && !now.fenced.includes(name),
   );
   if (left !== undefined) return `${left[0]} has left with its data`;
-  // On masters, each API server uses its local member.
+  // This matters only for an external etcd. On masters, each API server uses its local member.
   const gone = hadApi ? [] : [...begin.members].filter(([name, { isLive }]) => isLive && !members.includes(name));
   const used = gone.find(([name]) => !now.unused.includes(name) && !now.fenced.includes(name));
   if (used !== undefined) return `clients may still use the member of ${used[0]}`;

@@ -17,7 +17,7 @@ import {
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
-/** What happens to the API servers that use an external etcd. This runbook has no information about them. */
+/** Advice for the API servers that use an external etcd. This runbook has no information about them. */
 function clientsOf({ etcd }: RunbookCluster): RunbookText {
   return etcd.bumpsRevision
     ? text(' API servers may run on: etcd ends their watches, and they read everything again.')

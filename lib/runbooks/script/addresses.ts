@@ -26,7 +26,7 @@ export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHos
   });
 }
 
-/** A shell function that runs a command on a host. If only the API has the addresses, the host reports its name first. */
+/** A shell function that runs a command on a host. If the addresses come from the API, the host first reports its name. */
 export function remoteFunction({ parts }: RunbookCluster): string {
   return parts.itself === undefined
     ? BASH.lines('remote')

@@ -171,7 +171,7 @@ function commandLines(command: RunbookCommand | RunbookCopy): string {
 const HARMLESS = ['find_tools', 'back_up', 'prepare_restore'];
 const IN_TURN = ['stop_etcd', 'start_etcd'];
 
-/** Each script lists all shared kinds, even those that it does not use, and its own kinds. */
+/** The step kinds that a script lists: its own, and all shared kinds even if it does not use them. */
 function namesOf(shared: readonly string[], steps: readonly Step[]): string {
   return quoteBashWord([...new Set([...shared, ...steps.map(({ kind }) => kind)])].join(' '));
 }

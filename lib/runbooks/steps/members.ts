@@ -61,7 +61,10 @@ export function checkMembersExceptOne(cluster: Members): Step {
   return checkMembers(cluster, { question });
 }
 
-/** Code for a host that makes `in_order` skip a master that is joining. A resumed run first checks the masters before that one. */
+/**
+ * Code for a host that makes `in_order` skip a master that is still joining. A resumed run checks the earlier masters
+ * before it gets back to the joining one.
+ */
 export const BUT_HALFWAY = BASH.lines('but_halfway');
 
 /** Checks that the only member of a new cluster responds. */
@@ -109,9 +112,9 @@ export function checkMembersBeforeJoin(cluster: Members, machine: Machine): Step
 }
 
 /**
- * Waits until the lost host has been silent for a while. At first the others still write to it, and a removal during
- * that time blocks all writes for seconds. etcd closes stuck connections. Other connections stay open for a quarter of
- * an hour, and are harmless.
+ * Waits until the lost host has been silent for a while. At first the other members still write to it, and removing it
+ * then blocks all writes for seconds. etcd closes stuck connections. Other connections stay open for a quarter of an
+ * hour, and are harmless.
  */
 export function waitForSilence(cluster: RunbookCluster, { name, address }: Machine): Step {
   const { peerPort: port } = cluster.places;

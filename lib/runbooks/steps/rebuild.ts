@@ -11,7 +11,10 @@ import source from './rebuild.sh';
 
 const BASH = new BashFile(source);
 
-/** This time identifies the masters that are already rebuilt, even days later, so no default would fit every case. */
+/**
+ * The option that identifies already rebuilt masters by time, even days later. It has no default, because none would
+ * fit every case.
+ */
 export const SINCE_NEW_IMAGE: ScriptOption = {
   name: 'since',
   type: 'time',

@@ -37,7 +37,7 @@ export function checkUpgradeVersions(program: string, from: string, to: string, 
 
 /**
  * Code that sets `etcd` to the version of the installed binaries, because some members may already be upgraded when a
- * run resumes. These binaries take and read snapshots, which still works one version later.
+ * run resumes. These binaries save and read snapshots, which also works with an etcd that is one version newer.
  */
 export const EITHER_VERSION = BASH.lines('either_version');
 
@@ -47,7 +47,8 @@ export function beforeUpgrade(cluster: RunbookCluster): readonly Step[] {
   return [
     // The member that an interrupted run was working on may still be starting.
     checkMembers(cluster, { seconds: 120 }),
-    // An upgraded host may have different binaries. They are not needed once there is a snapshot.
+    // Skip the search for tools once there is a snapshot: they are no longer needed, and an upgraded host may have
+    // different binaries.
     { ...tools, question: `${BASH.lines('unless_backed_up')}\n${tools.question}` },
     backUp(cluster),
   ];

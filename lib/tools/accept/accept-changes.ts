@@ -26,8 +26,8 @@ export interface AcceptOptions extends ClusterFiles {
 }
 
 /**
- * A synth that ran without a lock cannot detect that the lock has changed since, for example through `--ordinary`. If
- * the program has changed too, accepting that output would roll the lock back.
+ * Rejects output that was synthesized without a lock and differs from the lock. The lock may have changed since, for
+ * example through `--ordinary`, and accepting the old output would roll it back.
  */
 export function rejectOutdatedSynth(lock: Lock, names: readonly string[], values: AcceptOptions): void {
   for (const cluster of synthesizedClusters(values, names)) {
@@ -87,7 +87,8 @@ export function acceptChanges(
     const { moved: _moved, ...record } = wanted;
     const keys = keysIn(folder) ?? change?.deployed.keys;
     if (keys !== undefined) Object.assign(record, { keys });
-    // The same program writes different output once the values held back for a runbook are accepted.
+    // The program's digest is not recorded with runbook changes: once their held values are accepted, the same program
+    // writes different output.
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
     if (change === undefined) return next.with(name, adoptedRecord(name, record, context, out));
     // --adopt only adds clusters that are not in the lock yet. For the others, it can read the values that the lock

@@ -31,8 +31,8 @@ export function adoptedRecord(
 }
 
 /**
- * Copies the values that a lock record lacks, as after a file import, from the program, so that they are read from the
- * cluster.
+ * Fills in the values that a lock record lacks, as after a file import. They are copied from the program, so that they
+ * are then read from the cluster.
  */
 export function withUnread(deployed: ClusterRecord, wanted: ClusterRecord): ClusterRecord {
   const unread = assumedFacts(wanted).map(({ key }) => [key, wanted.fields[key]!] as const);

@@ -61,7 +61,8 @@ function mergeValue(place: Place): unknown {
   if (typeof wanted === 'string' && hasPlaceholder(wanted)) return live ?? wanted;
   if (!isBuiltIn) return wanted;
   const parent = path.at(-2) ?? '';
-  // The server drops most zero values. A zero value that was applied before and is absent must be one of them.
+  // The server drops most zero values. If a zero value was applied before and is absent from the live object, it was
+  // dropped.
   if (live === undefined && !wanted && owned !== undefined && !FREE_MAPS.includes(parent)) return undefined;
   return AMOUNTS.includes(parent) && isSameAmount(live, wanted) ? live : wanted;
 }
@@ -94,7 +95,7 @@ function mergedList(place: Place, wanted: readonly unknown[]): unknown {
   );
   const among = (list: readonly unknown[], entry: unknown, i: number): unknown =>
     key === undefined ? list[i] : list.find((other) => fieldAt(other, key) === fieldAt(entry, key));
-  // For a list that is replaced as a whole, managed fields name the list but none of its contents. Values that the
+  // If a list is replaced as a whole, its managed fields name only the list and not its contents. Values in it that the
   // program does not set may be defaults.
   const ownedOf = (entry: unknown, i: number): unknown => (isPlain(place.owned) ? entry : among(owned, entry, i));
   const entries = wanted.map(
@@ -139,7 +140,7 @@ function parseManagedFields(fields: ClusterObject): object {
     Object.entries(fields).flatMap(([key, inner]) =>
       key.startsWith(mark) ? [[key.slice(mark.length), parseManagedFields(inner as ClusterObject)] as const] : [],
     );
-  // A key also has fields that the server has filled in, such as the protocol of a port.
+  // A list entry's key also has fields that the server has filled in, such as the protocol of a port.
   const entries = marked('k:').map(([key, inner]) => ({
     ...inner,
     ...Object.fromEntries(Object.entries(JSON.parse(key) as object).filter(([name]) => name in inner)),

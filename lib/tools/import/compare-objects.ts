@@ -73,7 +73,8 @@ export function diffImportedObject(
   };
   const policy: DiffPolicy = {
     isEqual: isDeepStrictEqual,
-    // An object that only one side has is one difference, unless a field in it has a known reason.
+    // An object that exists on only one side counts as a single difference, unless one of its fields has a known reason
+    // to differ.
     shouldSplit: (difference) => {
       const { before, after } = difference;
       if (isPlain(before) && isPlain(after)) return true;

@@ -13,7 +13,7 @@ import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
 import { MASTER_LABELS } from './hosts';
 
-// The cluster always writes these objects, so layer 1 cannot.
+// The cluster always writes these objects, so they cannot also be written as layer 1 objects.
 const OF_EVERY_CLUSTER = ['ModuleConfig/global', 'ModuleConfig/control-plane-manager', 'NodeGroup/master'];
 const OF_DHCTL = ['ClusterConfiguration', 'InitConfiguration', 'StaticClusterConfiguration', ...CLOUD_KINDS];
 
@@ -65,7 +65,7 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
     );
   }
 
-  // Settings from an older version that do not fit are written as patches.
+  // Older settings that do not match the current schema are left out here, and written as patches.
   const settingsOf = (module: TypedModule): Fields => {
     const settings = Object.entries(fieldsAt(take(`ModuleConfig/${module}`), 'spec', 'settings'));
     return Object.fromEntries(

@@ -33,7 +33,7 @@ export function importStaticMachines(draft: Draft): Machines {
   const nodes = nodesOf(draft);
   const withInstance = new Set(draft.open.filter(({ kind }) => kind === 'StaticInstance').map(addressOf));
 
-  /** Undefined unless the group uses exactly the instances that it selects. */
+  /** The instances of a group. Undefined unless the group uses exactly the instances that it selects. */
   const membersOf = (group: SourceObject | undefined): readonly SourceObject[] | undefined => {
     const wanted = fieldAt(group?.value, 'spec', 'staticInstances');
     if (wanted === undefined) return [];

@@ -71,7 +71,7 @@ export function addOtherObjects(draft: Draft): void {
   );
 }
 
-/** Such a file is read by a kubelet. Applying it would start an extra Pod on some node. */
+/** A static Pod's file is read by a kubelet. Applying it would start an extra Pod on some node. */
 function mayBeStaticPod({ kind, namespace }: SourceObject): boolean {
   return kind === 'Pod' && namespace === 'kube-system';
 }

@@ -98,7 +98,7 @@ function stepsFor(newKey: () => KeyObject): readonly Step[] {
   };
   const { publicKey, privateKey } = SERVICE_ACCOUNT;
   return [
-    // Comes before the service account keys, so that an interrupted run never leaves those without this key.
+    // Written first, so that an interrupted run never leaves service account keys without an encryption key.
     {
       file: ENCRYPTION_KEY,
       make: newEncryptionKey,

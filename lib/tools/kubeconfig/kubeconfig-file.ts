@@ -53,7 +53,7 @@ export function renderKubeconfig(
   });
 }
 
-/** Writes the draft with each address until kubectl can log in with it. */
+/** Tries each address in the draft kubeconfig, and returns the first with which kubectl can log in. */
 export function chooseAddress(
   addresses: readonly ApiAddress[],
   write: (server: string) => void,

@@ -138,7 +138,7 @@ export function compareWithLock(
   const plan = isOfLock ? readPlan(folder) : undefined;
   const isStale =
     plan !== undefined && (plan.deployed !== digestOfCluster(deployed) || plan.wanted !== digestOfCluster(wanted));
-  // A second accept has nothing more to record.
+  // The lock already matches the output, as on a second accept, so there is nothing to record.
   if (isStale && digestOfCluster(deployed) === digestOfCluster(wanted)) {
     return { name, formerly, deployed, wanted, plan: undefined, changes: [] };
   }

@@ -29,7 +29,7 @@ export function isProgramOfLock(
   if (program === undefined) return false;
   if (deployed.library !== undefined) return deployed.program === program;
   // Format 1 has no program digest, so the lock's commit is used instead. An update changes no tracked field and no
-  // host, so such a row means that the commit also had changes that were never accepted.
+  // host. A row for one of those means that the commit also had changes that were never accepted.
   const isOnlyOutput = changes.every(
     ({ effect, property, before, after }) =>
       effect === 'not compared' || [property, before, after].every((part) => part === undefined),

@@ -83,8 +83,8 @@ export function digestOfProgram(output?: string): string | undefined {
 }
 
 /**
- * Whether the files that make up the digest of the program are the same as in the commit that last changed a lock. False if the
- * lock has uncommitted changes, and in a shallow clone, where the first commit seems to have added every file.
+ * Whether the program's input files are unchanged since the commit that last changed a lock. False if the lock has
+ * uncommitted changes. Also false in a shallow clone, where the first commit seems to have added every file.
  */
 export function isUnchangedSinceCommitOf(lock: string): boolean {
   const [top = '', isShallow] =

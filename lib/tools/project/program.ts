@@ -47,7 +47,10 @@ function appOf(path: string): string | undefined {
 const TYPESCRIPT = /\.[cm]?tsx?(?:\s|$)/;
 const LOADER = /\b(?:ts-node|tsx|swc|esbuild|jiti)\b/;
 
-/** Node runs the compiler's output, unless the command names the source file or a loader that compiles it. */
+/**
+ * Whether the program must be compiled first: the command runs Node, and names neither the TypeScript source nor a
+ * loader that compiles it.
+ */
 function needsCompiler(command: string, options: string): boolean {
   if (!/^(?:\S*\/)?node\s/.test(command) || TYPESCRIPT.test(command) || LOADER.test(command)) return false;
   return existsSync(options) && !/"noEmit"\s*:\s*true/.test(readFileSync(options, 'utf8'));

@@ -23,7 +23,7 @@ export interface SynthMismatch {
 }
 
 /**
- * Compares the command's own run of a program with its last synth, whose variables and arguments the command cannot know. It
+ * Compares the command's own run of a program with the last synth, which may have had other variables and arguments. It
  * finds nothing if the sources or the library may have changed since.
  *
  * @param names The clusters to compare; empty for all.

@@ -2,8 +2,8 @@ import type { Choices } from './choices';
 
 /**
  * The pipeline files: one shows what a merge request changes, and the other records applied changes in the lock. They
- * run `npx --no kvorum`, because in CI npx downloads a missing package without asking, and people copy these files into
- * repositories without our .npmrc.
+ * run `npx --no kvorum`: in CI, npx downloads a missing package without asking, and these files get copied into
+ * repositories that lack our .npmrc.
  */
 export function renderPipeline(ci: Choices['ci']): Readonly<Record<string, string>> {
   if (ci === 'none') return {};

@@ -146,7 +146,7 @@ function packageJson({ name, distribution, infrastructure, esm }: Choices, versi
 
 /**
  * The packages for Terraform stacks: cdktn if its command runs on this Node, otherwise the archived cdktf. cdktn is
- * installed under the old name, which the types of the library import. It does not accept constructs 10.8.
+ * installed under the name cdktf, which the library's types import. cdktn does not accept constructs 10.8.
  */
 export function terraformPackages(node: string, cdktf: Versions): Versions {
   const [major = 0, minor = 0] = node.split('.').map(Number);

@@ -14,7 +14,7 @@ export function createProject(
 ): readonly string[] {
   const { version, peerDependencies, devDependencies } = packageManifest();
   const origin = findOrigin(packageFolder(), version);
-  // A path outside of the program's repository would exist only on this machine.
+  // The package is copied into the project, because a path outside the repository would exist only on this machine.
   const archive = `vendor/kvorum-${version}.tgz`;
   const kvorum = origin.type === 'git' ? origin.url : origin.type === 'registry' ? `^${version}` : `file:${archive}`;
   const files = {

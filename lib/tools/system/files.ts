@@ -58,7 +58,7 @@ export function writeOutput(file: string, text: string): void {
     try {
       createFile(beside, text, known.mode & 0o777);
     } catch (e) {
-      // The file may be writable in a folder that is not.
+      // The file may be writable even though its folder is not.
       if (!['EACCES', 'EPERM', 'EROFS'].includes((e as NodeJS.ErrnoException).code ?? '')) throw e;
       return writeFileSync(real, text);
     }

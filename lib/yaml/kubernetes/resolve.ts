@@ -74,7 +74,7 @@ export function resolvePlain(text: string): Resolved {
   const plain = isNumeric ? text.replaceAll('_', '') : text;
   if (isNumeric && INTEGER.test(plain)) {
     const whole = integerOf(plain);
-    // A number that needs the 64th bit is an integer that no field accepts.
+    // A number that needs the 64th bit is not marked as an integer, because no field accepts it.
     if (whole !== undefined) return { value: Number(whole), isInteger: BigInt.asIntN(64, whole) === whole };
   }
   if (FLOAT.test(plain) && Number.isFinite(Number(plain))) {

@@ -144,7 +144,7 @@ export interface YandexProviderConfig {
   readonly alias?: string;
 }
 
-// Neither is shown in errors: the first is a secret, and the second may be the key itself instead of its path.
+// Errors show neither of these values: `SECRET` is a secret, and `KEY_FILE` may be the key itself instead of its path.
 const SECRET: Schema<string> = {
   type: 'opaque',
   allowed: 'an expression, for example that of a sensitive variable; a string would be written to cdk.tf.json',

@@ -14,8 +14,8 @@ export const YANDEX_ZONES: readonly YandexZone[] = [
 export const FULL_ZONE: YandexZone = 'ru-central1-b';
 
 /**
- * The default zones. They must not change, although one of them accepts no new machines: with other zones, the masters
- * of a running cluster would move and lose their disks.
+ * The default zones. One of them accepts no new machines, but the list must not change: the masters of a running
+ * cluster would move and lose their disks.
  */
 export const UNNAMED_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'];
 

@@ -192,7 +192,8 @@ function inOrder(subnets: readonly YandexSubnet[]): readonly YandexSubnet[] {
   return YANDEX_ZONES.flatMap((zone) => subnets.filter((subnet) => subnet.zone === zone));
 }
 
-// A network has four quarters. Those of the first four zones must not change, because running clusters use them.
+// The quarter of the network that each zone gets. The first four entries must not change, because running clusters use
+// them.
 const QUARTERS: Readonly<Record<YandexZone, number>> = {
   'ru-central1-a': 0,
   'ru-central1-b': 1,

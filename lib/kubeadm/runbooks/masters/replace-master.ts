@@ -37,7 +37,7 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
       'A replacement machine. The old one must be powered off or have its disk wiped. A failed disk must be replaced.',
     ),
     options: [deadMaster(dead), ...otherLostMasters(cluster), NEW_ADDRESS],
-    // `address_of` returns the lost master's new address once it has one, but the old address is needed here.
+    // The old address is needed here, so `new_address` is cleared: `address_of` would return it once it is set.
     opening: [
       'dead_address=$(new_address= && address_of "$dead")',
       ...(cluster.installer === undefined ? [] : [CHECK_NEW_ADDRESS]),

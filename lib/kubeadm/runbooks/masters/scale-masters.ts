@@ -107,8 +107,8 @@ export function withdraw(host: Machine): readonly Step[] {
 }
 
 /**
- * Stops keepalived on a leaving host before it is reset. It would otherwise keep the API address, because other masters
- * still answer there.
+ * Stops keepalived on a leaving host before the host is reset. Otherwise keepalived would keep the API address, because
+ * the other masters still answer through that host.
  */
 function stopBalancer(machine: Machine): Step {
   return {

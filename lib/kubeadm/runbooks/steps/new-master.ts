@@ -70,8 +70,8 @@ export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Ma
 }
 
 /**
- * The preflight checks that would fail on a retry because of kubeadm's own files and components that still run. If the
- * checks are ignored, kubeadm reuses them.
+ * The preflight checks that fail on a retry, because kubeadm's own files exist and its components still run. With these
+ * checks ignored, kubeadm reuses the files and components.
  */
 const LEFTOVERS = [
   ...['6443', '10257', '10259', '2379', '2380', '10250'].map((port) => `Port-${port}`),

@@ -39,7 +39,7 @@ function mountUnit(filesystem: ConfigObject, isRemote: boolean, knowsSwap: boole
   const format = stringValueOf(filesystem, 'format') ?? '';
   const path = stringValueOf(filesystem, 'path') ?? '';
   const options = [...textsOf(filesystem, 'mount_options'), ...(isRemote ? ['_netdev'] : [])];
-  // An empty option counts as well.
+  // The line is written even if the only option is an empty string.
   const optionLines = options.length > 0 ? [`Options=${options.join(',')}`] : [];
   const isSwap = knowsSwap && format === 'swap';
   const check = `systemd-fsck@${escapePath(device)}.service`;

@@ -46,8 +46,8 @@ export const link: Check<ConfigObject> = (object, context) => {
   addPathProblem(context, ['path'], stringValueOf(object, 'path') ?? '');
 };
 
-// A node gets one finding for each link above it, and the links may all have the same path. More repeats would be
-// noise.
+// The limit on repeated findings. A node gets one finding for each link above it, and many links may have the same
+// path.
 const MOST_REPEATS = 10_000;
 
 /** Checks for conflicts between nodes. */
