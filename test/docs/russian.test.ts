@@ -36,7 +36,7 @@ describe('codes', () => {
   afterEach(() => jest.restoreAllMocks());
 
   it('all have a title and a fix in Russian', () => {
-    expect(Object.keys(RUSSIAN_CODES)).toEqual(
+    expect(Object.keys(RUSSIAN_CODES).sort()).toEqual(
       allCodes()
         .map(({ code }) => code)
         .sort(),

@@ -37,8 +37,12 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'People read it, and it is worded more clearly.',
   },
   {
-    difference: /\/topology\.svg: line \d+ /,
+    difference: /\/topology\.svg: line \d+ "<text [^]* -> "<text /,
     why: 'People read the captions of the picture, and they are worded more clearly.',
+  },
+  {
+    difference: /^pages\/runbooks-2\.ts: stdout: line \d+ " +en: 'Takes etcd from /,
+    why: 'The program prints the purpose of a runbook, which is worded more clearly.',
   },
   {
     difference: /\/hosts\/[^/]+\/install\.sh 755: line \d+ " +fail 'there is no interface /,

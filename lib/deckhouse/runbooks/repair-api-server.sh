@@ -1,4 +1,4 @@
-# The API server refuses one of its flags
+# The API server rejects one of its flags
 is_flag_refused() {
   on "$1" << 'HOST'
 said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
@@ -21,7 +21,7 @@ refused() {
   last=${last##*$'\n'}
 }
 
-# The API server of the master answers
+# The API server on the master responds
 is_take_out_flag() {
   on "$1" << 'HOST'
 said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)

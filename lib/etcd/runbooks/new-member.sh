@@ -1,4 +1,4 @@
-# Nothing of an earlier life is on the host
+# The host has no leftovers from a previous installation
 is_clear_host() {
   left=$(on "$1" << 'HOST'
 if [ -e @data_dir@/member ]; then echo "the host has etcd data" && return; fi
@@ -19,7 +19,7 @@ if [ -e @data_dir@/member ]; then mv @data_dir@/member "@data_dir@-old/$(date +%
 HOST
 }
 
-# etcd expects the new member
+# The new member is added to etcd
 is_add_learner() {
   on serving << 'HOST'
 state=$(standing "$its_address")
@@ -52,7 +52,7 @@ systemctl restart @unit@
 HOST
 }
 
-# The new member votes
+# The new member is promoted to a voting member
 is_promote_learner() {
   on serving << 'HOST'
 answer serves "$its_address"

@@ -17,7 +17,7 @@ systemctl restart --no-block @unit@
 HOST
 }
 
-# The members work as etcd {version}
+# The etcd cluster version is {version}
 is_works_as_new() {
   on serving << 'HOST'
 answer=$(curl --silent --fail --max-time 5 --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" "$ETCDCTL_ENDPOINTS/version")

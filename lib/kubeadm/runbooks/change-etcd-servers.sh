@@ -1,4 +1,4 @@
-# Every master reaches the members of the new list, and they belong to its etcd
+# Every master can reach the members in the new list, and they belong to the same etcd cluster
 is_reach_servers() {
   on "$1" << 'HOST'
 pid=$(pgrep -o -f '^kube-apiserver ') || { echo 'no: the API server does not run' && return; }
@@ -21,7 +21,7 @@ echo yes
 HOST
 }
 
-# kubeadm knows the new list
+# The kubeadm configuration has the new list
 is_record_servers() {
   on serving << 'HOST'
 config=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
@@ -51,7 +51,7 @@ rm /run/kvorum-kubeadm-config.yaml
 HOST
 }
 
-# The API server knows the new members, too
+# The API server lists both the old and the new members
 is_learn_servers() {
   on "$1" << 'HOST'
 pid=$(pgrep -o -f '^kube-apiserver ') || { echo 'no: the API server does not run' && return; }

@@ -1,4 +1,4 @@
-# The cluster has the new settings of kubeadm
+# The cluster has the new kubeadm settings
 is_keep_configuration() {
   current=$(kube -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
   version=$(sed -n "s/^kubernetesVersion: //p" <<< "$current")

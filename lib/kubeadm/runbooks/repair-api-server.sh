@@ -12,7 +12,7 @@ if grep -q 'loading audit policy file' <<< "$last"; then echo yes; else echo "no
 HOST
 }
 
-# The API server of the master answers
+# The API server on the master responds
 is_replace_audit_policy() {
   on "$1" << 'HOST'
 answer curl --silent --fail --insecure --max-time 5 --output /dev/null "https://$address:6443/readyz"

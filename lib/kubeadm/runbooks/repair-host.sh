@@ -27,7 +27,7 @@ HOST
   fi
 }
 
-# No copy of a manifest lies among the real ones
+# The manifests directory has no stray copies
 is_put_copies_away() {
   on "$1" << 'HOST'
 if [ ! -e /etc/kubernetes/manifests ]; then echo yes && return; fi

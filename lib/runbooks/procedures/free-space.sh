@@ -1,4 +1,4 @@
-# Old versions of keys are forgotten
+# The etcd history is compacted
 is_compact() {
   # Once in a run is enough: expiring leases keep adding revisions. `step` sets the variable.
   # shellcheck disable=SC2154
@@ -18,7 +18,7 @@ ETCDCTL_COMMAND_TIMEOUT=50s etcdctl compact --physical "$revision"
 HOST
 }
 
-# The database of the host has no empty space
+# The etcd database on the host is defragmented
 is_defragment() {
   on "$1" << 'HOST'
 status=$(etcdctl endpoint status -w json)
@@ -36,7 +36,7 @@ ETCDCTL_COMMAND_TIMEOUT=120s etcdctl defrag
 HOST
 }
 
-# etcd takes writes
+# etcd accepts writes
 is_disarm() {
   on serving << 'HOST'
 alarms=$(etcdctl alarm list)

@@ -8,7 +8,7 @@ choose_helper() {
   found=$backups/$(cksum < "$snapshot" | tr " " -)-$object_kind-${object_namespace:-cluster}-${object_name:-all}.yaml
 }
 
-# An API server of its own serves the snapshot, on loopback of a master
+# A temporary API server serves the snapshot on the loopback address of a master
 is_serve_snapshot() {
   if [ -s "$found" ]; then echo yes && return; fi
   on "$1" << 'HOST'

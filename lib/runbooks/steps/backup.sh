@@ -1,4 +1,4 @@
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
   on "$1" << 'HOST'
 for tool in $tools; do
@@ -89,7 +89,7 @@ is_backup_has_keys() {
   if [ -z "$missing" ]; then echo yes; else echo "no: ${recent%/*} has a snapshot, but lacks $missing"; fi
 }
 
-# A snapshot is proven by a restore, and on your machine
+# A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
   recent=$(find "$backups" -path '*Z/etcd.db' @age@ -exec grep -alF @own@ {} + | sort | tail -n 1 || true)
   if [ -z "$recent" ]; then echo no && return; fi

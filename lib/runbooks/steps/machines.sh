@@ -1,4 +1,4 @@
-# The host has a machine that answers
+# The machine is up and reachable
 is_provide_machine() {
   on "$1" << 'HOST'
 why=$(stranger; newer_state)

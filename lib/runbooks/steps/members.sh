@@ -54,7 +54,7 @@ HOST
   echo "$said"
 }
 
-# The members that it joins answer
+# The existing etcd members respond
 is_others_wait() {
   on serving << 'HOST'
 if serves "$its_address"; then echo yes; else in_order "$its_address"; fi
@@ -77,7 +77,7 @@ early_connections() {
     }'
 }
 
-# The others have heard nothing from the lost member for 15 s
+# The lost member has sent no traffic for 15 s
 is_wait_for_silence() {
   on "$1" << 'HOST'
 for one in @lost@; do

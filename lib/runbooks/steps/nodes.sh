@@ -13,7 +13,7 @@ HOST
   if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# Pods have left the host
+# The node is drained
 is_drain() {
   node=$(kube get node "$1" --ignore-not-found -o name)
   if [ -z "$node" ]; then echo yes && return; fi
@@ -27,7 +27,7 @@ do_drain() {
   kube drain "$1" --ignore-daemonsets --delete-emptydir-data --force --timeout=300s
 }
 
-# The API has no node of its name
+# The Node object is deleted
 is_forget_node() {
   labels=$(kube get node "$1" --ignore-not-found -o 'jsonpath={.metadata.labels}')
   case $labels in *node-role.kubernetes.io/control-plane*) ;; *) echo yes && return ;; esac
@@ -40,7 +40,7 @@ do_forget_node() {
   kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# The API has no worker of its name
+# The Node object of the worker is deleted
 is_forget_worker() {
   node=$(kube get node "$1" --ignore-not-found -o name)
   answer test -z "$node"
@@ -54,7 +54,7 @@ do_drain_for_restart() {
   kube drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=300s || { kube uncordon "$1"; return 1; }
 }
 
-# The host takes Pods again
+# The node is uncordoned
 is_uncordon() {
   cordoned=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable}')
   if [ "$cordoned" = true ]; then echo no; else echo yes; fi

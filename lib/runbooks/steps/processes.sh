@@ -55,7 +55,7 @@ systemctl stop @unit@
 HOST
 }
 
-# etcd runs, and takes writes
+# etcd is running and accepts writes
 is_start_etcd() {
   on "$1" << 'HOST'
 if ! runs_etcd; then echo "no: it does not run" && return; fi
@@ -78,7 +78,7 @@ systemctl start --no-block @unit@
 HOST
 }
 
-# The host has been booted since
+# The host has rebooted
 is_reboot() {
   age=$(($(date +%s) - since))
   on "$1" << 'HOST'

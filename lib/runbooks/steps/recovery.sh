@@ -59,7 +59,7 @@ begin_recovery() {
   echo "$identity" > /var/lib/kvorum/recovery
 }
 
-# The masters that did not answer still do not
+# The lost masters are still unreachable
 is_still_silent() {
   case " $silent " in *" $1 "*) ;; *) echo yes && return ;; esac
   status=0
@@ -67,7 +67,7 @@ is_still_silent() {
   if [ "$status" = 255 ]; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
 }
 
-# The majority is still lost
+# Quorum is still lost
 is_still_lost() {
   status=0
   progress=$(progress_of "$1" 2> /dev/null) || status=$?
@@ -76,7 +76,7 @@ is_still_lost() {
   echo yes
 }
 
-# The other masters that answer are out of the way
+# The other reachable masters are stopped
 is_fence() {
   on "$1" << 'HOST'
 if runs_etcd; then echo no; else echo yes; fi
@@ -100,7 +100,7 @@ systemctl disable --now @unit@
 HOST
 }
 
-# The data of the survivor are in a snapshot
+# The data of the surviving master is saved in a snapshot
 is_salvage() {
   on "$1" << 'HOST'
 if [ -e "$restored" ] || [ -e /var/lib/kvorum/snapshot.db ]; then echo yes; else echo no; fi
@@ -142,7 +142,7 @@ rm -rf /var/lib/kvorum/salvage
 HOST
 }
 
-# The recovery is over
+# The recovery is complete
 is_end_recovery() {
   on "$1" << 'HOST'
 if [ -e /var/lib/kvorum/recovery ]; then echo no; else echo yes; fi

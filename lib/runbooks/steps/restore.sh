@@ -17,7 +17,7 @@ survivor_alone_if_known() {
   members_after=$survivor=https://$(address_of "$survivor"):@port@
 }
 
-# The snapshot is restored beside the data of etcd
+# The snapshot is restored next to the current etcd data
 is_prepare_restore() {
   on "$1" << 'HOST'
 if [ -e "$restored" ] || [ -e @data_dir@/restored-$identity ]; then echo yes; else echo no; fi
@@ -72,7 +72,7 @@ own_snapshot() {
   fi
 }
 
-# The restored data are in place
+# The restored data is in place
 is_swap_data() {
   on "$1" << 'HOST'
 if [ -e "$restored" ]; then echo yes; else echo no; fi
@@ -91,7 +91,7 @@ rm -rf "restored-$identity" /var/lib/kvorum/snapshot.db
 HOST
 }
 
-# The restore is over
+# The restore is complete
 is_end_restore() {
   on "$1" << 'HOST'
 answer test -e "$restored/over"

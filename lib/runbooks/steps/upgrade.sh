@@ -12,7 +12,7 @@ unless_backed_up() {
   case $(is_back_up workstation) in yes*) echo yes && return ;; esac
 }
 
-# Every member can become etcd {next}
+# Every member can be upgraded to etcd {next}
 is_ready_for_etcd() {
   on "$1" << 'HOST'
 running=$(etcdctl endpoint status -w json | sed 's/.*"version":"\([0-9.]*\)".*/\1/')
@@ -31,7 +31,7 @@ ready_for_etcd_3_7() {
   if runs '(^|/)etcd .*--experimental-'; then echo "no: it has --experimental-* flags that @next@ does not support" && return; fi
 }
 
-# The new {first} is there
+# The new {first} is installed
 is_new_program() {
   on "$1" << 'HOST'
 # @find@

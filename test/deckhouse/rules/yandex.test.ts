@@ -62,17 +62,17 @@ describe('Yandex Cloud rules', () => {
     [
       'KV3601',
       yandex({}, AUTO(2)),
-      `KV3601 ${AT}.externalIPAddresses: the masters are 3 machines with 2 addresses (2 addresses)`,
+      `KV3601 ${AT}.externalIPAddresses: the number of addresses for the masters does not match the 3 machines (2 addresses)`,
     ],
     [
       'KV3601 of a further group',
       group({ instanceClass: { ...MACHINE, ...AUTO(1) } }),
-      'KV3601 nodeGroups[0].instanceClass.externalIPAddresses: the group front are 2 machines with 1 addresses (1 addresses)',
+      'KV3601 nodeGroups[0].instanceClass.externalIPAddresses: the number of addresses for the group front does not match the 2 machines (1 addresses)',
     ],
     [
       'KV3602',
       yandex({}, AUTO(4)),
-      `KV3602 ${AT}.externalIPAddresses: the masters are 3 machines with 4 addresses (4 addresses)`,
+      `KV3602 ${AT}.externalIPAddresses: the number of addresses for the masters does not match the 3 machines (4 addresses)`,
     ],
     [
       'KV3603',
@@ -115,7 +115,7 @@ describe('Yandex Cloud rules', () => {
     [
       'KV3621',
       yandex({}, { externalSubnetIDs: ['a', 'b'] }),
-      `KV3621 ${AT}.externalSubnetIDs: 3 zones are used (2 subnets)`,
+      `KV3621 ${AT}.externalSubnetIDs: the number of subnets does not match the 3 zones in use (2 subnets)`,
     ],
     [
       'KV3622',

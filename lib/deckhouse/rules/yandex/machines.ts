@@ -50,7 +50,7 @@ export const ADDRESS_FOR_EVERY_MACHINE = objectRule<YandexClusterConfigurationFi
       const addresses = instanceClass.externalIPAddresses ?? [];
       if (addresses.length === 0 || addresses.length >= replicas) continue;
       report(`${property}.instanceClass.externalIPAddresses`, {
-        message: `${replicas} machines but ${addresses.length} addresses are set for ${what}`,
+        message: `the number of addresses for ${what} does not match the ${replicas} machines`,
         given: `${addresses.length} addresses`,
         allowed: `${replicas} addresses`,
       });
@@ -74,7 +74,7 @@ export const MACHINE_FOR_EVERY_ADDRESS = objectRule<YandexClusterConfigurationFi
       const addresses = instanceClass.externalIPAddresses ?? [];
       if (addresses.length <= replicas) continue;
       report(`${property}.instanceClass.externalIPAddresses`, {
-        message: `${replicas} machines but ${addresses.length} addresses are set for ${what}`,
+        message: `the number of addresses for ${what} does not match the ${replicas} machines`,
         given: `${addresses.length} addresses`,
         allowed: `${replicas} addresses`,
       });

@@ -53,7 +53,7 @@ is_set_image() {
   case $class in *'"@image@"'*) echo yes ;; *) echo "no: a different image is set" ;; esac
 }
 
-# Another member leads etcd
+# Another member is the etcd leader
 is_hand_over() {
   on "$1" << 'HOST'
 if leads; then echo no; else echo yes; fi

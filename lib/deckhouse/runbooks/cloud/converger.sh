@@ -1,4 +1,4 @@
-# Deckhouse makes no machines by itself
+# Automatic converge is disabled
 is_pause_converger() {
   value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.spec.settings.autoConvergerEnabled}')
   if [ "$value" = false ]; then echo yes; else echo 'no: the hourly automatic converge is enabled'; fi
@@ -24,7 +24,7 @@ unless_converged() {
   if [ -z "$is_left" ]; then echo 'yes: dhctl has nothing left to do' && return; fi
 }
 
-# Deckhouse looks after its machines again
+# Automatic converge is enabled again
 is_resume_converger() {
   value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.metadata.annotations.kvorum\.io/converger}')
   if [ "$value" = paused ]; then echo 'no: this runbook has switched it off'; else echo yes; fi

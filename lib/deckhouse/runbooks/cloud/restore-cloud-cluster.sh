@@ -30,7 +30,7 @@ do_keep_dhctl_state() {
   mv "$dhctl_state.part" "$dhctl_state"
 }
 
-# dhctl knows the machines of today
+# The dhctl state lists the current machines
 is_put_dhctl_state_back() {
   # A file that an earlier run has left does not count against the word of the operator.
   if [ "$which_state" = old ]; then echo yes && return; fi

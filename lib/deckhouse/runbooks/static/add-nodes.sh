@@ -4,7 +4,7 @@ is_has_script() {
   if [ -n "$secret" ]; then echo yes; else echo "no: apply the NodeGroup $node_group first"; fi
 }
 
-# The host is free, or on its way into this cluster
+# The host is unused or already joining this cluster
 is_free_host() {
   known=$(kube get node "$node" --ignore-not-found -o name)
   if [ -n "$known" ]; then echo yes && return; fi

@@ -77,7 +77,7 @@ spec: {address: $its_address, credentialsRef: {apiVersion: deckhouse.io/v1alpha1
 END
 }
 
-# The group has room for it
+# The group count includes the node
 is_make_room() {
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" = Running ]; then echo yes && return; fi

@@ -1,4 +1,4 @@
-# etcd has no majority
+# etcd has no quorum
 is_no_majority() {
   # An arbiter that is cut off has no majority either, and old data.
   if serving > /dev/null; then echo "no: etcd accepts writes, so use back-up.sh" && return; fi
@@ -25,7 +25,7 @@ done
 HOST
 }
 
-# The data of the arbiter are in a snapshot
+# The arbiter data is saved in a snapshot
 is_salvage_arbiter() {
   kept=$(find "$backups" -path '*/arbiter-*/etcd.db' -mmin -60)
   if [ -n "$kept" ]; then echo yes && return; fi

@@ -94,7 +94,7 @@ do_lower_count() {
   kube patch nodegroup "$group" --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$count}}}"
 }
 
-# Deckhouse does not know the machine any more
+# The machine is no longer registered in Deckhouse
 is_forget_worker_instance() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   answer test -z "$instance"

@@ -30,7 +30,7 @@ do_name_arbiter() {
   kube apply --filename=- < "$manifests"/*-NodeGroup-arbiter.yaml
 }
 
-# The group of the arbiter has room for it
+# The arbiter group count includes the node
 is_arbiter_has_room() {
   count=$(kube get nodegroup arbiter -o 'jsonpath={.spec.staticInstances.count}')
   answer test "${count:-0}" -ge 1
@@ -76,7 +76,7 @@ HOST
     --as=system:serviceaccount:d8-system:deckhouse --as-group=system:masters
 }
 
-# Nothing is to take its place
+# Deckhouse will not replace the host
 is_forget_arbiter() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   group=$(kube get nodegroup arbiter --ignore-not-found -o name)

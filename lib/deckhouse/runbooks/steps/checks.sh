@@ -1,4 +1,4 @@
-# The queue of Deckhouse is empty
+# The Deckhouse queue is empty
 is_queue_empty() {
   queue=$(kube -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
   if [ -z "$queue" ]; then return 1; fi
@@ -56,7 +56,7 @@ in_order ${coming-}
 HOST
 }
 
-# The other masters work, each asked by itself
+# Each of the other masters is healthy
 is_remaining_work() {
   # One that was to leave, too, may have left already.
   state=''

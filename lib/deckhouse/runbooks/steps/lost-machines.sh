@@ -1,4 +1,4 @@
-# Deckhouse lets go of the other machines
+# Deckhouse releases the other machines
 is_release_instance() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -z "$instance" ]; then echo yes && return; fi
@@ -9,7 +9,7 @@ do_release_instance() {
   kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
-# Deckhouse lets go of the lost machine
+# Deckhouse releases the lost machine
 is_release_lost_instance() {
   mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
   if [ "$mark" = true ]; then echo yes && return; fi
@@ -51,7 +51,7 @@ do_forget_lost_node() {
   kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# The machine has a StaticInstance that waits
+# The machine has a pending StaticInstance
 is_instance_waits() {
   mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
   if [ "$mark" = true ]; then echo yes && return; fi
@@ -64,7 +64,7 @@ HOST
   case $mark/$phase in false/Pending) echo yes ;; *) echo "no: its StaticInstance is ${phase:-not there}" ;; esac
 }
 
-# The group of masters has room for it
+# The master group count includes the machine
 is_group_has_room() {
   instances=$(kube get staticinstance "${managed[@]}" --ignore-not-found -o name)
   count=$(kube get nodegroup master -o 'jsonpath={.spec.staticInstances.count}')

@@ -2,7 +2,7 @@ not_arbiter() {
   if [ "$survivor" = @arbiter@ ]; then refuse '@arbiter@ has the newest data but no API server. Power a master on to restore quorum, or name a reachable master with --survivor. If both are lost permanently: back-up-arbiter.sh'; fi
 }
 
-# The other masters that answer are out of the way
+# The other reachable masters are stopped
 is_fence_static_masters() {
   on "$1" << 'HOST'
 if runs_etcd || systemctl --quiet is-active kubelet; then echo no && return; fi

@@ -1,4 +1,4 @@
-# Machines in reserve stay out
+# Spare machines are blocked from joining
 is_keep_reserve() {
 # @is_over@
   reserve=$(kube get staticinstances --selector='node.deckhouse.io/allow-bootstrap!=false' \
@@ -15,7 +15,7 @@ do_keep_reserve() {
   for one in $reserve; do kube label staticinstance "$one" node.deckhouse.io/allow-bootstrap=false kvorum/in-reserve= --overwrite; done
 }
 
-# Machines in reserve are free again
+# Spare machines are available again
 is_free_reserve() {
   held=$(kube get staticinstances --selector=kvorum/in-reserve -o name)
   answer test -z "$held"

@@ -1,4 +1,4 @@
-# Nothing of an earlier life is on the host
+# The host has no leftovers from a previous installation
 is_empty_host() {
   left=$(on "$1" << 'HOST'
 for path in /var/lib/etcd/member /var/lib/bashible; do
@@ -26,7 +26,7 @@ if [ -e "$clean" ]; then bash "$clean" --yes-i-am-sane-and-i-understand-what-i-a
 HOST
 }
 
-# The machine has a StaticInstance that waits
+# The machine has a pending StaticInstance
 is_announce_instance() {
   credentials=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.spec.credentialsRef.name}')
   if [ -z "$credentials" ]; then echo no && return; fi
@@ -38,7 +38,7 @@ do_announce_instance() {
     kube apply --filename=-
 }
 
-# The group of masters has room for all of them
+# The master group count includes all of them
 is_open_master_group() {
   instances=$(kube get staticinstance "${managed[@]}" --ignore-not-found -o name)
   count=$(kube get nodegroup master -o 'jsonpath={.spec.staticInstances.count}')
@@ -87,7 +87,7 @@ do_give_back_instance() {
   kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
-# Nothing is to take its place
+# Deckhouse will not replace the host
 is_forget_instance() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -n "$instance" ]; then echo no && return; fi

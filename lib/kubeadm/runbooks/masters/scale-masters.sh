@@ -7,7 +7,7 @@ HOST
   if [ "$state" != absent ]; then echo yes && return; fi
 }
 
-# Pods have left the host
+# The node is drained
 is_drain_worker() {
 # @unless_master@
   node=$(kube get node "$1" --ignore-not-found -o name)
@@ -35,7 +35,7 @@ kubeadm reset --force
 HOST
 }
 
-# The host does not hold the address of the API
+# The host does not hold the API virtual IP
 is_stop_balancer() {
   on "$1" << 'HOST'
 if systemctl --quiet is-active keepalived; then echo no; else echo yes; fi

@@ -1,4 +1,4 @@
-# The masters do not reboot by themselves
+# Automatic reboots are disabled on the masters
 is_no_own_reboots() {
   on "$1" << 'HOST'
 if command -v update_engine_client > /dev/null; then

@@ -1,4 +1,4 @@
-# Nothing of an earlier life is on the host
+# The host has no leftovers from a previous installation
 is_clear_host() {
   left=$(on "$1" << 'HOST'
 if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
