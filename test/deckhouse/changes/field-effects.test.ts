@@ -180,7 +180,9 @@ describe('a NodeGroupConfiguration', () => {
       metadata: { name: 'tune.sh' },
       spec: { weight },
     }));
-    expect(fieldChanges(SUBJECT, wanted!, live!, wanted!)).toMatchObject([{ after: 20, effect: 'runs on nodes' }]);
+    expect(fieldChanges('NodeGroupConfiguration/tune.sh', wanted!, live!, wanted!)).toMatchObject([
+      { after: 20, effect: 'runs on nodes' },
+    ]);
   });
 
   it('is an ordinary change', () => {

@@ -300,7 +300,7 @@ describe('for a running etcd', () => {
       one,
       () => world.keep('seconds-per-write', '0.45\n'),
       4,
-      [['master-1: etcd needs 0.4', "ssh 10.0.0.1 'vmstat 1 5'"]],
+      [['master-1: etcd takes 0.4', "ssh 10.0.0.1 'vmstat 1 5'"]],
     ],
     [
       'it says that after a broken file, which it does not explain',
