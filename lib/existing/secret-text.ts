@@ -1,4 +1,4 @@
-import { SECRET_NAMES } from '../core/secrets/secret-names';
+import { SECRET_NAMES, SECRET_VARIABLES } from '../core/secrets/secret-names';
 import { SecretValue } from '../core/secrets/secret-value';
 import type { Span } from '../yaml/node';
 
@@ -11,7 +11,7 @@ const ASSIGNED_VALUE = /["']?[ \t]{0,9}[=:][ \t]{0,9}["']?(?!true|false|__)([^\s
 const IN_TEXT = [
   /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^]{0,16384}?-----END [A-Z ]{0,20}PRIVATE KEY-----)/dg,
   /:\/\/[^\s/:@]{0,200}:([^\s/@$<{][^\s/@]{0,500})@/dg,
-  new RegExp(`(?:${SECRET_NAMES}|\\bauth)${ASSIGNED_VALUE.source}`, 'dgi'),
+  new RegExp(`(?:${SECRET_VARIABLES})${ASSIGNED_VALUE.source}`, 'dgi'),
   /\b(?:auth_pass|insecure-password|stats[ \t]{1,40}auth|user[ \t]{1,40}\S{1,99}[ \t]{1,40}password)[ \t]{1,40}(?!<secret:)("[^"\n]{1,999}"|\S{1,999})/dg,
   /\bAuthorization\W{1,4}(?:Bearer|Basic)\\? ([\w+/=.-]{8,16384})/dgi,
 ];

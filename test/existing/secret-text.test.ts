@@ -18,3 +18,15 @@ describe('secretsInText', () => {
     expect(secretsOf('password=first postgres://app:second@db/tail')).toEqual(['first', 'second']);
   });
 });
+
+describe('the names of secrets in a script', () => {
+  const secretsIn = (text: string) => secretsInText(text).map(({ start, end }) => text.slice(start, end));
+
+  it('finds a secret after an empty variable', () => {
+    expect(secretsIn('PASSPHRASE= PASSWORD="hunter22"')).toEqual(['hunter22']);
+  });
+
+  it('does not take the path of a private key for a secret', () => {
+    expect(secretsIn('ansible-playbook --private-key=deploy.pem')).toEqual([]);
+  });
+});
