@@ -20,13 +20,11 @@ describe('secretsInText', () => {
 });
 
 describe('the names of secrets in a script', () => {
-  const secretsIn = (text: string) => secretsInText(text).map(({ start, end }) => text.slice(start, end));
-
   it('finds a secret after an empty variable', () => {
-    expect(secretsIn('PASSPHRASE= PASSWORD="hunter22"')).toEqual(['hunter22']);
+    expect(secretsOf('PASSPHRASE= PASSWORD="hunter22"')).toEqual(['hunter22']);
   });
 
   it('does not take the path of a private key for a secret', () => {
-    expect(secretsIn('ansible-playbook --private-key=deploy.pem')).toEqual([]);
+    expect(secretsOf('ansible-playbook --private-key=deploy.pem')).toEqual([]);
   });
 });

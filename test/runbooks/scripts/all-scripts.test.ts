@@ -141,7 +141,9 @@ describe('another cluster at the same addresses', () => {
   const others = hosts(3).map(({ address }, i) => ({ name: `stage-${i + 1}`, address }));
   const refusal = {
     code: 10,
-    stderr: expect.stringContaining('master-1, at 10.0.0.1: it is stage-1, which belongs to another cluster'),
+    stderr: expect.stringContaining(
+      'master-1, at 10.0.0.1: the host at this address is stage-1, which belongs to another cluster',
+    ),
   };
   const scripts = (shape: ClusterShape): readonly (readonly [string, string])[] =>
     runbooksOf(shape).flatMap(({ name, text }) => (name.endsWith('.sh') ? [[name, text()] as const] : []));
@@ -204,7 +206,12 @@ describe('another cluster at the same addresses', () => {
     world.knowMembers(others);
     const [, status] = scripts(THREE).find(([name]) => name === 'status.sh')!;
     expect(await world.run(status)).toMatchObject({
-      ...{ code: 5, stdout: expect.stringContaining('! master-1: it is stage-1, which belongs to another cluster') },
+      ...{
+        code: 5,
+        stdout: expect.stringContaining(
+          '! master-1: the host at this address is stage-1, which belongs to another cluster',
+        ),
+      },
     });
   });
 });
