@@ -42,8 +42,8 @@ export function checkSource(content: string | Uint8Array, minor: number): Checke
   }
   const { value, problems } = decodePolicy(root);
   const spec = value as unknown as AuditPolicySpec;
-  const validateType = problems.filter((f) => f.type === AUDIT.wrongType);
-  const refused = [...validateType, ...validateKind(root, validateType), ...validateField(value, validateType, minor)];
+  const typeProblems = problems.filter((f) => f.type === AUDIT.wrongType);
+  const refused = [...typeProblems, ...validateKind(root, typeProblems), ...validateField(value, typeProblems, minor)];
   const ignored = [...problems.filter((f) => f.type !== AUDIT.wrongType), ...validateRest(source)];
   return { source, spec, refused, ignored };
 }
@@ -51,12 +51,12 @@ export function checkSource(content: string | Uint8Array, minor: number): Checke
 // A field that was dropped for its type must not also be reported as missing.
 function validateField(
   value: Decoded['value'],
-  validateType: readonly Diagnostic<PolicyPlace>[],
+  typeProblems: readonly Diagnostic<PolicyPlace>[],
   minor: number,
 ): readonly Diagnostic<PolicyPlace>[] {
-  const lost = new Set(validateType.map(({ path }) => path.join('/')));
+  const lost = new Set(typeProblems.map(({ path }) => path.join('/')));
   if (lost.has('')) return [];
-  const around = new Set(validateType.flatMap(({ path }) => waysTo(path)));
+  const around = new Set(typeProblems.flatMap(({ path }) => waysTo(path)));
   return validateServer(value as unknown as AuditPolicySpec, minor).filter(
     ({ path }) => !around.has(path.join('/')) && !waysTo(path).some((at) => lost.has(at)),
   );
@@ -73,7 +73,7 @@ const KIND = 'Policy';
 // The server reads `apiVersion` and `kind` case-insensitively.
 function validateKind(
   root: SourceNode,
-  validateType: readonly Diagnostic<PolicyPlace>[],
+  typeProblems: readonly Diagnostic<PolicyPlace>[],
 ): readonly Diagnostic<PolicyPlace>[] {
   if (root.type !== 'map') return [];
   const problems: Diagnostic<PolicyPlace>[] = [];
@@ -81,7 +81,7 @@ function validateKind(
     ['apiVersion', API_VERSION],
     ['kind', KIND],
   ] as const) {
-    if (validateType.some(({ path }) => path[0] === name)) continue;
+    if (typeProblems.some(({ path }) => path[0] === name)) continue;
     const { given, entry } = findField(root, name);
     // Without a kind the server assumes the expected one.
     if (given === allowed || (name === 'kind' && given === '')) continue;

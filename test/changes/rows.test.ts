@@ -9,6 +9,7 @@ import { Cni } from 'kvorum/deckhouse';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
 import { contentsOf, digestsIn } from '../../lib/changes/lock/contents';
+import { toChange } from '../../lib/changes/target';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
@@ -219,7 +220,7 @@ describe('security group rules', () => {
       ([key, values]) => [key, key.includes('security_group') ? digestsIn(values) : values] as const,
     );
     const changes = compareClusters({ ...now, contents: Object.fromEntries(digests) }, recordOf(moved));
-    expect(changes).toEqual([{ subject: `${RULE}_api`, property: 'v4_cidr_blocks', effect: 'in place' }]);
+    expect(changes.map(toChange)).toEqual([{ subject: `${RULE}_api`, property: 'v4_cidr_blocks', effect: 'in place' }]);
   });
 });
 

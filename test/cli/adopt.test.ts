@@ -41,7 +41,9 @@ const networks = (podSubnetCIDR: string): Program => onHosts({ deckhouse: { inst
 describe('kvorum accept --adopt', () => {
   it('lists what it assumes, including values that were never set', () => {
     const { out } = adopt(onHosts());
-    expect(out).toContain('only prod knows it:\n  podSubnetCIDR: 10.111.0.0/16\n  serviceSubnetCIDR: 10.222.0.0/16\n');
+    expect(out).toContain(
+      'without checking prod:\n  podSubnetCIDR: 10.111.0.0/16\n  serviceSubnetCIDR: 10.222.0.0/16\n',
+    );
     expect(adopt(onHosts()).out).toBe(`${lock()} stays as it is.\n`);
   });
 

@@ -9,8 +9,11 @@ import { findEarlyProblems } from '../rules/run';
 
 /** An object or document that is about to be constructed. */
 export interface NewObject {
+  /** The path of its construct. */
   readonly path: string;
+  /** The schema of its kind. */
   readonly table: KindTable;
+  /** The release that it is checked against. */
   readonly release: DeckhouseRelease;
   /** The fields that the user gave, including `apiVersion` and `kind` if they were given. */
   readonly given: FieldValues;
@@ -19,7 +22,7 @@ export interface NewObject {
    *
    * @default - the kind has no metadata
    */
-  readonly validateMetadata?: readonly Diagnostic[];
+  readonly metadataProblems?: readonly Diagnostic[];
 }
 
 /**
@@ -32,15 +35,15 @@ export function validateNewObject({
   table,
   release,
   given,
-  validateMetadata,
+  metadataProblems,
 }: NewObject): readonly KvorumError[] {
   const { apiVersion: _apiVersion, kind: _kind, ...rest } = given;
   const { metadata, ...withoutMetadata } = rest;
-  const body = validateMetadata === undefined ? rest : withoutMetadata;
+  const body = metadataProblems === undefined ? rest : withoutMetadata;
   const name = (metadata as { name?: unknown } | undefined)?.name;
   const problems = [
     ...validateIdentity(table, given, release),
-    ...(validateMetadata ?? []),
+    ...(metadataProblems ?? []),
     ...validateField(table, body, typeof name === 'string' ? name : '', release),
     ...validateLiteralSecret(rootShape(table), body, ''),
   ].filter(isError); // The synth reports the warnings.

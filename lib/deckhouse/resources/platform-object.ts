@@ -58,7 +58,7 @@ export abstract class PlatformObject extends ApiObject {
     const { release, ...given } = copyProps(path, props);
     const target = targetOf(scope, release);
     const problems = validateMetadata(table, given.metadata, target);
-    const errors = validateNewObject({ path, table, release: target, given: { ...given }, validateMetadata: problems });
+    const errors = validateNewObject({ path, table, release: target, given: { ...given }, metadataProblems: problems });
     if (errors.length > 0) raise(joinErrors(errors));
     const chart = chartOf(scope, path);
     const own = { apiVersion: apiVersionOf(table, target), kind: table.kind };
@@ -82,7 +82,7 @@ export abstract class PlatformObject extends ApiObject {
   public _addToSpec(fields: FieldValues): void {
     const whole = { ...this.#given, spec: { ...(this.#given.spec as FieldValues), ...fields } };
     const { release, table } = this;
-    const errors = validateNewObject({ path: this.node.path, table, release, given: whole, validateMetadata: [] });
+    const errors = validateNewObject({ path: this.node.path, table, release, given: whole, metadataProblems: [] });
     if (errors.length > 0) raise(joinErrors(errors));
     // cdk8s renders the original props object, so it is updated in place.
     Object.assign(this.#given.spec as object, fields);

@@ -157,8 +157,8 @@ export interface ControlPlaneManagerSettings {
    */
   readonly failedNodePodEvictionTimeoutSeconds?: number;
   /**
-   * Kubernetes feature gates to enable. Deckhouse leaves out gates that the version does not have, with an alert. Since
-   * 1.74.
+   * Kubernetes feature gates to enable. Deckhouse leaves out gates that the version does not have, with an alert.
+   * Since 1.74.
    *
    * @default - none
    */

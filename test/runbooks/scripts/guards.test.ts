@@ -234,7 +234,7 @@ describe('recover-quorum', () => {
     stopEtcd('10.0.0.2', '10.0.0.3');
     const result = await begin(['--survivor', 'master-1'], 'prod');
     expectPassed(result);
-    expect(result.output).toContain('The data of master-1 are kept.');
+    expect(result.output).toContain('The data of master-1 is kept.');
   });
 });
 
@@ -289,7 +289,7 @@ describe('a new master', () => {
 
   it('must not be a master of another cluster', async () => {
     nameEtcd('stage-2');
-    expectStopped(await check(), 'it is stage-2, which belongs to another cluster');
+    expectStopped(await check(), 'the host at this address is stage-2, which belongs to another cluster');
   });
 });
 
@@ -322,7 +322,7 @@ describe('the upgrade of etcd 3.5 to 3.6', () => {
   });
 
   it.each([
-    ['from an old patch release', '3.5.9', '3.5.0', 'its etcd is 3.5.9'],
+    ['from an old patch release', '3.5.9', '3.5.0', 'its etcd is version 3.5.9'],
     ['before the previous upgrade has finished', '3.5.99', '3.4.0', 'the etcd cluster version is still 3.4'],
   ])('does not begin %s', async (_, server, cluster, reason) => {
     setVersions(server, cluster);

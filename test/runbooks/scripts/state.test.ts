@@ -45,7 +45,7 @@ test('a recovery that the previous release began continues with the same data', 
   world.write('10.0.0.1', 'var/lib/etcd/restored-recovery-5/member/snap/db');
   const script = planOf(Operation.recoverQuorum(), kubeadmShape(3)).script();
   const { code, stdout } = await world.run(script, ['--check']);
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/^The data of master-1 are kept\.$/m)]);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/^The data of master-1 is kept\.$/m)]);
   expect(stdout).toMatch(/^ok {4}prepare: .*\n.*^todo {2}swap: /ms);
 });
 
