@@ -27,7 +27,7 @@ test('a version change gets a runbook for the cluster as deployed', () => {
   expect(script).toContain('kubeadm upgrade apply v1.36.3 --yes --patches=/etc/kvorum/patches');
   // The image of the hosts holds the programs.
   expect(script).not.toContain('--programs');
-  expect(outputOf(app, 'lab/runbooks/upgrade-kubernetes.md')).toContain('from Kubernetes 1.35.0 to 1.36.3');
+  expect(outputOf(app, 'lab/runbooks/upgrade-kubernetes.md')).toContain('Kubernetes from 1.35.0 to 1.36.3');
 });
 
 test('hosts with downloaded binaries get the new ones from the runbook', () => {

@@ -82,7 +82,7 @@ esac
   });
 
   it.each([
-    ['calls itself ubuntu', () => named('ubuntu')],
+    ['the hostname is ubuntu', () => named('ubuntu')],
     ['a node of a cluster', () => world.write(AT, 'etc/kubernetes/kubelet.conf')],
   ])('leaves a host alone: %s', async (reason, prepare) => {
     prepare();
