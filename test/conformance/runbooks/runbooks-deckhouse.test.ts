@@ -71,7 +71,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     const upgrade = Operation.upgradeDeckhouse({ to: '1.77', oldestKubernetes: '1.32' });
     const path = hosts.write(upgrade.name, scriptOf(upgrade, shape));
     for (const name of NAMES) await platform.setKubelet(name, name === 'etcd-3' ? 'v1.31.9' : 'v1.33.1');
-    await expectGivesUp(platform, path, 'a node has v1.31.9');
+    await expectGivesUp(platform, path, 'a node has the old version v1.31.9');
     await platform.setKubelet('etcd-3', 'v1.32.0');
     await bringRelease(platform, 'v1.77.2');
     await expectStop(hosts.operate(path, [], 'no'), 'It was not confirmed.');
@@ -118,7 +118,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     await platform.kubectl(['label', 'staticinstance', 'etcd-3', 'kvorum/in-reserve=']);
     const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(shape)[0]!.text()));
     await platform.kubectl(['label', 'staticinstance', 'etcd-3', 'kvorum/in-reserve-']);
-    expect(stdout).toContain('! Deckhouse may not use etcd-3: finish remove-nodes or adopt-nodes\n');
+    expect(stdout).toContain('! Deckhouse may not use etcd-3 until you finish remove-nodes or adopt-nodes\n');
   });
 
   test('three become one, after a check of the remaining masters', async () => {

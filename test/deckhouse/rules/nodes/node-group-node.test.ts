@@ -54,7 +54,7 @@ const CASES: readonly (readonly [
   [
     'KV3322 a topology manager without reservations',
     reserve({ mode: 'Off' }, true),
-    [`KV3322 ${at}.mode: the topology manager is on`],
+    [`KV3322 ${at}.mode: the topology manager is on, but resource reservation is off`],
     [reserve({ mode: 'Off' }, false), reserve({ mode: 'Off' }), reserve({}, true), reserve({ mode: 'Auto' }, true)],
   ],
   [
