@@ -161,7 +161,7 @@ describe('module settings rules', () => {
     [
       'KV3425',
       all(cluster({ kubernetesVersion: '1.33' }), cpm({ kubernetesVersion: '1.34' }, 3)),
-      `KV3425 ${AT}.kubernetesVersion: ClusterConfiguration sets 1.33 (1.34)`,
+      `KV3425 ${AT}.kubernetesVersion: the Kubernetes version is set twice: ClusterConfiguration sets 1.33 (1.34)`,
       '1.78',
     ],
   ])('%s fires', (_what, program, expected, release = '1.76') => {
