@@ -20,7 +20,7 @@ describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => 
     expect(await look()).toBe('well');
 
     await hosts.delayAnswers('etcd-2', 400);
-    expect(await look()).toMatch(/^! etcd-2\S* etcd needs /);
+    expect(await look()).toMatch(/^! etcd-2\S* etcd takes /);
 
     await hosts.delayAnswers('etcd-1', 400);
     await hosts.delayAnswers('etcd-3', 400);
