@@ -15,7 +15,7 @@ describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => 
     const path = hosts.write('status', runbooksOf(hosts.shape(3))[0]!.text());
     const look = async (): Promise<string> => {
       const { stdout } = await hosts.operate(path);
-      return /^! (etcd is slow on|\S+ etcd needs) .*/m.exec(stdout)?.[0] ?? 'well';
+      return /^! (etcd is slow on|\S+ etcd takes) .*/m.exec(stdout)?.[0] ?? 'well';
     };
     expect(await look()).toBe('well');
 
