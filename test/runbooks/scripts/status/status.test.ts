@@ -508,7 +508,12 @@ describe('for nodes it reports', () => {
       'that one has another version',
       () => world.showNodes([first, second, { ...third, version: 'v1.35.1' }]),
       4,
-      [['master-3 runs Kubernetes 1.35.1, and 1.34 is the version in your program', 'Give the program the same version']],
+      [
+        [
+          'master-3 runs Kubernetes 1.35.1, and 1.34 is the version in your program',
+          'Give the program the same version',
+        ],
+      ],
     ],
     [
       'nothing of nodes that nobody has planned',
