@@ -55,13 +55,18 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
     return { code, stderr };
   }
 
+  /** The repository's locks. restic writes a lock under a temporary name first, and ignores such a file. */
+  function locks() {
+    return readdirSync(join(folder, 'repository/locks')).filter((name) => /^[0-9a-f]{64}$/.test(name));
+  }
+
   /** A backup of another cluster, which goes on until its input ends. */
   async function otherBackup(): Promise<ChildProcess> {
     const other = spawn(judge('restic'), ['--no-cache', 'backup', '--stdin', '--host=other'], {
       ...{ env, stdio: ['pipe', 'ignore', 'ignore'] },
     });
     others.push(other);
-    await until('it has its lock', () => readdirSync(join(folder, 'repository/locks')).length > 0);
+    await until('it has its lock', () => locks().length > 0);
     return other;
   }
 
@@ -71,9 +76,9 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
     const exit = once(other, 'exit');
     other.kill('SIGKILL');
     await exit;
-    expect(readdirSync(join(folder, 'repository/locks'))).toHaveLength(1);
+    expect(locks()).toHaveLength(1);
     expect(await runs()).toEqual({ code: 0, stderr: '' });
-    expect(readdirSync(join(folder, 'repository/locks'))).toEqual([]);
+    expect(locks()).toEqual([]);
     expect(await runs('fetchNewest')).toEqual({ code: 0, stderr: '' });
   });
 
