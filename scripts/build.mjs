@@ -5,15 +5,20 @@ import { dirname, join } from 'node:path';
 
 import { digestOf, root } from './digest.mjs';
 
-const SOURCES = ['lib', 'scripts/build.mjs', 'scripts/bundle.mjs', 'tsconfig.json', 'tsconfig.build.json'];
-const INPUTS = [...SOURCES, 'package.json', 'package-lock.json'];
+const STEPS = [
+  ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.build.json'],
+  ['scripts/prune-declarations.mjs'],
+  ['scripts/bundle.mjs'],
+];
+const SCRIPTS = ['scripts/build.mjs', 'scripts/prune-declarations.mjs', 'scripts/bundle.mjs'];
+const INPUTS = ['lib', ...SCRIPTS, 'tsconfig.json', 'tsconfig.build.json', 'package.json', 'package-lock.json'];
 // What npm ci takes away with the compiler.
 const record = join(root, 'node_modules/.cache/kvorum-build');
 
 const state = () => `${digestOf(INPUTS)} ${digestOf(['build'])}\n`;
 if (!existsSync(record) || readFileSync(record, 'utf8') !== state()) {
   rmSync(join(root, 'build'), { recursive: true, force: true });
-  for (const args of [['node_modules/typescript/bin/tsc', '-p', 'tsconfig.build.json'], ['scripts/bundle.mjs']]) {
+  for (const args of STEPS) {
     const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
     if (status !== 0) process.exit(status ?? 1);
   }

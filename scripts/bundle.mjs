@@ -122,7 +122,7 @@ const codesAsData = {
 };
 // These commands have files of their own: no other one reads the codes, the rules or the constructs.
 const CHECK = 'lib/cli/commands/check.ts';
-const large = ['lib/cli/commands/explain.ts', CHECK, 'lib/cli/commands/diff.ts', ...CHECKERS];
+const large = ['lib/cli/commands/explain.ts', CHECK, ...CHECKERS];
 const command = await build({
   ...options,
   entryPoints: [

@@ -128,6 +128,10 @@ describe('the packed package', () => {
     }
   });
 
+  it('has no declarations that its exports do not refer to', () => {
+    expect(existsSync(join(folder, 'node_modules/kvorum/build/cli/run.d.ts'))).toBe(false);
+  });
+
   it('works without cdktf, except for the Terraform features', () => {
     const paths = repo.subpaths.map((path) => `kvorum${path.slice(1)}`);
     expect(paths.length).toBeGreaterThan(10);
