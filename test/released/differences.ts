@@ -30,10 +30,13 @@ function goneFields(name: string, old: string, text: string): readonly string[] 
   return gone.map((field) => `${name}: ${field} is gone`);
 }
 
+/** Every changed line. If lines were added or removed, only the first difference, because the rest is shifted. */
 function lineDifferences(old: string, text: string): readonly string[] {
-  const [before, now] = [old.split('\n'), text.split('\n')];
-  const line = before.findIndex((one, i) => one !== now[i]);
-  return [`line ${(line < 0 ? before.length : line) + 1} ${short(before[line])} -> ${short(now[line])}`];
+  const before = old.split('\n');
+  const now = text.split('\n');
+  const changed = [...(before.length > now.length ? before : now).keys()].filter((i) => before[i] !== now[i]);
+  const reported = before.length === now.length ? changed : changed.slice(0, 1);
+  return reported.map((i) => `line ${i + 1} ${short(before[i])} -> ${short(now[i])}`);
 }
 
 function objectDifferences(old: string, text: string): readonly string[] {

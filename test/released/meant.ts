@@ -41,11 +41,12 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'People read the captions of the picture, and they are worded more clearly.',
   },
   {
-    difference: /^pages\/runbooks-2\.ts: stdout: line \d+ " +en: 'Takes etcd from /,
-    why: 'The program prints the purpose of a runbook, which is worded more clearly.',
+    difference: /^pages\/runbooks-2\.ts: stdout: line \d+ " +(en|ru|instead): '/,
+    why: 'The program prints the descriptions of runbooks, which are worded more clearly.',
   },
   {
-    difference: /\/hosts\/[^/]+\/install\.sh 755: line \d+ " +fail 'there is no interface /,
+    difference:
+      /\/hosts\/[^/]+\/install\.sh 755: line \d+ ".*(fail (\\"|')(there is no interface|\S+ refuses|\$unit does not start)|echo 'haproxy and keepalived run')/,
     why: 'The messages of the script that installs the balancer are worded more clearly.',
   },
   {
@@ -69,7 +70,8 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'People read it, and it is worded more clearly.',
   },
   {
-    difference: / -> " +default_backend api-servers"$/,
+    difference:
+      / -> "( +default_backend api-servers|backend api-servers| +monitor fail if \{ nbsrv\(api-servers\) lt 1 \})"$/,
     why: 'haproxy 3.3 refuses a backend that has the name of a frontend.',
   },
   {
