@@ -12,8 +12,8 @@ const require = createRequire(import.meta.url);
 require('./run-typescript.cjs');
 const FILE = require.resolve('../lib/kubeadm/kubernetes/component-flags.ts');
 const { COMPONENT_FLAGS } = require(FILE);
-const { acceptedNames, listedNames } = require('../test/judges/component-flags.ts');
-const { MINORS } = require('../test/judges/kubernetes-releases.ts');
+const { acceptedNames, listedNames } = require('../test/judges/kubernetes/component-flags.ts');
+const { MINORS } = require('../test/judges/kubernetes/releases.ts');
 
 /**
  * Groups names by the range of minor versions that have them, such as `31-32`.

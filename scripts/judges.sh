@@ -12,7 +12,7 @@
 # micromamba is optional: with it, Kubernetes and a few other programs come from conda-forge instead of being built.
 set -euo pipefail
 
-# test/judges/kubernetes-releases.ts lists the same Kubernetes releases as the tables below.
+# test/judges/kubernetes/releases.ts lists the same Kubernetes releases as the tables below.
 KUBERNETES=v1.34.3
 IGNITION=github.com/coreos/ignition/v2
 

@@ -1,7 +1,7 @@
 /** Hosts of the lab that boot from Ignition configs, and form a kubeadm cluster without a login. It needs root. */
 import { join } from 'node:path';
 
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { until } from '../judges/run';
 import { write } from '../lab/files';
 import type { Host } from '../lab/host';

@@ -5,11 +5,11 @@ import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/
 import { ClusterNetwork, ClusterSecrets, ContainerRuntime, KubernetesVersion } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { ENDPOINT, hosts, kubeadm, lab, MASTERS } from '../kubeadm/clusters';
 import { ignitionLab } from './cluster-lab';
-import { VIRTUAL_IP } from './kubeadm-cluster';
 import type { Program } from './kubeadm-cluster';
+import { VIRTUAL_IP } from './kubeadm-cluster';
 
 const programs = BalancerPrograms.inImage();
 

@@ -11,7 +11,7 @@ import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { edit } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
 import { blocksOf } from '../docs/page';
-import { ApiServer, apiServerJudges } from '../judges/apiserver';
+import { ApiServer, apiServerJudges } from '../judges/kubernetes/apiserver';
 import { describeConformance, judge, shared } from '../judges/shared';
 import { codesOf } from '../support/errors';
 import { entriesOf, freshFolder, textsBelow } from '../support/folders';

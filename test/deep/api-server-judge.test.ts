@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crdsOf, schemaNeeds, schemaReleases } from '../conformance/deckhouse/settings';
 import { by, everywhere, type Refusals } from '../conformance/deckhouse/verdicts';
-import { ApiServer, apiServerJudges, type KubernetesObject } from '../judges/apiserver';
+import { ApiServer, apiServerJudges, type KubernetesObject } from '../judges/kubernetes/apiserver';
 import { describeConformance } from '../judges/shared';
 import { newFolder, removeFolder } from '../support/folders';
 

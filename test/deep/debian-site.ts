@@ -17,7 +17,7 @@ import { MachineOs } from 'kvorum/machine';
 
 import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import type { Outcome } from '../judges/run';
 import { Lab } from '../lab/lab';
 import type { LabRelease } from '../lab/releases';

@@ -1,5 +1,5 @@
 /** A cluster on unmodified Debian hosts gets the next minor version of Kubernetes from its runbook. */
-import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
+import { CI_RELEASE, RELEASES } from '../judges/kubernetes/releases';
 import { describeConformance } from '../judges/shared';
 import { labJudges } from '../lab/releases';
 import { deployEcho } from '../lab/traffic';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 
-import type { EtcdMinor } from '../judges/etcd';
-import { etcdJudges, etcdProgram } from '../judges/etcd';
+import type { EtcdMinor } from '../judges/etcd/etcd';
+import { etcdJudges, etcdProgram } from '../judges/etcd/etcd';
 import { freePorts } from '../judges/loopback';
 import { Programs } from '../judges/programs';
 import type { Outcome } from '../judges/run';

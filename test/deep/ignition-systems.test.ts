@@ -19,7 +19,7 @@ import type { KubeadmProps } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
 import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { must, until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
 import { sha256 } from '../lab/cache';

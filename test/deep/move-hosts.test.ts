@@ -8,7 +8,7 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { until } from '../judges/run';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';

@@ -3,7 +3,7 @@ import { Operation } from 'kvorum/operations';
 
 import { Mulberry } from '../conformance/mulberry';
 import { expectWhole, scriptOf } from '../conformance/runbooks/runbooks-on-etcd';
-import { EtcdHosts, HOSTS } from '../judges/etcd-hosts';
+import { EtcdHosts, HOSTS } from '../judges/etcd/etcd-hosts';
 import { SEED } from '../support/seed';
 
 const THREE = HOSTS.slice(0, 3);

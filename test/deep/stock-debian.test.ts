@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 
 import { KubernetesPrograms } from 'kvorum/kubeadm';
 
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
 import { PRINT_STATE } from '../lab/host-state';

@@ -10,7 +10,7 @@ import { ignitionLab } from '../clusters/cluster-lab';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
-import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
+import { CI_RELEASE, RELEASES } from '../judges/kubernetes/releases';
 import { buildDownloads, DOWNLOADS } from '../lab/releases';
 import { silentStderr } from '../support/stderr';
 

@@ -7,7 +7,7 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 
-import type { CI_MINOR, Component, Minor } from './kubernetes-releases';
+import type { CI_MINOR, Component, Minor } from './kubernetes/releases';
 
 const checkout = resolve(__dirname, '..', '..');
 

@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { missingOf } from '../judges/shared';
-import { SUITES } from './debian';
 import type { DebianRelease } from './debian';
+import { SUITES } from './debian';
 import { Lab } from './lab';
 import { inNamespace } from './network';
-import { BINARIES, labJudges } from './releases';
 import type { LabRelease } from './releases';
+import { BINARIES, labJudges } from './releases';
 import { checkTraffic, deployEcho, kubectl } from './traffic';
 
 const USAGE = `usage: test/lab/lab.sh COMMAND. KVORUM_LAB names the lab; the default is "lab".

@@ -5,7 +5,7 @@
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { describeConformance } from '../judges/shared';
 import { checkout } from '../package/built';
 import { EmptyRepo } from '../package/empty-repo';

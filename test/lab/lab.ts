@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { CI_RELEASE } from '../judges/kubernetes-releases';
-import { must, run } from '../judges/run';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
 import type { Outcome } from '../judges/run';
+import { must, run } from '../judges/run';
 import { judge } from '../judges/shared';
 import { sha256 } from './cache';
 import { link, write } from './files';
@@ -13,8 +13,8 @@ import { inNamespace, Network } from './network';
 import type { LabRelease } from './releases';
 import { Servers } from './servers';
 import { Ssh } from './ssh';
-import { createStockDisk } from './stock-disk';
 import type { StockOptions } from './stock-disk';
+import { createStockDisk } from './stock-disk';
 
 /** The disks cannot be on an overlay, which the temporary folder often is. */
 const LABS = process.env.KVORUM_LAB_DISKS || '/var/tmp/kvorum-lab';

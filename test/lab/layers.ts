@@ -2,7 +2,7 @@
 import { chmodSync, cpSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { copyWithLoader } from '../judges/dynamic-loader';
+import { copyWithLoader } from '../judges/kubernetes/dynamic-loader';
 import { must, run } from '../judges/run';
 import { cached, sha256 } from './cache';
 import { link, write } from './files';

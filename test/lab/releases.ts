@@ -2,9 +2,9 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
-import { judge } from '../judges/shared';
+import { CI_RELEASE, RELEASES } from '../judges/kubernetes/releases';
 import type { Judge } from '../judges/shared';
+import { judge } from '../judges/shared';
 import { cached, sha256 } from './cache';
 import { link, write } from './files';
 

@@ -1,6 +1,6 @@
 import { checkSource } from '../../../lib/audit/check';
 import { kubernetesMinor } from '../../../lib/audit/kubernetes-version';
-import { askLoader, loaderJudges, loaderVersions } from '../../judges/audit-loader';
+import { askLoader, loaderJudges, loaderVersions } from '../../judges/kubernetes/audit-loader';
 import { describeConformance } from '../../judges/shared';
 import { SEED } from '../../support/seed';
 import { Mulberry } from '../mulberry';

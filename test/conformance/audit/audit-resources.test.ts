@@ -1,6 +1,6 @@
 import { API_RESOURCES } from '../../../lib/audit/lint/api-resources';
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { kubectl } from '../../judges/kubectl';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance } from '../../judges/shared';
 
 interface Groups {

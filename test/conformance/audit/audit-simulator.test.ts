@@ -1,6 +1,6 @@
 import type { AuditLevel, AuditRequest, AuditRuleProps, AuditStage } from '../../../lib/audit';
 import { AuditPolicy, AuditRule } from '../../../lib/audit';
-import { askLoader, loaderJudges, loaderVersions } from '../../judges/audit-loader';
+import { askLoader, loaderJudges, loaderVersions } from '../../judges/kubernetes/audit-loader';
 import { describeConformance } from '../../judges/shared';
 import { SEED } from '../../support/seed';
 import { Mulberry } from '../mulberry';

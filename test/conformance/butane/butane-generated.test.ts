@@ -1,6 +1,6 @@
 /** Butane configs made from the tables of fields: butane itself and we say the same, to the byte and in the same order. */
 import { transpile } from '../../../lib/machine/butane/transpile';
-import { ButaneJudge, type ButaneVerdict } from '../../judges/butane';
+import { ButaneJudge, type ButaneVerdict } from '../../judges/machine/butane';
 import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { Mulberry } from '../mulberry';

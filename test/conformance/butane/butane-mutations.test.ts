@@ -2,7 +2,7 @@
 import { load } from 'js-yaml';
 
 import { transpile } from '../../../lib/machine/butane/transpile';
-import { ButaneJudge, type ButaneVerdict } from '../../judges/butane';
+import { ButaneJudge, type ButaneVerdict } from '../../judges/machine/butane';
 import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { IgnitionMutations } from '../ignition/ignition-mutations';

@@ -1,6 +1,6 @@
 /** The configs that show our rules, in every version, judged by butane itself: it says what we say in compat mode. */
 import { Butane } from '../../../lib/machine';
-import { ButaneJudge } from '../../judges/butane';
+import { ButaneJudge } from '../../judges/machine/butane';
 import { describeConformance } from '../../judges/shared';
 import { TABLES } from '../../machine/rules/all-rules';
 import { FilesDir } from '../../machine/rules/files-dir';

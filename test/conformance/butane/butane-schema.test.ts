@@ -4,7 +4,7 @@ import { rootStruct } from '../../../lib/machine/schema/dialect-struct';
 import type { Field, Struct } from '../../../lib/machine/schema/field';
 import { ROOT } from '../../../lib/machine/schema/root';
 import { DIALECTS } from '../../../lib/machine/schema/versions';
-import { ButaneJudge } from '../../judges/butane';
+import { ButaneJudge } from '../../judges/machine/butane';
 import { describeConformance } from '../../judges/shared';
 
 /** The way to a field, and what each step of it is. */

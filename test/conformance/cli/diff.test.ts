@@ -2,8 +2,8 @@ import { generateKeyPairSync } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { kubectl } from '../../judges/kubectl';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import type { Outcome } from '../../package/built';
 import { checkout, run } from '../../package/built';

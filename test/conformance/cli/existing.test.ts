@@ -23,9 +23,9 @@ import {
   systemSecret,
   withPassword,
 } from '../../existing/samples';
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
 import { haproxyFaults, inNamespaces, keepalivedFaults } from '../../judges/balancer';
-import { kubectl } from '../../judges/kubectl';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import { freshFolder, textsBelow } from '../../support/folders';
 import { crdsOf, schemaNeeds } from '../deckhouse/settings';

@@ -3,7 +3,7 @@ import { ClusterApp } from 'kvorum';
 import { DeckhouseRelease } from 'kvorum/deckhouse';
 
 import { apiVersionOf } from '../../../lib/deckhouse/kinds/kind';
-import { ApiServer } from '../../judges/apiserver';
+import { ApiServer } from '../../judges/kubernetes/apiserver';
 import { describeConformance } from '../../judges/shared';
 import { errorsOf } from '../../support/errors';
 import { BAD_OBJECTS } from './bad-objects';

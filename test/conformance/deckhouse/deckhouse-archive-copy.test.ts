@@ -8,10 +8,10 @@ import { DeckhouseArchiveCopy } from 'kvorum/deckhouse';
 import type { DeckhouseArchiveCopyProps } from 'kvorum/deckhouse';
 import { AgeEncryption, RcloneRemote } from 'kvorum/etcd';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { etcdJudges, EtcdServer } from '../../judges/etcd';
-import { type Ended, PodRun, type PodSpec } from '../../judges/pod';
-import { podScriptFaults } from '../../judges/pod-script';
+import { etcdJudges, EtcdServer } from '../../judges/etcd/etcd';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { type Ended, PodRun, type PodSpec } from '../../judges/kubernetes/pod';
+import { podScriptFaults } from '../../judges/kubernetes/pod-script';
 import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';

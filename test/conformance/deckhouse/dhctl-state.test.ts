@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { Operation } from 'kvorum/operations';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { deckhouseShape } from '../../runbooks/shapes';

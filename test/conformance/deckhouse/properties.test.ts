@@ -6,7 +6,7 @@ import { findingTypes, isAcknowledgeable } from 'kvorum/core';
 import { DeckhouseRelease, ModuleConfig, SSHCredentials } from 'kvorum/deckhouse';
 
 import type { PlatformKind } from '../../../lib/deckhouse/kinds/kind';
-import { ApiServer } from '../../judges/apiserver';
+import { ApiServer } from '../../judges/kubernetes/apiserver';
 import { describeConformance } from '../../judges/shared';
 import { errorsOf } from '../../support/errors';
 import { cases, runs } from '../../support/seed';

@@ -19,12 +19,12 @@ import { Findings } from 'kvorum';
 import { AgeEncryption, EtcdBackup, EtcdVersion, RcloneRemote, ResticRepository } from 'kvorum/etcd';
 import type { CopyRetention, EtcdBackupProps } from 'kvorum/etcd';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { smallImage } from '../../judges/busybox';
-import { ETCD_VERSIONS, etcdJudges, EtcdServer, TRIED_VERSIONS } from '../../judges/etcd';
+import { ETCD_VERSIONS, etcdJudges, EtcdServer, TRIED_VERSIONS } from '../../judges/etcd/etcd';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { type Ended, PodRun, type PodOptions, type PodSpec } from '../../judges/kubernetes/pod';
+import { podScriptFaults } from '../../judges/kubernetes/pod-script';
 import { freePorts } from '../../judges/loopback';
-import { type Ended, PodRun, type PodOptions, type PodSpec } from '../../judges/pod';
-import { podScriptFaults } from '../../judges/pod-script';
+import { smallImage } from '../../judges/machine/busybox';
 import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';

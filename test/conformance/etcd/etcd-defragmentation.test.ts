@@ -7,11 +7,11 @@ import { EtcdDefragmentation } from 'kvorum/etcd';
 import type { EtcdDefragmentationProps } from 'kvorum/etcd';
 
 import { DEFRAGMENTATION_SCRIPT } from '../../../lib/etcd/jobs/defragmentation-script';
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { smallImage } from '../../judges/busybox';
-import { TRIED_VERSIONS, etcdJudges } from '../../judges/etcd';
-import { type Ended, PodRun } from '../../judges/pod';
-import { podScriptFaults } from '../../judges/pod-script';
+import { TRIED_VERSIONS, etcdJudges } from '../../judges/etcd/etcd';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { type Ended, PodRun } from '../../judges/kubernetes/pod';
+import { podScriptFaults } from '../../judges/kubernetes/pod-script';
+import { smallImage } from '../../judges/machine/busybox';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import type { ExternalCluster } from './external-etcd';

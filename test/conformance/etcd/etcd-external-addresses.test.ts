@@ -1,4 +1,4 @@
-import { TRIED_VERSIONS, etcdJudges } from '../../judges/etcd';
+import { TRIED_VERSIONS, etcdJudges } from '../../judges/etcd/etcd';
 import { describeConformance } from '../../judges/shared';
 import { externalClusters } from './external-etcd';
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
 import { EtcdVersion, ExternalEtcd, MemberForm } from 'kvorum/etcd';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
 import { TestCa } from '../../judges/certificates';
-import { etcdJudges } from '../../judges/etcd';
+import { etcdJudges } from '../../judges/etcd/etcd';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { run, until } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';

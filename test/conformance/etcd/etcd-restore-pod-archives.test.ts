@@ -6,11 +6,11 @@ import { AgeEncryption, ResticRepository } from 'kvorum/etcd';
 import type { EtcdRestorePodProps } from 'kvorum/etcd';
 
 import { restoreScript } from '../../../lib/etcd/restore/restore-script';
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { smallImage } from '../../judges/busybox';
-import { etcdJudges, EtcdServer } from '../../judges/etcd';
-import type { Ended } from '../../judges/pod';
-import { podScriptFaults } from '../../judges/pod-script';
+import { etcdJudges, EtcdServer } from '../../judges/etcd/etcd';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import type { Ended } from '../../judges/kubernetes/pod';
+import { podScriptFaults } from '../../judges/kubernetes/pod-script';
+import { smallImage } from '../../judges/machine/busybox';
 import { must } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';

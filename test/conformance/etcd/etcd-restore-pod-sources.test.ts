@@ -7,9 +7,9 @@ import { DeckhouseArchiveCopy } from 'kvorum/deckhouse';
 import { AgeEncryption, EtcdBackup, EtcdVersion, RcloneRemote, ResticRepository } from 'kvorum/etcd';
 import type { EtcdBackupProps, EtcdRestorePodProps } from 'kvorum/etcd';
 
-import { TRIED_VERSIONS, etcdJudges, EtcdServer } from '../../judges/etcd';
+import { TRIED_VERSIONS, etcdJudges, EtcdServer } from '../../judges/etcd/etcd';
+import { PodRun } from '../../judges/kubernetes/pod';
 import { freePorts } from '../../judges/loopback';
-import { PodRun } from '../../judges/pod';
 import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';

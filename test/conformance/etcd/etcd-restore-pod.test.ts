@@ -5,8 +5,15 @@ import { Yaml } from 'cdk8s';
 import { EtcdVersion, restoreCommand } from 'kvorum/etcd';
 import type { EtcdRestorePodProps } from 'kvorum/etcd';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { ETCD_VERSIONS, etcdJudges, type EtcdMinor, EtcdServer, etcdProgram, TRIED_VERSIONS } from '../../judges/etcd';
+import {
+  ETCD_VERSIONS,
+  etcdJudges,
+  type EtcdMinor,
+  EtcdServer,
+  etcdProgram,
+  TRIED_VERSIONS,
+} from '../../judges/etcd/etcd';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { run, until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { restoreManifest, restorePods } from './restore-pods';

@@ -8,9 +8,9 @@ import { load } from 'js-yaml';
 import { EtcdVersion, ExternalEtcd, MemberForm } from 'kvorum/etcd';
 import type { ExternalEtcdProps } from 'kvorum/etcd';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
 import { TestCa } from '../../judges/certificates';
-import { etcdJudges, etcdProgram, type EtcdMinor } from '../../judges/etcd';
+import { etcdJudges, etcdProgram, type EtcdMinor } from '../../judges/etcd/etcd';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { freePorts } from '../../judges/loopback';
 import { Programs } from '../../judges/programs';
 import { type Outcome, run, until } from '../../judges/run';

@@ -6,9 +6,9 @@ import { loadAll } from 'js-yaml';
 import { EtcdRestorePod, EtcdVersion } from 'kvorum/etcd';
 import type { EtcdRestorePodProps } from 'kvorum/etcd';
 
-import { etcdProgram, type EtcdMinor } from '../../judges/etcd';
+import { etcdProgram, type EtcdMinor } from '../../judges/etcd/etcd';
+import { PodRun, type PodOptions, type PodSpec } from '../../judges/kubernetes/pod';
 import { freePorts } from '../../judges/loopback';
-import { PodRun, type PodOptions, type PodSpec } from '../../judges/pod';
 import { type Outcome, run, until } from '../../judges/run';
 import { judge } from '../../judges/shared';
 

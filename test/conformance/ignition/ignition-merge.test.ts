@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 
 import { Ignition } from '../../../lib/machine/ignition/ignition';
-import { IgnitionJudge, ignitionJudges } from '../../judges/ignition';
+import { IgnitionJudge, ignitionJudges } from '../../judges/machine/ignition';
 import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { CORPUS, corpusCases } from '../butane/butane-corpus';

@@ -1,6 +1,6 @@
 /** The tables of Kubernetes versions, compared with the binaries that CI has. test/deep covers the other versions. */
 import { KUBERNETES } from '../../../lib/kubeadm/kubernetes/kubernetes-facts';
-import { CI_MINOR, RELEASES } from '../../judges/kubernetes-releases';
+import { CI_MINOR, RELEASES } from '../../judges/kubernetes/releases';
 import { describeComponents, describeKubeadm } from './kubernetes-tables';
 
 test('every supported minor version has a pinned release', () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 import { toYaml } from '../../../lib/core/output/yaml';
 import { ETCD_FLAG_NAMES } from '../../../lib/kubeadm/configuration/etcd-flag-names';
-import { CI_RELEASE, RELEASES } from '../../judges/kubernetes-releases';
+import { CI_RELEASE, RELEASES } from '../../judges/kubernetes/releases';
 import { LineJudge } from '../../judges/line-judge';
 import { freePorts } from '../../judges/loopback';
 import { run } from '../../judges/run';

@@ -10,7 +10,7 @@ import { KubeSchedulerConfiguration } from 'kvorum/kubeadm';
 
 import { CERTIFICATE } from '../../deckhouse/certificate';
 import { program } from '../../deckhouse/objects';
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { describeConformance, judge } from '../../judges/shared';
 import { run } from '../../package/built';
 import { newFolder, removeFolder } from '../../support/folders';

@@ -3,7 +3,7 @@ import { existsSync, lstatSync, readFileSync, readlinkSync, statSync, writeFileS
 import { join } from 'node:path';
 
 import { decodeDataUrl } from '../../../lib/machine/syntax/data-url';
-import type { IgnitionHost } from '../../judges/ignition-host';
+import type { IgnitionHost } from '../../judges/machine/ignition-host';
 import { run } from '../../judges/run';
 import { judge } from '../../judges/shared';
 

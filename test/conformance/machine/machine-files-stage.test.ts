@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ClusterApp } from 'kvorum';
 
 import { program } from '../../../examples/machine-config/main';
-import { IgnitionHost } from '../../judges/ignition-host';
+import { IgnitionHost } from '../../judges/machine/ignition-host';
 import { describeConformance } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 import { stderrOf } from '../../support/stderr';

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { ClusterApp } from 'kvorum';
 import { MachineOs } from 'kvorum/machine';
 
-import { ButaneJudge } from '../../judges/butane';
-import { IgnitionHost } from '../../judges/ignition-host';
+import { ButaneJudge } from '../../judges/machine/butane';
+import { IgnitionHost } from '../../judges/machine/ignition-host';
 import { run } from '../../judges/run';
 import type { Judge } from '../../judges/shared';
 import { describeConformance, judge } from '../../judges/shared';

@@ -1,8 +1,8 @@
 /** The judges of machine configs: that they say yes and no, and end. */
 import { spawnSync } from 'node:child_process';
 
-import { ButaneJudge } from '../../judges/butane';
-import { IgnitionJudge, ignitionJudges, ignitionVersions } from '../../judges/ignition';
+import { ButaneJudge } from '../../judges/machine/butane';
+import { IgnitionJudge, ignitionJudges, ignitionVersions } from '../../judges/machine/ignition';
 import { describeConformance, judge } from '../../judges/shared';
 
 const file = (spec: string, path: string): string =>

@@ -25,8 +25,8 @@ import {
   templateWithoutInstallWarning,
   unitNameProblem,
 } from '../../../lib/machine/syntax/unit';
-import { ButaneJudge } from '../../judges/butane';
-import { IgnitionJudge, ignitionVersions } from '../../judges/ignition';
+import { ButaneJudge } from '../../judges/machine/butane';
+import { IgnitionJudge, ignitionVersions } from '../../judges/machine/ignition';
 import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { Mulberry } from '../mulberry';

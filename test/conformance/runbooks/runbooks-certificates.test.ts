@@ -1,7 +1,7 @@
 import { Operation } from 'kvorum/operations';
 
-import { etcdJudges } from '../../judges/etcd';
-import { EtcdHosts, HOSTS } from '../../judges/etcd-hosts';
+import { etcdJudges } from '../../judges/etcd/etcd';
+import { EtcdHosts, HOSTS } from '../../judges/etcd/etcd-hosts';
 import { describeConformance } from '../../judges/shared';
 import { scriptOf } from './runbooks-on-etcd';
 

@@ -4,12 +4,12 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 
 import type { Program } from '../../cluster/changed-programs';
-import { platformNeeds } from '../../judges/deckhouse-release';
-import { bringRelease, installRelease } from '../../judges/deckhouse-releases';
-import { HOSTS } from '../../judges/etcd-hosts';
+import { platformNeeds } from '../../judges/deckhouse/release';
+import { bringRelease, installRelease } from '../../judges/deckhouse/release-channel';
+import { StaticPlatform } from '../../judges/deckhouse/static-platform';
+import { HOSTS } from '../../judges/etcd/etcd-hosts';
 import type { Outcome } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
-import { StaticPlatform } from '../../judges/static-platform';
 import { freshFolder } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
 import { expectWhole, scriptOf } from './runbooks-on-etcd';

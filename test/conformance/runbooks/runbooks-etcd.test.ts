@@ -1,4 +1,4 @@
-import { etcdJudges } from '../../judges/etcd';
+import { etcdJudges } from '../../judges/etcd/etcd';
 import { describeConformance } from '../../judges/shared';
 import { EtcdLife } from './runbooks-on-etcd';
 

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 
-import { apiServerJudges } from '../../judges/apiserver';
-import { etcdJudges } from '../../judges/etcd';
-import { EtcdHosts, HOSTS } from '../../judges/etcd-hosts';
-import { EtcdMasters, MASTERS } from '../../judges/etcd-masters';
+import { etcdJudges } from '../../judges/etcd/etcd';
+import { EtcdHosts, HOSTS } from '../../judges/etcd/etcd-hosts';
+import { EtcdMasters, MASTERS } from '../../judges/etcd/etcd-masters';
+import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { describeConformance } from '../../judges/shared';
 import { expectWhole, givingUpOn, scriptOf } from './runbooks-on-etcd';
 

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 
 import { Operation, runbooksOf } from 'kvorum/operations';
 
-import { etcdJudges } from '../../judges/etcd';
-import { EtcdHosts } from '../../judges/etcd-hosts';
+import { etcdJudges } from '../../judges/etcd/etcd';
+import { EtcdHosts } from '../../judges/etcd/etcd-hosts';
 import type { Outcome } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { AT_LENGTH } from '../../support/seed';

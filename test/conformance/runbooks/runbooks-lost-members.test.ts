@@ -1,7 +1,7 @@
 import { Operation } from 'kvorum/operations';
 
-import { etcdJudges } from '../../judges/etcd';
-import { EtcdHosts } from '../../judges/etcd-hosts';
+import { etcdJudges } from '../../judges/etcd/etcd';
+import { EtcdHosts } from '../../judges/etcd/etcd-hosts';
 import { describeConformance } from '../../judges/shared';
 import { AT_LENGTH } from '../../support/seed';
 import { expectWhole, scriptOf } from './runbooks-on-etcd';

@@ -7,8 +7,8 @@ import { Operation, Plan } from 'kvorum/operations';
 import type { ClusterShape } from 'kvorum/operations';
 
 import { singleQuote } from '../../../lib/core/output/bash-word';
-import type { EtcdMinor } from '../../judges/etcd';
-import { EtcdHosts, HOSTS } from '../../judges/etcd-hosts';
+import type { EtcdMinor } from '../../judges/etcd/etcd';
+import { EtcdHosts, HOSTS } from '../../judges/etcd/etcd-hosts';
 import { until } from '../../judges/run';
 import { AT_LENGTH } from '../../support/seed';
 

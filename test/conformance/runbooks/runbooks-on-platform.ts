@@ -4,9 +4,9 @@ import { join } from 'node:path';
 
 import type { Program } from '../../cluster/changed-programs';
 import { adopted, changed } from '../../cluster/changed-programs';
+import type { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import type { Outcome } from '../../judges/run';
 import { until } from '../../judges/run';
-import type { StaticPlatform } from '../../judges/static-platform';
 import { givingUpOn, withShortPauses } from './runbooks-on-etcd';
 
 /**

@@ -14,8 +14,8 @@ import { join } from 'node:path';
 
 import { Operation } from 'kvorum/operations';
 
-import { EtcdServer, etcdJudges } from '../../judges/etcd';
-import { EtcdHosts, HOSTS } from '../../judges/etcd-hosts';
+import { EtcdServer, etcdJudges } from '../../judges/etcd/etcd';
+import { EtcdHosts, HOSTS } from '../../judges/etcd/etcd-hosts';
 import type { Outcome } from '../../judges/run';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';

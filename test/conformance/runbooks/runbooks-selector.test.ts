@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-import { ApiServer, apiServerJudges } from '../../judges/apiserver';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { must } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { crdsOf, schemaNeeds } from '../deckhouse/settings';

@@ -1,7 +1,7 @@
 import { runbooksOf } from 'kvorum/operations';
 
-import { etcdJudges } from '../../judges/etcd';
-import { EtcdHosts } from '../../judges/etcd-hosts';
+import { etcdJudges } from '../../judges/etcd/etcd';
+import { EtcdHosts } from '../../judges/etcd/etcd-hosts';
 import { describeConformance } from '../../judges/shared';
 
 describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => {

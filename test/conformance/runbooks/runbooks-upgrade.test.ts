@@ -1,9 +1,9 @@
 import { EtcdVersion } from 'kvorum/etcd';
 import { Operation } from 'kvorum/operations';
 
-import type { EtcdMinor } from '../../judges/etcd';
-import { etcdJudges } from '../../judges/etcd';
-import { EtcdHosts, HOSTS } from '../../judges/etcd-hosts';
+import type { EtcdMinor } from '../../judges/etcd/etcd';
+import { etcdJudges } from '../../judges/etcd/etcd';
+import { EtcdHosts, HOSTS } from '../../judges/etcd/etcd-hosts';
 import type { Outcome } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { expectWhole, givingUpOn, scriptOf } from './runbooks-on-etcd';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 
 import { serializeStream } from '../../../lib/core/output/yaml';
-import { readManifests } from '../../judges/manifest-reader';
+import { readManifests } from '../../judges/kubernetes/manifest-reader';
 import { must } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { freshFolder } from '../../support/folders';

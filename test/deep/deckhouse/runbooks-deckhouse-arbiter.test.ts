@@ -10,13 +10,13 @@ import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 import type { Program } from '../../cluster/changed-programs';
 import { expectWhole, scriptOf, snapshotOf } from '../../conformance/runbooks/runbooks-on-etcd';
 import { changeMasters, expectNothingLeft, expectStop, hasty } from '../../conformance/runbooks/runbooks-on-platform';
-import { ArbiterPlatform } from '../../judges/arbiter-platform';
-import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse-release';
-import { etcdProgram } from '../../judges/etcd';
-import { HOSTS } from '../../judges/etcd-hosts';
+import { ArbiterPlatform } from '../../judges/deckhouse/arbiter-platform';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { etcdProgram } from '../../judges/etcd/etcd';
+import { HOSTS } from '../../judges/etcd/etcd-hosts';
+import { giveKubelet } from '../../judges/kubernetes/static-pods';
 import { run, until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
-import { giveKubelet } from '../../judges/static-pods';
 import { freshFolder } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
 

@@ -6,13 +6,13 @@ import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 
 import { expectWhole, scriptOf, snapshotOf } from '../../conformance/runbooks/runbooks-on-etcd';
 import { expectDone as expectDoneOf, untilNamed } from '../../conformance/runbooks/runbooks-on-platform';
-import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse-release';
-import { Dhctl } from '../../judges/dhctl';
-import { HOSTS, moveHost } from '../../judges/etcd-hosts';
+import { Dhctl } from '../../judges/deckhouse/dhctl';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { StaticPlatform } from '../../judges/deckhouse/static-platform';
+import { HOSTS, moveHost } from '../../judges/etcd/etcd-hosts';
+import { giveKubelet } from '../../judges/kubernetes/static-pods';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
-import { StaticPlatform } from '../../judges/static-platform';
-import { giveKubelet } from '../../judges/static-pods';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 const SHAPE = ClusterShape.deckhouse({

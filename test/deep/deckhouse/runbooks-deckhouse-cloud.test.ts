@@ -5,12 +5,12 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 
 import { expectWhole, scriptOf } from '../../conformance/runbooks/runbooks-on-etcd';
 import { expectStop as expectStopOf, untilNamed } from '../../conformance/runbooks/runbooks-on-platform';
-import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse-release';
-import { Dhctl } from '../../judges/dhctl';
-import { HOSTS } from '../../judges/etcd-hosts';
+import { Dhctl } from '../../judges/deckhouse/dhctl';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { StaticPlatform } from '../../judges/deckhouse/static-platform';
+import { HOSTS } from '../../judges/etcd/etcd-hosts';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
-import { StaticPlatform } from '../../judges/static-platform';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 describeConformance('the Deckhouse masters in a cloud', platformNeeds, () => {

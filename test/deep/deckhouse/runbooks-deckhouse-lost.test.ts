@@ -5,12 +5,12 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 
 import { expectWhole, scriptOf, snapshotOf } from '../../conformance/runbooks/runbooks-on-etcd';
 import { expectNothingLeft } from '../../conformance/runbooks/runbooks-on-platform';
-import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse-release';
-import { HOSTS } from '../../judges/etcd-hosts';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { StaticPlatform } from '../../judges/deckhouse/static-platform';
+import { HOSTS } from '../../judges/etcd/etcd-hosts';
+import { giveKubelet } from '../../judges/kubernetes/static-pods';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
-import { StaticPlatform } from '../../judges/static-platform';
-import { giveKubelet } from '../../judges/static-pods';
 import { silentStderr } from '../../support/stderr';
 
 const MASTERS = HOSTS.slice(0, 3);

@@ -14,12 +14,12 @@ import {
   expectStop as expectStopOf,
   hasty,
 } from '../../conformance/runbooks/runbooks-on-platform';
-import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse-release';
-import { HOSTS, hostNamed } from '../../judges/etcd-hosts';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { StaticGroups } from '../../judges/deckhouse/static-groups';
+import { HOSTS, hostNamed } from '../../judges/etcd/etcd-hosts';
+import { giveKubelet } from '../../judges/kubernetes/static-pods';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
-import { StaticGroups } from '../../judges/static-groups';
-import { giveKubelet } from '../../judges/static-pods';
 import { freshFolder } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
 

@@ -2,11 +2,11 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation } from 'kvorum/operations';
 
 import { scriptOf, snapshotOf } from '../../conformance/runbooks/runbooks-on-etcd';
-import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse-release';
-import { PlatformApi } from '../../judges/platform-api';
+import { PlatformApi } from '../../judges/deckhouse/platform-api';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
-import { StaticPlatform } from '../../judges/static-platform';
 
 const SHAPE = ClusterShape.deckhouse({
   ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6, machines: 'cloud' },

@@ -7,11 +7,11 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 
 import { expectWhole, scriptOf, snapshotOf } from '../../conformance/runbooks/runbooks-on-etcd';
 import { TestCa } from '../../judges/certificates';
-import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse-release';
-import { HOSTS } from '../../judges/etcd-hosts';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { StaticPlatform } from '../../judges/deckhouse/static-platform';
+import { HOSTS } from '../../judges/etcd/etcd-hosts';
+import { giveKubelet } from '../../judges/kubernetes/static-pods';
 import { describeConformance } from '../../judges/shared';
-import { StaticPlatform } from '../../judges/static-platform';
-import { giveKubelet } from '../../judges/static-pods';
 
 const SHAPE = ClusterShape.deckhouse({
   name: 'judged',

@@ -1,7 +1,7 @@
 /** The API server's own loader and evaluator of audit policies: see audit-policy/main.go. */
 import { spawnSync } from 'node:child_process';
 
-import { judge } from './shared';
+import { judge } from '../shared';
 
 /** The versions of Kubernetes whose loader is built. The group `*` is what they differ in. */
 export const loaderVersions = ['1.34', '1.36'] as const;

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 
 import type { ShapeHost } from 'kvorum/operations';
 
+import { until } from '../run';
+import { judge } from '../shared';
 import type { EtcdHosts } from './etcd-hosts';
 import { HOSTS, hostNamed } from './etcd-hosts';
-import { until } from './run';
-import { judge } from './shared';
 
-const SCRIPTS = join(__dirname, 'etcd-hosts');
+const SCRIPTS = join(__dirname, '../etcd-hosts');
 const KUBERNETES = '/etc/kubernetes';
 const PKI = `${KUBERNETES}/pki/etcd`;
 

@@ -2,9 +2,9 @@
 import { chmodSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-import { run } from './run';
-import { judge } from './shared';
-import { newFolder, removeFolder } from '../support/folders';
+import { newFolder, removeFolder } from '../../support/folders';
+import { run } from '../run';
+import { judge } from '../shared';
 
 const TOOLS = ['usr', 'bin', 'lib', 'lib64', 'sbin'];
 const ACCOUNTS = ['passwd', 'group', 'shadow', 'gshadow', 'login.defs'];

@@ -1,5 +1,5 @@
 /** The releases that a channel brings, on a real API server, and the part of Deckhouse that installs an approved one. */
-import { until } from './run';
+import { until } from '../run';
 import type { StaticPlatform } from './static-platform';
 
 const TEXT = { type: 'string' };

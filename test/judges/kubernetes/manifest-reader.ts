@@ -1,5 +1,5 @@
 /** Asks the reader of Kubernetes what manifests hold. */
-import { askLines } from './line-reader';
+import { askLines } from '../line-reader';
 
 /** What `k8s.io/apimachinery` says of a text. */
 export interface ReadManifests {

@@ -3,13 +3,13 @@ import { generateKeyPairSync } from 'node:crypto';
 import { chmodSync, copyFileSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { hostNamed } from './etcd-hosts';
-import { apiServerFlags } from './etcd-masters';
-import { until } from './run';
-import { judge } from './shared';
+import { hostNamed } from '../etcd/etcd-hosts';
+import { apiServerFlags } from '../etcd/etcd-masters';
+import { until } from '../run';
+import { judge } from '../shared';
 import type { StaticPlatform } from './static-platform';
 
-const SCRIPTS = join(__dirname, 'etcd-hosts');
+const SCRIPTS = join(__dirname, '../etcd-hosts');
 
 /** The API server of one master. */
 export class PlatformApi {

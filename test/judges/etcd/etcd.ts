@@ -2,12 +2,12 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { TestCa } from './certificates';
-import { freePorts } from './loopback';
-import { Programs } from './programs';
-import { must, type Outcome, run, until } from './run';
-import { judge, type Judge } from './shared';
-import { AT_LENGTH } from '../support/seed';
+import { AT_LENGTH } from '../../support/seed';
+import { TestCa } from '../certificates';
+import { freePorts } from '../loopback';
+import { Programs } from '../programs';
+import { must, type Outcome, run, until } from '../run';
+import { judge, type Judge } from '../shared';
 
 export const ETCD_VERSIONS = ['3.4', '3.5', '3.6', '3.7'] as const;
 export type EtcdMinor = (typeof ETCD_VERSIONS)[number];

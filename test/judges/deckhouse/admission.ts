@@ -1,8 +1,8 @@
 /** What Deckhouse's admission rejects: its real policies, and webhooks that fail closed. */
-import type { ApiServer } from './apiserver';
-import { upstream } from './deckhouse-release';
-import { kubectl } from './kubectl';
-import { until } from './run';
+import type { ApiServer } from '../kubernetes/apiserver';
+import { kubectl } from '../kubernetes/kubectl';
+import { until } from '../run';
+import { upstream } from './release';
 
 /** A policy rejects it. */
 const PROBE = ['create', 'namespace', 'd8-probe', '--dry-run=server'];

@@ -1,5 +1,5 @@
 /** Ignition's own code as a judge of configs and of the texts inside of them: see ignition/main.go. */
-import { LineJudge } from './line-judge';
+import { LineJudge } from '../line-judge';
 
 /** The releases of Ignition whose code is built: 2.24 knows the specs up to 3.5, 2.26 up to 3.6. */
 export const ignitionVersions = ['2.24', '2.26'] as const;

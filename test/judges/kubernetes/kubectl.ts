@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { dirname, join } from 'node:path';
-import { judge } from './shared';
+import { judge } from '../shared';
 
 /** What kubectl says of a file, a folder or a text. */
 export interface KubectlVerdict {

@@ -17,16 +17,16 @@ import { EtcdVersion, ExternalEtcd, MemberForm } from 'kvorum/etcd';
 import { ClusterShape } from 'kvorum/operations';
 import type { ShapeHost } from 'kvorum/operations';
 
-import { assertNoUnknownCommands } from '../runbooks/stub-shell';
-import { TestCa } from './certificates';
+import { assertNoUnknownCommands } from '../../runbooks/stub-shell';
+import { TestCa } from '../certificates';
+import { OperatorMachine } from '../operator-machine';
+import { Programs } from '../programs';
+import type { Outcome } from '../run';
+import { must, run, until } from '../run';
 import type { EtcdMinor } from './etcd';
 import { etcdProgram } from './etcd';
-import { OperatorMachine } from './operator-machine';
-import { Programs } from './programs';
-import type { Outcome } from './run';
-import { must, run, until } from './run';
 
-const SCRIPTS = join(__dirname, 'etcd-hosts');
+const SCRIPTS = join(__dirname, '../etcd-hosts');
 const PKI = 'etc/kubernetes/pki/etcd';
 const TOOLS = ['etcd', 'etcdctl', 'etcdutl'];
 /** Files that programs of the machine look for in /etc. */

@@ -1,5 +1,5 @@
 /** Asks gopkg.in/yaml.v3 what a text holds. */
-import { askLines } from './line-reader';
+import { askLines } from '../line-reader';
 
 /** A node as yaml.v3 sees it. Lines and columns count from 1. */
 export interface JudgedNode {

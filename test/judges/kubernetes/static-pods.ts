@@ -2,7 +2,7 @@
 import { chmodSync, copyFileSync, existsSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import type { EtcdHosts } from './etcd-hosts';
+import type { EtcdHosts } from '../etcd/etcd-hosts';
 
 /** One container stands for all of them. */
 const CRICTL = `#!/bin/sh
@@ -19,7 +19,7 @@ export function giveKubelet(hosts: EtcdHosts, names: readonly string[]): void {
     const programs = join(hosts.folder, name, 'opt/bin');
     if (existsSync(join(programs, 'crictl'))) continue;
     renameSync(join(programs, 'systemctl'), join(programs, 'systemctl-of-etcd'));
-    copyFileSync(join(__dirname, 'etcd-hosts/kubelet'), join(programs, 'systemctl'));
+    copyFileSync(join(__dirname, '../etcd-hosts/kubelet'), join(programs, 'systemctl'));
     // Nobody asks it anything: it is a process with this name.
     copyFileSync('/usr/bin/sleep', join(programs, 'kube-apiserver'));
     writeFileSync(join(programs, 'crictl'), CRICTL);

@@ -1,5 +1,5 @@
 /** Butane's own code as a judge of Butane configs: see butane/main.go. */
-import { LineJudge } from './line-judge';
+import { LineJudge } from '../line-judge';
 
 /** A config, and how to read it. */
 export interface ButaneQuestion {

@@ -1,7 +1,7 @@
 /** The Deckhouse release that the runbook suites play. The deep tier sets KVORUM_DECKHOUSE to run them for each. */
-import { apiServerJudges } from './apiserver';
-import { etcdJudges } from './etcd';
-import { shared } from './shared';
+import { etcdJudges } from '../etcd/etcd';
+import { apiServerJudges } from '../kubernetes/apiserver';
+import { shared } from '../shared';
 
 /** The folders with the CRDs and policies of each release. */
 export const UPSTREAM = { '1.76': 'v1.76', '1.77': 'main-2026-08-06' } as const;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 
 import { load } from 'js-yaml';
 
-import { until } from './run';
+import { until } from '../run';
 import type { StaticPlatform } from './static-platform';
 
 const SECRET = ['-n', 'kube-system', 'get', 'secret', 'd8-provider-cluster-configuration'];

@@ -2,8 +2,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { giveKubelet } from '../kubernetes/static-pods';
 import { GROUP, WAITS } from './platform-objects';
-import { giveKubelet } from './static-pods';
 import type { ApiObject } from './static-platform';
 import { StaticPlatform } from './static-platform';
 

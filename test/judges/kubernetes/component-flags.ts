@@ -1,8 +1,8 @@
 /** Finds out which flags and admission plugins the binaries of a Kubernetes release accept. No component is started. */
-import { binaryName, COMPONENTS } from './kubernetes-releases';
-import type { Component, Minor } from './kubernetes-releases';
-import { must, run } from './run';
-import { judge } from './shared';
+import { must, run } from '../run';
+import { judge } from '../shared';
+import type { Component, Minor } from './releases';
+import { binaryName, COMPONENTS } from './releases';
 
 /** One section of `COMPONENT_FLAGS`: names by the range of minor versions that have them, such as `31-33`. */
 export type NamesByRange = Readonly<Record<string, readonly string[]>>;

@@ -1,5 +1,5 @@
 /** The Kubernetes releases whose binaries scripts/judges.sh installs. A test compares them with what each binary reports. */
-import type { Judge } from './shared';
+import type { Judge } from '../shared';
 
 /** The release that CI tests with and that the cluster lab runs: `KUBERNETES` in scripts/judges.sh. */
 export const CI_RELEASE = '1.34.3';

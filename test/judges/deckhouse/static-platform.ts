@@ -18,13 +18,13 @@ import { dirname, join, relative } from 'node:path';
 
 import { dump } from 'js-yaml';
 
-import { ApiServer } from './apiserver';
-import { DEAD_WEBHOOKS, loadPolicies } from './deckhouse-admission';
-import { DECKHOUSE, UPSTREAM, upstream } from './deckhouse-release';
-import { EtcdHosts, hostNamed } from './etcd-hosts';
+import { EtcdHosts, hostNamed } from '../etcd/etcd-hosts';
+import { ApiServer } from '../kubernetes/apiserver';
+import { until } from '../run';
+import { judge } from '../shared';
+import { DEAD_WEBHOOKS, loadPolicies } from './admission';
 import { MASTER, PlatformObjects, WAITS } from './platform-objects';
-import { until } from './run';
-import { judge } from './shared';
+import { DECKHOUSE, UPSTREAM, upstream } from './release';
 
 const PKI = 'etc/kubernetes/pki/etcd';
 const QUEUE = { empty: "- 'main' queue: empty.\n- no tasks to handle.\n", busy: "- 'main' queue: 3 tasks.\n" };
@@ -86,7 +86,7 @@ export class StaticPlatform extends PlatformObjects {
   /** From now on the operator has an API only while a master has power and an API server. */
   public tieApiToMasters(): void {
     const { hosts } = this;
-    const script = readFileSync(join(__dirname, 'etcd-hosts/kubectl-of-operator'), 'utf8');
+    const script = readFileSync(join(__dirname, '../etcd-hosts/kubectl-of-operator'), 'utf8');
     hosts.kubectl = join(hosts.folder, 'kubectl-of-operator');
     writeFileSync(hosts.kubectl, script.replaceAll('@folder@', hosts.folder), { mode: 0o755 });
   }
@@ -118,12 +118,12 @@ export class StaticPlatform extends PlatformObjects {
     const socket = join(hosts.folder, 'api');
     await new Promise<void>((resolve) => this.relay.listen(socket, resolve));
     hosts.startProgram('relay', process.execPath, [
-      join(__dirname, 'etcd-hosts/relay.cjs'),
+      join(__dirname, '../etcd-hosts/relay.cjs'),
       socket,
       '10.77.0.1',
       '6443',
     ]);
-    const script = readFileSync(join(__dirname, 'etcd-hosts/kubectl'), 'utf8');
+    const script = readFileSync(join(__dirname, '../etcd-hosts/kubectl'), 'utf8');
     hosts.kubectl = join(hosts.folder, 'kubectl');
     writeFileSync(hosts.kubectl, script.replace('@folder@', hosts.folder).replace('@kubectl@', judge('kubectl')), {
       mode: 0o755,

@@ -6,11 +6,11 @@ import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Agent } from 'node:https';
 import { isAbsolute, join } from 'node:path';
+import { freePorts, request, type Response } from '../loopback';
+import { Programs } from '../programs';
+import { until } from '../run';
+import { judge, type Judge } from '../shared';
 import { kubectl, type KubectlVerdict } from './kubectl';
-import { freePorts, request, type Response } from './loopback';
-import { Programs } from './programs';
-import { until } from './run';
-import { judge, type Judge } from './shared';
 
 /** What a suite lists in its needs when it starts an ApiServer. */
 export const apiServerJudges: readonly Judge[] = ['etcd', 'kube-apiserver', 'kubectl'];

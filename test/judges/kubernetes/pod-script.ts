@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { newFolder, removeFolder } from '../support/folders';
-import { run } from './run';
-import { judge } from './shared';
+import { newFolder, removeFolder } from '../../support/folders';
+import { run } from '../run';
+import { judge } from '../shared';
 
 /** What shellcheck finds in a script of a manifest, and what Kubernetes would expand in it. Nothing, if all is well. */
 export async function podScriptFaults(script: string): Promise<readonly string[]> {

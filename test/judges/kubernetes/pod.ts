@@ -6,8 +6,8 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { Programs } from './programs';
-import { type Outcome, run } from './run';
+import { Programs } from '../programs';
+import { type Outcome, run } from '../run';
 
 /** Root in a container has no capabilities: where the tests are root, so it is here. */
 const BARE = process.getuid?.() === 0 ? ['/usr/bin/setpriv', '/bin/setpriv'].find(existsSync) : undefined;

@@ -1,8 +1,8 @@
 /** The objects of a Deckhouse that tests play, on a real API server. */
-import type { ApiServer } from './apiserver';
-import { upstream } from './deckhouse-release';
-import { hostNamed } from './etcd-hosts';
-import { kubectl } from './kubectl';
+import { hostNamed } from '../etcd/etcd-hosts';
+import type { ApiServer } from '../kubernetes/apiserver';
+import { kubectl } from '../kubernetes/kubectl';
+import { upstream } from './release';
 
 /** The label of a StaticInstance that Deckhouse leaves alone while its value is `false`. */
 export const WAITS = 'node.deckhouse.io/allow-bootstrap';
