@@ -55,7 +55,7 @@ export abstract class CheckedResource extends TerraformResource {
    * @throws KV7009
    */
   protected override synthesizeHclAttributes(): never {
-    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'it can only be written as JSON' }));
+    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'HCL output is not supported, only JSON' }));
   }
 }
 
@@ -92,7 +92,7 @@ export abstract class CheckedDataSource extends TerraformDataSource {
    * @throws KV7009
    */
   protected override synthesizeHclAttributes(): never {
-    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'it can only be written as JSON' }));
+    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'HCL output is not supported, only JSON' }));
   }
 }
 

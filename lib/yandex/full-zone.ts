@@ -44,7 +44,7 @@ export function zoneAdvice(
 ): FindingDetails | undefined {
   if (!used.includes(FULL_ZONE)) return undefined;
   return {
-    message: `machines of the cluster are in ${FULL_ZONE}`,
+    message: `the cluster has machines in ${FULL_ZONE}, which accepts no new machines`,
     property: 'infrastructure.zones',
     given: named?.join(', ') ?? 'no zones',
     fix: zonesFix(NEW_ZONES),

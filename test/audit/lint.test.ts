@@ -77,23 +77,35 @@ describe('policies that log nothing', () => {
 
 describe('names that match no request', () => {
   it.each([
-    ['a wildcard', metadata({ users: ['system:*'] }), 'KV4204 rules[0].users[0]: * is not a wildcard here'],
-    ['a wildcard for verbs', metadata({ verbs: ['*'] }), 'KV4204 rules[0].verbs[0]: * is not a wildcard here'],
-    ['a verb in upper case', metadata({ verbs: ['GET'] }), 'KV4205 rules[0].verbs[0]: requests do not have this verb'],
+    [
+      'a wildcard',
+      metadata({ users: ['system:*'] }),
+      'KV4204 rules[0].users[0]: * is not a wildcard in users, so "system:*" is compared literally',
+    ],
+    [
+      'a wildcard for verbs',
+      metadata({ verbs: ['*'] }),
+      'KV4204 rules[0].verbs[0]: * is not a wildcard in verbs, so "*" is compared literally',
+    ],
+    [
+      'a verb in upper case',
+      metadata({ verbs: ['GET'] }),
+      'KV4205 rules[0].verbs[0]: no request of this rule can have the verb "GET"',
+    ],
     [
       'a verb of RBAC',
       metadata({ verbs: ['impersonate'] }),
-      'KV4205 rules[0].verbs[0]: requests do not have this verb',
+      'KV4205 rules[0].verbs[0]: no request of this rule can have the verb "impersonate"',
     ],
     [
       'a method for resources',
       metadata({ ...core('secrets'), verbs: ['post'] }),
-      'KV4205 rules[0].verbs[0]: requests do not have this verb',
+      'KV4205 rules[0].verbs[0]: no request of this rule can have the verb "post"',
     ],
     [
       'a verb for paths',
       metadata({ nonResourceURLs: ['*'], verbs: ['list'] }),
-      'KV4205 rules[0].verbs[0]: requests do not have this verb',
+      'KV4205 rules[0].verbs[0]: no request of this rule can have the verb "list"',
     ],
     [
       'a kind',
@@ -113,12 +125,12 @@ describe('names that match no request', () => {
     [
       'a short group',
       metadata(group('rbac', 'roles')),
-      'KV4207 rules[0].resources[0].group: API servers do not have such a group',
+      'KV4207 rules[0].resources[0].group: the API group "rbac" does not exist',
     ],
     [
       'the name of the core group',
       metadata(group('core')),
-      'KV4207 rules[0].resources[0].group: API servers do not have such a group',
+      'KV4207 rules[0].resources[0].group: the API group "core" does not exist',
     ],
     [
       'a verb of another resource',
@@ -128,7 +140,7 @@ describe('names that match no request', () => {
     [
       'a resource without namespaces',
       metadata({ ...core('persistentvolumes'), namespaces: ['a'] }),
-      'KV4209 rules[0].resources[0].resources[0]: persistentvolumes are cluster-scoped',
+      'KV4209 rules[0].resources[0].resources[0]: persistentvolumes are cluster-scoped, so a rule with namespaces never matches them',
     ],
     [
       'two wildcards',
@@ -138,23 +150,27 @@ describe('names that match no request', () => {
     [
       'a path of a resource',
       metadata({ nonResourceURLs: ['/api/v1/namespaces/*'] }),
-      'KV4214 rules[0].nonResourceURLs[0]: this is the path of a resource',
+      'KV4214 rules[0].nonResourceURLs[0]: "/api/v1/namespaces/*" is a resource path, which nonResourceURLs never matches',
     ],
     [
       'a path with a query',
       metadata({ nonResourceURLs: ['/healthz?*'] }),
-      'KV4214 rules[0].nonResourceURLs[0]: paths are compared without their query',
+      'KV4214 rules[0].nonResourceURLs[0]: "/healthz?*" never matches, because paths are compared without their query',
     ],
-    ['a group as a user', metadata({ users: ['system:nodes'] }), 'KV4215 rules[0].users[0]: this is a group'],
+    [
+      'a group as a user',
+      metadata({ users: ['system:nodes'] }),
+      'KV4215 rules[0].users[0]: "system:nodes" is a group, but is listed in users',
+    ],
     [
       'half of a user',
       metadata({ users: ['system:node'] }),
-      'KV4215 rules[0].users[0]: no user or group has this name',
+      'KV4215 rules[0].users[0]: no user or group is named "system:node"',
     ],
     [
       'a user as a group',
       metadata({ userGroups: ['system:serviceaccount:kube-system:cache'] }),
-      'KV4215 rules[0].userGroups[0]: this is a user',
+      'KV4215 rules[0].userGroups[0]: "system:serviceaccount:kube-system:cache" is a user, but is listed in userGroups',
     ],
   ])('%s', (_name, rule, message) => {
     const found = lints([rule]);

@@ -29,16 +29,20 @@ const OTHER_LIST = ruleLint(
     source: 'Kubernetes documentation on authentication',
   },
   (rule, report) => {
-    for (const [property, wrong, message, fix] of [
-      ['users', GROUP, 'this is a group', 'name it in userGroups'],
-      ['userGroups', USER, 'this is a user', 'name it in users'],
+    for (const [property, wrong, problem, fix] of [
+      ['users', GROUP, 'is a group, but is listed in users', 'name it in userGroups'],
+      ['userGroups', USER, 'is a user, but is listed in userGroups', 'name it in users'],
     ] as const) {
       (rule[property] ?? []).forEach((name, i) => {
         const [, incomplete] = INCOMPLETE.find(([pattern]) => pattern.test(name)) ?? [];
         if (incomplete !== undefined) {
-          report([property, i], { message: 'no user or group has this name', given: show(name), fix: incomplete });
+          report([property, i], {
+            message: `no user or group is named ${show(name)}`,
+            given: show(name),
+            fix: incomplete,
+          });
         } else if (wrong.test(name)) {
-          report([property, i], { message, given: show(name), fix });
+          report([property, i], { message: `${show(name)} ${problem}`, given: show(name), fix });
         }
       });
     }

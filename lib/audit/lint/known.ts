@@ -53,7 +53,7 @@ const VERB = ruleLint(
       const guess = findClosest(verb, known);
       const meant = Object.hasOwn(MEANT_VERBS, verb) && !isOfPaths ? MEANT_VERBS[verb] : undefined;
       report(['verbs', i], {
-        message: 'requests do not have this verb',
+        message: `no request of this rule can have the verb ${show(verb)}`,
         given: show(verb),
         allowed: [...new Set(known)].join(', '),
         ...(meant !== undefined ? { fix: meant } : guess !== undefined && { fix: `did you mean ${guess}?` }),
@@ -130,7 +130,7 @@ const GROUP = ruleLint(
       const guess = groups.find((name) => name.startsWith(`${group}.`)) ?? findClosest(group, groups);
       const fix = Object.hasOwn(MEANT_GROUPS, group) ? MEANT_GROUPS[group] : undefined;
       report(['resources', i, 'group'], {
-        message: 'API servers do not have such a group',
+        message: `the API group ${show(group)} does not exist`,
         given: show(group),
         ...(fix !== undefined ? { fix } : guess !== undefined && { fix: `did you mean ${guess}?` }),
       });
@@ -179,7 +179,10 @@ const CLUSTER_SCOPED = ruleLint(
     for (const named of namedResources(rule)) {
       // In a request for a Namespace object, the object's name is also the request's namespace.
       if (knownResource(named)?.namespaced !== false || named.resource === 'namespaces') continue;
-      report(named.path, { message: `${named.resource} are cluster-scoped`, given: namespaces.map(show).join(', ') });
+      report(named.path, {
+        message: `${named.resource} are cluster-scoped, so a rule with namespaces never matches them`,
+        given: namespaces.map(show).join(', '),
+      });
     }
   },
 );

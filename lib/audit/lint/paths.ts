@@ -21,10 +21,14 @@ const NEVER_A_PATH = ruleLint(
       const given = show(url);
       const resources = resourcePath(url);
       if (resources !== undefined) {
-        report(path, { message: 'this is the path of a resource', given, fix: asResources(resources) });
+        report(path, {
+          message: `${given} is a resource path, which nonResourceURLs never matches`,
+          given,
+          fix: asResources(resources),
+        });
       } else if (url.includes('?')) {
         const fix = `write ${show(`${url.split('?', 1)[0]!}${url.endsWith('*') ? '*' : ''}`)}`;
-        report(path, { message: 'paths are compared without their query', given, fix });
+        report(path, { message: `${given} never matches, because paths are compared without their query`, given, fix });
       }
     });
   },

@@ -78,7 +78,11 @@ export const WILDCARD: Lint = ruleLint(
   (rule, report) => {
     for (const property of WILDCARDS) {
       (rule[property] ?? []).forEach((name, i) => {
-        if (name.includes('*')) report([property, i], { message: '* is not a wildcard here', given: show(name) });
+        if (name.includes('*'))
+          report([property, i], {
+            message: `* is not a wildcard in ${property}, so ${show(name)} is compared literally`,
+            given: show(name),
+          });
       });
     }
   },

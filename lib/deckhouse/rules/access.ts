@@ -1,3 +1,4 @@
+import { show } from '../../core/errors/format';
 import type { ClusterAuthorizationRuleSpec } from '../kinds/cluster-authorization-rule';
 import type { GroupSpec } from '../kinds/group';
 import type { NodeUserSpec } from '../kinds/node-user';
@@ -67,7 +68,10 @@ export const GROUP_NAME_IS_FREE = objectRule<Body<GroupSpec>>(
   ['Group'],
   ({ fields: { spec } }, report) => {
     if (spec.name.startsWith('system:'))
-      report('spec.name', { message: 'the prefix system: is reserved', given: spec.name });
+      report('spec.name', {
+        message: `the group name ${show(spec.name)} starts with the reserved prefix system:`,
+        given: spec.name,
+      });
   },
 );
 
@@ -83,7 +87,10 @@ export const CONTROLLER_NAME_IS_FREE = objectRule(
   ['IngressNginxController'],
   ({ name }, report) => {
     if (name.endsWith('-failover'))
-      report('metadata.name', { message: 'the suffix -failover is reserved', given: name });
+      report('metadata.name', {
+        message: `the controller name ${name} ends with the reserved suffix -failover`,
+        given: name,
+      });
   },
 );
 

@@ -42,7 +42,7 @@ export const PROVIDER_IS_CONFIGURED = treeRule(
     const provider = cluster?.fields.clusterType === 'Cloud' ? cluster.fields.cloud?.provider : undefined;
     if (cluster === undefined || provider !== 'Yandex' || isConfigured(tree, provider)) return;
     report(cluster.scope, 'cloud.provider', {
-      message: 'there is no YandexClusterConfiguration',
+      message: 'the provider is Yandex, but the program has no YandexClusterConfiguration',
       fix: 'add it: `yandex` of DhctlConfiguration',
     });
   },
@@ -64,7 +64,7 @@ export const PROVIDER_IS_IN_THE_FILE = treeRule(
     if (cluster === undefined || provider === undefined || provider === 'Yandex') return;
     if (isConfigured(tree, provider)) return;
     report(cluster.scope, 'cloud.provider', {
-      message: `there is no configuration of ${provider}`,
+      message: `the provider is ${provider}, but its cluster configuration is missing`,
       given: provider,
     });
   },
@@ -109,7 +109,7 @@ export const STATIC_HAS_NO_CLOUD = objectRule<ClusterConfigurationFields>(
   CLUSTER,
   ({ fields: { clusterType, cloud } }, report) => {
     if (clusterType === 'Static' && cloud !== undefined && cloud !== null)
-      report('cloud', { message: 'the cluster is of type Static' });
+      report('cloud', { message: 'cloud is set, but clusterType is Static' });
   },
 );
 
@@ -194,7 +194,7 @@ export const NODES_FIT_INTO_POD_NETWORK = objectRule(
     const { pods, prefix, property } = podNetworkOf(view);
     if (pods === undefined || prefix > pods.prefix) return;
     report(property, {
-      message: 'the Pod network is too small for a single node',
+      message: `the Pod network ${pods.toString()} is too small for nodes that take a /${prefix} each`,
       given: `/${prefix} in ${pods.toString()}`,
       allowed: `longer than ${pods.prefix}`,
     });
@@ -216,7 +216,7 @@ export const NODES_HAVE_ROOM_FOR_PODS = objectRule(
     const { prefix, property } = podNetworkOf(view);
     if (prefix <= LONGEST_NODE_PREFIX) return;
     report(property, {
-      message: 'a node has too few addresses',
+      message: `a /${prefix} per node has too few addresses for Pods`,
       given: `/${prefix}`,
       allowed: `at most ${LONGEST_NODE_PREFIX}`,
     });
@@ -243,7 +243,7 @@ export const POD_NETWORK_HAS_ROOM_FOR_NODES = treeRule(
     const planned = plannedNodes(tree);
     if (room < 1 || planned <= room) return;
     report(setting.from.scope, setting.property.replace('podSubnetCIDR', 'podSubnetNodeCIDRPrefix'), {
-      message: `${planned} nodes are planned`,
+      message: `${planned} nodes are planned, but the Pod network ${pods.toString()} has room for only ${room}`,
       given: `room for ${room} nodes`,
     });
   },

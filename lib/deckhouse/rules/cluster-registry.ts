@@ -29,7 +29,7 @@ export const HTTP_HAS_NO_CA = objectRule<InitConfigurationFields>(
     if (deckhouse.registryScheme !== 'HTTP' || deckhouse.registryCA === undefined || deckhouse.registryCA === '')
       return;
     report('deckhouse.registryCA', {
-      message: 'the scheme is HTTP',
+      message: 'registryCA is set, but registryScheme is HTTP, which uses no certificate',
       fix: 'remove registryCA, or set registryScheme to HTTPS',
     });
   },
@@ -120,7 +120,10 @@ export const REGISTRY_SETTINGS_AGREE = objectRule<ModuleConfigFields>(
         });
       }
       if (source.scheme === 'HTTP' && source.ca !== undefined && source.ca !== '') {
-        report(`${at}.ca`, { message: 'the scheme is HTTP', fix: 'remove ca, or set scheme to HTTPS' });
+        report(`${at}.ca`, {
+          message: 'ca is set, but scheme is HTTP, which uses no certificate',
+          fix: 'remove ca, or set scheme to HTTPS',
+        });
       }
       if (source.ttl !== undefined && toSeconds(source.ttl) < SHORTEST_TTL_SECONDS) {
         report(`${at}.ttl`, {
@@ -155,10 +158,13 @@ export const REGISTRY_FITS_THE_CLUSTER = treeRule(
     const mode = stringAt(registry, 'mode');
     const { clusterType, defaultCRI } = cluster.fields;
     if (mode === 'Local')
-      report(module.scope, `${REGISTRY}.mode`, { message: 'dhctl does not install in this mode', given: mode });
+      report(module.scope, `${REGISTRY}.mode`, {
+        message: 'dhctl cannot install a cluster with the registry mode Local',
+        given: mode,
+      });
     if (mode === 'Proxy' && clusterType === 'Cloud')
       report(module.scope, `${REGISTRY}.mode`, {
-        message: 'this is a cloud cluster, but only static clusters have this mode',
+        message: 'the registry mode Proxy needs a static cluster, but clusterType is Cloud',
         given: mode,
       });
     if (defaultCRI === 'NotManaged')
@@ -181,7 +187,7 @@ export const DECKHOUSE_HAS_SETTINGS = objectRule<ModuleConfigFields>(
   ['ModuleConfig'],
   ({ name, fields, release }, report) => {
     if (name === 'deckhouse' && fields.spec?.settings === undefined && release.isAtLeast('1.76'))
-      report('spec', { message: 'settings is missing' });
+      report('spec', { message: 'the ModuleConfig deckhouse has no settings' });
   },
 );
 
@@ -208,7 +214,7 @@ export const PROXY_IS_OF_THE_EDITION = treeRule(
     if (cluster?.fields.proxy === undefined || edition === undefined) return;
     if (edition !== 'ce' && cluster.release.isAtLeast(PROXY_FOR_MORE_EDITIONS)) return;
     report(cluster.scope, 'proxy', {
-      message: `the images are those of the edition ${edition.toUpperCase()}`,
+      message: `proxy is set, but the edition ${edition.toUpperCase()} of ${cluster.release.name} may not support it`,
       given: repo ?? '',
     });
   },

@@ -154,6 +154,10 @@ export const INSTANCES_HAVE_ADDRESSES_OF_HOSTS = objectRule<StaticInstanceBody>(
   ({ fields: { spec } }, report) => {
     const address = spec?.address ?? '';
     const what = notOfHosts(address);
-    if (what !== undefined) report('spec.address', { message: `this is ${what}`, given: address });
+    if (what !== undefined)
+      report('spec.address', {
+        message: `a host cannot have the address ${address}, which is ${what}`,
+        given: address,
+      });
   },
 );

@@ -98,7 +98,11 @@ export const MODULE_NAME_IS_MEANT = objectRule<OwnModuleConfig>(
     if (MODULE_NAMES.includes(name) || spec.source !== undefined) return;
     const guess = findClosest(name, MODULE_NAMES);
     if (guess === undefined) return;
-    report('metadata.name', { message: 'no known module has this name', given: name, fix: `did you mean ${guess}?` });
+    report('metadata.name', {
+      message: `no known module is named ${name}`,
+      given: name,
+      fix: `did you mean ${guess}?`,
+    });
   },
 );
 
@@ -118,7 +122,11 @@ export const ONE_CNI = treeRule(
     const [first] = on;
     const second = on.find(({ name }) => name !== first?.name);
     if (first === undefined || second === undefined) return;
-    const details = { message: `${first.name} is enabled as well`, given: second.name, allowed: 'one CNI' };
+    const details = {
+      message: `two CNIs are enabled: ${first.name} and ${second.name}`,
+      given: second.name,
+      allowed: 'one CNI',
+    };
     report(second.scope, 'spec.enabled', details, { scope: first.scope, property: 'spec.enabled' });
   },
 );

@@ -1,4 +1,4 @@
-import { findClosest } from '../../core/errors/format';
+import { findClosest, show } from '../../core/errors/format';
 import { isPlain } from '../../core/schema/check-schema';
 import { CronSchedule } from '../../core/values/cron';
 import { featureGatesOf, knowsFeatureGate, mayHaveNewGates } from '../modules/feature-gates';
@@ -44,7 +44,7 @@ export const DATABASE_FITS_INTO_MEMORY = treeRule(
     const memory = yandex?.fields.masterNodeGroup.instanceClass.memory;
     if (module === undefined || size === undefined || memory === undefined || size * 2 <= memory * MEGABYTE) return;
     report(module.object.scope, 'spec.settings.etcd.maxDbSize', {
-      message: `a master has ${memory} MB`,
+      message: `maxDbSize is more than half of a master's ${memory} MB of memory`,
       given: `${Math.round(size / MEGABYTE)} MB`,
       allowed: `at most ${Math.floor(memory / 2)} MB`,
     });
@@ -73,8 +73,8 @@ export const FEATURE_GATES_ARE_KNOWN = treeRule(
       report(module.object.scope, `spec.settings.enabledFeatureGates[${i}]`, {
         message:
           version === undefined
-            ? 'Deckhouse does not support this gate for any Kubernetes version'
-            : `Deckhouse does not support this gate for Kubernetes ${version}`,
+            ? `Deckhouse does not support the feature gate ${show(gate)} for any Kubernetes version`
+            : `Deckhouse does not support the feature gate ${show(gate)} for Kubernetes ${version}`,
         given: gate,
         ...(guess === undefined ? {} : { fix: `did you mean ${guess}?` }),
       });
@@ -137,7 +137,7 @@ export const PREFIX_IS_THE_CLUSTERS = treeRule(
     const given = module?.settings.prefix;
     if (module === undefined || prefix === undefined || given === undefined || prefix === given) return;
     report(module.object.scope, 'spec.settings.prefix', {
-      message: 'ClusterConfiguration has a different prefix',
+      message: `the prefix ${given} differs from the prefix ${prefix} in ClusterConfiguration`,
       given,
       allowed: prefix,
     });
@@ -198,7 +198,7 @@ export const BACKUP_AND_DEFRAG_DIFFER = treeRule(
     const defragmented = defrag?.cronSchedule ?? USUAL_DEFRAG;
     if (!CronSchedule.areSame(copied, defragmented)) return;
     report(module.object.scope, 'spec.settings.etcd.defrag.cronSchedule', {
-      message: 'the backup has the same schedule',
+      message: 'etcd defragmentation has the same schedule as the etcd backup',
       given: defragmented,
     });
   },

@@ -1,3 +1,4 @@
+import { show } from '../../core/errors/format';
 import { CronSchedule } from '../../core/values/cron';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
@@ -53,7 +54,7 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
     const newest = release.settingsVersion(module);
     if (spec.version >= newest) return;
     report('spec.version', {
-      message: `${release.name} reads version ${newest}`,
+      message: `settings version ${spec.version} is outdated: ${release.name} reads version ${newest}`,
       given: String(spec.version),
       allowed: String(newest),
       ...(release.version === '1.78' && ['global', 'user-authn'].includes(name) ? { fix: MIGRATE } : {}),
@@ -73,7 +74,11 @@ export const VERSION_HAS_SETTINGS = objectRule<OwnModuleConfig>(
   KIND,
   ({ fields: { spec } }, report) => {
     if (typeof spec.version !== 'number' || !hasNoSettings(spec)) return;
-    report('spec.version', { message: 'there are no settings', given: String(spec.version), fix: 'remove version' });
+    report('spec.version', {
+      message: `version is ${spec.version}, but the ModuleConfig has no settings`,
+      given: String(spec.version),
+      fix: 'remove version',
+    });
   },
 );
 
@@ -108,7 +113,10 @@ export const AUDIT_PATH_IS_USED = controlPlaneRule(
   ({ apiserver }, report) => {
     const { output, path } = apiserver?.auditLog ?? {};
     if (output === 'Stdout' && path !== undefined)
-      report('apiserver.auditLog.path', { message: 'the output is Stdout', given: path });
+      report('apiserver.auditLog.path', {
+        message: 'the audit log path is ignored, because output is Stdout',
+        given: path,
+      });
   },
 );
 
@@ -161,7 +169,7 @@ export const GRACE_PERIOD_WORKS = controlPlaneRule(
     }
     if (eviction !== undefined && eviction < 1) {
       report('failedNodePodEvictionTimeoutSeconds', {
-        message: 'the time is not positive',
+        message: `the eviction timeout of ${eviction} s is not positive`,
         given: `${eviction} s`,
         allowed: 'at least 1 s',
       });
@@ -247,7 +255,9 @@ export const NAMES_OF_THE_CERTIFICATE_ARE_VALID = controlPlaneRule(
       const valid = /^[\d.]+$/.test(name) ? Ipv4.isValid(name) : DnsName.isSubdomain(name);
       if (!valid)
         report(`apiserver.certSANs[${i}]`, {
-          message: /[A-Z]/.test(name) ? 'the name is not in lower case' : 'the value is neither a name nor an address',
+          message: /[A-Z]/.test(name)
+            ? `the certificate name ${show(name)} is not in lower case`
+            : `${show(name)} is neither a DNS name nor an IPv4 address`,
           given: name,
           allowed: 'for example api.example.com',
         });

@@ -45,7 +45,10 @@ export const NETWORKS_HAVE_MOVED = objectRule<ClusterConfigurationFields>(
   ({ fields, release }, report) => {
     const old = [...NETWORK_FIELDS, 'kubernetesVersion' as const].filter((key) => fields[key] !== undefined);
     if (release.isAtLeast('1.78') && old.length > 0)
-      report(old[0]!, { message: 'these fields are deprecated', given: old.join(', ') });
+      report(old[0]!, {
+        message: `${release.name} deprecates ${old.join(', ')} in ClusterConfiguration`,
+        given: old.join(', '),
+      });
   },
 );
 
@@ -87,7 +90,7 @@ export const NETWORKS_ARE_SET_ONCE = treeRule(
       const [current, old] = networkSettings(tree, key);
       if (old !== undefined && current?.value === old.value)
         report(old.from.scope, key, {
-          message: 'the field is set in ClusterConfiguration, and control-plane-manager sets it too',
+          message: `${key} is set in both ClusterConfiguration and control-plane-manager`,
           given: old.value,
         });
     }

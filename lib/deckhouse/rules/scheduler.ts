@@ -71,7 +71,7 @@ export const EXTENDER_IS_ASKED = objectRule<SchedulerBody>(
     fields.webhooks.forEach(({ filterVerb, prioritizeVerb, preemptVerb }, i) => {
       if (filterVerb !== '' || prioritizeVerb !== '' || (preemptVerb ?? '') !== '') return;
       report(`webhooks[${i}]`, {
-        message: 'all verbs are empty',
+        message: 'all verbs are empty, so the scheduler never calls the extender',
         fix: 'remove the extender, or leave filterVerb or prioritizeVerb out',
       });
     });

@@ -227,6 +227,6 @@ export class YandexProvider extends TerraformProvider {
    * @throws KV7009
    */
   protected override synthesizeHclAttributes(): never {
-    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'it can only be written as JSON' }));
+    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'HCL output is not supported, only JSON' }));
   }
 }

@@ -77,5 +77,5 @@ it('the ModuleConfig deckhouse always has settings, and one without them is repo
     'KV37',
     (chart) => new ModuleConfig(chart, 'a', { metadata: { name: 'deckhouse' }, spec: { enabled: true } }),
   );
-  expect(bare).toEqual(['KV3719 spec: settings is missing']);
+  expect(bare).toEqual(['KV3719 spec: the ModuleConfig deckhouse has no settings']);
 });

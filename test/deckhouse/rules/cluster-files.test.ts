@@ -71,11 +71,15 @@ const SMALL = { podSubnetCIDR: '10.111.0.0/22' };
 
 describe('cluster file rules', () => {
   it.each<[string, Program, string]>([
-    ['KV3701', cluster(CLOUD), 'KV3701 cloud.provider: there is no YandexClusterConfiguration'],
+    [
+      'KV3701',
+      cluster(CLOUD),
+      'KV3701 cloud.provider: the provider is Yandex, but the program has no YandexClusterConfiguration',
+    ],
     [
       'KV3712 for another cloud',
       cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS' } }),
-      'KV3712 cloud.provider: there is no configuration of AWS (AWS)',
+      'KV3712 cloud.provider: the provider is AWS, but its cluster configuration is missing (AWS)',
     ],
     [
       'KV3702 for a static cluster',
@@ -87,7 +91,11 @@ describe('cluster file rules', () => {
       all(cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS' } }), yandex()),
       'KV3702: the provider of the cluster is not Yandex Cloud (provider AWS)',
     ],
-    ['KV3703', cluster({ cloud: { provider: 'Yandex', prefix: 'a' } }), 'KV3703 cloud: the cluster is of type Static'],
+    [
+      'KV3703',
+      cluster({ cloud: { provider: 'Yandex', prefix: 'a' } }),
+      'KV3703 cloud: cloud is set, but clusterType is Static',
+    ],
     [
       'KV3704 for Services in the Pods',
       cluster({ serviceSubnetCIDR: '10.111.128.0/20' }),
@@ -106,27 +114,27 @@ describe('cluster file rules', () => {
     [
       'KV3705',
       cluster({ podSubnetNodeCIDRPrefix: '16' }),
-      'KV3705 podSubnetNodeCIDRPrefix: the Pod network is too small for a single node (/16 in 10.111.0.0/16)',
+      'KV3705 podSubnetNodeCIDRPrefix: the Pod network 10.111.0.0/16 is too small for nodes that take a /16 each (/16 in 10.111.0.0/16)',
     ],
     [
       'KV3705 for the default',
       cluster({ podSubnetCIDR: '10.111.0.0/24' }),
-      'KV3705 podSubnetNodeCIDRPrefix: the Pod network is too small for a single node (/24 in 10.111.0.0/24)',
+      'KV3705 podSubnetNodeCIDRPrefix: the Pod network 10.111.0.0/24 is too small for nodes that take a /24 each (/24 in 10.111.0.0/24)',
     ],
     [
       'KV3706',
       cluster({ podSubnetNodeCIDRPrefix: '29' }),
-      'KV3706 podSubnetNodeCIDRPrefix: a node has too few addresses (/29)',
+      'KV3706 podSubnetNodeCIDRPrefix: a /29 per node has too few addresses for Pods (/29)',
     ],
     [
       'KV3707 for static nodes',
       all(cluster(SMALL), workers({ nodeType: 'Static', staticInstances: { count: 5 } })),
-      'KV3707 podSubnetNodeCIDRPrefix: 5 nodes are planned (room for 4 nodes)',
+      'KV3707 podSubnetNodeCIDRPrefix: 5 nodes are planned, but the Pod network 10.111.0.0/22 has room for only 4 (room for 4 nodes)',
     ],
     [
       'KV3707 for nodes in zones',
       all(cluster({ ...CLOUD, ...SMALL }), yandex(), ephemeral(2, ['ru-central1-a'])),
-      'KV3707 podSubnetNodeCIDRPrefix: 5 nodes are planned (room for 4 nodes)',
+      'KV3707 podSubnetNodeCIDRPrefix: 5 nodes are planned, but the Pod network 10.111.0.0/22 has room for only 4 (room for 4 nodes)',
     ],
     [
       'KV3707 for further groups',
@@ -134,17 +142,17 @@ describe('cluster file rules', () => {
         cluster({ ...CLOUD, ...SMALL }),
         yandex({ nodeGroups: [{ name: 'front', replicas: 2, instanceClass: MACHINE }] }),
       ),
-      'KV3707 podSubnetNodeCIDRPrefix: 5 nodes are planned (room for 4 nodes)',
+      'KV3707 podSubnetNodeCIDRPrefix: 5 nodes are planned, but the Pod network 10.111.0.0/22 has room for only 4 (room for 4 nodes)',
     ],
     [
       'KV3708',
       init({ registryScheme: 'HTTP', registryCA: '-----BEGIN CERTIFICATE-----' }),
-      'KV3708 deckhouse.registryCA: the scheme is HTTP',
+      'KV3708 deckhouse.registryCA: registryCA is set, but registryScheme is HTTP, which uses no certificate',
     ],
     [
       'KV3710',
       all(cluster({ proxy: { httpProxy: 'http://proxy' } }), init()),
-      'KV3710 proxy: the images are those of the edition CE (registry.deckhouse.io/deckhouse/ce)',
+      'KV3710 proxy: proxy is set, but the edition CE of Deckhouse 1.76 may not support it (registry.deckhouse.io/deckhouse/ce)',
     ],
     [
       'KV3711',

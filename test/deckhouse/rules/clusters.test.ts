@@ -39,7 +39,7 @@ describe('plain charts that hold the same object', () => {
     clusterDocument(chart, { clusterType: 'Static', cloud: undefined });
     clusterDocument(other);
     expect(foundOf(app, 'KV3701').map(line)).toEqual([
-      'KV3701 d/cluster cloud.provider: there is no YandexClusterConfiguration',
+      'KV3701 d/cluster cloud.provider: the provider is Yandex, but the program has no YandexClusterConfiguration',
     ]);
   });
 
@@ -91,7 +91,9 @@ describe('a chart next to several clusters', () => {
   it("but a cluster may not refer to another cluster's objects", () => {
     const { app, other } = build();
     forGroup(other, 'a');
-    expect(foundOf(app, 'KV3821').map(line)).toEqual(['KV3821 d/step-a spec.nodeGroups[0]: the group does not exist']);
+    expect(foundOf(app, 'KV3821').map(line)).toEqual([
+      'KV3821 d/step-a spec.nodeGroups[0]: the node group "a" does not exist',
+    ]);
   });
 });
 

@@ -64,7 +64,7 @@ describe('a module name', () => {
     ['our-own-module', undefined],
     ['csi-s4', undefined],
   ])('%s means %s', (name, meant) => {
-    const expected = meant === undefined ? [] : [`KV3417 metadata.name: no known module has this name (${name})`];
+    const expected = meant === undefined ? [] : [`KV3417 metadata.name: no known module is named ${name} (${name})`];
     expect(outcome('KV3417', moduleConfig(name, { enabled: true }))).toEqual(expected);
   });
 
@@ -82,7 +82,7 @@ describe('the CNI', () => {
 
   it('must be the only one enabled', () => {
     expect(outcome('KV3426', both(moduleConfig('cni-cilium', on), moduleConfig('cni-flannel', on)))).toEqual([
-      'KV3426 spec.enabled: cni-cilium is enabled as well (cni-flannel)',
+      'KV3426 spec.enabled: two CNIs are enabled: cni-cilium and cni-flannel (cni-flannel)',
     ]);
   });
 

@@ -41,15 +41,27 @@ const AT = 'spec.settings';
 
 describe('module settings rules', () => {
   it.each<[string, Program, string, string?]>([
-    ['KV3401', cpm({ apiserver: {} }, 1), 'KV3401 spec.version: Deckhouse 1.76 reads version 2 (1)'],
+    [
+      'KV3401',
+      cpm({ apiserver: {} }, 1),
+      'KV3401 spec.version: settings version 1 is outdated: Deckhouse 1.76 reads version 2 (1)',
+    ],
     [
       'KV3401 for another module',
       moduleConfig('user-authn', { idTokenTTL: '5m' }, 1),
-      'KV3401 spec.version: Deckhouse 1.76 reads version 2 (1)',
+      'KV3401 spec.version: settings version 1 is outdated: Deckhouse 1.76 reads version 2 (1)',
     ],
-    ['KV3412 and not KV3401', cpm({}, 1), 'KV3412 spec.version: there are no settings (1)'],
-    ['KV3412', cpm({}), 'KV3412 spec.version: there are no settings (2)'],
-    ['KV3412 for a version of the future', cpm({}, 9), 'KV3412 spec.version: there are no settings (9)'],
+    [
+      'KV3412 and not KV3401',
+      cpm({}, 1),
+      'KV3412 spec.version: version is 1, but the ModuleConfig has no settings (1)',
+    ],
+    ['KV3412', cpm({}), 'KV3412 spec.version: version is 2, but the ModuleConfig has no settings (2)'],
+    [
+      'KV3412 for a version of the future',
+      cpm({}, 9),
+      'KV3412 spec.version: version is 9, but the ModuleConfig has no settings (9)',
+    ],
     [
       'KV3402',
       api({ basicAuditPolicyEnabled: false }),
@@ -58,7 +70,7 @@ describe('module settings rules', () => {
     [
       'KV3403',
       api({ auditLog: { output: 'Stdout', path: '/var/log/a' } }),
-      `KV3403 ${AT}.apiserver.auditLog.path: the output is Stdout (/var/log/a)`,
+      `KV3403 ${AT}.apiserver.auditLog.path: the audit log path is ignored, because output is Stdout (/var/log/a)`,
     ],
     [
       'KV3404',
@@ -78,7 +90,7 @@ describe('module settings rules', () => {
     [
       'KV3405 for Pods',
       cpm({ failedNodePodEvictionTimeoutSeconds: 0 }),
-      `KV3405 ${AT}.failedNodePodEvictionTimeoutSeconds: the time is not positive (0 s)`,
+      `KV3405 ${AT}.failedNodePodEvictionTimeoutSeconds: the eviction timeout of 0 s is not positive (0 s)`,
     ],
     [
       'KV3406',
@@ -98,12 +110,12 @@ describe('module settings rules', () => {
     [
       'KV3409',
       api({ certSANs: ['api.example.com', '1.2.3.4.5'] }),
-      `KV3409 ${AT}.apiserver.certSANs[1]: the value is neither a name nor an address (1.2.3.4.5)`,
+      `KV3409 ${AT}.apiserver.certSANs[1]: "1.2.3.4.5" is neither a DNS name nor an IPv4 address (1.2.3.4.5)`,
     ],
     [
       'KV3409 for capitals',
       api({ certSANs: ['API.example.com'] }),
-      `KV3409 ${AT}.apiserver.certSANs[0]: the name is not in lower case (API.example.com)`,
+      `KV3409 ${AT}.apiserver.certSANs[0]: the certificate name "API.example.com" is not in lower case (API.example.com)`,
     ],
     [
       'KV3410',
@@ -119,28 +131,28 @@ describe('module settings rules', () => {
     [
       'KV3411',
       cpm({ etcd: { backup: { cronSchedule: '0  1 * * *' } } }, 3),
-      `KV3411 ${AT}.etcd.defrag.cronSchedule: the backup has the same schedule (0 1 * * *)`,
+      `KV3411 ${AT}.etcd.defrag.cronSchedule: etcd defragmentation has the same schedule as the etcd backup (0 1 * * *)`,
       '1.77',
     ],
     [
       'KV3421',
       all(cpm({ etcd: { maxDbSize: 5 * GIB } }), masters(8192)),
-      `KV3421 ${AT}.etcd.maxDbSize: a master has 8192 MB (5120 MB)`,
+      `KV3421 ${AT}.etcd.maxDbSize: maxDbSize is more than half of a master's 8192 MB of memory (5120 MB)`,
     ],
     [
       'KV3422',
       all(cpm({ enabledFeatureGates: ['EnvFiles'] }), cluster({ kubernetesVersion: '1.33' })),
-      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support this gate for Kubernetes 1.33 (EnvFiles)`,
+      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support the feature gate "EnvFiles" for Kubernetes 1.33 (EnvFiles)`,
     ],
     [
       'KV3422 for the version of the release',
       all(cpm({ enabledFeatureGates: ['EnvFiles'] }), cluster()),
-      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support this gate for Kubernetes 1.33 (EnvFiles)`,
+      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support the feature gate "EnvFiles" for Kubernetes 1.33 (EnvFiles)`,
     ],
     [
       'KV3422 for any version',
       cpm({ enabledFeatureGates: ['HPAScaleToZer'] }),
-      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support this gate for any Kubernetes version (HPAScaleToZer)`,
+      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support the feature gate "HPAScaleToZer" for any Kubernetes version (HPAScaleToZer)`,
     ],
     [
       'KV3423',
@@ -155,7 +167,7 @@ describe('module settings rules', () => {
     [
       'KV3424',
       all(cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS', prefix: 'a' } }), global({ prefix: 'b' }, 3)),
-      `KV3424 ${AT}.prefix: ClusterConfiguration has a different prefix (b)`,
+      `KV3424 ${AT}.prefix: the prefix b differs from the prefix a in ClusterConfiguration (b)`,
       '1.78',
     ],
     [

@@ -39,8 +39,12 @@ describe('scheduler extender rules', () => {
       webhook({ failurePolicy: undefined }),
       'KV3802 webhooks[0].failurePolicy: no Pod can be scheduled while this extender is down (nothing, which means Fail)',
     ],
-    ['KV3803', webhook(OFF), 'KV3803 webhooks[0]: all verbs are empty'],
-    ['KV3803 with all three', webhook({ ...OFF, preemptVerb: '' }), 'KV3803 webhooks[0]: all verbs are empty'],
+    ['KV3803', webhook(OFF), 'KV3803 webhooks[0]: all verbs are empty, so the scheduler never calls the extender'],
+    [
+      'KV3803 with all three',
+      webhook({ ...OFF, preemptVerb: '' }),
+      'KV3803 webhooks[0]: all verbs are empty, so the scheduler never calls the extender',
+    ],
   ])('%s fires', (_what, program, expected) => {
     expect(outcome('KV38', program)).toEqual([expected]);
   });

@@ -77,7 +77,7 @@ describe('Yandex Cloud rules', () => {
     [
       'KV3603',
       yandex({}, { externalIPAddresses: ['1.2.3.4', 'Auto', '1.2.3.4'] }),
-      `KV3603 ${AT}.externalIPAddresses[2]: the address is already listed (1.2.3.4)`,
+      `KV3603 ${AT}.externalIPAddresses[2]: the external address 1.2.3.4 is listed twice (1.2.3.4)`,
     ],
     [
       'KV3604',
@@ -94,13 +94,25 @@ describe('Yandex Cloud rules', () => {
       instanceClass({ diskType: 'network-ssd-nonreplicated' }),
       'KV3605 spec.diskSizeGB: the size is not a multiple of 93 GB, which this disk type requires (50 GB, the default)',
     ],
-    ['KV3606 for cores', yandex({}, { cores: 2 }), `KV3606 ${AT}.cores: the master is too small (2 cores)`],
-    ['KV3606 for memory', yandex({}, { memory: 4096 }), `KV3606 ${AT}.memory: the master is too small (4096 MB)`],
-    ['KV3606 for the disk', yandex({}, { diskSizeGB: 40 }), `KV3606 ${AT}.diskSizeGB: the master is too small (40 GB)`],
+    [
+      'KV3606 for cores',
+      yandex({}, { cores: 2 }),
+      `KV3606 ${AT}.cores: the master is too small: cores is 2, but dhctl requires 4 (2 cores)`,
+    ],
+    [
+      'KV3606 for memory',
+      yandex({}, { memory: 4096 }),
+      `KV3606 ${AT}.memory: the master is too small: memory is 4096, but dhctl requires 7680 (4096 MB)`,
+    ],
+    [
+      'KV3606 for the disk',
+      yandex({}, { diskSizeGB: 40 }),
+      `KV3606 ${AT}.diskSizeGB: the master is too small: diskSizeGB is 40, but dhctl requires 50 (40 GB)`,
+    ],
     [
       'KV3606 for Minimal before 1.77',
       minimal(yandex({}, { cores: 2 })),
-      `KV3606 ${AT}.cores: the master is too small (2 cores)`,
+      `KV3606 ${AT}.cores: the master is too small: cores is 2, but dhctl requires 4 (2 cores)`,
     ],
     [
       'KV3607',
@@ -120,7 +132,7 @@ describe('Yandex Cloud rules', () => {
     [
       'KV3622',
       yandex({ zones: ['ru-central1-a'] }, {}, { replicas: 1, zones: ['ru-central1-b'] }),
-      'KV3622 masterNodeGroup.zones: the cluster does not use the zone (ru-central1-b)',
+      'KV3622 masterNodeGroup.zones: the group uses zones that the cluster does not have: ru-central1-b (ru-central1-b)',
     ],
     [
       'KV3623',
@@ -140,7 +152,7 @@ describe('Yandex Cloud rules', () => {
     [
       'KV3625',
       yandex({ withNATInstance: { internalSubnetID: 'a' } }),
-      'KV3625 withNATInstance: the layout has no NAT machine (layout Standard)',
+      'KV3625 withNATInstance: withNATInstance is set, but the layout Standard has no NAT instance (layout Standard)',
     ],
     [
       'KV3626 for host bits',
@@ -162,7 +174,7 @@ describe('Yandex Cloud rules', () => {
     [
       'KV3628',
       yandex({ provider: { cloudID: 'c', folderID: 'f', serviceAccountJSON: '{}' } }),
-      'KV3628 provider.serviceAccountJSON: the key is in the program, in plain text',
+      'KV3628 provider.serviceAccountJSON: the service account key is in the program, in plain text',
     ],
     ['KV3629 without a prefix', cluster({}), 'KV3629 cloud.prefix: Yandex Cloud needs a prefix'],
     [
@@ -251,7 +263,11 @@ describe('ru-central1-b, which accepts no new machines', () => {
     ['it has a subnet', yandex({ existingZoneToSubnetIDMap: { [a]: 'a', [b]: 'b', [d]: 'd' } })],
   ])('is reported when %s', (_what, program) => {
     const said = outcome('KV3632', program);
-    expect(said).toEqual([expect.stringMatching(/^KV3632 zones: machines of the cluster are in ru-central1-b \(/)]);
+    expect(said).toEqual([
+      expect.stringMatching(
+        /^KV3632 zones: the cluster has machines in ru-central1-b, which accepts no new machines \(/,
+      ),
+    ]);
   });
 
   it.each<[string, Program, string?]>([

@@ -105,7 +105,11 @@ export const TYPE_FITS_THE_CLUSTER = treeRule(
           allowed: isStatic ? 'Static' : 'Static, CloudPermanent',
         });
       } else if (isStatic && nodeType === 'CloudPermanent') {
-        report(group.scope, property, { message: 'the cluster is of type Static', given: nodeType, allowed: 'Static' });
+        report(group.scope, property, {
+          message: `the group ${group.name} is CloudPermanent, but clusterType is Static`,
+          given: nodeType,
+          allowed: 'Static',
+        });
       }
     }
   },

@@ -31,7 +31,7 @@ export const GROUPS_OF_CONFIGURATION_EXIST = treeRule(
       fields.spec.nodeGroups.forEach((name, i) => {
         if (name === ALL || known.has(name) || tree.exists(`NodeGroup/${name}`)) return;
         report(scope, `spec.nodeGroups[${i}]`, {
-          message: 'the group does not exist',
+          message: `the node group ${show(name)} does not exist`,
           given: name,
           allowed: formatNames(known),
         });
@@ -58,7 +58,11 @@ export const SELECTED_GROUPS_EXIST = treeRule(
     const known = new Set(['master', ...tree.nodeGroups.map((group) => group.name)]);
     const check = (scope: IConstruct, property: string, name: unknown): void => {
       if (typeof name !== 'string' || name === ALL || known.has(name) || tree.exists(`NodeGroup/${name}`)) return;
-      report(scope, property, { message: 'the group does not exist', given: name, allowed: formatNames(known) });
+      report(scope, property, {
+        message: `the node group ${show(name)} does not exist`,
+        given: name,
+        allowed: formatNames(known),
+      });
     };
     for (const { scope, fields } of tree.own('IngressNginxController')) {
       check(
@@ -150,7 +154,10 @@ export const CONFIGURATION_IS_A_SCRIPT = objectRule<ConfigurationBody>(
     const language = languageOf(spec.content);
     const ending = /\.(ya?ml|toml|json|ini|conf)$/.exec(name)?.[0];
     if (language !== undefined) {
-      report('spec.content', { message: `the content is ${language}`, given: show(firstLine(spec.content)) });
+      report('spec.content', {
+        message: `the content is ${language}, but it is run as a bash script`,
+        given: show(firstLine(spec.content)),
+      });
     } else if (ending !== undefined) {
       const details = { message: 'the name suggests a settings file, but the content is run with bash', given: name };
       report('metadata.name', { ...details, fix: `name it ${name.slice(0, -ending.length)}.sh` });

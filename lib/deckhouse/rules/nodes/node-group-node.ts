@@ -23,7 +23,7 @@ export const STATIC_RESERVATION_HAS_VALUES = objectRule<NodeGroupFields>(
     const empty = values === undefined || Object.values(values).every((v) => v === undefined);
     if (mode !== 'Static' ? values === undefined || !empty : !empty) return;
     report('spec.kubelet.resourceReservation.static', {
-      message: 'nothing is reserved',
+      message: 'the static resource reservation has no values',
       allowed: 'at least one of cpu, memory, ephemeralStorage',
     });
   },
@@ -43,7 +43,7 @@ export const STATIC_RESERVATION_IS_READ = objectRule<NodeGroupFields>(
     const { mode = 'Auto', static: values } = spec.kubelet?.resourceReservation ?? {};
     if (values === undefined || mode === 'Static' || Object.keys(values).length === 0) return;
     report('spec.kubelet.resourceReservation.mode', {
-      message: 'the static values are ignored',
+      message: `the static values are ignored, because the reservation mode is ${mode}`,
       given: mode,
       fix: 'set mode: Static, or remove static',
     });
@@ -140,7 +140,9 @@ export const MIG_PAIRS = objectRule<NodeGroupFields>(
     if ((mig.partedConfig === 'custom') !== (mig.customConfigs !== undefined)) {
       report('spec.gpu.mig', {
         message:
-          mig.customConfigs === undefined ? 'custom has no customConfigs' : 'customConfigs is set without custom',
+          mig.customConfigs === undefined
+            ? 'partedConfig is custom, but customConfigs is missing'
+            : 'customConfigs is set, but partedConfig is not custom',
         given: `partedConfig ${mig.partedConfig ?? 'not given'}`,
         allowed: 'partedConfig custom with customConfigs, or a profile without',
       });
@@ -149,7 +151,7 @@ export const MIG_PAIRS = objectRule<NodeGroupFields>(
     mig.customConfigs?.forEach(({ index }, i) => {
       if (seen.has(index))
         report(`spec.gpu.mig.customConfigs[${i}].index`, {
-          message: 'the GPU is described twice',
+          message: `GPU ${index} is listed twice in customConfigs`,
           given: String(index),
         });
       seen.add(index);
@@ -173,7 +175,7 @@ export const GPU_BLOCK_MATCHES_SHARING = objectRule<NodeGroupFields>(
     for (const block of ['timeSlicing', 'mig', 'exclusive'] as const) {
       if (spec.gpu[block] === undefined || block === own) continue;
       report(`spec.gpu.${block}`, {
-        message: `sharing is ${spec.gpu.sharing}`,
+        message: `gpu.${block} is set, but gpu.sharing is ${spec.gpu.sharing}`,
         given: block,
         allowed: own,
         fix: `remove ${block}`,

@@ -100,7 +100,7 @@ export const INSTANCE_CLASS_OF_PROVIDER = treeRule(
       const given = fields.spec.cloudInstances?.classReference.kind;
       if (given === undefined || given === allowed) continue;
       report(scope, 'spec.cloudInstances.classReference.kind', {
-        message: `the provider is ${provider}`,
+        message: `the instance class is a ${given}, but the provider is ${provider}`,
         given,
         allowed,
       });
@@ -131,7 +131,7 @@ export const ZONES_OF_PROVIDER = treeRule(
       const foreign = (cloudInstances?.zones ?? []).filter((z) => !zones.includes(z));
       if (foreign.length === 0) continue;
       report(scope, 'spec.cloudInstances.zones', {
-        message: 'the cluster does not have this zone',
+        message: `the group ${group.name} uses zones that the cluster does not have: ${foreign.join(', ')}`,
         given: foreign.join(', '),
         allowed: zones.join(', '),
       });
@@ -206,7 +206,10 @@ export const TAINTS_NEED_GLOBAL = treeRule(
   (tree, report) => {
     if (tree.moduleConfig('global') !== undefined) return;
     for (const { place, key } of findUntoleratedTaints(tree)) {
-      report(place.scope, place.property, { message: 'the module global must list the key', given: key });
+      report(place.scope, place.property, {
+        message: `the taint key ${key} must be in customTolerationKeys, but there is no ModuleConfig global`,
+        given: key,
+      });
     }
   },
 );

@@ -115,7 +115,7 @@ export const NO_MACHINES_AT_ALL = objectRule<NodeGroupFields>(
   ({ fields: { spec } }, report) => {
     if (spec.cloudInstances?.maxPerZone !== 0) return;
     report('spec.cloudInstances.maxPerZone', {
-      message: 'the group never gets a machine',
+      message: 'maxPerZone is 0, so the group never gets a machine',
       given: '0',
       fix: 'raise maxPerZone',
     });
@@ -141,7 +141,7 @@ export const CRI_BLOCK_MATCHES_TYPE = objectRule<NodeGroupFields>(
     for (const block of ['containerd', 'containerdV2', 'notManaged'] as const) {
       if (cri[block] === undefined || block === own) continue;
       report(`spec.cri.${block}`, {
-        message: `cri.type is ${cri.type}`,
+        message: `cri.${block} is set, but cri.type is ${cri.type}`,
         given: block,
         allowed: own,
         fix: `remove cri.${block}`,
@@ -163,10 +163,16 @@ export const DISRUPTION_BLOCK_MATCHES_MODE = objectRule<NodeGroupFields>(
   ({ fields: { spec } }, report) => {
     const mode = spec.disruptions?.approvalMode;
     if (spec.disruptions?.automatic !== undefined && mode !== 'Automatic') {
-      report('spec.disruptions.automatic', { message: `approvalMode is ${mode}`, fix: 'remove automatic' });
+      report('spec.disruptions.automatic', {
+        message: `automatic is set, but approvalMode is ${mode}`,
+        fix: 'remove automatic',
+      });
     }
     if (spec.disruptions?.rollingUpdate !== undefined && mode !== 'RollingUpdate') {
-      report('spec.disruptions.rollingUpdate', { message: `approvalMode is ${mode}`, fix: 'remove rollingUpdate' });
+      report('spec.disruptions.rollingUpdate', {
+        message: `rollingUpdate is set, but approvalMode is ${mode}`,
+        fix: 'remove rollingUpdate',
+      });
     }
   },
 );
@@ -278,7 +284,7 @@ export const RESERVED_KEYS = objectRule<NodeGroupFields>(
     for (const [key, property] of [...labels, ...taints]) {
       if (!/(^|\.)deckhouse\.io(\/|$)/.test(key) || OPEN_KEYS.test(key)) continue;
       report(property, {
-        message: 'the key is in the domain of Deckhouse',
+        message: `the key ${key} is in the domain deckhouse.io, which Deckhouse reserves`,
         given: key,
         fix: 'use your own domain',
       });
@@ -300,7 +306,7 @@ export const DRAIN_TIMEOUT_IS_IN_RANGE = objectRule<NodeGroupFields>(
     const seconds = spec.nodeDrainTimeoutSecond;
     if (seconds === undefined || !release.isAtLeast('1.78') || (seconds >= 30 && seconds <= 7200)) return;
     report('spec.nodeDrainTimeoutSecond', {
-      message: 'the timeout is outside its range',
+      message: `the drain timeout of ${seconds} s is out of range`,
       given: `${seconds} s`,
       allowed: '30 to 7200 s',
     });

@@ -137,7 +137,9 @@ export const MASTERS_ARE_ODD = treeRule(
     if (masters === undefined || isQuorate(masters.count, arbiter)) return;
     const { from, property, how, count } = masters;
     report(from.scope, property, {
-      message: `${count} masters${arbiter ? ' and an arbiter' : ''}`,
+      message: arbiter
+        ? `an arbiter needs exactly 2 masters, but the cluster has ${count}`
+        : `${count} masters make an even number of etcd members`,
       given: how,
       allowed: '1, 3, 5, 7, or 2 with one arbiter',
     });

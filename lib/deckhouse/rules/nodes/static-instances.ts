@@ -1,3 +1,4 @@
+import { show } from '../../../core/errors/format';
 import { isPlain } from '../../../core/schema/check-schema';
 import type { LabelSelector } from '../../kinds/node-group-instances';
 import { LabelIndex } from '../engine/label-index';
@@ -151,7 +152,10 @@ export const INSTANCES_ARE_COUNTED = objectRule<NodeGroupFields>(
   ({ fields: { spec } }, report) => {
     const { staticInstances: statics } = spec;
     if (statics === undefined || statics === null || (statics.count ?? undefined) !== undefined) return;
-    report('spec.staticInstances.count', { message: 'there is no count, which means 0', fix: 'add count' });
+    report('spec.staticInstances.count', {
+      message: 'staticInstances has no count, so the group gets no nodes',
+      fix: 'add count',
+    });
   },
 );
 
@@ -249,7 +253,7 @@ export const EXISTING_NODES_ARE_ADOPTED = treeRule(
       const address = instance.fields.spec?.address ?? '';
       if (!tree.hasNodeAddress(address) || instance.annotations[SKIP_BOOTSTRAP] !== undefined) continue;
       report(instance.scope, 'spec.address', {
-        message: 'a node of the cluster already has this address',
+        message: `a node of the cluster already has the address ${address}`,
         given: address,
         fix: tree.releaseOf(instance).isAtLeast('1.74')
           ? `annotate the instance with ${SKIP_BOOTSTRAP}: ""`
@@ -276,7 +280,7 @@ export const CREDENTIALS_EXIST = treeRule(
       const name = instance.fields.spec?.credentialsRef?.name;
       if (name === undefined || known.has(name) || tree.exists(`SSHCredentials/${name}`)) continue;
       report(instance.scope, 'spec.credentialsRef.name', {
-        message: 'the credentials do not exist',
+        message: `the SSHCredentials ${show(name)} do not exist`,
         given: name,
         allowed,
       });

@@ -55,7 +55,7 @@ export const ZONES_ARE_OF_THE_CLUSTER = objectRule<YandexClusterConfigurationFie
       const foreign = (zones ?? []).filter((zone) => fields.zones?.includes(zone as never) === false);
       if (foreign.length === 0) continue;
       report(`${property}.zones`, {
-        message: 'the cluster does not use the zone',
+        message: `the group uses zones that the cluster does not have: ${foreign.join(', ')}`,
         given: foreign.join(', '),
         allowed: fields.zones?.join(', ') ?? '',
       });
@@ -117,7 +117,7 @@ export const ZONES_TAKE_MACHINES = objectRule<YandexClusterConfigurationFields>(
     );
     if (named !== true && !isFilled) return;
     report('zones', {
-      message: `machines of the cluster are in ${FULL_ZONE}`,
+      message: `the cluster has machines in ${FULL_ZONE}, which accepts no new machines`,
       given: fields.zones?.join(', ') ?? 'no zones',
       fix: zonesFix(newZones(release)),
     });
@@ -178,7 +178,10 @@ export const NAT_INSTANCE_IS_USED = objectRule<YandexClusterConfigurationFields>
   DOCUMENT,
   ({ fields: { layout, withNATInstance } }, report) => {
     if (layout === 'WithNATInstance' || withNATInstance === undefined || withNATInstance === null) return;
-    report('withNATInstance', { message: 'the layout has no NAT machine', given: `layout ${layout}` });
+    report('withNATInstance', {
+      message: `withNATInstance is set, but the layout ${layout} has no NAT instance`,
+      given: `layout ${layout}`,
+    });
   },
 );
 
@@ -259,7 +262,7 @@ export const KEY_IS_NOT_IN_THE_PROGRAM = objectRule<YandexClusterConfigurationFi
   ({ fields: { provider } }, report) => {
     if (!isPlainText(provider.serviceAccountJSON)) return;
     report('provider.serviceAccountJSON', {
-      message: 'the key is in the program, in plain text',
+      message: 'the service account key is in the program, in plain text',
       fix: "use SecretValue.fromFile('sa-key.json')",
     });
   },

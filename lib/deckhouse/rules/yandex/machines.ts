@@ -98,7 +98,7 @@ export const ADDRESSES_DIFFER = objectRule<YandexClusterConfigurationFields>(
       (instanceClass.externalIPAddresses ?? []).forEach((address, i) => {
         if (address !== 'Auto' && seen.has(address)) {
           report(`${property}.instanceClass.externalIPAddresses[${i}]`, {
-            message: 'the address is already listed',
+            message: `the external address ${address} is listed twice`,
             given: address,
           });
         }
@@ -187,7 +187,7 @@ export const MASTERS_ARE_LARGE_ENOUGH = treeRule(
       for (const [key, given] of Object.entries({ cores, memory, diskSizeGB }) as [keyof Size, number][]) {
         if (given >= least[key]) continue;
         report(scope, `masterNodeGroup.instanceClass.${key}`, {
-          message: 'the master is too small',
+          message: `the master is too small: ${key} is ${given}, but dhctl requires ${least[key]}`,
           given: `${given} ${units[key]}`,
           allowed: `at least ${least[key]} ${units[key]}`,
         });

@@ -86,7 +86,7 @@ export const MACHINES_ARE_OFFERED = treeRule(
       const zone = zones.find((one) => !hasPlatform(one, platform));
       if (zone !== undefined) {
         report(place.scope, `${place.property}.${platformField}`, {
-          message: 'this CPU platform is not available in the zone',
+          message: `the CPU platform ${platform} is not available in ${zone}`,
           given: `${platform} in ${zone}`,
           allowed: 'standard-v2 and later',
         });
@@ -97,7 +97,7 @@ export const MACHINES_ARE_OFFERED = treeRule(
       if (found === undefined) continue;
       const { property, given, allowed } = found;
       report(place.scope, `${place.property}.${property}`, {
-        message: 'this size is not available on the CPU platform',
+        message: `the CPU platform ${platform} does not offer this value of ${property}`,
         given,
         allowed,
       });

@@ -19,7 +19,7 @@ describe('node configuration rules', () => {
     [
       'KV3821',
       step({ nodeGroups: ['worker', 'front'] }),
-      'KV3821 spec.nodeGroups[1]: the group does not exist (front)',
+      'KV3821 spec.nodeGroups[1]: the node group "front" does not exist (front)',
     ],
     [
       'KV3822 for groups',
@@ -35,7 +35,7 @@ describe('node configuration rules', () => {
     [
       'KV3826 for another interpreter',
       step({ content: '#!/usr/bin/python3\n' }),
-      'KV3826 spec.content: the content is a script for another interpreter ("#!/usr/bin/python3")',
+      'KV3826 spec.content: the content is a script for another interpreter, but it is run as a bash script ("#!/usr/bin/python3")',
     ],
     [
       'KV3825',
@@ -82,7 +82,7 @@ describe('KV3826: a settings file in place of a script', () => {
     ['a JSON file', '["a"]\n'],
   ])('is found by its first line: %s', (language, content) => {
     expect(outcome('KV3826', step({ content }))).toEqual([
-      expect.stringContaining(`KV3826 spec.content: the content is ${language} (`),
+      expect.stringContaining(`KV3826 spec.content: the content is ${language}, but it is run as a bash script (`),
     ]);
   });
 

@@ -30,25 +30,25 @@ const CASES: readonly (readonly [
   [
     'KV3320 a static reservation of nothing',
     reserve({ mode: 'Static' }),
-    [`KV3320 ${at}.static: nothing is reserved`],
+    [`KV3320 ${at}.static: the static resource reservation has no values`],
     [reserve({ mode: 'Static', static: { memory: '1Gi' } }), reserve({ mode: 'Auto' }), reserve({})],
   ],
   [
     'KV3320 an empty one beside another mode',
     reserve({ mode: 'Off', static: {} }),
-    [`KV3320 ${at}.static: nothing is reserved`],
+    [`KV3320 ${at}.static: the static resource reservation has no values`],
     [reserve({ mode: 'Off' })],
   ],
   [
     'KV3320 an empty one without a mode',
     reserve({ static: {} }),
-    [`KV3320 ${at}.static: nothing is reserved`],
+    [`KV3320 ${at}.static: the static resource reservation has no values`],
     [reserve({ static: { cpu: 1 } })],
   ],
   [
     'KV3321 a static reservation that nobody reads',
     reserve({ static: { cpu: 1 } }),
-    [`KV3321 ${at}.mode: the static values are ignored`],
+    [`KV3321 ${at}.mode: the static values are ignored, because the reservation mode is Auto`],
     [reserve({ mode: 'Static', static: { cpu: 1 } }), reserve({ mode: 'Off' })],
   ],
   [
@@ -84,7 +84,7 @@ const CASES: readonly (readonly [
   [
     'KV3324 custom slices that are not described',
     mig({ partedConfig: 'custom' }),
-    ['KV3324 c/g spec.gpu.mig: custom has no customConfigs'],
+    ['KV3324 c/g spec.gpu.mig: partedConfig is custom, but customConfigs is missing'],
     [
       mig({ partedConfig: 'all-balanced' }),
       mig({}),
@@ -100,7 +100,7 @@ const CASES: readonly (readonly [
   [
     'KV3324 custom slices beside a profile',
     mig({ customConfigs: [{ index: 0, slices }] }),
-    ['KV3324 c/g spec.gpu.mig: customConfigs is set without custom'],
+    ['KV3324 c/g spec.gpu.mig: customConfigs is set, but partedConfig is not custom'],
     [],
   ],
   [
@@ -112,13 +112,16 @@ const CASES: readonly (readonly [
         { index: 1, slices },
       ],
     }),
-    ['KV3324 c/g spec.gpu.mig.customConfigs[1].index: the GPU is described twice'],
+    ['KV3324 c/g spec.gpu.mig.customConfigs[1].index: GPU 1 is listed twice in customConfigs'],
     [],
   ],
   [
     'KV3325 options of another way of sharing',
     gpu({ sharing: 'Exclusive', timeSlicing: {}, mig: {} }),
-    ['KV3325 c/g spec.gpu.timeSlicing: sharing is Exclusive', 'KV3325 c/g spec.gpu.mig: sharing is Exclusive'],
+    [
+      'KV3325 c/g spec.gpu.timeSlicing: gpu.timeSlicing is set, but gpu.sharing is Exclusive',
+      'KV3325 c/g spec.gpu.mig: gpu.mig is set, but gpu.sharing is Exclusive',
+    ],
     [
       gpu({ sharing: 'Exclusive', exclusive: {} }),
       gpu({ sharing: 'TimeSlicing', timeSlicing: {} }),

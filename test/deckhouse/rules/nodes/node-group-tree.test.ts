@@ -129,7 +129,7 @@ describe('KV3332: the kind of the instance class', () => {
       group(two, 'g', cloud());
     };
     expect(said('KV3332', build)).toEqual([
-      'KV3332 d/g spec.cloudInstances.classReference.kind: the provider is OpenStack',
+      'KV3332 d/g spec.cloudInstances.classReference.kind: the instance class is a YandexInstanceClass, but the provider is OpenStack',
     ]);
   });
 
@@ -151,7 +151,7 @@ describe('KV3333: the zones of a group', () => {
       group(two, 'g', cloud({ zones: ['ru-central1-a', 'ru-central1-d'] }));
     };
     expect(said('KV3333', build)).toEqual([
-      'KV3333 d/g spec.cloudInstances.zones: the cluster does not have this zone',
+      'KV3333 d/g spec.cloudInstances.zones: the group g uses zones that the cluster does not have: ru-central1-d',
     ]);
   });
 
@@ -161,7 +161,7 @@ describe('KV3333: the zones of a group', () => {
       group(chart, 'g', cloud({ zones: ['ru-central1-a', 'ru-central1-c'] }));
     };
     expect(said('KV3333', build)).toEqual([
-      'KV3333 c/g spec.cloudInstances.zones: the cluster does not have this zone',
+      'KV3333 c/g spec.cloudInstances.zones: the group g uses zones that the cluster does not have: ru-central1-c',
     ]);
   });
 
@@ -261,7 +261,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     const { app, chart } = program();
     group(chart, 'g', tainted('db'));
     expect(foundOf(app, 'KV3335').map(line)).toEqual([
-      'KV3335 c/g spec.nodeTemplate.taints: the module global must list the key',
+      'KV3335 c/g spec.nodeTemplate.taints: the taint key db must be in customTolerationKeys, but there is no ModuleConfig global',
     ]);
     expect(acknowledged(app, 'KV3335')).toEqual([]);
     expect(acknowledged(app, 'KV3334')).toEqual(['KV1002']);

@@ -58,14 +58,14 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'KV3304 a group without any machine': {
     fires: cloud({ minPerZone: 0, maxPerZone: 0 }),
-    says: ['KV3304 c/g spec.cloudInstances.maxPerZone: the group never gets a machine'],
+    says: ['KV3304 c/g spec.cloudInstances.maxPerZone: maxPerZone is 0, so the group never gets a machine'],
     silent: [cloud({ minPerZone: 0, maxPerZone: 1 })],
   },
   'KV3305 options of another runtime': {
     fires: { ...STATIC, cri: { type: 'NotManaged', containerd: {}, containerdV2: {} } },
     says: [
-      'KV3305 c/g spec.cri.containerd: cri.type is NotManaged',
-      'KV3305 c/g spec.cri.containerdV2: cri.type is NotManaged',
+      'KV3305 c/g spec.cri.containerd: cri.containerd is set, but cri.type is NotManaged',
+      'KV3305 c/g spec.cri.containerdV2: cri.containerdV2 is set, but cri.type is NotManaged',
     ],
     silent: [
       { ...STATIC, cri: { type: 'NotManaged', notManaged: {} } },
@@ -77,8 +77,8 @@ const CASES: Readonly<Record<string, Case>> = {
   'KV3306 options of another approval mode': {
     fires: { ...STATIC, disruptions: { approvalMode: 'Manual', automatic: {}, rollingUpdate: {} } },
     says: [
-      'KV3306 c/g spec.disruptions.automatic: approvalMode is Manual',
-      'KV3306 c/g spec.disruptions.rollingUpdate: approvalMode is Manual',
+      'KV3306 c/g spec.disruptions.automatic: automatic is set, but approvalMode is Manual',
+      'KV3306 c/g spec.disruptions.rollingUpdate: rollingUpdate is set, but approvalMode is Manual',
     ],
     silent: [
       { ...STATIC, disruptions: { approvalMode: 'Automatic', automatic: {} } },
@@ -132,9 +132,9 @@ const CASES: Readonly<Record<string, Case>> = {
       },
     },
     says: [
-      'KV3310 c/g spec.nodeTemplate.labels: the key is in the domain of Deckhouse',
-      'KV3310 c/g spec.nodeTemplate.labels: the key is in the domain of Deckhouse',
-      'KV3310 c/g spec.nodeTemplate.taints[0].key: the key is in the domain of Deckhouse',
+      'KV3310 c/g spec.nodeTemplate.labels: the key deckhouse.io/a is in the domain deckhouse.io, which Deckhouse reserves',
+      'KV3310 c/g spec.nodeTemplate.labels: the key node.deckhouse.io/group is in the domain deckhouse.io, which Deckhouse reserves',
+      'KV3310 c/g spec.nodeTemplate.taints[0].key: the key x.deckhouse.io is in the domain deckhouse.io, which Deckhouse reserves',
     ],
     silent: [
       {

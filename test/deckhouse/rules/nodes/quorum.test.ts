@@ -47,13 +47,13 @@ describe('KV3101: the etcd members', () => {
     ['are 3 with a count of 2, the bootstrapped master being the third', [], (one) => masters(one, { count: 2 })],
     [
       'are 4 with a count of 3',
-      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters'],
+      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters make an even number of etcd members'],
       (one) => masters(one, { count: 3 }),
     ],
     ['are 3 when the program says that none is bootstrapped', [], (one) => masters(one, { count: 3, bootstrapped: 0 })],
     [
       'are 4 when it says that two are',
-      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters'],
+      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters make an even number of etcd members'],
       (one) => masters(one, { count: 2, bootstrapped: 2 }),
     ],
     ['are not known without a count', [], (one) => masters(one, {})],
@@ -61,12 +61,14 @@ describe('KV3101: the etcd members', () => {
     ['are 3 with two masters and an arbiter', [], (one, two) => (masters(one, { count: 1 }), arbiter(two))],
     [
       'are 2 without the arbiter',
-      ['KV3101 c/master/Resource spec.staticInstances.count: 2 masters'],
+      ['KV3101 c/master/Resource spec.staticInstances.count: 2 masters make an even number of etcd members'],
       (one) => masters(one, { count: 1 }),
     ],
     [
       'are 4 with three masters and an arbiter',
-      ['KV3101 c/master/Resource spec.staticInstances.count: 3 masters and an arbiter'],
+      [
+        'KV3101 c/master/Resource spec.staticInstances.count: an arbiter needs exactly 2 masters, but the cluster has 3',
+      ],
       (one, two) => (masters(one, { count: 2 }), arbiter(two)),
     ],
     [
@@ -93,12 +95,12 @@ describe('KV3101: the etcd members', () => {
     ],
     [
       'are not fewer because a worker is adopted',
-      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters'],
+      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters make an even number of etcd members'],
       (one, two) => (masters(one, { count: 3 }), instance(two, 'a', { 'node-group': 'worker' }, true)),
     ],
     [
       'are what the program says, adopted or not',
-      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters'],
+      ['KV3101 c/master/Resource spec.staticInstances.count: 4 masters make an even number of etcd members'],
       (one, two) => (masters(one, { count: 3, bootstrapped: 1 }), instance(two, 'a', { 'node-group': 'master' }, true)),
     ],
   ])('%s', (_, expected, build) => {

@@ -242,7 +242,7 @@ describe('KV3507: an existing node', () => {
   it('is not set up again', () => {
     const program = declared();
     expect(program.says('KV3507')).toEqual([
-      'KV3507 d/i0 spec.address: a node of the cluster already has this address',
+      'KV3507 d/i0 spec.address: a node of the cluster already has the address 10.0.0.1',
     ]);
     expect(acknowledged(program.app, 'KV3507')).toEqual(['KV1002']);
   });
@@ -256,7 +256,9 @@ describe('KV3507: an existing node', () => {
 describe('KV3508: credentials', () => {
   it('must exist', () => {
     const program = hosts().instance('a', undefined, { credentials: 'other' });
-    expect(program.says('KV3508')).toEqual(['KV3508 d/i0 spec.credentialsRef.name: the credentials do not exist']);
+    expect(program.says('KV3508')).toEqual([
+      'KV3508 d/i0 spec.credentialsRef.name: the SSHCredentials "other" do not exist',
+    ]);
     expect(foundOf(program.app, 'KV3508')[0]?.allowed).toBe('no credentials are created or declared');
     expect(acknowledged(program.app, 'KV3508')).toEqual([]);
   });
@@ -320,7 +322,7 @@ describe('KV3514: the count of a group that selects instances', () => {
 
   it('is 0 if the program sets none', () => {
     expect(said({ labelSelector: { matchLabels: { role: 'worker' } } })).toEqual([
-      'KV3514 c/g spec.staticInstances.count: there is no count, which means 0',
+      'KV3514 c/g spec.staticInstances.count: staticInstances has no count, so the group gets no nodes',
     ]);
   });
 
