@@ -49,6 +49,6 @@ export function resourceMatches(pattern: string, resource: string, subresource: 
 }
 
 /** Whether a rule's path pattern matches a path. */
-export function pathMatches(pattern: string, path: string): boolean {
+function pathMatches(pattern: string, path: string): boolean {
   return pattern === '*' || pattern === path || (pattern.endsWith('*') && path.startsWith(pattern.slice(0, -1)));
 }

@@ -1,5 +1,4 @@
 import { show } from '../../core/errors/format';
-import type { Lint } from './lint';
 import { ruleLint } from './lint';
 
 /** Groups that the API server, or the authenticators of a cluster, give to users. */
@@ -17,7 +16,7 @@ const INCOMPLETE: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-const OTHER_LIST = ruleLint(
+export const OTHER_LIST = ruleLint(
   {
     code: 'KV4215',
     level: 'warning',
@@ -48,6 +47,3 @@ const OTHER_LIST = ruleLint(
     }
   },
 );
-
-/** Lints of users and groups. */
-export const IDENTITY_LINTS: readonly Lint[] = [OTHER_LIST];

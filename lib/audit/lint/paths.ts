@@ -1,9 +1,8 @@
 import { show } from '../../core/errors/format';
 import { asResources, resourcePath } from '../resource-path';
-import type { Lint } from './lint';
 import { ruleLint } from './lint';
 
-const NEVER_A_PATH = ruleLint(
+export const NEVER_A_PATH = ruleLint(
   {
     code: 'KV4214',
     level: 'warning',
@@ -33,6 +32,3 @@ const NEVER_A_PATH = ruleLint(
     });
   },
 );
-
-/** Lints of paths. */
-export const PATH_LINTS: readonly Lint[] = [NEVER_A_PATH];

@@ -2,7 +2,7 @@ import type { IConstruct } from 'constructs';
 
 import type { RecordedField } from '../../changes/lock/cluster-record';
 import { onceFor } from '../../core/once-for';
-import { fieldsAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { guardedPaths, listGuardedFields } from '../../core/schema/guarded-fields';
 import type { ObjectSchema } from '../../core/schema/schema';
@@ -59,7 +59,7 @@ export function describeCluster(
   const held: Record<string, Record<string, unknown>> = {};
   const objects = [chart, ...membersOf(chart)].flatMap((scope) => scope.node.findAll()).filter(isOwn);
   const documents = new Map(objects.map((object) => [identityOf(object), object._document()]));
-  const isOnLts = valueAt(documents.get('ModuleConfig/deckhouse'), 'spec.settings.releaseChannel') === 'LTS';
+  const isOnLts = fieldAt(documents.get('ModuleConfig/deckhouse'), 'spec', 'settings', 'releaseChannel') === 'LTS';
   const fields: Record<string, RecordedField> = {
     release: { value: release.version, change: isOnLts ? 'upgrades Deckhouse on LTS' : 'upgrades Deckhouse' },
   };
@@ -82,13 +82,13 @@ export function describeCluster(
   )) {
     fields[`ClusterConfiguration ${property}`] = { value, change };
   }
-  const prefix = valueAt(cluster, 'cloud.prefix');
+  const prefix = fieldAt(cluster, 'cloud', 'prefix');
   if (yandex !== undefined && typeof prefix === 'string') Object.assign(fields, machineZones(prefix, yandex));
   const hold = (runbook: string, key: string, value: unknown): void => {
     if (value !== undefined) (held[runbook] ??= {})[key] = value;
   };
   for (const { runbook, object, property } of HELD) {
-    hold(runbook, `${object} ${property}`, valueAt(documents.get(object), property));
+    hold(runbook, `${object} ${property}`, fieldAt(documents.get(object), ...property.split('.')));
   }
   // The arbiter label gives a node an etcd member, which remains when the group is deleted.
   hold('scale-masters', `NodeGroup/${ARBITER}`, documents.get(`NodeGroup/${ARBITER}`));
@@ -97,14 +97,14 @@ export function describeCluster(
     const [kind, name = ''] = identity.split('/');
     if (isModuleSettings(identity, document)) hold('upgrade-deckhouse', identity, document);
     // Deckhouse cleans up machines that exceed their group's count.
-    const type = valueAt(document, 'spec.nodeType');
+    const type = fieldAt(document, 'spec', 'nodeType');
     const isStatic = type === 'Static' || type === 'CloudStatic';
     if (isStatic && name !== 'master' && name !== ARBITER) hold('remove-nodes', identity, document);
     if (kind !== 'StaticInstance') continue;
     const isMaster = masters.includes(name) || hasLabels(document, labels);
     hold(isMaster ? 'scale-masters' : 'remove-nodes', identity, document);
   }
-  const chosen = manager.kubernetesVersion ?? valueAt(cluster, 'kubernetesVersion');
+  const chosen = manager.kubernetesVersion ?? fieldAt(cluster, 'kubernetesVersion');
   const isNamed = typeof chosen === 'string' && chosen.startsWith('1.');
   // The default version is unknown for a release that the library does not support.
   const kubernetes = isNamed
@@ -170,18 +170,13 @@ function identityOf(object: IConstruct): string {
   return name === undefined ? kind : `${kind}/${name}`;
 }
 
-function valueAt(document: unknown, property: string): unknown {
-  return property.split('.').reduce<unknown>((at, key) => (isPlain(at) ? at[key] : undefined), document);
-}
-
 /** The labels by which the master group selects its machines. */
 function masterLabels(group: unknown): Readonly<Record<string, unknown>> {
-  const labels = valueAt(group, 'spec.staticInstances.labelSelector.matchLabels');
-  return isPlain(labels) ? labels : {};
+  return fieldsAt(group, 'spec', 'staticInstances', 'labelSelector', 'matchLabels');
 }
 
 function hasLabels(document: unknown, labels: Readonly<Record<string, unknown>>): boolean {
-  const own = valueAt(document, 'metadata.labels');
+  const own = fieldAt(document, 'metadata', 'labels');
   const wanted = Object.entries(labels);
   return wanted.length > 0 && isPlain(own) && wanted.every(([key, value]) => own[key] === value);
 }

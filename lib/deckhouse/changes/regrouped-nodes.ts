@@ -3,7 +3,7 @@ import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import type { Row } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
-import { fieldsAt } from '../../core/schema/fields-at';
+import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { REMOVE_NODES } from './host-rows';
 
@@ -57,10 +57,9 @@ function groupsOf({ held }: ClusterRecord): readonly Group[] {
 }
 
 function selects(selector: Labels, labels: Labels): boolean {
-  const expressions: readonly unknown[] = Array.isArray(selector.matchExpressions) ? selector.matchExpressions : [];
   return (
     Object.entries(fieldsAt(selector, 'matchLabels')).every(([key, value]) => labels[key] === value) &&
-    expressions.every((expression) => {
+    itemsAt(selector, 'matchExpressions').every((expression) => {
       const { key, operator, values } = fieldsAt(expression);
       const value = labels[String(key)];
       if (operator === 'Exists' || operator === 'DoesNotExist')

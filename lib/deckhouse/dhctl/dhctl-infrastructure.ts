@@ -1,4 +1,5 @@
 import { KvorumError, raise } from '../../core/errors/error';
+import { itemsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { IInfrastructure } from '../../roles/roles';
@@ -50,7 +51,7 @@ export function isDhctlInfrastructure(x: IInfrastructure | undefined): x is IDhc
 
 /** The NodeGroups for `nodeGroups` of a provider configuration. Invalid entries are reported when that document is validated. */
 export function nodeGroupsOfProvider(groups: unknown): readonly DhctlNodeGroup[] {
-  return (Array.isArray(groups) ? (groups as readonly unknown[]) : [])
+  return itemsAt(groups)
     .filter(isPlain)
     .flatMap(({ name, nodeTemplate }) =>
       typeof name === 'string' && name !== '' ? [{ name, options: { ...(nodeTemplate as NodeGroupOptions) } }] : [],

@@ -5,7 +5,6 @@ import { renderedManifest } from '../../core/output/rendered';
 import { isPlain } from '../../core/schema/type-guards';
 import { hasPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
 import { constructsBeside } from '../cluster-scope';
-import type { FieldValues } from '../kinds/kind';
 import { PlatformObject } from '../resources/platform-object';
 import type { WrittenDocument } from './written-document';
 
@@ -38,9 +37,7 @@ function moduleOf(object: ApiObject): Module | undefined {
   if (typeof manifest.spec.enabled !== 'boolean' && name !== 'global') return undefined;
   if (PlatformObject.isPlatformObject(object)) return { name, document: object._written(manifest) };
   // An object from another library is skipped if it has secrets, because their source is unknown.
-  return hasPlaceholder(JSON.stringify(manifest)) ? undefined : { name, document: plainDocument(manifest) };
-}
-
-function plainDocument(manifest: FieldValues): WrittenDocument {
-  return { secrets: [], render: () => manifest };
+  return hasPlaceholder(JSON.stringify(manifest))
+    ? undefined
+    : { name, document: { secrets: [], render: () => manifest } };
 }

@@ -6,6 +6,7 @@ import { pathText } from '../../audit/policy-place';
 import { validateServer } from '../../audit/validate-server';
 import { onceFor } from '../../core/once-for';
 import { isPlain } from '../../core/schema/check-schema';
+import { fieldAt } from '../../core/schema/fields-at';
 import { validateDeckhouseFile } from '../audit/validate-audit';
 import { writtenPolicy } from '../audit/written-policy';
 import { decodeBase64 } from '../nodes/private-key';
@@ -22,12 +23,12 @@ const MODULE = 'control-plane-manager';
 
 type SecretObject = RenderedObject<Readonly<Record<string, unknown>>>;
 
-function namespaceOf({ manifest }: SecretObject): unknown {
-  return (manifest.metadata as { readonly namespace?: unknown } | undefined)?.namespace;
-}
-
 function auditSecrets(tree: RenderedTree): readonly SecretObject[] {
-  return tree.of('Secret').filter((o) => o.name === AUDIT_SECRET.name && namespaceOf(o) === AUDIT_SECRET.namespace);
+  return tree
+    .of('Secret')
+    .filter(
+      (o) => o.name === AUDIT_SECRET.name && fieldAt(o.manifest.metadata, 'namespace') === AUDIT_SECRET.namespace,
+    );
 }
 
 function isEnabled(module: RenderedObject<ModuleConfigFields>): boolean {

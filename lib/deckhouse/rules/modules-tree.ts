@@ -1,5 +1,5 @@
 import { findClosest, show } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-schema';
+import { fieldAt } from '../../core/schema/fields-at';
 import { CronSchedule } from '../../core/values/cron';
 import { featureGatesOf, knowsFeatureGate, mayHaveNewGates } from '../modules/feature-gates';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
@@ -108,8 +108,7 @@ export const PUBLIC_DOMAIN_IS_NOT_THE_CLUSTERS = treeRule(
     const object = tree.moduleConfig('global');
     const [setting] = networkSettings(tree, 'clusterDomain');
     const cluster = clusterConfiguration(tree);
-    const { modules } = tree.settings('global');
-    const template = isPlain(modules) ? modules.publicDomainTemplate : undefined;
+    const template = fieldAt(tree.settings('global'), 'modules', 'publicDomainTemplate');
     const domain = setting?.value ?? USUAL_DOMAIN;
     if (object === undefined || typeof template !== 'string' || !template.includes(domain)) return;
     const details = {

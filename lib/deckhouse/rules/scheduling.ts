@@ -1,4 +1,5 @@
 import { isPlain } from '../../core/schema/check-schema';
+import { fieldAt, itemsAt } from '../../core/schema/fields-at';
 import { SchedulerProfile } from '../modules/scheduler-profile';
 import type { RenderedObject } from './engine/rendered-object';
 import type { RenderedTree } from './engine/rendered-tree';
@@ -40,7 +41,7 @@ function podsOnProfile(tree: RenderedTree): readonly PodPlace[] {
   return tree.all.flatMap((object) => {
     const property = POD_PATHS.get(object.kind);
     if (property === undefined) return [];
-    const found = property.split('.').reduce<unknown>((at, key) => (isPlain(at) ? at[key] : undefined), object.fields);
+    const found = fieldAt(object.fields, ...property.split('.'));
     if (!isPlain(found) || found.schedulerName !== PROFILE.schedulerName) return [];
     return [{ object, property, pod: found }];
   });
@@ -80,8 +81,7 @@ export const PROFILE_NEEDS_REQUESTS = treeRule(
   },
   (tree, report) => {
     for (const { object, property, pod } of podsOnProfile(tree)) {
-      const containers: readonly unknown[] = Array.isArray(pod.containers) ? pod.containers : [];
-      const bare = containers
+      const bare = itemsAt(pod, 'containers')
         .filter(isPlain)
         // Kubernetes uses the limit as the request if no request is set.
         .filter((c: Container) => Object.keys({ ...c.resources?.requests, ...c.resources?.limits }).length === 0);

@@ -5,6 +5,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
+import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { RESOURCE } from '../codes';
 
@@ -74,5 +75,5 @@ function validatePort(balancer: Construct, { listener, attached_target_group: gr
 }
 
 function blocksOf(value: unknown): readonly Block[] {
-  return Array.isArray(value) ? value.map((block: unknown) => (isPlain(block) ? block : {})) : [];
+  return itemsAt(value).map((block) => fieldsAt(block));
 }

@@ -1,6 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import { checkSchema } from '../../../core/schema/check-schema';
+import { fieldsAt } from '../../../core/schema/fields-at';
 import type { ObjectSchema } from '../../../core/schema/schema';
 import { isPlain } from '../../../core/schema/type-guards';
 import type { ExistingFacts, KnownHost } from '../../existing-objects';
@@ -100,8 +101,7 @@ export class RenderedTree {
 
   /** The settings of a module; empty when it has none here. */
   public settings(name: string): Readonly<Record<string, unknown>> {
-    const settings: unknown = this.moduleConfig(name)?.fields.spec?.settings;
-    return isPlain(settings) ? settings : {};
+    return fieldsAt(this.moduleConfig(name)?.fields.spec?.settings);
   }
 }
 
