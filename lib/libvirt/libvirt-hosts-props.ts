@@ -318,7 +318,6 @@ const HYPERVISOR = object<Hypervisor>({
   state: optional(oneOf(['active', 'leaving', 'lost'])),
 });
 
-/** The schema of `LibvirtHostsProps`. */
 export const LIBVIRT_HOSTS = object<LibvirtHostsProps>({
   os: required(MACHINE_OS),
   image: required(IMAGE),

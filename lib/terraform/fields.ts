@@ -29,7 +29,6 @@ export interface Timeouts {
 /** A boolean, or a token that Terraform resolves to one. */
 export const FLAG: Schema<boolean | IResolvable> = { type: 'boolean' };
 
-/** A duration. */
 export const DURATION = text({
   pattern: /^(\d+(\.\d+)?(h|m|s))+$/,
   form: 'numbers with units, for example 10m or 1h30m',
@@ -42,7 +41,6 @@ const TIMEOUTS: FieldsOf<Timeouts> = {
   update: optional(DURATION),
 };
 
-/** The field `timeouts`. */
 export const TIMEOUTS_FIELD = optional(object<Timeouts>(TIMEOUTS));
 
 /** Blocks that may be repeated, or come from a cdktf iterator. */

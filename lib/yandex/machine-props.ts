@@ -127,7 +127,6 @@ export interface YandexSavings {
   readonly preemptible?: boolean;
 }
 
-/** The schema of `YandexSavings`. */
 export const SAVINGS_FIELDS: FieldsOf<YandexSavings> = {
   coreFraction: optional(oneOf<YandexCoreFraction>([5, 20, 50, 100])),
   preemptible: optional(flag()),

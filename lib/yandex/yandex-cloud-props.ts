@@ -254,7 +254,6 @@ export function isExisting(network: YandexCloudProps['network']): network is IYa
 const isNetwork = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && ('cidr' in value || 'networkId' in value);
 
-/** The schema of `YandexCloudProps`. */
 export const YANDEX_CLOUD = object<YandexCloudProps>(
   {
     folderId: required(CLOUD_ID),

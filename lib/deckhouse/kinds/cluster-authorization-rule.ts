@@ -113,7 +113,6 @@ const NAMESPACES = object<LabelSelector>({
   matchExpressions: optional(MATCH_EXPRESSIONS),
 });
 
-/** The schema of a ClusterAuthorizationRule. */
 export const CLUSTER_AUTHORIZATION_RULE_SPEC = object<ClusterAuthorizationRuleSpec>({
   subjects: required(
     list(
@@ -147,7 +146,6 @@ export const CLUSTER_AUTHORIZATION_RULE_SPEC = object<ClusterAuthorizationRuleSp
   ),
 });
 
-/** The kind ClusterAuthorizationRule. */
 export const CLUSTER_AUTHORIZATION_RULE: PlatformKind = {
   kind: 'ClusterAuthorizationRule',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],

@@ -22,7 +22,6 @@ export interface GroupSpec {
   readonly members: readonly GroupMember[];
 }
 
-/** The schema of a Group. */
 export const GROUP_SPEC = object<GroupSpec>({
   name: required(text({ minLength: 1 })),
   members: required(
@@ -35,7 +34,6 @@ export const GROUP_SPEC = object<GroupSpec>({
   ),
 });
 
-/** The kind Group. */
 export const GROUP: PlatformKind = {
   kind: 'Group',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1alpha1' }],

@@ -250,7 +250,6 @@ export interface IngressNginxControllerSpec {
 const OFF = { platformDefault: 'false' };
 const TEXTS = map(text());
 
-/** The schema of an IngressNginxController. */
 export const INGRESS_NGINX_CONTROLLER_SPEC = object<IngressNginxControllerSpec>({
   inlet: required(
     oneOf<IngressInlet>([
@@ -304,7 +303,6 @@ export const INGRESS_NGINX_CONTROLLER_SPEC = object<IngressNginxControllerSpec>(
   nginxProfilingEnabled: optional(flag(), { since: '1.73' }),
 });
 
-/** The kind IngressNginxController. */
 export const INGRESS_NGINX_CONTROLLER: PlatformKind = {
   kind: 'IngressNginxController',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],

@@ -115,7 +115,6 @@ export const SCHEDULER_WEBHOOK = object<SchedulerWebhook>({
   preemptVerb: optional(VERB, { since: '1.75' }),
 });
 
-/** The kind KubeSchedulerWebhookConfiguration. */
 export const KUBE_SCHEDULER_WEBHOOK_CONFIGURATION: PlatformKind = {
   kind: 'KubeSchedulerWebhookConfiguration',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1alpha1' }],

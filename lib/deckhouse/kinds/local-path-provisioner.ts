@@ -24,7 +24,6 @@ export interface LocalPathProvisionerSpec {
   readonly reclaimPolicy?: 'Retain' | 'Delete';
 }
 
-/** The schema of a LocalPathProvisioner. */
 export const LOCAL_PATH_PROVISIONER_SPEC = object<LocalPathProvisionerSpec>({
   // The CRD accepts any string, but Kubernetes rejects the volumes if the path is not absolute.
   path: required(
@@ -37,7 +36,6 @@ export const LOCAL_PATH_PROVISIONER_SPEC = object<LocalPathProvisionerSpec>({
   reclaimPolicy: optional(oneOf(['Retain', 'Delete']), { platformDefault: 'Retain' }),
 });
 
-/** The kind LocalPathProvisioner. */
 export const LOCAL_PATH_PROVISIONER: PlatformKind = {
   kind: 'LocalPathProvisioner',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1alpha1' }],

@@ -50,7 +50,6 @@ export interface ModuleConfigSpec {
   readonly updatePolicy?: string;
 }
 
-/** The schema of a ModuleConfig. */
 export const MODULE_CONFIG_SPEC = object<ModuleConfigSpec>({
   enabled: optional(flag()),
   version: optional(integer({ min: 1 })),
@@ -68,7 +67,6 @@ const WITH_SECRETS: ReadonlyMap<string, ObjectSchema> = new Map(
   }),
 );
 
-/** The kind ModuleConfig. */
 export const MODULE_CONFIG: PlatformKind = {
   kind: 'ModuleConfig',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1alpha1' }],

@@ -32,7 +32,6 @@ const BUNDLES = list(oneOf(['ubuntu-lts', 'centos', 'debian', 'redos', 'rosa', '
   minItems: 1,
 });
 
-/** The schema of a NodeGroupConfiguration. */
 export const NODE_GROUP_CONFIGURATION_SPEC = object<NodeGroupConfigurationSpec>({
   content: required(text()),
   nodeGroups: required(list(text({ minLength: 1, maxLength: 42 }), { minItems: 1, unique: true })),
@@ -40,7 +39,6 @@ export const NODE_GROUP_CONFIGURATION_SPEC = object<NodeGroupConfigurationSpec>(
   weight: optional(integer(), { platformDefault: '100' }),
 });
 
-/** The kind NodeGroupConfiguration. */
 export const NODE_GROUP_CONFIGURATION: PlatformKind = {
   kind: 'NodeGroupConfiguration',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1alpha1' }],

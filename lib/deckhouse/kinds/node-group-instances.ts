@@ -249,7 +249,6 @@ const INT_QUANTITY = text({
 
 const SCALES = { change: 'adds or removes nodes' } as const;
 
-/** The schema of `CloudInstancesOptions`. */
 export const CLOUD_OPTIONS: FieldsOf<CloudInstancesOptions> = {
   zones: optional(list(text({ minLength: 1 }), { unique: true }), SCALES),
   priority: optional(integer()),
@@ -305,7 +304,6 @@ export const CLOUD_INSTANCES = object<NodeGroupCloudInstances>({
   quickShutdown: optional(flag()),
 });
 
-/** The schema of `NodeTemplate`. */
 export const TEMPLATE_FIELDS: FieldsOf<NodeTemplate> = {
   labels: optional(LABELS),
   annotations: optional(map(text(), LABEL_KEY_FORM)),

@@ -253,7 +253,6 @@ export const WINDOWS = list(
   }),
 );
 
-/** The schema of `CommonNodeGroupSpec`. */
 export const COMMON_FIELDS: FieldsOf<CommonNodeGroupSpec> = {
   disruptions: optional(
     object<NodeGroupDisruptions>({
@@ -315,7 +314,6 @@ export const COMMON_FIELDS: FieldsOf<CommonNodeGroupSpec> = {
   nodeDrainTimeoutSecond: optional(integer({ min: 0, unit: 's' }), { since: '1.69' }),
 };
 
-/** The schema of a NodeGroup. */
 export const NODE_GROUP_SPEC = object<NodeGroupSpec>({
   nodeType: required(oneOf<NodeType>(['CloudEphemeral', 'CloudPermanent', 'CloudStatic', 'Static']), {
     change: 'refused',

@@ -3,7 +3,6 @@ import { required } from '../../core/schema/schema';
 import type { PlatformKind } from './kind';
 import { NODE_GROUP_SPEC } from './node-group-spec';
 
-/** The kind NodeGroup. */
 export const NODE_GROUP: PlatformKind = {
   kind: 'NodeGroup',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],

@@ -57,7 +57,6 @@ export interface NodeUserSpec {
   readonly nodeGroups?: readonly string[];
 }
 
-/** The schema of a NodeUser. */
 export const NODE_USER_SPEC = object<NodeUserSpec>(
   {
     uid: required(integer({ min: 1001 })),
@@ -71,7 +70,6 @@ export const NODE_USER_SPEC = object<NodeUserSpec>(
   [exactlyOneOf('sshPublicKey', 'sshPublicKeys')],
 );
 
-/** The kind NodeUser. */
 export const NODE_USER: PlatformKind = {
   kind: 'NodeUser',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],

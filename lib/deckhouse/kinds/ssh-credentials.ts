@@ -55,7 +55,6 @@ export interface SSHCredentialsSpec {
   readonly sshExtraArgs?: string;
 }
 
-/** The schema of SSHCredentials. */
 export const SSH_CREDENTIALS_SPEC = object<SSHCredentialsSpec>({
   user: required(text(USER_NAME_PATTERN)),
   privateSSHKey: optional(secret(encodedPrivateKeyProblem, tidyEncodedPrivateKey)),
@@ -71,7 +70,6 @@ export const SSH_CREDENTIALS_SPEC = object<SSHCredentialsSpec>({
   sshExtraArgs: optional(text()),
 });
 
-/** The kind SSHCredentials. */
 export const SSH_CREDENTIALS: PlatformKind = {
   kind: 'SSHCredentials',
   apiVersions: [

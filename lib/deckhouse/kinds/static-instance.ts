@@ -53,7 +53,6 @@ export interface StaticInstanceSpec {
   readonly credentialsRef: CredentialsReference;
 }
 
-/** The schema of a StaticInstance. */
 export const STATIC_INSTANCE_SPEC = object<StaticInstanceSpec>({
   // The CRD's own pattern would also accept 999.1.1.1.
   address: required(text(IPV4_FORM), { change: 'refused' }),
@@ -72,7 +71,6 @@ export const STATIC_INSTANCE_SPEC = object<StaticInstanceSpec>({
   ),
 });
 
-/** The kind StaticInstance. */
 export const STATIC_INSTANCE: PlatformKind = {
   kind: 'StaticInstance',
   apiVersions: [

@@ -43,7 +43,6 @@ export interface UserSpec {
   readonly ttl?: string;
 }
 
-/** The schema of a User. */
 export const USER_SPEC = object<UserSpec>({
   email: required(text({ pattern: /^[^\s@]+@[^\s@]+$/, form: 'an e-mail address' })),
   password: required(secret(passwordHashProblem)),
@@ -54,7 +53,6 @@ export const USER_SPEC = object<UserSpec>({
   ),
 });
 
-/** The kind User. */
 export const USER: PlatformKind = {
   kind: 'User',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],

@@ -98,7 +98,6 @@ export interface YandexInstanceClassSpec {
   readonly networkType?: YandexNetworkType;
 }
 
-/** The schema of a YandexInstanceClass. */
 export const YANDEX_INSTANCE_CLASS_SPEC = object<YandexInstanceClassSpec>({
   cores: required(integer({ min: 1 })),
   memory: required(integer({ min: 1, unit: 'MB' })),
@@ -120,7 +119,6 @@ export const YANDEX_INSTANCE_CLASS_SPEC = object<YandexInstanceClassSpec>({
   }),
 });
 
-/** The kind YandexInstanceClass. */
 export const YANDEX_INSTANCE_CLASS: PlatformKind = {
   kind: 'YandexInstanceClass',
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],

@@ -47,7 +47,6 @@ export interface UpgradeDeckhouseProps {
 
 const MINOR = { pattern: /^1\.\d{2,3}$/, form: 'a minor version, for example 1.77' };
 
-/** The schema of `UpgradeDeckhouseProps`. */
 export const UPGRADE_DECKHOUSE = object<UpgradeDeckhouseProps>({
   to: required(textField(MINOR)),
   oldestKubernetes: optional(textField(MINOR)),

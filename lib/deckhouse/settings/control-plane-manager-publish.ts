@@ -131,7 +131,6 @@ export const PUBLISHED_INGRESS = object<PublishedIngress>({
   ),
 });
 
-/** The schema of `PublishApi`. */
 export const PUBLISH_API = object<PublishApi>({
   ingress: optional(PUBLISHED_INGRESS, {
     since: '1.77',

@@ -38,7 +38,6 @@ export interface ModuleToleration {
 /** The schema of a module's node selector. */
 export const NODE_SELECTOR = map(text(), LABEL_KEY_FORM);
 
-/** The schema of tolerations. */
 export const TOLERATIONS = list(
   object<ModuleToleration>({
     key: optional(text()),

@@ -31,7 +31,6 @@ export interface KmsSymmetricKeyConfig extends CommonConfig {
   readonly deletionProtection?: boolean | IResolvable;
 }
 
-/** The schema of a key. */
 export const KMS_SYMMETRIC_KEY = defineResource(
   'yandex_kms_symmetric_key',
   object<OwnProperties<KmsSymmetricKeyConfig>>({

@@ -64,7 +64,6 @@ export const ID = text({ minLength: 1 });
 /** A description of the usual length. */
 export const DESCRIPTION = text({ maxLength: 256 });
 
-/** A zone. */
 export const ZONE = oneOf<YandexZone>(YANDEX_ZONES);
 
 /** The name of a machine, disk, placement group or schedule. */
@@ -134,5 +133,4 @@ export function commonFields(
   };
 }
 
-/** The fields of `ExistingConfig`. */
 export const EXISTING_FIELDS = { name: optional(ID), folderId: optional(ID) };

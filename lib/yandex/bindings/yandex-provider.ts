@@ -156,7 +156,6 @@ const KEY_FILE: Schema<string> = {
   fits: (value) => isUnresolved(value) || (typeof value === 'string' && /^[^{}\r\n]+$/.test(value)),
 };
 
-/** The schema of the provider. */
 export const YANDEX_PROVIDER = defineResource(
   'yandex',
   object<YandexProviderConfig>(

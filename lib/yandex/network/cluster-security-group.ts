@@ -18,7 +18,6 @@ const PORTS: Schema<Ports> = instance('a port from 1 to 65535, or the first and 
   Array.isArray(value) ? value.length === 2 && value.every(isPort) : isPort(value),
 );
 
-/** The schema of a rule. */
 export const RULE = object<SecurityRule>({
   name: required(text({ pattern: /^[a-z][-a-z0-9]{0,40}$/, form: 'lower-case letters, digits and hyphens' })),
   from: required(TARGET),

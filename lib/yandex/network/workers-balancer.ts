@@ -36,7 +36,6 @@ export interface YandexWorkersBalancer {
 
 const PORT = required(integer({ min: 1, max: 32767 }));
 
-/** The schema of `YandexWorkersBalancer`. */
 export const WORKERS_BALANCER = object<YandexWorkersBalancer>({
   ports: required(list(object<YandexBalancedPort>({ port: PORT, targetPort: PORT }), { minItems: 1, maxItems: 10 })),
   clients: required(list(text(NETWORK_FORM), { minItems: 1 })),

@@ -124,7 +124,6 @@ const proxyUrl = (url: string): string | undefined =>
     ? undefined
     : 'http:// or https://, perhaps user:password@, a host, perhaps a port, and no slash after it';
 
-/** The schema of a ClusterConfiguration. */
 export const CLUSTER_CONFIGURATION_FIELDS: FieldsOf<ClusterConfigurationFields> = {
   clusterType: required(oneOf(['Cloud', 'Static']), { change: 'refused' }),
   cloud: optional(
@@ -178,7 +177,6 @@ export const CLUSTER_CONFIGURATION_FIELDS: FieldsOf<ClusterConfigurationFields> 
   ),
 };
 
-/** The kind ClusterConfiguration. */
 export const CLUSTER_CONFIGURATION: KindTable = {
   kind: 'ClusterConfiguration',
   change: 'unknown',

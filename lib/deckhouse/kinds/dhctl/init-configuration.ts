@@ -74,7 +74,6 @@ export interface InitConfigurationFields {
 
 const OF_MODULE = { until: '1.67', instead: 'use the settings of the module deckhouse, in a ModuleConfig' };
 
-/** The schema of an InitConfiguration. */
 export const INIT_CONFIGURATION_FIELDS: FieldsOf<InitConfigurationFields> = {
   deckhouse: required(
     object<InitDeckhouse>({
@@ -99,7 +98,6 @@ export const INIT_CONFIGURATION_FIELDS: FieldsOf<InitConfigurationFields> = {
   ),
 };
 
-/** The kind InitConfiguration. */
 export const INIT_CONFIGURATION: KindTable = {
   kind: 'InitConfiguration',
   change: 'new clusters only',

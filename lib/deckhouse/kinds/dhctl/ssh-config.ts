@@ -101,7 +101,6 @@ const PORT = integer({ min: 1, max: 65535 });
 const USER = text(USER_NAME_PATTERN);
 const HOST = text(SSH_HOST_PATTERN);
 
-/** The schema of an SSHConfig. */
 export const SSH_CONFIG_FIELDS: FieldsOf<SSHConfigFields> = {
   sshUser: required(USER),
   sshAgentPrivateKeys: optional(
@@ -127,7 +126,6 @@ export const SSH_CONFIG_FIELDS: FieldsOf<SSHConfigFields> = {
   modernMode: optional(flag(), { since: '1.76' }),
 };
 
-/** The kind SSHConfig. */
 export const SSH_CONFIG: KindTable = {
   kind: 'SSHConfig',
   apiVersions: [{ since: '1.66', apiVersion: 'dhctl.deckhouse.io/v1' }],
@@ -135,10 +133,8 @@ export const SSH_CONFIG: KindTable = {
   validate: missingKey,
 };
 
-/** The schema of an SSHHost. */
 export const SSH_HOST_FIELDS: FieldsOf<SSHHostFields> = { host: required(HOST) };
 
-/** The kind SSHHost. */
 export const SSH_HOST: KindTable = {
   kind: 'SSHHost',
   apiVersions: [{ since: '1.66', apiVersion: 'dhctl.deckhouse.io/v1' }],

@@ -18,12 +18,10 @@ export interface StaticClusterConfigurationFields {
   readonly internalNetworkCIDRs?: readonly string[];
 }
 
-/** The schema of a StaticClusterConfiguration. */
 export const STATIC_CLUSTER_CONFIGURATION_FIELDS: FieldsOf<StaticClusterConfigurationFields> = {
   internalNetworkCIDRs: optional(list(text(NETWORK_FORM), { unique: true }), { change: 'restarts kubelet' }),
 };
 
-/** The kind StaticClusterConfiguration. */
 export const STATIC_CLUSTER_CONFIGURATION: KindTable = {
   kind: 'StaticClusterConfiguration',
   change: 'unknown',

@@ -211,7 +211,6 @@ const ID = text({ minLength: 1 });
 const ZONES = list(YANDEX_ZONE, { unique: true });
 const PLACES = { change: 'places machines' } as const;
 
-/** The schema of a YandexClusterConfiguration. */
 export const YANDEX_CLUSTER_CONFIGURATION_FIELDS: FieldsOf<YandexClusterConfigurationFields> = {
   layout: required(oneOf(['Standard', 'WithoutNAT', 'WithNATInstance'])),
   provider: required(
@@ -273,7 +272,6 @@ export const YANDEX_CLUSTER_CONFIGURATION_FIELDS: FieldsOf<YandexClusterConfigur
   ),
 };
 
-/** The kind YandexClusterConfiguration. */
 export const YANDEX_CLUSTER_CONFIGURATION: KindTable = {
   kind: 'YandexClusterConfiguration',
   change: 'unknown',

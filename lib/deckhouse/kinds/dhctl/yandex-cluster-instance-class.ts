@@ -89,7 +89,6 @@ export interface YandexPermanentInstanceClass extends YandexMachineClass {
   readonly coreFraction?: YandexCoreFraction;
 }
 
-/** The schema of a zone. */
 export const YANDEX_ZONE = oneOf<YandexZone>(YANDEX_ZONES, {
   'ru-central1-e': { since: '1.77' },
   // Newer than the schemas of 1.77.

@@ -29,7 +29,6 @@ export type { RebuildMastersProps };
 const SCALE = object<CloudScaleMastersProps>({ to: required(list(HOST_OR_NAME)) });
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
-/** The schema of `RebuildMastersProps`. */
 export const REBUILD = object<RebuildMastersProps>({
   image: optional(
     textField({ pattern: /^[\w./:@ -]+$/, form: 'the name of an image, for example fd80example0image000' }),

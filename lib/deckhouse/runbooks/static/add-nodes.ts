@@ -21,7 +21,6 @@ export interface AddNodesProps {
   readonly groups: Readonly<Record<string, readonly RunbookHost[]>>;
 }
 
-/** The schema of `AddNodesProps`. */
 export const ADD_NODES = object<AddNodesProps>({
   groups: required(map(list(HOST, { minItems: 1 }), SUBDOMAIN_PATTERN)),
 });

@@ -74,7 +74,6 @@ export interface AdoptNodesProps {
   readonly credentials?: string;
 }
 
-/** The schema of `StaticScaleMastersProps`. */
 export const SCALE_STATIC = object<StaticScaleMastersProps>({
   to: required(list(HOST_OR_NAME)),
   arbiter: optional(HOST_OR_NAME),
@@ -84,10 +83,8 @@ export const SCALE_STATIC = object<StaticScaleMastersProps>({
 
 const NODES = optional(list(textField(SUBDOMAIN_PATTERN), { minItems: 1, unique: true }));
 
-/** The schema of `RemoveNodesProps`. */
 export const REMOVE_NODES = object<RemoveNodesProps>({ nodes: NODES });
 
-/** The schema of `AdoptNodesProps`. */
 export const ADOPT_NODES = object<AdoptNodesProps>({
   nodes: NODES,
   credentials: optional(textField(SUBDOMAIN_PATTERN)),

@@ -124,7 +124,6 @@ const GENERATION = object<ComputeDiskHardwareGeneration>(
   [atMostOneOf('legacyFeatures', 'generation2Features')],
 );
 
-/** The schema of a disk. */
 export const COMPUTE_DISK = defineResource(
   'yandex_compute_disk',
   object<OwnProperties<ComputeDiskConfig>>(

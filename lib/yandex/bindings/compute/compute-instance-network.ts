@@ -128,7 +128,6 @@ const DNS_RECORDS = blocks(
   }),
 );
 
-/** The schema of an interface. */
 export const NETWORK_INTERFACE = object<ComputeInstanceNetworkInterface>({
   subnetId: required(ID, { change: 'stops' }),
   ipAddress: optional(ADDRESS, { change: 'stops' }),

@@ -146,7 +146,6 @@ export interface ComputeInstanceConfig extends CommonConfig {
 
 const STOPS = { change: 'stops' } as const;
 const REPLACES = { change: 'replaces' } as const;
-/** The schema of a machine. */
 export const COMPUTE_INSTANCE = defineResource(
   'yandex_compute_instance',
   object<OwnProperties<ComputeInstanceConfig>>({

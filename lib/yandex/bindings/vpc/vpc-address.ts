@@ -82,7 +82,6 @@ export interface VpcAddressExternalIpv4AddressOutputReference {
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The schema of an address. */
 export const VPC_ADDRESS = defineResource(
   'yandex_vpc_address',
   object<OwnProperties<VpcAddressConfig>>({

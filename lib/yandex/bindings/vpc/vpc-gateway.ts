@@ -22,7 +22,6 @@ export interface VpcGatewayConfig extends CommonConfig {
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The schema of a gateway. */
 export const VPC_GATEWAY = defineResource(
   'yandex_vpc_gateway',
   object<OwnProperties<VpcGatewayConfig>>({

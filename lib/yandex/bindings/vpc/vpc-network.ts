@@ -10,7 +10,6 @@ import { commonFields, PLAIN_LABELS, VPC_NAME } from '../terms';
 /** The config of a network. */
 export type VpcNetworkConfig = CommonConfig;
 
-/** The schema of a network. */
 export const VPC_NETWORK = defineResource(
   'yandex_vpc_network',
   object<OwnProperties<VpcNetworkConfig>>({

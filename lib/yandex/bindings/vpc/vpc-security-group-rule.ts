@@ -34,7 +34,6 @@ export interface VpcSecurityGroupRuleConfig extends TerraformMetaArguments, VpcS
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The schema of a rule. */
 export const VPC_SECURITY_GROUP_RULE = defineResource(
   'yandex_vpc_security_group_rule',
   object<OwnProperties<VpcSecurityGroupRuleConfig>>(

@@ -74,7 +74,6 @@ export interface VpcSecurityRule {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** The schema of a protocol. */
 export const PROTOCOL = oneOf<SecurityRuleProtocol>(['ANY', 'TCP', 'UDP', 'ICMP', 'IPV6_ICMP']);
 
 const PORT = integer({ min: -1, max: 65535 });

@@ -63,7 +63,6 @@ export interface VpcSubnetConfig extends CommonConfig {
 const ADDRESSES = list(text(IPV4_FORM));
 const REPLACES = { change: 'replaces' } as const;
 
-/** The schema of a subnet. */
 export const VPC_SUBNET = defineResource(
   'yandex_vpc_subnet',
   object<OwnProperties<VpcSubnetConfig>>({
