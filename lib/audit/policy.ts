@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 
+import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
@@ -331,4 +332,18 @@ export function renderPolicy({ rules, omitStages, omitManagedFields }: AuditPoli
     ...(omitManagedFields !== undefined && { omitManagedFields }),
     rules,
   });
+}
+
+/**
+ * Validates a prop that must be an audit policy.
+ *
+ * @param path The construct.
+ * @param property The prop.
+ * @param value What was given.
+ * @returns The error KV1203, or undefined when the value is a policy.
+ */
+export function auditPolicyProblem(path: string, property: string, value: unknown): KvorumError | undefined {
+  if (AuditPolicy.isAuditPolicy(value)) return undefined;
+  const details = { message: 'the value is not an audit policy', property, given: show(value) };
+  return new KvorumError(CORE.wrongType, path, { ...details, allowed: 'an AuditPolicy of kvorum/audit' });
 }

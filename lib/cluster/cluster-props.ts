@@ -1,7 +1,7 @@
 import type { ChartProps } from 'cdk8s';
 
 import type { AuditPolicy } from '../audit/policy';
-import { auditPolicyProblem } from '../audit/policy-problem';
+import { auditPolicyProblem } from '../audit/policy';
 import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { throwIfProblems } from '../core/errors/diagnostic';

@@ -11,7 +11,6 @@ import { auditOf, initConfiguration, installOptions, withDefaults } from './defa
 import { DhctlConfiguration } from './dhctl/dhctl-configuration';
 import type { DhctlProviderPlan } from './dhctl/dhctl-infrastructure';
 import { isDhctlInfrastructure } from './dhctl/dhctl-infrastructure';
-import { sshConfigOf } from './dhctl/installer-access';
 import { ExistingObjects } from './existing-objects';
 import type { ModuleSettings } from './modules/module-settings';
 import { ControlPlaneManager, GlobalSettings, NodeManager } from './modules/module-settings';
@@ -27,9 +26,11 @@ import { MasterNodeGroup } from './nodes/master-node-group';
 import type { NodeGroupBase } from './nodes/node-group-options';
 import { mergeTemplate } from './nodes/node-group-options';
 import type { NodeSshAccess } from './nodes/node-ssh-access';
+import { withoutLineBreak } from './nodes/node-ssh-access';
 import { StaticNode } from './nodes/static-node';
 import { StaticNodeGroup } from './nodes/static-node-group';
 import type { DeckhouseRelease } from './release';
+import type { SSHConfigProps } from './resources/dhctl-documents';
 import { KNOWN_SIZE } from './rules/nodes/quorum';
 
 /** The objects and files of a Deckhouse cluster. */
@@ -238,4 +239,25 @@ export class DeckhouseCluster {
       ...(sshConfig === undefined || host === undefined ? {} : { sshConfig, sshHosts: [{ host }] }),
     });
   }
+}
+
+/**
+ * The SSHConfig that dhctl uses to log in to the first master.
+ *
+ * @returns Undefined if the release cannot log in with the given credentials. The operator then passes arguments to
+ * dhctl.
+ */
+function sshConfigOf(ssh: SshAccess | undefined, release: DeckhouseRelease): SSHConfigProps | undefined {
+  if (ssh === undefined) return undefined;
+  const { user, privateKey, port, extraArgs } = ssh;
+  // dhctl prompts for the password in releases whose file has no field for it.
+  const sudoPassword = release.isAtLeast('1.76') ? ssh.sudoPassword : undefined;
+  if (privateKey === undefined && sudoPassword === undefined) return undefined;
+  return withoutAbsent({
+    sshUser: user,
+    sshAgentPrivateKeys: privateKey && [{ key: privateKey }],
+    sudoPassword: sudoPassword && withoutLineBreak(sudoPassword),
+    sshPort: port,
+    sshExtraArgs: extraArgs,
+  });
 }

@@ -2,11 +2,11 @@ import { Construct } from 'constructs';
 
 import type { FindingDetails } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
-import type { FileContent } from '../core/output/output-file';
-import { OutputFile } from '../core/output/output-file';
+import { FileContent, OutputFile } from '../core/output/output-file';
+import { toYaml } from '../core/output/yaml';
 import { checkProps } from '../core/schema/props';
 import type { SecretValue } from '../core/secrets/secret-value';
-import { validateLogins } from '../machine/cloud-init/user-data';
+import { renderUserData, validateLogins } from '../machine/cloud-init/user-data';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { checkMasterCount, HostProblems } from '../roles/check-hosts';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -29,7 +29,6 @@ import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
 import { changeMachines } from './runbooks/change-machines';
 import { applyScript, machineTable } from './scripts/apply';
 import { renderHypervisorScript } from './scripts/prepare-hypervisor';
-import { seedFiles } from './seed';
 import { validateDisk, validateDomain, validateEndpoint, validatePlacement, validateProps } from './validate';
 
 /**
@@ -187,4 +186,13 @@ function steps(folder: string, { os }: Settings): readonly ClusterStep[] {
     { id: 'create-machines', title: 'Create and start the missing machines', where: 'workstation', run: [apply] },
     ...(os.setup === 'ignition' ? [erase] : []),
   ];
+}
+
+/** The files of a machine's NoCloud seed, by name. They contain no secret. `apply.sh` builds an ISO image from them. */
+function seedFiles(domain: Domain, config: MachineConfig): Readonly<Record<string, string | FileContent>> {
+  return {
+    'user-data': FileContent.lazy(() => renderUserData(config)),
+    'meta-data': toYaml({ 'instance-id': domain.name, 'local-hostname': domain.host }),
+    'network-config': FileContent.lazy(() => config._networkConfig()),
+  };
 }

@@ -14,8 +14,8 @@ import { CLOUD } from './codes';
 import { DISK_STEP } from './facts/disks';
 import type { YandexZone } from './facts/zones';
 import { makeMachine } from './machine';
+import type { MasterInstanceProps } from './machine-props';
 import { ETCD, MACHINE_FIELDS, validateMachine, validateStep } from './machine-props';
-import type { MasterInstanceProps } from './master-instance-props';
 import { checkMasters } from './masters-together';
 
 const PROPS = object<MasterInstanceProps>(

@@ -6,7 +6,7 @@ import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
 import { quorumOf } from '../topology/quorum';
 import { CLOUD } from './codes';
-import type { MasterInstanceProps } from './master-instance-props';
+import type { MasterInstanceProps } from './machine-props';
 
 /** A master and its props. */
 interface Master {

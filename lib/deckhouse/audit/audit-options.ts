@@ -1,5 +1,4 @@
-import { AuditPolicy } from '../../audit/policy';
-import { auditPolicyProblem } from '../../audit/policy-problem';
+import { AuditPolicy, auditPolicyProblem } from '../../audit/policy';
 import { CORE } from '../../core/errors/codes';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { defineFinding } from '../../core/errors/finding-type';

@@ -3,8 +3,7 @@ import { Construct } from 'constructs';
 
 import type { AuditFinding } from '../../audit/finding';
 import { lintPolicy } from '../../audit/lint';
-import { AuditPolicy } from '../../audit/policy';
-import { auditPolicyProblem } from '../../audit/policy-problem';
+import { AuditPolicy, auditPolicyProblem } from '../../audit/policy';
 import { pathOf } from '../../core/construct-path';
 import type { FindingDetails } from '../../core/errors/error';
 import { raise } from '../../core/errors/error';

@@ -1,6 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import type { RecordedField } from '../../changes/lock/cluster-record';
+import { storedRuntimeObstacle } from '../../changes/lock/stored-values';
 import { onceFor } from '../../core/once-for';
 import { fieldAt, fieldsAt } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
@@ -22,7 +23,6 @@ import { ARBITER } from '../nodes/arbiter';
 import type { DeckhouseRelease } from '../release';
 import { PlatformObject } from '../resources/platform-object';
 import { RAW_SETTINGS } from '../settings/raw';
-import { runtimeObstacle } from './runtime-obstacle';
 
 /** A field that Deckhouse acts on immediately, so only a runbook may change it. */
 interface HeldField {
@@ -179,4 +179,27 @@ function hasLabels(document: unknown, labels: Readonly<Record<string, unknown>>)
   const own = fieldAt(document, 'metadata', 'labels');
   const wanted = Object.entries(labels);
   return wanted.length > 0 && isPlain(own) && wanted.every(([key, value]) => own[key] === value);
+}
+
+/** The folders from which containerd v1 and v2 read custom configuration. */
+const OWN_CONFIGURATION = /\/etc\/containerd\/conf2?\.d\b/;
+
+/**
+ * Why Deckhouse rejects a runtime change for a group: a NodeGroupConfiguration writes files for the current runtime,
+ * and nodes with such files keep their runtime. Undefined if nothing blocks the change.
+ *
+ * @param group The group's identity, such as `NodeGroup/worker`.
+ * @param documents The cluster's objects by identity.
+ */
+function runtimeObstacle(group: string, documents: ReadonlyMap<string, FieldValues>): string | undefined {
+  const name = group.slice(group.indexOf('/') + 1);
+  for (const [identity, { spec }] of documents) {
+    if (!identity.startsWith('NodeGroupConfiguration/') || !isPlain(spec)) continue;
+    const { nodeGroups, content } = spec;
+    const isMeant = Array.isArray(nodeGroups) && nodeGroups.some((one) => one === name || one === '*');
+    const [folder] = OWN_CONFIGURATION.exec(String(content)) ?? [];
+    if (!isMeant || folder === undefined) continue;
+    return storedRuntimeObstacle(identity.slice(identity.indexOf('/') + 1), folder);
+  }
+  return undefined;
 }

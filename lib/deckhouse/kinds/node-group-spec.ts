@@ -1,5 +1,7 @@
+import { ANY_LABEL_PATTERN } from '../../core/schema/patterns';
 import type { FieldsOf } from '../../core/schema/schema';
 import { either, flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
+import type { PlatformKind } from './kind';
 import type { NodeGroupGpu } from './node-group-gpu';
 import { GPU } from './node-group-gpu';
 import type { NodeGroupCloudInstances, NodeGroupStaticInstances, NodeTemplate } from './node-group-instances';
@@ -332,3 +334,14 @@ export const NODE_GROUP_SPEC = object<NodeGroupSpec>({
     object<NodeGroupOperatingSystem>({ manageKernel: optional(flag(), { platformDefault: 'true' }) }),
   ),
 });
+
+export const NODE_GROUP: PlatformKind = {
+  kind: 'NodeGroup',
+  apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],
+  fields: { spec: required(NODE_GROUP_SPEC) },
+  name: {
+    type: 'string',
+    ...ANY_LABEL_PATTERN,
+    maxLength: 42,
+  },
+};

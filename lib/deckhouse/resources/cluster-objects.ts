@@ -4,10 +4,10 @@ import type { SchedulerWebhook } from '../kinds/kube-scheduler-webhook-configura
 import { KUBE_SCHEDULER_WEBHOOK_CONFIGURATION } from '../kinds/kube-scheduler-webhook-configuration';
 import type { ModuleConfigSpec } from '../kinds/module-config';
 import { MODULE_CONFIG } from '../kinds/module-config';
-import { NODE_GROUP } from '../kinds/node-group';
 import type { NodeGroupConfigurationSpec } from '../kinds/node-group-configuration';
 import { NODE_GROUP_CONFIGURATION } from '../kinds/node-group-configuration';
 import type { NodeGroupSpec } from '../kinds/node-group-spec';
+import { NODE_GROUP } from '../kinds/node-group-spec';
 import type { SSHCredentialsSpec } from '../kinds/ssh-credentials';
 import { SSH_CREDENTIALS } from '../kinds/ssh-credentials';
 import type { StaticInstanceSpec } from '../kinds/static-instance';

@@ -11,7 +11,7 @@ import { TERRAFORM } from '../../terraform/codes';
 import { FLAG } from '../../terraform/fields';
 import { render } from '../../terraform/render';
 import type { YandexZone } from '../facts/zones';
-import { PROVIDER, PROVIDER_SOURCE } from './provider-version';
+import { PROVIDER, PROVIDER_SOURCE } from './resource';
 import { ID, ZONE } from './terms';
 
 /** The config of the provider. Secrets come from the environment (`YC_TOKEN`) or from Terraform expressions. */

@@ -1,7 +1,8 @@
+import { isPlain } from '../../../core/schema/check-schema';
 import type { FieldsOf } from '../../../core/schema/schema';
 import { object, oneOf, optional, required, secret, text } from '../../../core/schema/schema';
 import type { SecretValue } from '../../../core/secrets/secret-value';
-import { dockerConfigProblem, registryHost } from '../../dhctl/registry';
+import { decodeBase64 } from '../../nodes/private-key';
 import type { KindTable } from '../kind';
 
 /** How dhctl and the first master reach the registry with Deckhouse's images. */
@@ -104,3 +105,32 @@ export const INIT_CONFIGURATION: KindTable = {
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],
   fields: INIT_CONFIGURATION_FIELDS,
 };
+
+const PUBLIC_REGISTRY = 'registry.deckhouse.io';
+
+/** The host of an image address, with the port if there is one. */
+function registryHost(imagesRepo: unknown): string {
+  return typeof imagesRepo === 'string' && imagesRepo !== '' ? (imagesRepo.split('/')[0] ?? '') : PUBLIC_REGISTRY;
+}
+
+/**
+ * Validates registry credentials: Docker's config.json in base64, with an entry for the host. Returns the required
+ * format, or undefined if they are valid.
+ *
+ * @param value The credentials.
+ * @param host The registry host.
+ */
+function dockerConfigProblem(value: string, host: string): string | undefined {
+  const form = "Docker's config.json, encoded in base64";
+  const decoded = decodeBase64(value.trim());
+  if (decoded === undefined) return form;
+  let config: unknown;
+  try {
+    config = JSON.parse(decoded);
+  } catch {
+    return form;
+  }
+  const auths = isPlain(config) ? config.auths : undefined;
+  if (!isPlain(auths)) return `${form}, with auths in it`;
+  return Object.hasOwn(auths, host) ? undefined : `${form}, with the host ${host} of imagesRepo among its auths`;
+}
