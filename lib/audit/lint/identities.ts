@@ -1,5 +1,4 @@
 import { show } from '../../core/errors/format';
-import type { Lint } from './lint';
 import { ruleLint } from './lint';
 
 /** Groups that the API server, or the authenticators of a cluster, give to users. */
@@ -17,7 +16,7 @@ const INCOMPLETE: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-const OTHER_LIST = ruleLint(
+export const OTHER_LIST = ruleLint(
   {
     code: 'KV4215',
     level: 'warning',
@@ -29,21 +28,22 @@ const OTHER_LIST = ruleLint(
     source: 'Kubernetes documentation on authentication',
   },
   (rule, report) => {
-    for (const [property, wrong, message, fix] of [
-      ['users', GROUP, 'this is a group', 'name it in userGroups'],
-      ['userGroups', USER, 'this is a user', 'name it in users'],
+    for (const [property, wrong, problem, fix] of [
+      ['users', GROUP, 'is a group, but is listed in users', 'name it in userGroups'],
+      ['userGroups', USER, 'is a user, but is listed in userGroups', 'name it in users'],
     ] as const) {
       (rule[property] ?? []).forEach((name, i) => {
         const [, incomplete] = INCOMPLETE.find(([pattern]) => pattern.test(name)) ?? [];
         if (incomplete !== undefined) {
-          report([property, i], { message: 'no user or group has this name', given: show(name), fix: incomplete });
+          report([property, i], {
+            message: `no user or group is named ${show(name)}`,
+            given: show(name),
+            fix: incomplete,
+          });
         } else if (wrong.test(name)) {
-          report([property, i], { message, given: show(name), fix });
+          report([property, i], { message: `${show(name)} ${problem}`, given: show(name), fix });
         }
       });
     }
   },
 );
-
-/** Lints of users and groups. */
-export const IDENTITY_LINTS: readonly Lint[] = [OTHER_LIST];

@@ -1,9 +1,8 @@
 import { show } from '../../core/errors/format';
 import { asResources, resourcePath } from '../resource-path';
-import type { Lint } from './lint';
 import { ruleLint } from './lint';
 
-const NEVER_A_PATH = ruleLint(
+export const NEVER_A_PATH = ruleLint(
   {
     code: 'KV4214',
     level: 'warning',
@@ -21,14 +20,15 @@ const NEVER_A_PATH = ruleLint(
       const given = show(url);
       const resources = resourcePath(url);
       if (resources !== undefined) {
-        report(path, { message: 'this is the path of a resource', given, fix: asResources(resources) });
+        report(path, {
+          message: `${given} is a resource path, which nonResourceURLs never matches`,
+          given,
+          fix: asResources(resources),
+        });
       } else if (url.includes('?')) {
         const fix = `write ${show(`${url.split('?', 1)[0]!}${url.endsWith('*') ? '*' : ''}`)}`;
-        report(path, { message: 'paths are compared without their query', given, fix });
+        report(path, { message: `${given} never matches, because paths are compared without their query`, given, fix });
       }
     });
   },
 );
-
-/** Lints of paths. */
-export const PATH_LINTS: readonly Lint[] = [NEVER_A_PATH];

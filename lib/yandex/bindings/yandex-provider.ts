@@ -11,7 +11,7 @@ import { TERRAFORM } from '../../terraform/codes';
 import { FLAG } from '../../terraform/fields';
 import { render } from '../../terraform/render';
 import type { YandexZone } from '../facts/zones';
-import { PROVIDER, PROVIDER_SOURCE } from './provider-version';
+import { PROVIDER, PROVIDER_SOURCE } from './resource';
 import { ID, ZONE } from './terms';
 
 /** The config of the provider. Secrets come from the environment (`YC_TOKEN`) or from Terraform expressions. */
@@ -156,7 +156,6 @@ const KEY_FILE: Schema<string> = {
   fits: (value) => isUnresolved(value) || (typeof value === 'string' && /^[^{}\r\n]+$/.test(value)),
 };
 
-/** The schema of the provider. */
 export const YANDEX_PROVIDER = defineResource(
   'yandex',
   object<YandexProviderConfig>(
@@ -227,6 +226,6 @@ export class YandexProvider extends TerraformProvider {
    * @throws KV7009
    */
   protected override synthesizeHclAttributes(): never {
-    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'it can only be written as JSON' }));
+    return raise(new KvorumError(TERRAFORM.jsonOnly, this, { message: 'HCL output is not supported, only JSON' }));
   }
 }
