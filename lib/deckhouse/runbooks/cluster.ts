@@ -160,12 +160,12 @@ function buildScriptParts(
         BASH.lines('questions', { ask_for_nodes }),
         ...(isStatic ? [BASH.lines('ask_for_reserve')] : []),
       ].join('\n'),
-      verdict: BASH.lines('judge_queue'),
+      verdict: BASH.lines('check_queue'),
       afterwards: [
         BASH.lines(isStatic ? 'lost_static_worker' : 'lost_cloud_worker'),
         NODES.lines('unready'),
-        NODES.lines('judge_nodes', { workers: workers.map(({ name }) => name).join(' '), of_each: '' }),
-        ...(isStatic ? [BASH.lines('judge_reserve')] : []),
+        NODES.lines('check_nodes', { workers: workers.map(({ name }) => name).join(' '), of_each: '' }),
+        ...(isStatic ? [BASH.lines('check_reserve')] : []),
       ].join('\n'),
       renewal: BASH.lines('renewal', {
         restore_manifest: BASH.lines(isAtLeast(release, 77) ? 'copy_manifest_back' : 'write_manifest_again'),

@@ -62,12 +62,12 @@ ask_for_reserve() {
   reserve=$(kubectl --request-timeout=5s get staticinstances -l kvorum/in-reserve -o name || true)
   echo "reserve $(cut -d/ -f2 <<< "$reserve" | tr '\n' ' ')"
 }
-judge_reserve() {
+check_reserve() {
   reserve=$(sed -n 's/^reserve \([^ ].*\)/\1/p' "$work"/* | head -n 1)
   if [ -n "$reserve" ]; then found 75 4 '' 'Deckhouse may not use %s until you finish remove-nodes or adopt-nodes' "${reserve% }"; fi
 }
 
-judge_queue() {
+check_queue() {
     queue='-n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list'
     case ${said[$host api]-}/${said[$host queue]-} in
       ready/empty | silent/* | /*) ;;

@@ -172,20 +172,20 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
         }),
       ].join('\n'),
       verdict:
-        externalEtcd === undefined ? '' : BASH.lines('judge_servers', { planned: [...externalEtcd].sort().join(' ') }),
+        externalEtcd === undefined ? '' : BASH.lines('check_servers', { planned: [...externalEtcd].sort().join(' ') }),
       afterwards: [
         BASH.lines('lost_worker'),
         NODES.lines('unready'),
-        NODES.lines('judge_nodes', {
+        NODES.lines('check_nodes', {
           workers: workers.map(({ name }) => name).join(' '),
-          of_each: BASH.lines('judge_definition', { planned }),
+          of_each: BASH.lines('check_node_plan', { planned }),
         }),
-        BASH.lines('judge_missing', {
+        BASH.lines('check_missing', {
           workers: workers.map(({ name }) => name).join(' '),
           joins: BASH.lines(MISSING[joins]).trim(),
         }),
-        ...(virtualIp === undefined ? [] : [BASH.lines('judge_address', { address })]),
-        ...(props.tokenExpires === true ? [BASH.lines('judge_token')] : []),
+        ...(virtualIp === undefined ? [] : [BASH.lines('check_address', { address })]),
+        ...(props.tokenExpires === true ? [BASH.lines('check_token')] : []),
       ].join('\n'),
       renewal: BASH.lines('renewal'),
     },

@@ -16,7 +16,7 @@ ask_for_address() {
 ask_for_token() {
   if [ -e /etc/systemd/system/timers.target.wants/kvorum-token.timer ]; then echo 'renews-token yes'; fi
 }
-judge_token() {
+check_token() {
   for host in $masters; do
     if [ -z "${said[$host renews-token]-}" ]; then continue; fi
     found 90 0 "$host" 'it keeps the bootstrap token valid, although the program does not allow new nodes to join. Run: %s' "$(at "$host" 'systemctl disable --now kvorum-token.timer')"
@@ -24,7 +24,7 @@ judge_token() {
 }
 
 # Whether the API server of a master uses the members of the external etcd that the definition names.
-judge_servers() {
+check_servers() {
     servers=${said[$host servers]-}
     servers=${servers% }
     case $servers in
@@ -34,7 +34,7 @@ judge_servers() {
 }
 
 # Whether the nodes, their roles and their versions are those of the definition.
-judge_definition() {
+check_node_plan() {
     case "$version " in
       v@planned@' ' | v@planned@.* | ' ') ;;
       *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is the version in your program. %s' "$name" "${version#v}" @planned@ "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
@@ -44,7 +44,7 @@ judge_definition() {
       *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master, and should not be one according to your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
     esac
 }
-judge_missing() {
+check_missing() {
   for name in $masters @workers@; do
     if [ "${#nodes[@]}" != 0 ] && [ -z "${nodes[$name]-}" ] && [ "${state[$name]-answers}" = answers ]; then
       found 72 4 '' '%s is missing among the nodes. %s' "$name" "$(@joins@)"
@@ -75,7 +75,7 @@ renewal() {
 }
 
 # One master has the virtual address: with none nobody reaches the API by it, and with two some do not.
-judge_address() {
+check_address() {
   # Without an API server nobody takes it: that is said already.
   holders=() silent=yes runs=''
   for host in $masters; do

@@ -39,7 +39,8 @@ etcd() {
   serves() {
     ETCDCTL_ENDPOINTS=https://$1:@client_port@ etcdctl get kvorum > /dev/null 2>&1
   }
-  # in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses.
+  # in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses. A member that does not answer is
+  # stored in $silent_member, and $silent_hint is added to the reason.
   in_order() {
     local list state name peer other
     list=$(members)
@@ -53,7 +54,7 @@ etcd() {
       esac
       if [ "$state" != ' started' ]; then echo "no: the member at $other was added and never started" && return; fi
       if [ "$learner" != ' false' ]; then echo "no: the member at $other does not vote yet" && return; fi
-      if ! serves "$other"; then echo "no: the member at $other does not answer" && return; fi
+      if ! serves "$other"; then silent_member=$other && echo "no: the member at $other does not answer${silent_hint-}" && return; fi
     done <<< "$list"
     echo yes
   }
@@ -123,13 +124,14 @@ masters() {
     case $node in *node-role.kubernetes.io/control-plane*) ;; *) echo absent && return ;; esac
     if serves "$1"; then echo voter; else echo unstarted; fi
   }
-  # in_order: whether every master answers, but for those that leave or are lost, and those without Pods.
+  # in_order: whether every master answers, but for those that leave or are lost, and those without Pods. One that does not answer is
+  # stored in $silent_api, and $silent_hint is added to the reason.
   in_order() {
     local list name place closed
     list=$(kubectl get nodes -l node-role.kubernetes.io/control-plane     -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address} {.spec.unschedulable}{"\n"}{end}')
     while read -r name place closed; do
       case " ${avoid-} " in *" $name "*) continue ;; esac
-      if [ "$closed" != true ] && ! serves "$place"; then echo "no: the API server of $name does not answer" && return; fi
+      if [ "$closed" != true ] && ! serves "$place"; then silent_api=$name && echo "no: the API server of $name does not answer${silent_hint-}" && return; fi
     done <<< "$list"
     echo yes
   }

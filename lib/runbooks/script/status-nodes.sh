@@ -5,7 +5,7 @@ ask_for_nodes() {
   kubectl get nodes --server="https://$address:6443" --request-timeout=5s -o 'jsonpath={range .items[*]}node {.metadata.name}|{.status.conditions[?(@.type=="Ready")].status}|{.status.conditions[?(@.type=="DiskPressure")].status}|{.status.nodeInfo.kubeletVersion}|{.metadata.labels}|{.status.conditions[?(@.type=="Ready")].message}{"\n"}{end}'
 }
 
-judge_nodes() {
+check_nodes() {
   declare -A nodes=()
   answers=''
   for host in $masters; do
@@ -30,7 +30,7 @@ judge_nodes() {
     if [ "$ready" != True ]; then
       if [ -e "$work/$name" ]; then hear "$name"; fi
       host=$name
-      judge_unready
+      check_unready
     elif [ "$pressure" = True ]; then
       found 72 4 '' '%s is low on disk space and is evicting Pods. Check with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
     fi
@@ -46,7 +46,7 @@ unready() {
     done
     [ -n "$slowest" ]
   }
-  judge_unready() {
+  check_unready() {
     local last=''
     if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
     if [ -n "${said[$host kubelet-ended]-}" ]; then
@@ -75,7 +75,7 @@ unready() {
 }
 
 # The cluster is asked on its masters, so it can be well while kubectl on this machine gets nothing. That is a hint: it may be meant for another cluster.
-judge_kubeconfig() {
+check_kubeconfig() {
   # @has_ended@
   read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
   "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true

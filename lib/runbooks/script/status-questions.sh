@@ -57,7 +57,7 @@ etcd() {
     if [ "$took" -ge 300 ]; then
       echo 'order slow'
     else
-      echo "order $(in_order || echo unknown)"
+      echo "order $(in_order || echo unknown; echo "silent-member ${silent_member-}")"
     fi
     echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
   else
@@ -96,7 +96,7 @@ pace() {
 
 # The members of an external etcd that the API server of the host uses.
 servers() {
-  echo "order $(in_order || echo unknown)"
+  echo "order $(in_order || echo unknown; echo "silent-api ${silent_api-}")"
   flags=$(tr '\0' '\n' < "/proc/$(pgrep -o -f '^kube-apiserver ')/cmdline" || true)
   echo "servers $(sed -n 's/^--etcd-servers=//p' <<< "$flags" | tr , '\n' | sort | tr '\n' ' ')"
 }
@@ -197,7 +197,8 @@ programs() {
       haproxy | keepalived | kubelet | *.service) lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto') ;;
       *)
         if [ ! -e "/etc/kubernetes/manifests/$1.yaml" ]; then
-          if [ -e "/etc/kubernetes/stopped/$1.yaml" ]; then echo 'a runbook has stopped it'; else echo "/etc/kubernetes/manifests/$1.yaml is missing"; fi
+          # The second line is a separate answer, for the checks.
+          if [ -e "/etc/kubernetes/stopped/$1.yaml" ]; then printf '%s\n' 'a runbook has stopped it' "runbook-stopped-$1 yes"; else echo "/etc/kubernetes/manifests/$1.yaml is missing"; fi
           return
         fi
         # What was said of an earlier manifest says nothing of this one.
@@ -216,14 +217,14 @@ programs() {
   failing_units() {
     systemctl show --property=Id,LoadState,ActiveState,SubState,NRestarts,StateChangeTimestampMonotonic "$@" |
       awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" '
-        function judge() {
+        function flush() {
           is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
           is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
           if (of["LoadState"] == "loaded" && (is_off || of["NRestarts"] > 0 && is_new)) print of["Id"]
           split("", of)
         }
-        { if ($0 == "") judge(); else of[$1] = $2 }
-        END { judge() }'
+        { if ($0 == "") flush(); else of[$1] = $2 }
+        END { flush() }'
   }
   # since_begin PROGRAM: for how many seconds the host has been on, or the kubelet has had this manifest.
   since_begin() {

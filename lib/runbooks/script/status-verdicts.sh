@@ -48,7 +48,7 @@ wait_for() {
 
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
-judge_host() {
+check_master() {
   local last
   last=$(last_of_ssh "$host")
   state[$host]=unknown
@@ -67,17 +67,17 @@ judge_host() {
     found 10 5 '' 'the response from %s was cut off%s. Run again: %s' "$host" "${last:+: $last}" ./status.sh
   else
     state[$host]=answers
-    judge_reasons
-    judge_manifest
-    judge_programs
+    check_reasons
+    check_manifest
+    check_programs
 # @verdict@
   fi
 }
 
 # What can stop everything on a host, and is fixed there.
-judge_reasons() {
+check_reasons() {
   local days=${said[$host days]-} copies=${said[$host copies]-} file day
-  judge_space
+  check_space
   if [ -n "${off[$host]-}" ]; then
     state[$host]=explained
     if [ "${off[$host]}" -gt 0 ]; then
@@ -102,7 +102,7 @@ judge_reasons() {
   fi
 }
 
-judge_space() {
+check_space() {
   local place=${said[$host full]-} size file
   if [ -n "$place" ]; then
     state[$host]=explained
@@ -125,7 +125,7 @@ judge_space() {
 }
 
 # An etcd whose manifest is broken has its data, and needs no other machine.
-judge_manifest() {
+check_manifest() {
   local last=${said[$host words-etcd]-}
   if [ "${state[$host]}" = answers ] && [ -n "${said[$host stopped-etcd]-}" ] && ! starts etcd && [[ $last = *manifests/* || $last = *flag* ]]; then
     state[$host]=explained
@@ -134,7 +134,7 @@ judge_manifest() {
 }
 
 # The programs that serve nobody else, and those that do not depend on etcd.
-judge_programs() {
+check_programs() {
   local program
   if [ -n "${said[$host programs]-}" ]; then found 10 5 '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
@@ -166,7 +166,7 @@ repair() {
   runbook repair-host "--node $host" "$(at "$host" "$1")"
 }
 
-judge_api() {
+check_api() {
   if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != silent ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
   if starts kube-apiserver; then wait_for kube-apiserver && return; fi
   if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
@@ -182,7 +182,7 @@ judge_api() {
 
 # Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too. It explains a member that
 # is silent, but no broken file: while all members answer, it comes after those.
-judge_speed() {
+check_speed() {
   local slow=() most=0 seconds rank=73
   slowest=''
   for host in $masters; do
@@ -201,7 +201,7 @@ judge_speed() {
 }
 
 # Whether etcd has its majority decides what a lost master needs.
-judge_etcd() {
+check_etcd() {
   local gone=() broken=() waits=() given_up=() others='' lost whole=${#state[@]}
   serving=''
   if two_clusters; then return; fi
@@ -226,7 +226,7 @@ judge_etcd() {
   done
   lost=$((${#gone[@]} + ${#broken[@]}))
   if [ -z "$serving$others" ] && [ $((lost * 2)) -ge "$whole" ]; then
-    judge_lost_majority
+    check_lost_majority
     return
   fi
   for host in "${given_up[@]}"; do
@@ -275,7 +275,7 @@ why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
     tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
-  elif [ "$last" = 'a runbook has stopped it' ]; then
+  elif [ -n "${said[$host runbook-stopped-etcd]-}" ]; then
     tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
   else
     tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
@@ -300,7 +300,7 @@ for_good() {
   fi
 }
 by_hand() { tell 'Follow the documentation of your release'; }
-judge_lost_majority() {
+check_lost_majority() {
   local what='' left='' newest=0 readable='' last cure all=4
   last=$(last_backup)
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
@@ -344,27 +344,26 @@ last_backup() {
 }
 
 # What etcd says of its members and of itself. Each master says the same.
-judge_members() {
+check_members() {
   local order=${said[$host order]-} alarms=${said[$host alarms]-} size quota other
   if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
-  case $order in
-    yes | slow) ;;
-    'no: the member at '*' does not answer')
-      # Where something is known of the host itself, that is said already.
-      for other in $masters; do
-        if [ "$order" = "no: the member at $(address_of "$other") does not answer" ] && [ "${state[$other]}" = answers ] && [ "${said[$other etcd]-}" != silent ]; then
-          cut_off etcd
-        fi
-      done
-      ;;
-    'no: the API server of '*)
-      other=${order#no: the API server of }
-      other=${other%% *}
-      if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
-      ;;
-    'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
-    *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
-  esac
+  if [ -n "${said[$host silent-member]-}" ]; then
+    # A problem on that host itself is already reported.
+    for other in $masters; do
+      if [ "${said[$host silent-member]}" = "$(address_of "$other")" ] && [ "${state[$other]}" = answers ] && [ "${said[$other etcd]-}" != silent ]; then
+        cut_off etcd
+      fi
+    done
+  elif [ -n "${said[$host silent-api]-}" ]; then
+    other=${said[$host silent-api]}
+    if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
+  else
+    case $order in
+      yes | slow) ;;
+      'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
+      *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
+    esac
+  fi
   case $alarms in
     *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
     *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
@@ -383,7 +382,7 @@ cut_off() {
 
 # A clock is compared with most of the others, and with that of this machine where there are only two.
 declare -A off=() why=()
-judge_clocks() {
+check_clocks() {
   local clock asked answered all usual ahead limit
   right_time='date +%s'
   all=$(for host in $masters; do
@@ -405,7 +404,7 @@ judge_clocks() {
 }
 
 # A missing backup is a hint: the cluster works without one.
-judge_backup() {
+check_backup() {
   local last made='' place=$HOSTNAME age
   last=$(last_backup)
   if [ -n "$last" ]; then made=$(date -r "$last" +%s); fi
@@ -437,7 +436,7 @@ judge_backup() {
 }
 
 # A run that was ended goes on where it was. Until then the cluster is between two states.
-judge_runs() {
+check_runs() {
   local journal name given
   for journal in "$folder"/*.journal; do
     if [ ! -e "$journal" ]; then continue; fi

@@ -56,17 +56,17 @@ echo
 
 # --- the verdict
 
-judge_runs
-judge_clocks
-for host in $masters; do judge_host; done
-judge_speed
-judge_etcd
+check_runs
+check_clocks
+for host in $masters; do check_master; done
+check_speed
+check_etcd
 for host in $masters; do
-  judge_members
-  judge_api
+  check_members
+  check_api
 done
 # @afterwards@
-judge_backup
+check_backup
 if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No problems found. Still to do:'
 elif [ "$code" = 0 ]; then tell 'No problems found.'; fi
 if [ -s "$work/findings" ]; then

@@ -73,7 +73,7 @@ export function statusScript(cluster: RunbookCluster): string {
   ];
   const isAsked = parts.itself !== undefined;
   const { columns, verdict, afterwards, renewal } = parts.status;
-  const judgement = [
+  const checks = [
     part(verdicts, {
       arbiter,
       verdict,
@@ -88,7 +88,7 @@ export function statusScript(cluster: RunbookCluster): string {
       ask_worker: hasKubernetes ? askWorker(cluster) : '',
       columns: [...(hasEtcd ? ['etcd', 'version'] : []), ...columns, 'days'].join(' '),
       afterwards: hasKubernetes
-        ? `${afterwards}\n${NODES.lines('judge_kubeconfig', { has_ended: HAS_ENDED, cluster: name })}`
+        ? `${afterwards}\n${NODES.lines('check_kubeconfig', { has_ended: HAS_ENDED, cluster: name })}`
         : afterwards,
     }),
   ];
@@ -106,7 +106,7 @@ export function statusScript(cluster: RunbookCluster): string {
       hostFunctions(cluster),
     ].join('\n'),
     part(transport, { remote: remoteFunction(cluster) }),
-    languageOf(judgement.flatMap(extractBashMessages)),
-    ...judgement,
+    languageOf(checks.flatMap(extractBashMessages)),
+    ...checks,
   ].join('\n\n')}\n`;
 }

@@ -46,12 +46,10 @@ HOST
 
 # The same where other masters may be lost, too.
 is_others_answer_beside_lost() {
-  said=$(on serving << 'HOST'
+  on serving << 'HOST'
+silent_hint='. If its master is lost permanently, too, add --lost with its name'
 in_order "@address@" "$new_address" $lost_addresses
 HOST
-  )
-  case $said in *'does not answer') said="$said. If its master is lost permanently, too, add --lost with its name" ;; esac
-  echo "$said"
 }
 
 # The existing etcd members respond
