@@ -30,13 +30,13 @@ export function orderSteps(
     if (!isPlain(step)) return report(i, { message: 'the step is not an object', given: typeName(step) });
     checkWords(step, i, report);
     const { id, hosts: on = [], after = [] } = step;
-    if (!DnsName.isLabel(id)) report(i, { message: 'the id of the step is not usable', given: show(id) });
+    if (!DnsName.isLabel(id)) report(i, { message: 'the step id is not a valid DNS label', given: show(id) });
     if (known.has(id)) report(i, { message: `two steps have the id ${id}`, given: id });
     for (const other of after.filter((other) => !known.has(other))) {
-      report(i, { message: `the step ${id} waits for a step that does not come before it`, given: show(other) });
+      report(i, { message: `step ${id} waits for ${show(other)}, which is not an earlier step`, given: show(other) });
     }
     for (const host of on.filter((host) => !names.has(host))) {
-      report(i, { message: `the step ${id} names a host that the cluster does not have`, given: show(host) });
+      report(i, { message: `step ${id} runs on ${show(host)}, which is not a host of the cluster`, given: show(host) });
     }
     known.add(id);
   });
@@ -52,15 +52,15 @@ function checkWords(step: ClusterStep, i: number, report: (i: number, details: F
   const { title, where, run = [], files = [], until } = step;
   const words = [...run, ...(until?.run ?? [])];
   if (!isLine(title) || (until !== undefined && !isLine(until.title))) {
-    report(i, { message: 'the title of a step must be a single line', given: show(title) });
+    report(i, { message: 'the step title is empty or is not a single line', given: show(title) });
   }
   if (where !== 'workstation' && where !== 'host') {
-    report(i, { message: 'the place of the step is unknown', given: show(where), allowed: 'workstation, host' });
+    report(i, { message: 'the step has an unknown value for where', given: show(where), allowed: 'workstation, host' });
   }
   for (const word of [...words, ...files]) {
     const text: unknown = isPlain(word) ? word.file : word;
     if (!isLine(text))
-      report(i, { message: 'an argument of a command must be a single line, or a file', given: show(text) });
+      report(i, { message: 'a command argument or file name is empty or is not a single line', given: show(text) });
   }
 }
 

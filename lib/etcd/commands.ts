@@ -53,7 +53,7 @@ export function restoreCommand(version: EtcdVersion, options: SnapshotRestoreOpt
   if (bumpRevision !== undefined && !version.bumpsRevision) {
     raise(
       new KvorumError(ETCD.notSupported, undefined, {
-        message: 'a restore cannot raise the revision before 3.4.27 and 3.5.10',
+        message: `${version.name} does not support bumpRevision, which was added in 3.4.27 and 3.5.10`,
         property: 'bumpRevision',
         given: version.name,
         allowed: 'etcd 3.5 and later',

@@ -25,7 +25,7 @@ export function validateEtcdImage(image: string, property: string, version: Etcd
   const minor = minorOf(tag);
   if (minor === undefined || `3.${minor}` === version.version) return validateImage(image, property);
   const details = {
-    message: `the image contains etcd 3.${minor}, and the version is ${version.version}`,
+    message: `the image contains etcd 3.${minor}, but version is set to ${version.version}`,
     property,
     given: show(image),
     allowed: `an image of ${version.name}, or the version EtcdVersion.of('3.${minor}')`,
@@ -44,7 +44,7 @@ export function warnOfPatch(scope: Construct, version: EtcdVersion, image = ''):
   const runs = version.patch === undefined && minorOf(tag) !== undefined ? EtcdVersion.of(tag!) : version;
   if (runs.knownFaults.length === 0) return runs;
   Findings.of(scope).report(ETCD.faultyPatch, {
-    message: `in ${runs.name}.${runs.patch} ${runs.knownFaults.join('; ')}`,
+    message: `${runs.name}.${runs.patch} has known bugs: ${runs.knownFaults.join('; ')}`,
     property: 'version',
   });
   return runs;

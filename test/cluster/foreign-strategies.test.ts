@@ -320,16 +320,16 @@ describe('the steps', () => {
 
   it.each<[string, object, string]>([
     ['an id that two have', { id: 'join' }, 'two steps have the id join'],
-    ['an id that is no name', { id: 'Join!' }, 'the id of the step is not usable'],
-    ['a host that is not there', { hosts: ['m9'] }, 'names a host that the cluster does not have'],
-    ['a step that comes later', { after: ['later'] }, 'waits for a step that does not come before it'],
-    ['a title of two lines', { title: 'a\nb' }, 'the title of a step must be a single line'],
+    ['an id that is no name', { id: 'Join!' }, 'the step id is not a valid DNS label'],
+    ['a host that is not there', { hosts: ['m9'] }, 'which is not a host of the cluster'],
+    ['a step that comes later', { after: ['later'] }, 'which is not an earlier step'],
+    ['a title of two lines', { title: 'a\nb' }, 'the step title is empty or is not a single line'],
     [
       'a word with a line break',
       { run: ['sh', '-c', 'a\nb'] },
-      'an argument of a command must be a single line, or a file',
+      'a command argument or file name is empty or is not a single line',
     ],
-    ['a place that is none', { where: 'moon' }, 'the place of the step is unknown'],
+    ['a place that is none', { where: 'moon' }, 'the step has an unknown value for where'],
   ])('are rejected with %s', (_what, fields, message) => {
     const infrastructure = new Lab();
     infrastructure.bindMachines = () => ({

@@ -18,13 +18,13 @@ const FAULTS: readonly Fault[] = [
     'the file of haproxy',
     'master02',
     "sed -i 's/^    balance .*/    balance nothing/' /etc/haproxy/haproxy.cfg; systemctl restart haproxy || true",
-    '! master02: haproxy does not run: [/etc/haproxy/haproxy.cfg:',
+    '! master02: haproxy is not running: [/etc/haproxy/haproxy.cfg:',
   ],
   [
     'the manifest of a controller manager',
     'master01',
     `sed -i 's/^  containers:/   containers:/' ${MANIFESTS}/kube-controller-manager.yaml`,
-    '! master01: kube-controller-manager does not run',
+    '! master01: kube-controller-manager is not running',
   ],
   [
     'a copy among the manifests',
@@ -32,7 +32,7 @@ const FAULTS: readonly Fault[] = [
     `cp ${MANIFESTS}/kube-scheduler.yaml ${MANIFESTS}/kube-scheduler.yaml.bak`,
     '! master03: the kubelet also runs the manifest ',
   ],
-  ['a kubelet that was stopped', 'master03', 'systemctl stop kubelet', '! master03: the kubelet does not run'],
+  ['a kubelet that was stopped', 'master03', 'systemctl stop kubelet', '! master03: the kubelet is not running'],
 ];
 
 /** Data of etcd on a disk of their own, which then fails: the kernel writes nothing more to it. */
@@ -129,7 +129,7 @@ export function describeStatus(clusterOf: () => KubeadmCluster): void {
       async () => {
         const { lab } = clusterOf();
         await lab.shell('master02', DEAD_DISK);
-        const begin = '! master02: etcd does not run because /var/lib/etcd is read-only.';
+        const begin = '! master02: etcd is not running because /var/lib/etcd is read-only.';
         let line = '';
         await until(`"${begin}"`, async () => {
           line = (await findings()).find((one) => one.startsWith(begin)) ?? '';

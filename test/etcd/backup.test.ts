@@ -246,7 +246,8 @@ describe('EtcdBackup', () => {
 
     it('about a patch release with known bugs, given by version or by tag', () => {
       const image = 'registry.k8s.io/etcd:3.5.2-0';
-      const says = 'warning KV4505 [etcd/etcd-backup version]: in etcd 3.5.2 a member that is killed under load';
+      const says =
+        'warning KV4505 [etcd/etcd-backup version]: etcd 3.5.2 has known bugs: a member that is killed under load';
       expect(warnings({ version: EtcdVersion.V3_5, image })).toContain(says);
       expect(warnings({ version: EtcdVersion.of('3.5.2'), image: 'example.org/etcd:a1' })).toContain(says);
       expect(warnings({ version: EtcdVersion.V3_5, image: 'registry.k8s.io/etcd:3.5.26-0' })).toBe('');

@@ -98,8 +98,8 @@ describe('EtcdRestorePod', () => {
     ['registry.k8s.io/etcd', 'KV4502: the image lacks a tag'],
     ['localhost:5000/etcd', 'KV4502: the image lacks a tag'],
     ['quay.io/coreos/etcd:latest', 'KV4502: the tag of the image is latest'],
-    ['quay.io/coreos/etcd:v3.5.30', 'KV4503: the image contains etcd 3.5, and the version is 3.6'],
-    ['registry.k8s.io/etcd:3.4.13-0', 'KV4503: the image contains etcd 3.4, and the version is 3.6'],
+    ['quay.io/coreos/etcd:v3.5.30', 'KV4503: the image contains etcd 3.5, but version is set to 3.6'],
+    ['registry.k8s.io/etcd:3.4.13-0', 'KV4503: the image contains etcd 3.4, but version is set to 3.6'],
   ])('rejects the image %s', (image, says) => {
     const [error] = refused({ ...PROPS, image });
     expect(error?.message.replace(/ \[.*\]/, '')).toContain(says);
@@ -126,7 +126,7 @@ describe('EtcdRestorePod', () => {
     const chart = new Chart(app, 'etcd', { namespace: 'kube-system' });
     const pod = new EtcdRestorePod(chart, 'restore', PROPS);
     expect(() => app.render()).toThrow(
-      /^KV4511 \[etcd\/restore namespace\]: the Pod is in the namespace of the cluster's etcd/,
+      /^KV4511 \[etcd\/restore namespace\]: the restore Pod is in kube-system, the namespace of the cluster's etcd/,
     );
     Findings.of(pod).acknowledge('KV4511', 'the pull secret is there');
     expect(app.render().length).toBeGreaterThan(0);

@@ -55,7 +55,7 @@ export class EtcdBackup extends Construct {
     warnOfPatch(this, version, image);
     if (VOLATILE.test(hostPath)) {
       const details = {
-        message: 'the folder does not survive a reboot',
+        message: `backups in ${hostPath} may be deleted when the node reboots`,
         property: 'hostPath',
         given: show(hostPath),
       };
@@ -77,7 +77,7 @@ const VOLATILE = /^\/(?:run|tmp|dev|var\/run|var\/tmp)(?:\/|$)/;
 function validateValue(props: EtcdBackupProps): readonly Diagnostic[] {
   const { version, image, restoreImage, hostPath, encryption, controlPlaneFiles, drill } = props;
   const plainKeys = {
-    message: 'the control plane files contain keys, and would not be encrypted',
+    message: 'the control plane files contain private keys, but the backup is not encrypted',
     property: 'controlPlaneFiles',
   };
   return [
@@ -99,11 +99,17 @@ function validateValue(props: EtcdBackupProps): readonly Diagnostic[] {
 function validateDrill({ encryption, offCluster, node }: EtcdBackupProps): readonly Diagnostic[] {
   const problems: Diagnostic[] = [];
   if (encryption !== undefined && encryption.identity === undefined) {
-    const details = { message: 'the drill does not have a private key', property: 'encryption.identitySecretName' };
+    const details = {
+      message: 'the restore drill has no private key to decrypt the backup',
+      property: 'encryption.identitySecretName',
+    };
     problems.push({ type: ETCD.drillCannotDecrypt, details });
   }
   if (offCluster === undefined && node === undefined) {
-    const details = { message: 'the node with the backup for the drill is unknown', property: 'node' };
+    const details = {
+      message: 'the restore drill needs the node that stores the backups, but node is not set',
+      property: 'node',
+    };
     problems.push({ type: ETCD.drillReadsOneNode, details });
   }
   return problems;

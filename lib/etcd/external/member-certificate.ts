@@ -56,7 +56,7 @@ function missingSans(
   const missing = reachedAs.filter((name) => !isThere(name));
   if (missing.length === 0) return [];
   const details = {
-    message: `the certificate does not name ${missing.join(', ')}`,
+    message: `the certificate has no SAN for ${missing.join(', ')}`,
     property,
     given: given === undefined || given === '' ? 'no SAN' : given,
     allowed: `at least ${reachedAs.join(', ')}`,

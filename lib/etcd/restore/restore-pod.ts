@@ -74,7 +74,7 @@ export class EtcdRestorePod extends Construct {
     }
     if (this.resource.metadata.namespace !== 'kube-system') return;
     Findings.of(this).report(ETCD.restorePodInKubeSystem, {
-      message: "the Pod is in the namespace of the cluster's etcd",
+      message: "the restore Pod is in kube-system, the namespace of the cluster's etcd",
       property: 'namespace',
       given: 'kube-system',
     });

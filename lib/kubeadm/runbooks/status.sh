@@ -37,17 +37,17 @@ check_servers() {
 check_node_plan() {
     case "$version " in
       v@planned@' ' | v@planned@.* | ' ') ;;
-      *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is the version in your program. %s' "$name" "${version#v}" @planned@ "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
+      *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, but %s is the version in your program. %s' "$name" "${version#v}" @planned@ "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Set the same version in your program')")" ;; esac ;;
     esac
     case "$labels/ $masters " in
       *" $name "*) ;;
-      *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master, and should not be one according to your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
+      *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master in the cluster, but not in your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
     esac
 }
 check_missing() {
   for name in $masters @workers@; do
     if [ "${#nodes[@]}" != 0 ] && [ -z "${nodes[$name]-}" ] && [ "${state[$name]-answers}" = answers ]; then
-      found 72 4 '' '%s is missing among the nodes. %s' "$name" "$(@joins@)"
+      found 72 4 '' '%s is not registered as a node. %s' "$name" "$(@joins@)"
     fi
   done
 }

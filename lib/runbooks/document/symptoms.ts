@@ -26,7 +26,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
   return [
     {
       sees: text('a master does not answer'),
-      question: text('Is it only off?'),
+      question: text('Is the machine powered off?'),
       way: text('Power it on: it recovers automatically'),
     },
     {
@@ -46,42 +46,42 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
     {
       sees: text('haproxy, keepalived or a control plane component does not start'),
-      question: text('Was its file changed by hand?'),
+      question: text('Was its config or manifest edited by hand?'),
       ...run('repair-host', `--node ${master}`),
     },
     {
-      sees: text('a master does not come back, or its etcd does not start'),
+      sees: text('a master stays down, or its etcd does not start'),
       question: text('Is the machine, its disk or its data lost permanently, and do most masters work?'),
       ...run('replace-master', `--dead ${master}`),
     },
     {
       sees: text('most masters are lost, and `kubectl` gets no answer'),
-      question: text('Is it impossible to power any of them on?'),
+      question: text('Are all of those machines lost permanently?'),
       ...run('recover-quorum'),
     },
     {
-      sees: text('the same, and the log of etcd on the last one says `crc mismatch`'),
+      sees: text('most masters are lost, and the etcd log on the remaining one shows `crc mismatch`'),
       question: text('Can you accept losing the last writes?'),
       ...run('recover-quorum', `--survivor ${master}`),
     },
     {
-      sees: text('no master is left, nor its disk'),
-      question: text('Is there a snapshot elsewhere?'),
+      sees: text('all masters and their disks are lost'),
+      question: text('Do you have an etcd snapshot outside the cluster?'),
       runbook: 'restore-cluster',
       way: text('Make a new cluster from the same program, then `./restore-cluster.sh --snapshot FILE`'),
     },
     {
-      sees: text('the etcd arbiter does not come back'),
+      sees: text('the etcd arbiter is lost permanently'),
       question: text('Do both masters work?'),
       ...run('replace-arbiter'),
     },
     {
       sees: text('both masters are lost permanently, and the arbiter works'),
-      question: text('Is there no newer backup?'),
+      question: text('Is the data on the arbiter newer than your last backup?'),
       ...run('back-up-arbiter'),
     },
     {
-      sees: text('`database space exceeded`: etcd refuses writes'),
+      sees: text('`database space exceeded`: etcd rejects writes'),
       question: text('Has the source of the excess writes been stopped?'),
       ...run('free-space'),
     },
@@ -91,17 +91,17 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('repair-api-server', `--master ${master}`),
     },
     {
-      sees: text('somebody has deleted something'),
-      question: text('Is it in a snapshot?'),
+      sees: text('objects were deleted by mistake'),
+      question: text('Do you have a snapshot from before the deletion?'),
       ...run('restore-objects', '--snapshot FILE --kind secrets --namespace shop'),
     },
     {
-      sees: text('somebody has deleted a namespace'),
-      question: text('Is it in a snapshot?'),
+      sees: text('a namespace was deleted by mistake'),
+      question: text('Do you have a snapshot from before the deletion?'),
       ...run('restore-objects', '--snapshot FILE --kind all --namespace shop'),
     },
     {
-      sees: text('the whole cluster has to go back to a snapshot'),
+      sees: text('the whole cluster must be rolled back to a snapshot'),
       question: text('Can you accept losing everything written since the snapshot?'),
       ...run('restore-cluster', '--snapshot FILE'),
     },

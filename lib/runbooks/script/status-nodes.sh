@@ -50,13 +50,13 @@ unready() {
     local last=''
     if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
     if [ -n "${said[$host kubelet-ended]-}" ]; then
-      found 72 4 '' '%s is not Ready: the certificate of its kubelet expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
+      found 72 4 '' '%s is not Ready: its kubelet certificate expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
     elif [ -n "${said[$host full]-}" ]; then
       found 72 4 '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
     elif [ -n "${said[$host stopped-haproxy]-}" ]; then
       found 72 4 '' '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
     elif [ -n "${said[$host stopped-kubelet]-}" ]; then
-      found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+      found 72 4 '' '%s is not Ready: the kubelet is not running%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
     elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
       # A kubelet that says False has reported, and its reason is its own.
       if [ "$ready" = Unknown ] && etcd_ails; then

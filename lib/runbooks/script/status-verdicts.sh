@@ -53,7 +53,7 @@ check_master() {
   last=$(last_of_ssh "$host")
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
-    found 10 5 "$host" 'no address is known. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
+    found 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
   elif [ -z "${said[$host reached]-}" ]; then
     why[$host]=${last:-$(tell 'no output from ssh')}
     if is_refused "$last"; then
@@ -108,7 +108,7 @@ check_space() {
     state[$host]=explained
     if [ -n "${said[$host beside]-}" ]; then
       read -r size file <<< "${said[$host beside]}"
-      found 20 4 "$host" 'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
+      found 20 4 "$host" 'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
     elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
       found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
     elif [ -n "${said[$host alone]-}" ]; then
@@ -129,7 +129,7 @@ check_manifest() {
   local last=${said[$host words-etcd]-}
   if [ "${state[$host]}" = answers ] && [ -n "${said[$host stopped-etcd]-}" ] && ! starts etcd && [[ $last = *manifests/* || $last = *flag* ]]; then
     state[$host]=explained
-    found 55 4 "$host" 'etcd does not run: %s. Correct what starts it: %s' "$last" "$(put_back etcd)"
+    found 55 4 "$host" 'etcd is not running: %s. Fix its manifest or unit file: %s' "$last" "$(put_back etcd)"
   fi
 }
 
@@ -139,14 +139,14 @@ check_programs() {
   if [ -n "${said[$host programs]-}" ]; then found 10 5 '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
-    found 45 4 "$host" 'the certificate of its kubelet expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
+    found 45 4 "$host" 'its kubelet certificate expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     state[$host]=explained
-    found 45 4 "$host" 'the kubelet does not run%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+    found 45 4 "$host" 'the kubelet is not running%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
   fi
   for program in haproxy keepalived; do
     if [ -n "${said[$host stopped-$program]-}" ]; then
-      found 70 4 "$host" '%s does not run%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
+      found 70 4 "$host" '%s is not running%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
     fi
   done
   # Without an API server on their own host they end, too.
@@ -158,7 +158,7 @@ check_programs() {
       found 85 4 "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" ./status.sh
       continue
     fi
-    found 70 4 "$host" '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
+    found 70 4 "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
 # repair COMMAND: what puts the files of the host back as they are planned, or else what shows the broken one.
@@ -172,7 +172,7 @@ check_api() {
   if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
     found 65 4 "$host" 'the API server rejects its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
-    found 65 4 "$host" 'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
+    found 65 4 "$host" 'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
     found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(words kube-apiserver)" ./status.sh
   else
@@ -230,7 +230,7 @@ check_etcd() {
     return
   fi
   for host in "${given_up[@]}"; do
-    found 60 4 "$host" 'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
+    found 60 4 "$host" 'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
     found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
@@ -270,15 +270,15 @@ two_clusters() {
   done
   return 1
 }
-# why_broken: why etcd does not run on the host, and the question that decides.
+# why_broken: why etcd is not running on the host, and the question that decides.
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
+    tell 'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
   elif [ -n "${said[$host runbook-stopped-etcd]-}" ]; then
-    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
+    tell 'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
   else
-    tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
+    tell 'etcd is not running%s. Is its data or disk damaged?' "$(words etcd)"
   fi
 }
 # for_good [QUESTION]: what to do about a host that does not come back. Nobody gives one up before etcd works without it.
@@ -290,7 +290,7 @@ for_good() {
       if [ "$other" != "$host" ]; then also="$also,$other"; fi
     done
   fi
-  if [ -n "$also" ]; then question="$(tell 'Lost permanently, and %s, too?' "${also#,}") "; fi
+  if [ -n "$also" ]; then question="$(tell 'Are this master and %s lost permanently?' "${also#,}") "; fi
   if [ -z "$serving" ]; then
     tell 'Check again when the others are healthy: %s' ./status.sh
   elif [ "$host" = '@arbiter@' ]; then
@@ -327,7 +327,7 @@ check_lost_majority() {
     return
   fi
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done
-  for host in "${broken[@]}"; do what="$what, $(tell 'etcd does not run on %s%s' "$host" "$(words etcd)")"; done
+  for host in "${broken[@]}"; do what="$what, $(tell 'etcd is not running on %s%s' "$host" "$(words etcd)")"; done
   if [ -n "$left" ] && [ "${#broken[@]}" = 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook recover-quorum '' "$(by_hand)")"
   elif [ -n "$left" ]; then

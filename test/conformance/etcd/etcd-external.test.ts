@@ -74,7 +74,7 @@ describeConformance('the external etcd', { judges: [...etcdJudges, ...apiServerJ
           loadBalancer: { host: 'localhost', port },
         });
       if (works) expect(described).not.toThrow();
-      else expect(described).toThrow('KV4544 [members[0].serverCertificate]: the certificate does not name localhost');
+      else expect(described).toThrow('KV4544 [members[0].serverCertificate]: the certificate has no SAN for localhost');
     });
   });
 });
@@ -97,14 +97,14 @@ describeConformance('a member certificate', { judges: ['openssl'] }, () => {
     [
       ['IP:10.0.0.21'],
       'serverAuth,clientAuth',
-      'KV4544 [members[0].serverCertificate]: the certificate does not name 10.0.0.20',
+      'KV4544 [members[0].serverCertificate]: the certificate has no SAN for 10.0.0.20',
     ],
     [
       ['DNS:10.0.0.20'],
       'serverAuth,clientAuth',
-      'KV4544 [members[0].serverCertificate]: the certificate does not name 10.0.0.20',
+      'KV4544 [members[0].serverCertificate]: the certificate has no SAN for 10.0.0.20',
     ],
-    [[], 'serverAuth,clientAuth', 'KV4544 [members[0].serverCertificate]: the certificate does not name 10.0.0.20'],
+    [[], 'serverAuth,clientAuth', 'KV4544 [members[0].serverCertificate]: the certificate has no SAN for 10.0.0.20'],
     [['IP:10.0.0.20'], 'serverAuth', 'KV4545 [members[0].serverCertificate]: the certificate is not valid for clients'],
     [['IP:10.0.0.20'], 'clientAuth', 'KV4545 [members[0].serverCertificate]: the certificate is not valid for servers'],
   ])('with SANs %j for %s', async (sans, usage, says) => {

@@ -385,7 +385,7 @@ export const COMMON: RunbookCatalogue = {
   script: 'скрипт',
   'what it does': 'что делает',
   'a master does not answer': 'master-узел не отвечает',
-  'Is it only off?': 'Он просто выключен?',
+  'Is the machine powered off?': 'Машина выключена?',
   'Power it on: it recovers automatically': 'Включите его: он восстановится автоматически',
   '`no space left on device`': '`no space left on device`',
   'Is the disk of a master full?': 'На master-узле закончилось место на диске?',
@@ -397,44 +397,43 @@ export const COMMON: RunbookCatalogue = {
   'Was it off for months?': 'Он был выключен несколько месяцев?',
   'haproxy, keepalived or a control plane component does not start':
     'не запускается haproxy, keepalived или компонент control plane',
-  'Was its file changed by hand?': 'Его файл меняли вручную?',
-  'a master does not come back, or its etcd does not start':
-    'master-узел не возвращается, или на нём не запускается etcd',
+  'Was its config or manifest edited by hand?': 'Его конфигурацию или манифест меняли вручную?',
+  'a master stays down, or its etcd does not start': 'master-узел остаётся недоступным, или на нём не запускается etcd',
   'Is the machine, its disk or its data lost permanently, and do most masters work?':
     'Машина, диск или данные потеряны безвозвратно, а большинство master-узлов работает?',
   'most masters are lost, and `kubectl` gets no answer':
     'потеряно большинство master-узлов, `kubectl` не получает ответа',
-  'Is it impossible to power any of them on?': 'Ни один из них уже не включить?',
-  'the same, and the log of etcd on the last one says `crc mismatch`':
-    'то же самое, а в логе etcd на последнем master-узле `crc mismatch`',
+  'Are all of those machines lost permanently?': 'Все эти машины потеряны безвозвратно?',
+  'most masters are lost, and the etcd log on the remaining one shows `crc mismatch`':
+    'потеряно большинство master-узлов, а в логе etcd на оставшемся — `crc mismatch`',
   'Can you accept losing the last writes?': 'Можно потерять последние записи?',
-  'no master is left, nor its disk': 'не осталось ни одного master-узла, и дисков тоже',
-  'Is there a snapshot elsewhere?': 'Есть снимок в другом месте?',
+  'all masters and their disks are lost': 'потеряны все master-узлы и их диски',
+  'Do you have an etcd snapshot outside the cluster?': 'Есть снимок etcd вне кластера?',
   'Make a new cluster from the same program, then `./restore-cluster.sh --snapshot FILE`':
     'Создайте новый кластер той же программой, затем `./restore-cluster.sh --snapshot FILE`',
-  'the etcd arbiter does not come back': 'арбитр etcd не возвращается',
+  'the etcd arbiter is lost permanently': 'арбитр etcd потерян безвозвратно',
   'Do both masters work?': 'Оба master-узла работают?',
   'both masters are lost permanently, and the arbiter works': 'оба master-узла потеряны безвозвратно, арбитр работает',
-  'Is there no newer backup?': 'Более свежей резервной копии нет?',
-  '`database space exceeded`: etcd refuses writes': '`database space exceeded`: etcd не принимает запись',
+  'Is the data on the arbiter newer than your last backup?': 'Данные на арбитре новее последней резервной копии?',
+  '`database space exceeded`: etcd rejects writes': '`database space exceeded`: etcd не принимает запись',
   'Has the source of the excess writes been stopped?': 'То, что заполнило базу, уже остановлено?',
   'an API server does not start after a change of its audit policy':
     'API-сервер не запускается после изменения политики аудита',
   'Does its log say `audit policy`?': 'В его логе есть `audit policy`?',
-  'somebody has deleted something': 'кто-то удалил нужные объекты',
-  'Is it in a snapshot?': 'Они есть в снимке?',
-  'the whole cluster has to go back to a snapshot': 'весь кластер нужно вернуть к снимку',
+  'objects were deleted by mistake': 'объекты удалены по ошибке',
+  'Do you have a snapshot from before the deletion?': 'Есть снимок, сделанный до удаления?',
+  'the whole cluster must be rolled back to a snapshot': 'весь кластер нужно вернуть к снимку',
   'Can you accept losing everything written since the snapshot?': 'Всё, что записано после снимка, можно потерять?',
   'cannot list the nodes: kubectl fails on every master. See why: %s':
     'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s',
   '%s is low on disk space and is evicting Pods. Check with %s':
     'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s',
-  '%s is not Ready: the certificate of its kubelet expired on %s. %s': '%s не Ready: сертификат kubelet истёк %s. %s',
+  '%s is not Ready: its kubelet certificate expired on %s. %s': '%s не Ready: сертификат kubelet истёк %s. %s',
   '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s':
     '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s',
   '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s':
     '%s не Ready: haproxy не запущен%s. Если повреждена конфигурация, восстановите исходную: %s',
-  '%s is not Ready: the kubelet does not run%s. Start it: %s': '%s не Ready: kubelet не запущен%s. Запустите его: %s',
+  '%s is not Ready: the kubelet is not running%s. Start it: %s': '%s не Ready: kubelet не запущен%s. Запустите его: %s',
   'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s':
     'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s',
   'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s':
@@ -447,7 +446,7 @@ export const COMMON: RunbookCatalogue = {
     '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s',
   '%s has been starting for %s s. Wait a minute and check again: %s':
     '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s',
-  'no address is known. Check that kubectl points to this cluster and works: %s':
+  'its address is unknown. Check that kubectl points to this cluster and works: %s':
     'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s',
   'no output from ssh': 'ssh ничего не сообщил',
   '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s':
@@ -463,7 +462,7 @@ export const COMMON: RunbookCatalogue = {
   'a certificate expires in %s days. %s': 'до конца срока сертификата осталось дней: %s. %s',
   'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s':
     'kubelet запускает также манифест %s. Если это лишняя копия, уберите её: %s',
-  'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s':
+  'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s':
     'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s',
   'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s':
     'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s',
@@ -475,16 +474,17 @@ export const COMMON: RunbookCatalogue = {
   'only %s MB are left for %s. Check with %s': 'осталось всего %s МБ для %s. Что занимает диск, покажет %s',
   'cannot read the free disk space on %s. Check with %s':
     'не удалось узнать, сколько места осталось на %s. Посмотрите: %s',
-  'etcd does not run: %s. Correct what starts it: %s': 'etcd не запущен: %s. Исправьте то, что его запускает: %s',
+  'etcd is not running: %s. Fix its manifest or unit file: %s':
+    'etcd не запущен: %s. Исправьте его манифест или unit-файл: %s',
   'cannot list the processes on %s. Check with %s': 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s',
-  'the certificate of its kubelet expired on %s. %s': 'сертификат kubelet истёк %s. %s',
-  'the kubelet does not run%s. Start it: %s': 'kubelet не запущен%s. Запустите его: %s',
-  '%s does not run%s. If its config is broken, restore the planned one: %s':
+  'its kubelet certificate expired on %s. %s': 'сертификат kubelet истёк %s. %s',
+  'the kubelet is not running%s. Start it: %s': 'kubelet не запущен%s. Запустите его: %s',
+  '%s is not running%s. If its config is broken, restore the planned one: %s':
     '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s',
-  '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s':
+  '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s':
     '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
   'the API server rejects its audit policy%s. %s': 'API-сервер не принимает политику аудита%s. %s',
-  'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s':
+  'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s':
     'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
   'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s':
     'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s',
@@ -494,33 +494,33 @@ export const COMMON: RunbookCatalogue = {
     'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s',
   'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s':
     'etcd работает медленно на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Проверьте: %s',
-  'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s':
-    'etcd продолжил работу без этого master-узла. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s',
+  'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s':
+    'этот master-узел больше не входит в кластер etcd. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s',
   '%s does not answer: %s. If it is off, power it on and it will recover. %s':
     '%s не отвечает: %s. Если он выключен, включите: он восстановится. %s',
   'Lost permanently?': 'Потерян безвозвратно?',
-  'Lost permanently, and %s, too?': 'Потерян безвозвратно, и %s тоже?',
+  'Are this master and %s lost permanently?': 'Этот master-узел и %s потеряны безвозвратно?',
   'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s':
     'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s',
   'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s':
     'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s',
-  'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:':
+  'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:':
     'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем',
-  'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:':
+  'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:':
     'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:',
-  'etcd does not run%s. Is its data or disk damaged?': 'etcd не запущен%s. Повреждены данные или диск?',
+  'etcd is not running%s. Is its data or disk damaged?': 'etcd не запущен%s. Повреждены данные или диск?',
   'Check again when the others are healthy: %s': 'Проверьте ещё раз, когда заработают остальные: %s',
   'Follow the documentation of your release': 'Действуйте по документации вашей версии',
   'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s':
     'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s',
   '%s does not answer (%s)': '%s не отвечает (%s)',
-  'etcd does not run on %s%s': 'etcd не запущен на %s%s',
+  'etcd is not running on %s%s': 'etcd не запущен на %s%s',
   'All lost permanently?': 'Все потеряны безвозвратно?',
   'All lost permanently, and can you accept losing the last writes?':
     'Все потеряны безвозвратно, и последние записи можно потерять?',
   '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s':
     '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s',
-  'somebody has deleted a namespace': 'кто-то удалил пространство имён',
+  'a namespace was deleted by mistake': 'пространство имён удалено по ошибке',
   'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s':
     'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
   'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':

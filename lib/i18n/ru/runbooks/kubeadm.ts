@@ -203,12 +203,13 @@ export const KUBEADM: RunbookCatalogue = {
     'API-сервер подключён к %s, а в программе другие участники etcd. %s',
   'Check which are correct, and fix the program or the cluster':
     'Выясните, какие верны, и исправьте программу или кластер',
-  '%s runs Kubernetes %s, and %s is the version in your program. %s': 'на %s Kubernetes %s, а в программе %s. %s',
-  'Was it upgraded by hand? Give the program the same version': 'Обновляли вручную? Укажите в программе ту же версию',
-  '%s is a master, and should not be one according to your program. %s':
+  '%s runs Kubernetes %s, but %s is the version in your program. %s': 'на %s Kubernetes %s, а в программе %s. %s',
+  'Was it upgraded by hand? Set the same version in your program':
+    'Обновляли вручную? Укажите в программе ту же версию',
+  '%s is a master in the cluster, but not in your program. %s':
     '%s — master-узел, хотя в программе его среди master-узлов нет. %s',
   'Was it added by hand? Add it to the program': 'Добавили вручную? Внесите его в программу',
-  '%s is missing among the nodes. %s': '%s нет среди узлов кластера. %s',
+  '%s is not registered as a node. %s': '%s нет среди узлов кластера. %s',
   'Is it powered on? It should join at boot. See why it does not: %s':
     'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s',
   'Rejoin it with the command printed by: %s': 'Присоедините его снова командой, которую выведет %s',

@@ -177,7 +177,12 @@ describe('for an etcd that is not running', () => {
         world.log('10.0.0.2', 'etcd', CRASH, '{"level":"info","msg":"bye"}');
       },
       4,
-      [['master-2: etcd does not run: discovery failed: walpb: crc mismatch. ', './replace-master.sh --dead master-2']],
+      [
+        [
+          'master-2: etcd is not running: discovery failed: walpb: crc mismatch. ',
+          './replace-master.sh --dead master-2',
+        ],
+      ],
     ],
     [
       'it says that its disk has failed, and that another one is needed',
@@ -189,7 +194,7 @@ describe('for an etcd that is not running', () => {
       4,
       [
         [
-          'master-2: etcd does not run because /var/lib/etcd is read-only. The kernel does this when a disk fails. Reboot',
+          'master-2: etcd is not running because /var/lib/etcd is read-only. The kernel does this when a disk fails. Reboot',
           'If it is still read-only, replace the disk or the machine and run: ./replace-master.sh --dead master-2',
         ],
       ],
@@ -202,7 +207,12 @@ describe('for an etcd that is not running', () => {
         world.write('10.0.0.2', 'journal-etcd.service', `${CRASH}\netcd.service: Failed with result 'exit-code'.\n`);
       },
       4,
-      [['master-2: etcd does not run: discovery failed: walpb: crc mismatch. ', './replace-master.sh --dead master-2']],
+      [
+        [
+          'master-2: etcd is not running: discovery failed: walpb: crc mismatch. ',
+          './replace-master.sh --dead master-2',
+        ],
+      ],
     ],
     [
       'it says that a runbook has stopped it',
@@ -213,14 +223,14 @@ describe('for an etcd that is not running', () => {
         world.write('10.0.0.2', 'etc/kubernetes/stopped/etcd.yaml');
       },
       4,
-      [['master-2: etcd does not run: a runbook has stopped it. ', './replace-master.sh --dead master-2']],
+      [['master-2: etcd is not running: a runbook has stopped it. ', './replace-master.sh --dead master-2']],
     ],
     [
       'it goes back to the last backup on a single master',
       one,
       () => stopEtcd('10.0.0.1'),
       4,
-      [['master-1: etcd does not run', `./restore-cluster.sh --snapshot ${BACKUP}`]],
+      [['master-1: etcd is not running', `./restore-cluster.sh --snapshot ${BACKUP}`]],
     ],
     [
       'it takes the database of a single master whose log is damaged',
@@ -230,7 +240,7 @@ describe('for an etcd that is not running', () => {
         world.log('10.0.0.1', 'etcd', '{"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch"}');
       },
       4,
-      [['master-1: etcd does not run', FROM_DATABASE]],
+      [['master-1: etcd is not running', FROM_DATABASE]],
     ],
     [
       'and of one without a backup',
@@ -240,7 +250,7 @@ describe('for an etcd that is not running', () => {
         world.remove(BACKUP.replace('~', 'home'));
       },
       4,
-      [['master-1: etcd does not run', FROM_DATABASE]],
+      [['master-1: etcd is not running', FROM_DATABASE]],
     ],
   ])('%s', says);
 });
@@ -310,7 +320,7 @@ describe('for a running etcd', () => {
         world.stop('10.0.0.1', 'kube-scheduler');
       },
       4,
-      [['master-1: kube-scheduler does not run', './repair-host.sh --node master-1'], SLOW],
+      [['master-1: kube-scheduler is not running', './repair-host.sh --node master-1'], SLOW],
     ],
     [
       'it says that before a member is called lost',
@@ -399,7 +409,7 @@ describe('Deckhouse', () => {
       deckhouseShape(3),
       () => world.stop('10.0.0.2', 'kube-scheduler'),
       4,
-      [['master-2: kube-scheduler does not run', '--field-selector=spec.nodeName=master-2']],
+      [['master-2: kube-scheduler is not running', '--field-selector=spec.nodeName=master-2']],
     ],
     [
       'has an API server that refuses a flag',
@@ -409,7 +419,7 @@ describe('Deckhouse', () => {
         world.log('10.0.0.2', 'kube-apiserver', 'Error: unknown flag: --log-levl');
       },
       4,
-      [['master-2: the API server does not run: Error: unknown flag', './repair-api-server.sh --master master-2']],
+      [['master-2: the API server is not running: Error: unknown flag', './repair-api-server.sh --master master-2']],
     ],
     [
       'has certificates that have expired',
@@ -446,7 +456,7 @@ describe('Deckhouse', () => {
     const { code, stdout } = await world.look();
     expect([code, stdout]).toEqual([
       5,
-      expect.stringContaining('! master-1, master-2, master-3: no address is known.'),
+      expect.stringContaining('! master-1, master-2, master-3: its address is unknown.'),
     ]);
   });
 });

@@ -24,7 +24,7 @@ test.each<Case>([
     kubeadm,
     () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01 12:30 UTC\n'),
     [
-      'worker-1 is not Ready: the certificate of its kubelet expired on 2020-01-01 12:30 UTC.',
+      'worker-1 is not Ready: its kubelet certificate expired on 2020-01-01 12:30 UTC.',
       './renew-kubelets.sh --node worker-1',
     ],
   ],
@@ -35,22 +35,22 @@ test.each<Case>([
       const said = 'part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired';
       world.write(WORKER.address, 'journal-kubelet', `E1222 a.go:1] err="${said}: 2020-01-01 12:30:00 +0000 UTC"\n`);
     },
-    ['worker-1 is not Ready: the certificate of its kubelet expired on', './renew-kubelets.sh --node worker-1'],
+    ['worker-1 is not Ready: its kubelet certificate expired on', './renew-kubelets.sh --node worker-1'],
   ],
   [
     'the same on static Deckhouse hosts',
     onHosts,
     () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01\n'),
-    ['worker-1 is not Ready: the certificate of its kubelet expired on', './renew-kubelets.sh --node worker-1'],
+    ['worker-1 is not Ready: its kubelet certificate expired on', './renew-kubelets.sh --node worker-1'],
   ],
   [
     'its kubelet does not run',
     kubeadm,
     () => world.stop(WORKER.address, 'kubelet'),
-    ['worker-1 is not Ready: the kubelet does not run', "ssh 10.0.0.21 'systemctl restart kubelet'"],
+    ['worker-1 is not Ready: the kubelet is not running', "ssh 10.0.0.21 'systemctl restart kubelet'"],
   ],
   [
-    'its haproxy does not run, through which the kubelet reaches the API',
+    'its haproxy is not running, through which the kubelet reaches the API',
     kubeadm,
     () =>
       world.write(

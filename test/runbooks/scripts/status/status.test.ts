@@ -165,7 +165,7 @@ describe('for a host it reports', () => {
       4,
       [
         [
-          'master-2: the disk of /var/lib/etcd is full. 3 MB is not etcd data but /var/lib/etcd/old.db. ',
+          'master-2: the disk of /var/lib/etcd is full. 3 MB is used by /var/lib/etcd/old.db, which is not etcd data. ',
           "ssh 10.0.0.2 'rm -r /var/lib/etcd/old.db'",
         ],
       ],
@@ -280,7 +280,7 @@ describe('for certificates it reports', () => {
       'that the one of a kubelet has expired',
       () => world.write('10.0.0.2', 'var/lib/kubelet/pki/kubelet-client-current.pem', ENDED),
       4,
-      [['master-2: the certificate of its kubelet expired on 2020-01-01', './renew-certificates.sh']],
+      [['master-2: its kubelet certificate expired on 2020-01-01', './renew-certificates.sh']],
     ],
     [
       "that the operator's own has ended, which is not a fault of the cluster",
@@ -336,7 +336,7 @@ describe('for components it reports', () => {
       4,
       [
         [
-          'master-2: kube-controller-manager does not run: Error: unknown flag: --log-levl. ',
+          'master-2: kube-controller-manager is not running: Error: unknown flag: --log-levl. ',
           './repair-host.sh --node master-2',
         ],
       ],
@@ -350,7 +350,7 @@ describe('for components it reports', () => {
       4,
       [
         [
-          "master-2: haproxy does not run: [/etc/haproxy/haproxy.cfg:27] : unknown keyword 'leastcon'. ",
+          "master-2: haproxy is not running: [/etc/haproxy/haproxy.cfg:27] : unknown keyword 'leastcon'. ",
           './repair-host.sh --node master-2',
         ],
       ],
@@ -359,7 +359,7 @@ describe('for components it reports', () => {
       'that systemd starts keepalived again and again',
       () => world.write('10.0.0.2', 'units', units('keepalived', 'activating', 'auto-restart', 7)),
       4,
-      [['master-2: keepalived does not run', './repair-host.sh --node master-2']],
+      [['master-2: keepalived is not running', './repair-host.sh --node master-2']],
     ],
     [
       'nothing of units that run, and of those that are not there',
@@ -371,10 +371,10 @@ describe('for components it reports', () => {
       [],
     ],
     [
-      'that the kubelet does not run, and nothing of what it would start',
+      'that the kubelet is not running, and nothing of what it would start',
       () => world.stop('10.0.0.2', 'kubelet', 'kube-apiserver', 'kube-scheduler'),
       4,
-      [['master-2: the kubelet does not run', "ssh 10.0.0.2 'systemctl restart kubelet'"]],
+      [['master-2: the kubelet is not running', "ssh 10.0.0.2 'systemctl restart kubelet'"]],
     ],
     [
       'that an API server refuses its audit policy',
@@ -393,7 +393,7 @@ describe('for components it reports', () => {
         world.write('10.0.0.2', 'journal-kubelet', MANIFEST);
       },
       4,
-      [['master-2: the API server does not run: ', './repair-host.sh --node master-2']],
+      [['master-2: the API server is not running: ', './repair-host.sh --node master-2']],
     ],
     [
       'that the manifest of etcd is gone, and not that its data are lost',
@@ -402,7 +402,7 @@ describe('for components it reports', () => {
         world.remove(`disks/10.0.0.2/${MANIFESTS}/etcd.yaml`);
       },
       4,
-      [[`master-2: etcd does not run: /${MANIFESTS}/etcd.yaml is missing. `, './repair-host.sh --node master-2']],
+      [[`master-2: etcd is not running: /${MANIFESTS}/etcd.yaml is missing. `, './repair-host.sh --node master-2']],
     ],
     [
       'to wait for one whose manifest was changed just now, and for how long it has been so',
@@ -431,7 +431,7 @@ describe('for components it reports', () => {
         world.stop('10.0.0.2', 'etcd', 'kube-apiserver');
       },
       4,
-      [['master-2: etcd does not run: failed to read WAL', './replace-master.sh --dead master-2']],
+      [['master-2: etcd is not running: failed to read WAL', './replace-master.sh --dead master-2']],
     ],
     [
       'not to wait where the kubelet cannot read the new manifest',
@@ -441,7 +441,7 @@ describe('for components it reports', () => {
         world.stop('10.0.0.2', 'kube-apiserver');
       },
       4,
-      [['master-2: the API server does not run: ', './repair-host.sh --node master-2']],
+      [['master-2: the API server is not running: ', './repair-host.sh --node master-2']],
     ],
     [
       'to wait for an API server that has just started',
@@ -473,7 +473,7 @@ describe('for the virtual address it reports', () => {
         world.stop('10.0.0.3', 'keepalived');
       },
       4,
-      [['master-3: keepalived does not run', './repair-host.sh --node master-3']],
+      [['master-3: keepalived is not running', './repair-host.sh --node master-3']],
     ],
   ])('%s', says);
 });
@@ -496,7 +496,7 @@ describe('for nodes it reports', () => {
       'that one is missing',
       () => world.showNodes([first, second]),
       4,
-      [['master-3 is missing among the nodes', "ssh 10.0.0.1 'kubeadm token create --print-join-command'"]],
+      [['master-3 is not registered as a node', "ssh 10.0.0.1 'kubeadm token create --print-join-command'"]],
     ],
     [
       'that one is a master, and should not be',
@@ -510,8 +510,8 @@ describe('for nodes it reports', () => {
       4,
       [
         [
-          'master-3 runs Kubernetes 1.35.1, and 1.34 is the version in your program',
-          'Give the program the same version',
+          'master-3 runs Kubernetes 1.35.1, but 1.34 is the version in your program',
+          'Set the same version in your program',
         ],
       ],
     ],
@@ -535,7 +535,7 @@ describe('after recover-quorum it reports', () => {
     `a${master}, started, master-${master}, https://10.0.0.${master}:2380, https://10.0.0.${master}:2379, false\n`;
 
   const KEEP_OFF =
-    /^! master-2: etcd has continued without this master\. .* keep it powered off .* \.\/replace-master\.sh --dead master-2$/m;
+    /^! master-2: this master is no longer an etcd member\. .* keep it powered off .* \.\/replace-master\.sh --dead master-2$/m;
 
   test('that abandoned masters must stay off', async () => {
     world.keep('members', only(1));
