@@ -10,7 +10,6 @@ import { ONLY_CASE } from './procedure';
 import type { Refusal } from './refusal';
 import { createRejection, isRefusal } from './refusal';
 import { renderScript } from './script/script';
-import { stepsProblem } from './script/validate-step';
 import type { QuorumLine, Step } from './step';
 import type { RunbookLanguage, RunbookText } from './text';
 import { LANGUAGES } from './text';
@@ -139,4 +138,32 @@ function digestOfPlan(cluster: RunbookCluster, { name, options = [], opening, ne
   const order = steps.map(({ id, kind, hosts }) => [id, kind, hosts]);
   const given = options.map((option) => ({ ...option, help: option.help.en }));
   return digestOf(JSON.stringify([cluster, name, given, opening, newHosts, [...kinds], order]), 16);
+}
+
+/** A name that is valid for `--until` and in a journal line. */
+const ID = /^[a-z0-9][a-z0-9.-]*$/;
+
+/**
+ * Why these steps cannot go into one script, or undefined if they can. A script has one function per kind of step, and
+ * identifies steps by id.
+ */
+function stepsProblem(steps: readonly Step[]): string | undefined {
+  const kinds = new Map<string, Step>();
+  const ids = new Set<string>();
+  for (const step of steps) {
+    const { id, kind } = step;
+    if (!ID.test(id)) return `the id ${id} has characters other than lower-case letters, digits, hyphens and dots`;
+    if (ids.has(id)) return `two steps have the id ${id}`;
+    const other = kinds.get(kind);
+    if (other !== undefined && workOf(other) !== workOf(step)) {
+      return `${other.id} and ${id} are of the kind ${kind}, and do different things`;
+    }
+    ids.add(id);
+    kinds.set(kind, step);
+  }
+  return undefined;
+}
+
+function workOf({ commands, question, toType }: Step): string {
+  return JSON.stringify([commands, question, toType]);
 }

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { DEFRAGMENTATION_SCRIPT } from '../../lib/etcd/jobs/defragmentation-script';
+import { DEFRAGMENTATION_SCRIPT } from '../../lib/etcd/jobs/defragmentation';
 import { run } from '../judges/run';
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { freshFolder } from '../support/folders';

@@ -1,7 +1,7 @@
 import type { ClusterShape } from 'kvorum/operations';
 import { Operation } from 'kvorum/operations';
 
-import { withdraw } from '../../lib/kubeadm/runbooks/masters/scale-masters';
+import { withdraw } from '../../lib/kubeadm/runbooks/masters/change-masters';
 import { Plan } from '../../lib/runbooks/plan';
 import { backUpNow } from '../../lib/runbooks/procedures/back-up';
 import type { Step } from '../../lib/runbooks/step';

@@ -31,6 +31,3 @@ const FUNCTIONS: Readonly<Record<BackupStep, readonly string[]>> = {
 export function backupScript(step: BackupStep): string {
   return buildShellScript('etcd-backup', FUNCTIONS[step], BASH.body(step, VALUES));
 }
-
-/** Every step that has a script. */
-export const BACKUP_STEPS = Object.keys(FUNCTIONS) as readonly BackupStep[];

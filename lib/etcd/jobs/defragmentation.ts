@@ -2,6 +2,7 @@ import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
+import { BashSource } from '../../core/output/bash-source';
 import { checkProps, readProps } from '../../core/schema/props';
 import { integer, object, optional, text } from '../../core/schema/schema';
 import { CRON_JOB_NAME_PATTERN } from '../patterns';
@@ -9,9 +10,10 @@ import { controlPlaneNode, createCronJob } from './cron-job';
 import { createCronJobAlerts } from './cron-job-alerts';
 import type { EtcdCronJobProps } from './cron-job-props';
 import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS, endpointOfNode, validateCronJob } from './cron-job-props';
-import { DEFRAGMENTATION_SCRIPT } from './defragmentation-script';
+import source from './defragmentation.sh';
 import type { VolumeMount } from './pod';
 import { container, hostPath, scriptContainer, WORK } from './pod';
+import { ASK, buildShellScript, NUMBER } from './shell-functions';
 
 /** Props of `EtcdDefragmentation`. */
 export interface EtcdDefragmentationProps extends EtcdCronJobProps {
@@ -89,3 +91,12 @@ function podSpec(props: FilledProps): Readonly<Record<string, unknown>> {
     volumes: [{ name: WORK.name, emptyDir: { sizeLimit: '16Mi' } }, hostPath(PKI, pkiPath, 'Directory')],
   };
 }
+
+const BASH = new BashSource(source);
+
+/** The script that defragments the members, one at a time. */
+export const DEFRAGMENTATION_SCRIPT = buildShellScript(
+  'etcd-defragmentation',
+  [NUMBER, ASK, BASH.definition('sound'), BASH.definition('settle')],
+  BASH.body('defragment'),
+);

@@ -1,11 +1,12 @@
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
+import { BashSource } from '../../core/output/bash-source';
 import { ETCD } from '../codes';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 import { hostPath, scriptContainer } from '../jobs/pod';
+import { buildShellScript } from '../jobs/shell-functions';
 import type { EtcdRestorePodProps } from './restore-props';
-import type { RestoreStep } from './restore-script';
-import { restoreScript } from './restore-script';
+import source from './restore.sh';
 import { detectForm, validateSnapshotPath } from './snapshot-path';
 
 /** The volume of the restored store. Fetched, decrypted and unpacked files are also stored there. */
@@ -100,4 +101,21 @@ export function validateSource(props: EtcdRestorePodProps): readonly Diagnostic[
     problems.push({ type: ETCD.restoreCannotDecrypt, details });
   }
   return [...problems, ...(snapshotPath === undefined ? [] : validateSnapshotPath(snapshotPath, props))];
+}
+
+/** The script that a container runs before the restore. */
+export type RestoreStep = 'check' | 'unpack';
+
+const BASH = new BashSource(source);
+
+/** The functions that each step calls. */
+const FUNCTIONS: Readonly<Record<RestoreStep, readonly string[]>> = {
+  check: [],
+  unpack: ['part', 'names', 'databases'],
+};
+
+/** The script of a step. */
+export function restoreScript(step: RestoreStep): string {
+  const functions = FUNCTIONS[step].map((name) => BASH.definition(name));
+  return buildShellScript('etcd-restore', functions, BASH.body(step));
 }

@@ -18,11 +18,9 @@ import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdVersion } from '../version';
 import { VERSION } from '../version';
+import { checkApiServersStopped, rebuildMasters, replaceMaster, scaleMasters } from './change-masters';
 import type { EtcdRunbooksProps } from './cluster';
 import { EtcdRunbookCluster } from './cluster';
-import { rebuildMasters } from './rebuild-masters';
-import { replaceMaster } from './replace-master';
-import { checkApiServersStopped, scaleMasters } from './scale-masters';
 import { upgradeEtcd } from './upgrade-etcd';
 
 /** Props of `EtcdRunbooks.scaleMasters`. */

@@ -17,7 +17,7 @@ import { onlyMasterRejection } from '../../runbooks/steps/rebuild';
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { joinNames, text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
-import { withdraw } from './masters/scale-masters';
+import { withdraw } from './masters/change-masters';
 import source from './move-hosts.sh';
 import { takeOutNode } from './remove-nodes';
 import { updateBalancers } from './steps/installer-steps';

@@ -6,7 +6,6 @@ import { environment } from '../script/host-functions';
 import type { CommandPlace, QuorumLine, RunbookCommand, RunbookCopy, Step } from '../step';
 import type { RunbookLanguage, RunbookText } from '../text';
 import { joinNames, text } from '../text';
-import { VARIABLES } from './variables';
 
 /** Renders the document of a procedure: the script's steps, described and with the commands to type. */
 export function renderMarkdown(cluster: RunbookCluster, procedure: Procedure, language: RunbookLanguage): string {
@@ -201,3 +200,29 @@ function translateUnits(time: string, language: RunbookLanguage): string {
   if (language === 'en') return time;
   return time.replace(' to ', '–').replace(/ s\b/, ' с').replace(' for ', ' на ').replace(' MB', ' МБ');
 }
+
+/** Command variables that no option sets. Each document explains the ones that it uses. */
+const VARIABLES: Readonly<Record<string, RunbookText>> = {
+  its_name: text('the name of the host that the step is about'),
+  its_address: text('the address of the host that the step is about'),
+  addresses: text('the addresses of all masters, separated by spaces'),
+  dead_address: text('the address that the lost master had'),
+  identity: text('a name that no earlier restore has used, for example `restore-7`'),
+  restored: text('the directory `replaced-$identity` in the etcd data directory'),
+  members_after: text('`NAME=PEER_URL` of each member of the new cluster, comma-separated'),
+  manifests: text('the directory `scale-masters` next to this document'),
+  managed: text('all masters, including new ones, as `managed=(master-1 master-2 master-3)`'),
+  gone: text('the other masters'),
+  survivor: text('the master whose data is kept'),
+  configuration: text('the new `ClusterConfiguration`; copy it from the script'),
+  policy: text('the new audit policy; copy it from the script'),
+  key: text('the new key, as written in its file'),
+  node_group: text('the node group of the host'),
+  old_archive: text('the `kubernetes.tar` with the keys, next to the snapshot, or `/dev/null` if there is none'),
+  dhctl_state: text('a file for the dhctl state'),
+  planned: text('the directory `hosts/$node` next to the directory of this document'),
+  apply: text('the path to `libvirt/apply.sh` in the cluster directory'),
+  installer: text('the path of the `apply.sh` that installs the hosts (see `BOOT.md`)'),
+  found: text('a file for the objects'),
+  work: text('an empty folder'),
+};

@@ -6,7 +6,7 @@ import { load } from 'js-yaml';
 import { EtcdDefragmentation } from 'kvorum/etcd';
 import type { EtcdDefragmentationProps } from 'kvorum/etcd';
 
-import { DEFRAGMENTATION_SCRIPT } from '../../../lib/etcd/jobs/defragmentation-script';
+import { DEFRAGMENTATION_SCRIPT } from '../../../lib/etcd/jobs/defragmentation';
 import { ApiServer, apiServerJudges } from '../../judges/apiserver';
 import { smallImage } from '../../judges/busybox';
 import { TRIED_VERSIONS, etcdJudges } from '../../judges/etcd';

@@ -5,7 +5,7 @@ import { Yaml } from 'cdk8s';
 import { AgeEncryption, ResticRepository } from 'kvorum/etcd';
 import type { EtcdRestorePodProps } from 'kvorum/etcd';
 
-import { restoreScript } from '../../../lib/etcd/restore/restore-script';
+import { restoreScript } from '../../../lib/etcd/restore/restore-source';
 import { ApiServer, apiServerJudges } from '../../judges/apiserver';
 import { smallImage } from '../../judges/busybox';
 import { etcdJudges, EtcdServer } from '../../judges/etcd';

@@ -1,64 +1,49 @@
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
-import { without } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
-import { ONLY_ACCESS } from '../../runbooks/procedure';
+import { rebuildMastersWith, replaceMasterWith, scaleMastersWith } from '../../runbooks/procedures/change-masters';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
-import { backUp, findTools } from '../../runbooks/steps/backup';
-import { changeOfMasters, checkMasterChange } from '../../runbooks/steps/masters';
-import { checkMembers, checkPresentMembers, removeMember, whileMember } from '../../runbooks/steps/members';
+import { removeMember, whileMember } from '../../runbooks/steps/members';
+import { giveUpMember, rebuildMachine } from '../../runbooks/steps/rebuild';
 import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
+import source from './change-masters.sh';
 import type { EtcdRunbookCluster } from './cluster';
-import { clearHost, newMember } from './new-member';
-import { NEW_LIST_OF_MEMBERS } from './replace-master';
-import source from './scale-masters.sh';
+import { clearHost, newMachine, newMember } from './new-member';
 
 const BASH = new BashFile(source);
 
-/**
- * Adds members, then removes others, one at a time.
- *
- * @param to The member hosts after the change.
- */
-export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHost[]): Procedure | Refusal {
-  const { masters } = cluster;
-  const coming = without(to, masters);
-  const leaving = without(masters, to);
-  const refused = checkMasterChange(cluster, to, coming, leaving);
-  if (refused !== undefined) return refused;
-  return {
-    name: 'scale-masters',
-    purpose: changeOfMasters(masters.length, to.length),
-    notFor: text('If a master is lost, `replace-master` comes first.'),
-    needs:
-      coming.length === 0
-        ? ONLY_ACCESS
-        : text('Machines for {names}.', { names: coming.map(({ name }) => name).join(', ') }),
-    newHosts: coming,
-    opening: [
-      `avoid='${leaving.map(({ name }) => name).join(' ')}'`,
-      `coming='${coming.map(({ address }) => address).join(' ')}'`,
-    ].join('\n'),
-    variables: ['coming'],
-    steps: [
-      checkPresentMembers(cluster),
-      findTools(['serving']),
-      backUp(cluster),
-      ...coming.flatMap((host) => [...newMember(cluster, host), checkMemberHealth(cluster, host)]),
-      ...(coming.length === 0 ? [] : [checkMembers(cluster, { id: 'members-after', seconds: 60 })]),
-      ...leaving.flatMap((host) => [
-        checkNoClients(cluster, host),
-        removeMember(cluster, host),
-        clearHost(cluster, host),
-        checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
-      ]),
-    ],
-    result: to.map(({ name }) => name),
+/** The follow-up if a member's address may have changed, because the API servers have a list of the addresses. */
+const NEW_LIST_OF_MEMBERS = text(
+  'If an address was added or removed, the API servers need the new member list: run `change-etcd-servers` for each cluster that uses this etcd.',
+);
+
+/** Replaces a permanently lost member. */
+export function replaceMaster(cluster: EtcdRunbookCluster, dead?: string): Procedure | Refusal {
+  return replaceMasterWith(cluster, dead, {
+    rejoin: (host) => [...newMember(cluster, host), checkMemberHealth(cluster, host)],
     afterwards: NEW_LIST_OF_MEMBERS,
-  };
+  });
+}
+
+/** Replaces the machines of all members. */
+export function rebuildMasters(cluster: EtcdRunbookCluster): Procedure | Refusal {
+  return rebuildMastersWith(cluster, (host) => [
+    giveUpMember(cluster, host),
+    ...newMember(cluster, host, rebuildMachine(newMachine(cluster, host))),
+    checkMemberHealth(cluster, host, true),
+  ]);
+}
+
+/** Adds and removes members until they are those of `to`. */
+export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHost[]): Procedure | Refusal {
+  return scaleMastersWith(cluster, to, {
+    add: (host) => [...newMember(cluster, host), checkMemberHealth(cluster, host)],
+    remove: (host) => [checkNoClients(cluster, host), removeMember(cluster, host), clearHost(cluster, host)],
+    afterwards: NEW_LIST_OF_MEMBERS,
+  });
 }
 
 /** Checks that no API server uses a leaving member. An API server stays connected to every member in its list. */

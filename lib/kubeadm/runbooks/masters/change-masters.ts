@@ -1,24 +1,47 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
-import { without } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
-import { ONLY_ACCESS, requireNoAlerts } from '../../../runbooks/procedure';
+import { rebuildMastersWith, replaceMasterWith, scaleMastersWith } from '../../../runbooks/procedures/change-masters';
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
-import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { changeOfMasters, checkMasterChange } from '../../../runbooks/steps/masters';
-import { checkMembers, checkPresentMembers, removeMember, whileMember } from '../../../runbooks/steps/members';
-import { checkKubectlTarget, drain, forgetNode, forgetWorker } from '../../../runbooks/steps/nodes';
+import { removeMember, whileMember } from '../../../runbooks/steps/members';
+import { drain, forgetNode, forgetWorker } from '../../../runbooks/steps/nodes';
 import { stopControlPlane } from '../../../runbooks/steps/processes';
+import { giveUpMember, rebuildMachine, whileOld } from '../../../runbooks/steps/rebuild';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
-import { updateBalancers } from '../steps/installer-steps';
-import { clearHost, joinWorker, newMaster, startWorker } from '../steps/new-master';
-import source from './scale-masters.sh';
+import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
+import { clearHost, joinWorker, newMachine, newMaster, startWorker } from '../steps/new-master';
+import source from './change-masters.sh';
 
 const BASH = new BashFile(source);
+
+/** Replaces a permanently lost master. */
+export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Procedure | Refusal {
+  return replaceMasterWith(cluster, dead, {
+    optionChecks: cluster.installer === undefined ? [] : [CHECK_NEW_ADDRESS],
+    rejoin: (host) => [
+      forgetNode(host),
+      ...newMaster(cluster, host),
+      checkMasterHealth(cluster, host),
+      ...updateBalancers(cluster),
+    ],
+  });
+}
+
+/** Recreates all master machines. */
+export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refusal {
+  return rebuildMastersWith(cluster, (host) => [
+    ...withdraw(host).map(whileOld),
+    giveUpMember(cluster, host),
+    forgetNode(host),
+    ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
+    checkMasterHealth(cluster, host, true),
+    ...updateBalancers(cluster, `balancers-${host.name}`),
+  ]);
+}
 
 /**
  * Adds masters, then removes others, one at a time.
@@ -31,53 +54,28 @@ export function scaleMasters(
   to: readonly RunbookHost[],
   former: 'removed' | 'workers',
 ): Procedure | Refusal {
-  const { masters, workers } = cluster;
-  const coming = without(to, masters);
-  const leaving = without(masters, to);
-  const refused = checkMasterChange(cluster, to, coming, leaving);
-  if (refused !== undefined) return refused;
-  return {
-    name: 'scale-masters',
-    purpose: changeOfMasters(masters.length, to.length),
-    notFor: text('If a master is lost, `replace-master` comes first.'),
-    needs: requireNoAlerts(
-      coming.length === 0
-        ? ONLY_ACCESS
-        : text('Machines for {names}.', { names: coming.map(({ name }) => name).join(', ') }),
-    ),
-    newHosts: coming,
-    opening: [
-      `avoid='${leaving.map(({ name }) => name).join(' ')}'`,
-      `coming='${coming.map(({ address }) => address).join(' ')}'`,
-    ].join('\n'),
-    variables: ['coming'],
-    steps: [
-      checkPresentMembers(cluster),
-      findTools(['serving']),
-      backUp(cluster),
-      checkKubectlTarget(),
-      ...coming.flatMap((host) => [
-        ...(workers.some(({ name }) => name === host.name) ? takeOutWorker(host) : []),
-        ...newMaster(cluster, host),
-        checkMasterHealth(cluster, host),
-      ]),
-      ...(coming.length === 0 ? [] : [checkMembers(cluster, { id: 'members-after', seconds: 60 })]),
+  const { workers, installer } = cluster;
+  return scaleMastersWith(cluster, to, {
+    add: (host) => [
+      ...(workers.some(({ name }) => name === host.name) ? takeOutWorker(host) : []),
+      ...newMaster(cluster, host),
+      checkMasterHealth(cluster, host),
+    ],
+    prepareRemoval: (leaving) => [
       // keepalived on a leaving master would stop receiving the others' advertisements, and also claim the virtual IP.
-      ...(cluster.installer === undefined
+      ...(installer === undefined
         ? []
         : leaving.map((host) => ({ ...stopBalancer(host), id: stepId('address', host) }))),
       ...updateBalancers(cluster),
-      ...leaving.flatMap((host) => [
-        ...withdraw(host).map(whileMember),
-        removeMember(cluster, host),
-        forgetNode(host),
-        clearHost(cluster, host),
-        ...(former === 'workers' ? [(cluster.installer === undefined ? joinWorker : startWorker)(cluster, host)] : []),
-        checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
-      ]),
     ],
-    result: to.map(({ name }) => name),
-  };
+    remove: (host) => [
+      ...withdraw(host).map(whileMember),
+      removeMember(cluster, host),
+      forgetNode(host),
+      clearHost(cluster, host),
+      ...(former === 'workers' ? [(installer === undefined ? joinWorker : startWorker)(cluster, host)] : []),
+    ],
+  });
 }
 
 /** Removes a worker from the cluster, so that it can rejoin as a master. */
