@@ -19,7 +19,7 @@ HOST
 
 # The host is no longer a worker
 is_leave() {
-# @unless_gone@
+# @unless_done@
   on "$1" << 'HOST'
 if [ -e /etc/kubernetes/kubelet.conf ]; then echo no; else echo yes; fi
 HOST

@@ -13,7 +13,7 @@ import type { KubeadmRunbookCluster } from './cluster';
 import source from './remove-nodes.sh';
 
 const BASH = new BashFile(source);
-const UNLESS_GONE = { unless_gone: BASH.lines('unless_gone') };
+const UNLESS_GONE = BASH.lines('unless_gone');
 
 /**
  * Removes workers from a cluster, one at a time. Their machines are kept.
@@ -64,13 +64,13 @@ function checkWorkerRemoval(
 
 /** Drains a worker, then removes it from the cluster. */
 export function takeOutNode(machine: Machine): readonly Step[] {
-  return [isWorker(machine), drain(machine), leave(machine), forgetWorker(machine)];
+  return [isWorker(machine), drain(machine), resetWorker(machine, UNLESS_GONE), forgetWorker(machine)];
 }
 
 /** Checks that the host is a worker and the same machine as its Node, because the following steps wipe it. */
 function isWorker(machine: Machine): Step {
   return {
-    ...BASH.step('worker', UNLESS_GONE),
+    ...BASH.step('worker', { unless_gone: UNLESS_GONE }),
     id: stepId('worker', machine),
     title: text('The host is a worker'),
     hosts: [machine.name],
@@ -85,9 +85,9 @@ function isWorker(machine: Machine): Step {
 }
 
 /** Takes the host out of the cluster and stops its kubelet, which would otherwise register the node again. */
-function leave(machine: Machine): Step {
+export function resetWorker(machine: Machine, unlessDone: string): Step {
   return {
-    ...BASH.step('leave', UNLESS_GONE),
+    ...BASH.step('leave', { unless_done: unlessDone }),
     id: stepId('leave', machine),
     title: text('The host is no longer a worker'),
     hosts: [machine.name],

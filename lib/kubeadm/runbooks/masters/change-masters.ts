@@ -12,6 +12,7 @@ import { giveUpMember, rebuildMachine, whileOld } from '../../../runbooks/steps/
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import { resetWorker } from '../remove-nodes';
 import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
 import { clearHost, joinWorker, newMachine, newMaster, startWorker } from '../steps/new-master';
 import source from './change-masters.sh';
@@ -81,21 +82,11 @@ export function scaleMasters(
 /** Removes a worker from the cluster, so that it can rejoin as a master. */
 function takeOutWorker(machine: Machine): readonly Step[] {
   const unlessMaster = BASH.lines('unless_master');
-  const forgotten = forgetWorker(machine);
+  const guard = (step: Step): Step => ({ ...step, question: `${unlessMaster}\n${step.question}` });
   return [
-    { ...drain(machine), ...BASH.step('drain_worker', { unless_master: unlessMaster }) },
-    { ...forgotten, question: `${unlessMaster}\n${forgotten.question}` },
-    {
-      ...BASH.step('reset_worker', { unless_master: unlessMaster }),
-      id: stepId('reset', machine),
-      title: text('The host is no longer a worker'),
-      hosts: [machine.name],
-      expect: text('No kubelet.conf is left.'),
-      look: 'ls /etc/kubernetes',
-      seconds: 120,
-      back: text('join the host to the cluster again as a worker'),
-      effects: [],
-    },
+    { ...guard(drain(machine)), kind: 'drain_worker' },
+    guard(forgetWorker(machine)),
+    { ...resetWorker(machine, unlessMaster), kind: 'reset_worker', id: stepId('reset', machine) },
   ];
 }
 
