@@ -78,14 +78,14 @@ remote() {
   }
 }
 
-# The same after the host has said its name: another machine may have the address by now.
+# The same after the host has said its name: another machine may have the address by now. status.sh looks for the marker `wrong-host:`.
 remote_by_name() {
   # remote ADDRESS COMMAND: runs a command there as root, if that is still the same master. It has no single quotes in it.
   remote() {
     local name command
     name=$(awk -v address="$1" '$2 == address { print $1; exit }' <<< "$known")
     command="name=\$(@own_name@)
-if [ \"\${name%%.*}\" != \"${name%%.*}\" ]; then echo \"$1 is \$name now\" >&2; exit 255; fi
+if [ \"\${name%%.*}\" != \"${name%%.*}\" ]; then echo \"wrong-host: $1 is \$name now\" >&2; exit 255; fi
 $2"
     "${in_time[@]}" "${ssh[@]}" "$1" "echo; echo $mark; if [ \"\$(id -u)\" = 0 ]; then $command; else sudo -n sh -c '$command'; fi" | answered
   }

@@ -32,7 +32,7 @@ last_of_ssh() {
 # is_refused SAID: whether the host may well work, and does not let us in.
 is_refused() {
   case $1 in
-    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | *' is '*' now') ;;
+    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | wrong-host:*) ;;
     *) return 1 ;;
   esac
 }

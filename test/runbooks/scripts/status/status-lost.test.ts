@@ -401,7 +401,7 @@ describe('Deckhouse', () => {
       deckhouseShape(3, { machines: 'cloud' }),
       () => world.write('10.0.0.2', 'var/lib/bashible/discovered-node-name', 'worker-7\n'),
       5,
-      [['master-2 could not be checked: 10.0.0.2 is worker-7 now', "ssh 10.0.0.2 'true'"]],
+      [['master-2 could not be checked: wrong-host: 10.0.0.2 is worker-7 now', "ssh 10.0.0.2 'true'"]],
     ],
     ['is as planned with an arbiter', arbiterShape(), () => undefined, 0, []],
     [
