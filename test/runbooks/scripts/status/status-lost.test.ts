@@ -64,8 +64,14 @@ describe('for a host that does not respond', () => {
       () => off('10.0.0.2', '10.0.0.4'),
       5,
       [
-        ['master-2 does not answer', 'and master-4, too? ./replace-master.sh --dead master-2 --lost master-4'],
-        ['master-4 does not answer', 'and master-2, too? ./replace-master.sh --dead master-4 --lost master-2'],
+        [
+          'master-2 does not answer',
+          'and master-4 lost permanently? ./replace-master.sh --dead master-2 --lost master-4',
+        ],
+        [
+          'master-4 does not answer',
+          'and master-2 lost permanently? ./replace-master.sh --dead master-4 --lost master-2',
+        ],
       ],
     ],
     [
