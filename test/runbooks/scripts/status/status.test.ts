@@ -502,7 +502,7 @@ describe('for nodes it reports', () => {
       'that one is a master, and should not be',
       () => world.showNodes([first, second, third, { name: 'worker-1' }]),
       4,
-      [['worker-1 is a master, and should not be', 'Add it to the program']],
+      [['worker-1 is a master in the cluster, but not in your program', 'Add it to the program']],
     ],
     [
       'that one has another version',
