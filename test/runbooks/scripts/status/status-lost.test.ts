@@ -27,6 +27,8 @@ const FROM_DATABASE =
 const BACKUP = '~/.kvorum/backups/prod/20260301T100000Z/etcd.db';
 const DENIED = 'Authorized people only\nroot@10.0.0.2: Permission denied (publickey).\n';
 const CRASH = '{"level":"fatal","ts":"2026","caller":"a.go:1","msg":"discovery failed","error":"walpb: crc mismatch"}';
+const CUT_OFF = `'endpoint health --cluster')
+  "$STUBS/etcdctl" "$@" | if [ "$ADDRESS" = 10.0.0.1 ]; then sed '/10.0.0.3/s/is healthy.*/is unhealthy/'; else cat; fi ;;`;
 const SLOW: Finding = ['master-1: etcd takes 1.73 s to respond or write', "ssh 10.0.0.1 'vmstat 1 5'"];
 const [one, three, five] = [1, 3, 5].map((masters) => kubeadmShape(masters)) as [
   ClusterShape,
@@ -45,6 +47,13 @@ describe('for a host that does not respond', () => {
       () => world.keep('ssh-10.0.0.2', DENIED),
       5,
       [['master-2 could not be checked: root@10.0.0.2: Permission denied (publickey). ', "ssh 10.0.0.2 'true'"]],
+    ],
+    [
+      'it names the network if only one master cannot reach a member',
+      three,
+      () => world.override('etcdctl', CUT_OFF),
+      4,
+      [['master-1 cannot reach the etcd on master-3', "ssh 10.0.0.1 'ping -c 3 10.0.0.3'"]],
     ],
     [
       'it asks whether it is off, and names the runbook for one that is lost',
