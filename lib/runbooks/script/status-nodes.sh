@@ -5,7 +5,7 @@ ask_for_nodes() {
   kubectl get nodes --server="https://$address:6443" --request-timeout=5s -o 'jsonpath={range .items[*]}node {.metadata.name}|{.status.conditions[?(@.type=="Ready")].status}|{.status.conditions[?(@.type=="DiskPressure")].status}|{.status.nodeInfo.kubeletVersion}|{.metadata.labels}|{.status.conditions[?(@.type=="Ready")].message}{"\n"}{end}'
 }
 
-judge_nodes() {
+check_nodes() {
   declare -A nodes=()
   answers=''
   for host in $masters; do
@@ -30,7 +30,7 @@ judge_nodes() {
     if [ "$ready" != True ]; then
       if [ -e "$work/$name" ]; then hear "$name"; fi
       host=$name
-      judge_unready
+      check_unready
     elif [ "$pressure" = True ]; then
       found 72 4 '' '%s is low on disk space and is evicting Pods. Check with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
     fi
@@ -46,17 +46,17 @@ unready() {
     done
     [ -n "$slowest" ]
   }
-  judge_unready() {
+  check_unready() {
     local last=''
     if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
     if [ -n "${said[$host kubelet-ended]-}" ]; then
-      found 72 4 '' '%s is not Ready: the certificate of its kubelet expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
+      found 72 4 '' '%s is not Ready: its kubelet certificate expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
     elif [ -n "${said[$host full]-}" ]; then
       found 72 4 '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
     elif [ -n "${said[$host stopped-haproxy]-}" ]; then
       found 72 4 '' '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
     elif [ -n "${said[$host stopped-kubelet]-}" ]; then
-      found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+      found 72 4 '' '%s is not Ready: the kubelet is not running%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
     elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
       # A kubelet that says False has reported, and its reason is its own.
       if [ "$ready" = Unknown ] && etcd_ails; then
@@ -75,7 +75,7 @@ unready() {
 }
 
 # The cluster is asked on its masters, so it can be well while kubectl on this machine gets nothing. That is a hint: it may be meant for another cluster.
-judge_kubeconfig() {
+check_kubeconfig() {
   # @has_ended@
   read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
   "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true

@@ -32,7 +32,7 @@ last_of_ssh() {
 # is_refused SAID: whether the host may well work, and does not let us in.
 is_refused() {
   case $1 in
-    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | *' is '*' now') ;;
+    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | wrong-host:*) ;;
     *) return 1 ;;
   esac
 }
@@ -48,12 +48,12 @@ wait_for() {
 
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
-judge_host() {
+check_master() {
   local last
   last=$(last_of_ssh "$host")
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
-    found 10 5 "$host" 'no address is known. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
+    found 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
   elif [ -z "${said[$host reached]-}" ]; then
     why[$host]=${last:-$(tell 'no output from ssh')}
     if is_refused "$last"; then
@@ -67,17 +67,17 @@ judge_host() {
     found 10 5 '' 'the response from %s was cut off%s. Run again: %s' "$host" "${last:+: $last}" ./status.sh
   else
     state[$host]=answers
-    judge_reasons
-    judge_manifest
-    judge_programs
+    check_reasons
+    check_manifest
+    check_programs
 # @verdict@
   fi
 }
 
 # What can stop everything on a host, and is fixed there.
-judge_reasons() {
+check_reasons() {
   local days=${said[$host days]-} copies=${said[$host copies]-} file day
-  judge_space
+  check_space
   if [ -n "${off[$host]-}" ]; then
     state[$host]=explained
     if [ "${off[$host]}" -gt 0 ]; then
@@ -102,13 +102,13 @@ judge_reasons() {
   fi
 }
 
-judge_space() {
+check_space() {
   local place=${said[$host full]-} size file
   if [ -n "$place" ]; then
     state[$host]=explained
     if [ -n "${said[$host beside]-}" ]; then
       read -r size file <<< "${said[$host beside]}"
-      found 20 4 "$host" 'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
+      found 20 4 "$host" 'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
     elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
       found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
     elif [ -n "${said[$host alone]-}" ]; then
@@ -125,28 +125,28 @@ judge_space() {
 }
 
 # An etcd whose manifest is broken has its data, and needs no other machine.
-judge_manifest() {
+check_manifest() {
   local last=${said[$host words-etcd]-}
   if [ "${state[$host]}" = answers ] && [ -n "${said[$host stopped-etcd]-}" ] && ! starts etcd && [[ $last = *manifests/* || $last = *flag* ]]; then
     state[$host]=explained
-    found 55 4 "$host" 'etcd does not run: %s. Correct what starts it: %s' "$last" "$(put_back etcd)"
+    found 55 4 "$host" 'etcd is not running: %s. Fix its manifest or unit file: %s' "$last" "$(put_back etcd)"
   fi
 }
 
 # The programs that serve nobody else, and those that do not depend on etcd.
-judge_programs() {
+check_programs() {
   local program
   if [ -n "${said[$host programs]-}" ]; then found 10 5 '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
-    found 45 4 "$host" 'the certificate of its kubelet expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
+    found 45 4 "$host" 'its kubelet certificate expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     state[$host]=explained
-    found 45 4 "$host" 'the kubelet does not run%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+    found 45 4 "$host" 'the kubelet is not running%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
   fi
   for program in haproxy keepalived; do
     if [ -n "${said[$host stopped-$program]-}" ]; then
-      found 70 4 "$host" '%s does not run%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
+      found 70 4 "$host" '%s is not running%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
     fi
   done
   # Without an API server on their own host they end, too.
@@ -158,7 +158,7 @@ judge_programs() {
       found 85 4 "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" ./status.sh
       continue
     fi
-    found 70 4 "$host" '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
+    found 70 4 "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
 # repair COMMAND: what puts the files of the host back as they are planned, or else what shows the broken one.
@@ -166,13 +166,13 @@ repair() {
   runbook repair-host "--node $host" "$(at "$host" "$1")"
 }
 
-judge_api() {
+check_api() {
   if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != silent ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
   if starts kube-apiserver; then wait_for kube-apiserver && return; fi
   if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
     found 65 4 "$host" 'the API server rejects its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
-    found 65 4 "$host" 'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
+    found 65 4 "$host" 'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
     found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(words kube-apiserver)" ./status.sh
   else
@@ -182,7 +182,7 @@ judge_api() {
 
 # Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too. It explains a member that
 # is silent, but no broken file: while all members answer, it comes after those.
-judge_speed() {
+check_speed() {
   local slow=() most=0 seconds rank=73
   slowest=''
   for host in $masters; do
@@ -201,7 +201,7 @@ judge_speed() {
 }
 
 # Whether etcd has its majority decides what a lost master needs.
-judge_etcd() {
+check_etcd() {
   local gone=() broken=() waits=() given_up=() others='' lost whole=${#state[@]}
   serving=''
   if two_clusters; then return; fi
@@ -226,11 +226,11 @@ judge_etcd() {
   done
   lost=$((${#gone[@]} + ${#broken[@]}))
   if [ -z "$serving$others" ] && [ $((lost * 2)) -ge "$whole" ]; then
-    judge_lost_majority
+    check_lost_majority
     return
   fi
   for host in "${given_up[@]}"; do
-    found 60 4 "$host" 'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
+    found 60 4 "$host" 'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
     found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
@@ -270,15 +270,15 @@ two_clusters() {
   done
   return 1
 }
-# why_broken: why etcd does not run on the host, and the question that decides.
+# why_broken: why etcd is not running on the host, and the question that decides.
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
-  elif [ "$last" = 'a runbook has stopped it' ]; then
-    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
+    tell 'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
+  elif [ -n "${said[$host runbook-stopped-etcd]-}" ]; then
+    tell 'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
   else
-    tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
+    tell 'etcd is not running%s. Is its data or disk damaged?' "$(words etcd)"
   fi
 }
 # for_good [QUESTION]: what to do about a host that does not come back. Nobody gives one up before etcd works without it.
@@ -290,7 +290,7 @@ for_good() {
       if [ "$other" != "$host" ]; then also="$also,$other"; fi
     done
   fi
-  if [ -n "$also" ]; then question="$(tell 'Lost permanently, and %s, too?' "${also#,}") "; fi
+  if [ -n "$also" ]; then question="$(tell 'Are this master and %s lost permanently?' "${also#,}") "; fi
   if [ -z "$serving" ]; then
     tell 'Check again when the others are healthy: %s' ./status.sh
   elif [ "$host" = '@arbiter@' ]; then
@@ -300,7 +300,7 @@ for_good() {
   fi
 }
 by_hand() { tell 'Follow the documentation of your release'; }
-judge_lost_majority() {
+check_lost_majority() {
   local what='' left='' newest=0 readable='' last cure all=4
   last=$(last_backup)
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
@@ -327,7 +327,7 @@ judge_lost_majority() {
     return
   fi
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done
-  for host in "${broken[@]}"; do what="$what, $(tell 'etcd does not run on %s%s' "$host" "$(words etcd)")"; done
+  for host in "${broken[@]}"; do what="$what, $(tell 'etcd is not running on %s%s' "$host" "$(words etcd)")"; done
   if [ -n "$left" ] && [ "${#broken[@]}" = 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook recover-quorum '' "$(by_hand)")"
   elif [ -n "$left" ]; then
@@ -344,27 +344,26 @@ last_backup() {
 }
 
 # What etcd says of its members and of itself. Each master says the same.
-judge_members() {
+check_members() {
   local order=${said[$host order]-} alarms=${said[$host alarms]-} size quota other
   if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
-  case $order in
-    yes | slow) ;;
-    'no: the member at '*' does not answer')
-      # Where something is known of the host itself, that is said already.
-      for other in $masters; do
-        if [ "$order" = "no: the member at $(address_of "$other") does not answer" ] && [ "${state[$other]}" = answers ] && [ "${said[$other etcd]-}" != silent ]; then
-          cut_off etcd
-        fi
-      done
-      ;;
-    'no: the API server of '*)
-      other=${order#no: the API server of }
-      other=${other%% *}
-      if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
-      ;;
-    'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
-    *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
-  esac
+  if [ -n "${said[$host silent-member]-}" ]; then
+    # A problem on that host itself is already reported.
+    for other in $masters; do
+      if [ "${said[$host silent-member]}" = "$(address_of "$other")" ] && [ "${state[$other]}" = answers ] && [ "${said[$other etcd]-}" != silent ]; then
+        cut_off etcd
+      fi
+    done
+  elif [ -n "${said[$host silent-api]-}" ]; then
+    other=${said[$host silent-api]}
+    if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
+  else
+    case $order in
+      yes | slow) ;;
+      'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
+      *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
+    esac
+  fi
   case $alarms in
     *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
     *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
@@ -383,7 +382,7 @@ cut_off() {
 
 # A clock is compared with most of the others, and with that of this machine where there are only two.
 declare -A off=() why=()
-judge_clocks() {
+check_clocks() {
   local clock asked answered all usual ahead limit
   right_time='date +%s'
   all=$(for host in $masters; do
@@ -405,7 +404,7 @@ judge_clocks() {
 }
 
 # A missing backup is a hint: the cluster works without one.
-judge_backup() {
+check_backup() {
   local last made='' place=$HOSTNAME age
   last=$(last_backup)
   if [ -n "$last" ]; then made=$(date -r "$last" +%s); fi
@@ -437,7 +436,7 @@ judge_backup() {
 }
 
 # A run that was ended goes on where it was. Until then the cluster is between two states.
-judge_runs() {
+check_runs() {
   local journal name given
   for journal in "$folder"/*.journal; do
     if [ ! -e "$journal" ]; then continue; fi

@@ -5,7 +5,7 @@ import { Yaml } from 'cdk8s';
 import { AgeEncryption, ResticRepository } from 'kvorum/etcd';
 import type { EtcdRestorePodProps } from 'kvorum/etcd';
 
-import { restoreScript } from '../../../lib/etcd/restore/restore-script';
+import { restoreScript } from '../../../lib/etcd/restore/restore-source';
 import { etcdJudges, EtcdServer } from '../../judges/etcd/etcd';
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import type { Ended } from '../../judges/kubernetes/pod';

@@ -27,6 +27,8 @@ const FROM_DATABASE =
 const BACKUP = '~/.kvorum/backups/prod/20260301T100000Z/etcd.db';
 const DENIED = 'Authorized people only\nroot@10.0.0.2: Permission denied (publickey).\n';
 const CRASH = '{"level":"fatal","ts":"2026","caller":"a.go:1","msg":"discovery failed","error":"walpb: crc mismatch"}';
+const CUT_OFF = `'endpoint health --cluster')
+  "$STUBS/etcdctl" "$@" | if [ "$ADDRESS" = 10.0.0.1 ]; then sed '/10.0.0.3/s/is healthy.*/is unhealthy/'; else cat; fi ;;`;
 const SLOW: Finding = ['master-1: etcd takes 1.73 s to respond or write', "ssh 10.0.0.1 'vmstat 1 5'"];
 const [one, three, five] = [1, 3, 5].map((masters) => kubeadmShape(masters)) as [
   ClusterShape,
@@ -47,6 +49,13 @@ describe('for a host that does not respond', () => {
       [['master-2 could not be checked: root@10.0.0.2: Permission denied (publickey). ', "ssh 10.0.0.2 'true'"]],
     ],
     [
+      'it names the network if only one master cannot reach a member',
+      three,
+      () => world.override('etcdctl', CUT_OFF),
+      4,
+      [['master-1 cannot reach the etcd on master-3', "ssh 10.0.0.1 'ping -c 3 10.0.0.3'"]],
+    ],
+    [
       'it asks whether it is off, and names the runbook for one that is lost',
       three,
       () => off('10.0.0.2'),
@@ -64,8 +73,14 @@ describe('for a host that does not respond', () => {
       () => off('10.0.0.2', '10.0.0.4'),
       5,
       [
-        ['master-2 does not answer', 'and master-4, too? ./replace-master.sh --dead master-2 --lost master-4'],
-        ['master-4 does not answer', 'and master-2, too? ./replace-master.sh --dead master-4 --lost master-2'],
+        [
+          'master-2 does not answer',
+          'and master-4 lost permanently? ./replace-master.sh --dead master-2 --lost master-4',
+        ],
+        [
+          'master-4 does not answer',
+          'and master-2 lost permanently? ./replace-master.sh --dead master-4 --lost master-2',
+        ],
       ],
     ],
     [
@@ -177,7 +192,12 @@ describe('for an etcd that is not running', () => {
         world.log('10.0.0.2', 'etcd', CRASH, '{"level":"info","msg":"bye"}');
       },
       4,
-      [['master-2: etcd does not run: discovery failed: walpb: crc mismatch. ', './replace-master.sh --dead master-2']],
+      [
+        [
+          'master-2: etcd is not running: discovery failed: walpb: crc mismatch. ',
+          './replace-master.sh --dead master-2',
+        ],
+      ],
     ],
     [
       'it says that its disk has failed, and that another one is needed',
@@ -189,7 +209,7 @@ describe('for an etcd that is not running', () => {
       4,
       [
         [
-          'master-2: etcd does not run because /var/lib/etcd is read-only. The kernel does this when a disk fails. Reboot',
+          'master-2: etcd is not running because /var/lib/etcd is read-only. The kernel does this when a disk fails. Reboot',
           'If it is still read-only, replace the disk or the machine and run: ./replace-master.sh --dead master-2',
         ],
       ],
@@ -202,7 +222,12 @@ describe('for an etcd that is not running', () => {
         world.write('10.0.0.2', 'journal-etcd.service', `${CRASH}\netcd.service: Failed with result 'exit-code'.\n`);
       },
       4,
-      [['master-2: etcd does not run: discovery failed: walpb: crc mismatch. ', './replace-master.sh --dead master-2']],
+      [
+        [
+          'master-2: etcd is not running: discovery failed: walpb: crc mismatch. ',
+          './replace-master.sh --dead master-2',
+        ],
+      ],
     ],
     [
       'it says that a runbook has stopped it',
@@ -213,14 +238,14 @@ describe('for an etcd that is not running', () => {
         world.write('10.0.0.2', 'etc/kubernetes/stopped/etcd.yaml');
       },
       4,
-      [['master-2: etcd does not run: a runbook has stopped it. ', './replace-master.sh --dead master-2']],
+      [['master-2: etcd is not running: a runbook has stopped it. ', './replace-master.sh --dead master-2']],
     ],
     [
       'it goes back to the last backup on a single master',
       one,
       () => stopEtcd('10.0.0.1'),
       4,
-      [['master-1: etcd does not run', `./restore-cluster.sh --snapshot ${BACKUP}`]],
+      [['master-1: etcd is not running', `./restore-cluster.sh --snapshot ${BACKUP}`]],
     ],
     [
       'it takes the database of a single master whose log is damaged',
@@ -230,7 +255,7 @@ describe('for an etcd that is not running', () => {
         world.log('10.0.0.1', 'etcd', '{"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch"}');
       },
       4,
-      [['master-1: etcd does not run', FROM_DATABASE]],
+      [['master-1: etcd is not running', FROM_DATABASE]],
     ],
     [
       'and of one without a backup',
@@ -240,7 +265,7 @@ describe('for an etcd that is not running', () => {
         world.remove(BACKUP.replace('~', 'home'));
       },
       4,
-      [['master-1: etcd does not run', FROM_DATABASE]],
+      [['master-1: etcd is not running', FROM_DATABASE]],
     ],
   ])('%s', says);
 });
@@ -310,7 +335,7 @@ describe('for a running etcd', () => {
         world.stop('10.0.0.1', 'kube-scheduler');
       },
       4,
-      [['master-1: kube-scheduler does not run', './repair-host.sh --node master-1'], SLOW],
+      [['master-1: kube-scheduler is not running', './repair-host.sh --node master-1'], SLOW],
     ],
     [
       'it says that before a member is called lost',
@@ -391,7 +416,7 @@ describe('Deckhouse', () => {
       deckhouseShape(3, { machines: 'cloud' }),
       () => world.write('10.0.0.2', 'var/lib/bashible/discovered-node-name', 'worker-7\n'),
       5,
-      [['master-2 could not be checked: 10.0.0.2 is worker-7 now', "ssh 10.0.0.2 'true'"]],
+      [['master-2 could not be checked: wrong-host: 10.0.0.2 is worker-7 now', "ssh 10.0.0.2 'true'"]],
     ],
     ['is as planned with an arbiter', arbiterShape(), () => undefined, 0, []],
     [
@@ -399,7 +424,7 @@ describe('Deckhouse', () => {
       deckhouseShape(3),
       () => world.stop('10.0.0.2', 'kube-scheduler'),
       4,
-      [['master-2: kube-scheduler does not run', '--field-selector=spec.nodeName=master-2']],
+      [['master-2: kube-scheduler is not running', '--field-selector=spec.nodeName=master-2']],
     ],
     [
       'has an API server that refuses a flag',
@@ -409,7 +434,7 @@ describe('Deckhouse', () => {
         world.log('10.0.0.2', 'kube-apiserver', 'Error: unknown flag: --log-levl');
       },
       4,
-      [['master-2: the API server does not run: Error: unknown flag', './repair-api-server.sh --master master-2']],
+      [['master-2: the API server is not running: Error: unknown flag', './repair-api-server.sh --master master-2']],
     ],
     [
       'has certificates that have expired',
@@ -446,7 +471,7 @@ describe('Deckhouse', () => {
     const { code, stdout } = await world.look();
     expect([code, stdout]).toEqual([
       5,
-      expect.stringContaining('! master-1, master-2, master-3: no address is known.'),
+      expect.stringContaining('! master-1, master-2, master-3: its address is unknown.'),
     ]);
   });
 });

@@ -1,0 +1,115 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { RunbookHost } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import { rebuildMastersWith, replaceMasterWith, scaleMastersWith } from '../../../runbooks/procedures/change-masters';
+import type { Refusal } from '../../../runbooks/refusal';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { removeMember, whileMember } from '../../../runbooks/steps/members';
+import { drain, forgetNode, forgetWorker } from '../../../runbooks/steps/nodes';
+import { stopControlPlane } from '../../../runbooks/steps/processes';
+import { giveUpMember, rebuildMachine, whileOld } from '../../../runbooks/steps/rebuild';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import { resetWorker } from '../remove-nodes';
+import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
+import { clearHost, joinWorker, newMachine, newMaster, startWorker } from '../steps/new-master';
+import source from './change-masters.sh';
+
+const BASH = new BashFile(source);
+
+/** Replaces a permanently lost master. */
+export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Procedure | Refusal {
+  return replaceMasterWith(cluster, dead, {
+    optionChecks: cluster.installer === undefined ? [] : [CHECK_NEW_ADDRESS],
+    rejoin: (host) => [
+      forgetNode(host),
+      ...newMaster(cluster, host),
+      checkMasterHealth(cluster, host),
+      ...updateBalancers(cluster),
+    ],
+  });
+}
+
+/** Recreates all master machines. */
+export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refusal {
+  return rebuildMastersWith(cluster, (host) => [
+    ...withdraw(host).map(whileOld),
+    giveUpMember(cluster, host),
+    forgetNode(host),
+    ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
+    checkMasterHealth(cluster, host, true),
+    ...updateBalancers(cluster, `balancers-${host.name}`),
+  ]);
+}
+
+/**
+ * Adds masters, then removes others, one at a time.
+ *
+ * @param to The final masters.
+ * @param former What happens to masters that are no longer needed.
+ */
+export function scaleMasters(
+  cluster: KubeadmRunbookCluster,
+  to: readonly RunbookHost[],
+  former: 'removed' | 'workers',
+): Procedure | Refusal {
+  const { workers, installer } = cluster;
+  return scaleMastersWith(cluster, to, {
+    add: (host) => [
+      ...(workers.some(({ name }) => name === host.name) ? takeOutWorker(host) : []),
+      ...newMaster(cluster, host),
+      checkMasterHealth(cluster, host),
+    ],
+    prepareRemoval: (leaving) => [
+      // keepalived on a leaving master would stop receiving the others' advertisements, and also claim the virtual IP.
+      ...(installer === undefined
+        ? []
+        : leaving.map((host) => ({ ...stopBalancer(host), id: stepId('address', host) }))),
+      ...updateBalancers(cluster),
+    ],
+    remove: (host) => [
+      ...withdraw(host).map(whileMember),
+      removeMember(cluster, host),
+      forgetNode(host),
+      clearHost(cluster, host),
+      ...(former === 'workers' ? [(installer === undefined ? joinWorker : startWorker)(cluster, host)] : []),
+    ],
+  });
+}
+
+/** Removes a worker from the cluster, so that it can rejoin as a master. */
+function takeOutWorker(machine: Machine): readonly Step[] {
+  const unlessMaster = BASH.lines('unless_master');
+  const guard = (step: Step): Step => ({ ...step, question: `${unlessMaster}\n${step.question}` });
+  return [
+    { ...guard(drain(machine)), kind: 'drain_worker' },
+    guard(forgetWorker(machine)),
+    { ...resetWorker(machine, unlessMaster), kind: 'reset_worker', id: stepId('reset', machine) },
+  ];
+}
+
+/** Takes a healthy master out of service, leaving only its etcd. */
+export function withdraw(host: Machine): readonly Step[] {
+  return [drain(host), stopBalancer(host), stopControlPlane([host.name], stepId('stop-api', host))];
+}
+
+/**
+ * Stops keepalived on a leaving host before the host is reset. Otherwise keepalived would keep the API address, because
+ * the other masters still answer through that host.
+ */
+function stopBalancer(machine: Machine): Step {
+  return {
+    ...BASH.step('stop_balancer'),
+    id: stepId('balancer', machine),
+    title: text('The host does not hold the API virtual IP'),
+    hosts: [machine.name],
+    expect: text('keepalived is inactive.'),
+    look: 'systemctl is-active keepalived',
+    seconds: 60,
+    takes: '1 s',
+    back: text('systemctl enable --now keepalived'),
+    effects: [],
+  };
+}
