@@ -35,7 +35,7 @@ export function commandPage(): Readonly<Record<string, string>> {
 function commandLines(name: string, command: Command): readonly string[] {
   return [
     '```sh',
-    formatUsage(name, command.words),
+    formatUsage(name, command.positionals),
     '```',
     '',
     formatDescription(command),

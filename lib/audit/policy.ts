@@ -129,7 +129,7 @@ export class AuditPolicy {
    */
   public static check(content: string | Uint8Array, options: AuditReadOptions = {}): readonly AuditFinding[] {
     const acknowledged = validateAcknowledgements(options.acknowledge);
-    const { source, spec, refused, ignored } = checkSource(content, minorOf(options));
+    const { source, spec, refused, ignored } = checkSource(content, targetKubernetesMinor(options));
     const file = new SourceFile(options.file ?? 'policy.yaml', source);
     const lints = refused.length > 0 ? [] : lintPolicy(spec);
     return locateFindings(validateOpen([...refused, ...ignored, ...lints], acknowledged), file);
@@ -142,7 +142,7 @@ export class AuditPolicy {
    * @param options How it is read.
    */
   public static serverVerdict(content: string | Uint8Array, options: AuditReadOptions = {}): readonly AuditFinding[] {
-    const { source, refused } = checkSource(content, minorOf(options));
+    const { source, refused } = checkSource(content, targetKubernetesMinor(options));
     return locateFindings(refused, new SourceFile(options.file ?? 'policy.yaml', source));
   }
 
@@ -161,7 +161,7 @@ export class AuditPolicy {
     content: string | Uint8Array,
     options: AuditReadOptions,
   ): { readonly policy: AuditPolicy; readonly places: readonly SourcePosition[] } {
-    const { source, spec } = checkSource(content, minorOf(options));
+    const { source, spec } = checkSource(content, targetKubernetesMinor(options));
     const file = new SourceFile(options.file ?? 'policy.yaml', source);
     return {
       policy: AuditPolicy.fromSpec(spec, undefined),
@@ -171,7 +171,7 @@ export class AuditPolicy {
 
   private static read(content: string | Uint8Array, file: string, options: AuditReadOptions): AuditPolicy {
     const acknowledged = validateAcknowledgements(options.acknowledge);
-    const { source, spec, refused, ignored } = checkSource(content, minorOf(options));
+    const { source, spec, refused, ignored } = checkSource(content, targetKubernetesMinor(options));
     const origin = { file: new SourceFile(file, source), ignored, acknowledged };
     const open = [...refused, ...ignored.filter(({ type }) => !Object.hasOwn(acknowledged, type.code))];
     if (open.length > 0) raise(joinErrors(locateFindings(open, origin.file).map((f) => f.toError())));
@@ -246,7 +246,7 @@ export class AuditPolicy {
     const { spec } = this;
     const acknowledged = { ...this.#origin?.acknowledged, ...validateAcknowledgements(options.acknowledge) };
     const ignored = this.#origin?.ignored ?? [];
-    const problems = [...validateServer(spec, minorOf(options)), ...lintPolicy(spec)];
+    const problems = [...validateServer(spec, targetKubernetesMinor(options)), ...lintPolicy(spec)];
     return locateFindings(validateOpen(problems, acknowledged, ignored), this.#origin?.file);
   }
 
@@ -318,7 +318,7 @@ export class AuditPolicyBuilder {
   }
 }
 
-function minorOf({ kubernetes = USUAL_KUBERNETES }: AuditReadOptions): number {
+function targetKubernetesMinor({ kubernetes = USUAL_KUBERNETES }: AuditReadOptions): number {
   return kubernetesMinor(kubernetes);
 }
 

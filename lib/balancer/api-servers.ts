@@ -7,7 +7,7 @@ import { BALANCER, HAPROXY } from './codes';
 import type { Haproxy } from './haproxy/haproxy';
 
 /** The masters of a cluster. */
-export function mastersOf({ hosts }: HostPlan): readonly PlannedHost[] {
+export function plannedMasters({ hosts }: HostPlan): readonly PlannedHost[] {
   return hosts.filter(({ role }) => role === 'master');
 }
 
@@ -18,7 +18,7 @@ export function mastersOf({ hosts }: HostPlan): readonly PlannedHost[] {
  * @throws KV2201 for a master without a fixed address, KV6207 if the infrastructure has no masters.
  */
 export function apiServersOf(context: ClusterContext, plan: HostPlan, purpose: string): readonly ApiServer[] {
-  const masters = mastersOf(plan);
+  const masters = plannedMasters(plan);
   if (masters.length === 0) {
     const message = 'the infrastructure has no masters, so the server list of the load balancer would be empty';
     raise(new KvorumError(BALANCER.noServers, context.chart, { message, property: 'endpoint' }));

@@ -51,10 +51,10 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   completion: () => (require('./commands/completion') as typeof Completion).printCompletion,
   help:
     () =>
-    ({ words }, out, err) => {
+    ({ positionals }, out, err) => {
       // This help imitates butane's.
-      if (words[0] === 'butane') return butane()(['--help'], out, err);
-      out.write(words.length === 0 ? renderOverview() : helpOf(commandsOf(words)));
+      if (positionals[0] === 'butane') return butane()(['--help'], out, err);
+      out.write(positionals.length === 0 ? renderOverview() : helpOf(commandsOf(positionals)));
       return EXIT.ok;
     },
 };
@@ -153,7 +153,7 @@ function usageOf([first, second]: readonly string[]): string {
   const exact = group.filter(([name]) => name === `${first} ${second}`);
   const meant = exact.length > 0 ? exact : group;
   if (meant.length === 0) return 'Usage: kvorum COMMAND [options]\n`kvorum --help` lists the commands\n';
-  const lines = meant.map(([name, { words }]) => `Usage: ${formatUsage(name, words)}\n`);
+  const lines = meant.map(([name, { positionals }]) => `Usage: ${formatUsage(name, positionals)}\n`);
   const more = exact.length > 0 ? exact[0]![0] : (first ?? '');
   return `${lines.join('')}Run \`kvorum help ${more}\` for help\n`;
 }

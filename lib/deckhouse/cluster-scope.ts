@@ -43,7 +43,7 @@ export function groupByCluster(root: IConstruct, constructs: readonly IConstruct
 function chartsApart(constructs: readonly IConstruct[]): readonly IConstruct[] {
   const homes = new Map<string, Set<IConstruct>>();
   for (const construct of constructs) {
-    const identity = identityOf(construct);
+    const identity = deckhouseObjectKey(construct);
     const home = identity === undefined ? undefined : homeOf(construct);
     if (identity === undefined || home === undefined) continue;
     const known = homes.get(identity);
@@ -75,7 +75,7 @@ export function clusterNameOf(scope: IConstruct): string {
 }
 
 /** The identity that makes an object unique in its cluster: kind and name, or only the kind for a dhctl document. */
-function identityOf(construct: IConstruct): string | undefined {
+function deckhouseObjectKey(construct: IConstruct): string | undefined {
   if (ApiObject.isApiObject(construct)) {
     return construct.apiGroup === 'deckhouse.io' ? `${construct.kind}/${construct.name}` : undefined;
   }

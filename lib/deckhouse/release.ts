@@ -131,7 +131,7 @@ export class DeckhouseRelease {
    * @throws KV3001 for a release before 1.66, or a string that is not a release number.
    */
   public static of(version: string): DeckhouseRelease {
-    const minor = minorOf(version);
+    const minor = deckhouseMinor(version);
     if (minor === undefined || minor < OLDEST) raise(unknown(version));
     return new DeckhouseRelease(minor);
   }
@@ -213,7 +213,7 @@ export class DeckhouseRelease {
    * @throws KV3001 if it is not a release number.
    */
   public isAtLeast(release: string): boolean {
-    return this.minor >= (minorOf(release) ?? raise(unknown(release)));
+    return this.minor >= (deckhouseMinor(release) ?? raise(unknown(release)));
   }
 
   /** The newest version of a module's settings that this release supports. */
@@ -261,7 +261,7 @@ export function targetOf(scope: IConstruct, release: unknown): DeckhouseRelease 
   );
 }
 
-function minorOf(version: unknown): number | undefined {
+function deckhouseMinor(version: unknown): number | undefined {
   const minor = typeof version === 'string' ? VERSION.exec(version)?.[1] : undefined;
   return minor === undefined ? undefined : Number(minor);
 }

@@ -5,7 +5,7 @@ import { Findings } from '../core/errors/findings';
 import { show } from '../core/errors/format';
 import { tagOf, whyFloating } from '../core/values/image-name';
 import { ETCD } from './codes';
-import { EtcdVersion, minorOf } from './version';
+import { etcdMinor, EtcdVersion } from './version';
 
 /** Validates an image that the user has named, beyond its format. */
 export function validateImage(image: string, property: string): readonly Diagnostic[] {
@@ -22,7 +22,7 @@ export function validateImage(image: string, property: string): readonly Diagnos
 /** Validates an etcd image, beyond its format. Tags that do not name an etcd version are ignored. */
 export function validateEtcdImage(image: string, property: string, version: EtcdVersion): readonly Diagnostic[] {
   const tag = tagOf(image);
-  const minor = minorOf(tag);
+  const minor = etcdMinor(tag);
   if (minor === undefined || `3.${minor}` === version.version) return validateImage(image, property);
   const details = {
     message: `the image contains etcd 3.${minor}, and the version is ${version.version}`,
@@ -41,7 +41,7 @@ export function validateEtcdImage(image: string, property: string, version: Etcd
  */
 export function warnOfPatch(scope: Construct, version: EtcdVersion, image = ''): EtcdVersion {
   const tag = tagOf(image);
-  const runs = version.patch === undefined && minorOf(tag) !== undefined ? EtcdVersion.of(tag!) : version;
+  const runs = version.patch === undefined && etcdMinor(tag) !== undefined ? EtcdVersion.of(tag!) : version;
   if (runs.knownFaults.length === 0) return runs;
   Findings.of(scope).report(ETCD.faultyPatch, {
     message: `in ${runs.name}.${runs.patch} ${runs.knownFaults.join('; ')}`,

@@ -159,7 +159,7 @@ export const VERSION: Schema<EtcdVersion> = instance("EtcdVersion.V3_6, or EtcdV
 );
 
 /** The minor number of a string that looks like an etcd 3 version, whether or not the version is known. */
-export function minorOf(version: unknown): number | undefined {
+export function etcdMinor(version: unknown): number | undefined {
   return partsOf(version)?.minor;
 }
 

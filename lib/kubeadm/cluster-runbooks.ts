@@ -1,6 +1,6 @@
-import { changedFields } from '../changes/compare/changed-fields';
 import type { MastersOfCluster } from '../changes/compare/changed-masters';
 import { hasOtherMasters, movedMasters } from '../changes/compare/changed-masters';
+import { changedFields } from '../changes/compare/recorded-fields';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { toYaml } from '../core/output/yaml';
 import type { ClusterDescription } from '../roles/cluster-description';

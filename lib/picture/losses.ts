@@ -36,12 +36,16 @@ export function computeLosses(map: ClusterMap): readonly Loss[] {
   const ofHosts = hosts.map((host): Loss => {
     // Losing a whole hypervisor with its guests counts as losing its zone.
     const name = host.role === 'balancer' && host.zone === host.name ? `balancer on ${host.name}` : host.name;
-    return { sort: host.role === 'etcd' ? 'etcd member' : host.role, name, ...without(map, (other) => other === host) };
+    return {
+      sort: host.role === 'etcd' ? 'etcd member' : host.role,
+      name,
+      ...verdictAfterLoss(map, (other) => other === host),
+    };
   });
   // A host with an unknown zone could be in any zone, so no zone loss is guaranteed to be harmless.
   const isPlaced = unplacedHosts(map).length === 0;
   const ofZones = zonesOf(hosts)
-    .map((name): Loss => ({ sort: 'zone', name, ...without(map, ({ zone }) => zone === name) }))
+    .map((name): Loss => ({ sort: 'zone', name, ...verdictAfterLoss(map, ({ zone }) => zone === name) }))
     .filter((loss) => isPlaced || !serves(loss));
   const ofBalancer: readonly Loss[] =
     route.balancer === undefined ? [] : [{ sort: 'balancer', name: route.balancer, ...withoutEndpoint(map) }];
@@ -60,7 +64,7 @@ export function computeLosses(map: ClusterMap): readonly Loss[] {
           {
             sort: 'majority',
             name: `${most.length} etcd members at once`,
-            ...without(map, (host) => most.includes(host)),
+            ...verdictAfterLoss(map, (host) => most.includes(host)),
           },
         ];
   return [...ofHosts, ...ofZones, ...ofBalancer, ...ofEtcdBalancers, ...ofMost].sort(
@@ -100,7 +104,7 @@ export function changedOutcomes(before: ClusterMap, after: ClusterMap): readonly
   });
 }
 
-function without(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdict {
+function verdictAfterLoss(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdict {
   if (![...map.members, ...map.masters, ...map.holders].some(isLost))
     return { outcome: 'serves', note: 'the control plane is not affected' };
   const left = (hosts: readonly MappedHost[]): number => hosts.filter((host) => !isLost(host)).length;

@@ -163,7 +163,7 @@ class TopologyPicture {
         this.link(box, top + CARD_WITH_BADGES, etcd);
         this.controlPlaneHost(box, host);
       });
-      if (workers.length > 0) this.card(span, counted(workers.length, 'worker'), namesOf(workers));
+      if (workers.length > 0) this.card(span, counted(workers.length, 'worker'), summarizeNames(workers));
       first += slotsOf(column);
     }
     const { route, etcdBalancers } = this.map;
@@ -269,7 +269,7 @@ function summarizeLosses(losses: readonly Loss[]): readonly Loss[] {
   return [...groups.values()].map((group) => {
     const first = group[0]!;
     const isAll = group.length > 1 && group.length === losses.filter(({ sort }) => sort === first.sort).length;
-    return { ...first, name: isAll ? `any one ${first.sort}` : namesOf(group, 'or') };
+    return { ...first, name: isAll ? `any one ${first.sort}` : summarizeNames(group, 'or') };
   });
 }
 
@@ -278,7 +278,7 @@ function toneOf(loss: Loss): Tone {
   return loss.outcome.startsWith('serves') ? 'warn' : 'bad';
 }
 
-function namesOf([first, ...others]: readonly { readonly name: string }[], word = 'and'): string {
+function summarizeNames([first, ...others]: readonly { readonly name: string }[], word = 'and'): string {
   if (others.length === 0) return first!.name;
   return `${first!.name} ${word} ${others.length === 1 ? others[0]!.name : `${others.length} others`}`;
 }

@@ -28,27 +28,30 @@ export function divideChanges(
 ): DividedChanges {
   if (earlier === undefined) return { since: changes, before: [] };
   const since = compareClusters(earlier, wanted);
-  const now = keysOf(changes);
-  const lately = keysOf(since);
-  const guarded = changes.filter(isGuarded);
+  const now = rowKeys(changes);
+  const lately = rowKeys(since);
+  const guarded = changes.filter(isGuardedRow);
   return {
-    since: [...guarded.filter((change) => lately.has(keyOf(change))), ...since.filter((change) => !isGuarded(change))],
+    since: [
+      ...guarded.filter((change) => lately.has(rowKey(change))),
+      ...since.filter((change) => !isGuardedRow(change)),
+    ],
     before: [
-      ...guarded.filter((change) => !lately.has(keyOf(change))),
-      ...compareClusters(deployed, earlier).filter((change) => !isGuarded(change) && now.has(keyOf(change))),
+      ...guarded.filter((change) => !lately.has(rowKey(change))),
+      ...compareClusters(deployed, earlier).filter((change) => !isGuardedRow(change) && now.has(rowKey(change))),
     ],
   };
 }
 
 /** Held-back values have not reached the cluster, so these effects can only be determined against the lock. */
-function isGuarded({ effect }: Row): boolean {
+function isGuardedRow({ effect }: Row): boolean {
   return ['refused', 'needs a runbook', 'held back', 'not compared'].includes(effect);
 }
 
-function keysOf(changes: readonly Row[]): ReadonlySet<string> {
-  return new Set(changes.map(keyOf));
+function rowKeys(changes: readonly Row[]): ReadonlySet<string> {
+  return new Set(changes.map(rowKey));
 }
 
-function keyOf({ target, property }: Row): string {
+function rowKey({ target, property }: Row): string {
   return `${targetId(target)} ${property}`;
 }

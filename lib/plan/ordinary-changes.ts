@@ -1,12 +1,12 @@
 import type { ChangeEffect } from '../changes/change';
-import { hostOf } from '../changes/compare/platform-rules';
+import { hostOfTarget } from '../changes/compare/platform-rules';
 import { withZones } from '../changes/compare/zone-changes';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { sortKeys } from '../changes/lock/lock-text';
-import { split } from '../changes/lock/object-keys';
+import { splitFieldKey } from '../changes/lock/object-keys';
 import type { Row } from '../changes/target';
-import { reportedProperty } from '../deckhouse/changes/field-rows';
 import { ADOPT_NODES } from '../deckhouse/changes/host-rows';
+import { reportedProperty } from '../deckhouse/changes/revise-fields';
 import { compareClusters, PLATFORMS } from './compare-clusters';
 
 /** The result of accepting only the ordinary changes of a cluster. */
@@ -38,11 +38,11 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
   const { moved: _moved, ...wanted } = program;
   const changes = compareClusters(deployed, program);
   const guarded = changes.filter(({ runbook }) => runbook !== undefined);
-  const guardedHosts = new Set(guarded.map(({ target }) => hostOf(target, PLATFORMS)));
+  const guardedHosts = new Set(guarded.map(({ target }) => hostOfTarget(target, PLATFORMS)));
   const waitsForRunbook = (host: string): boolean =>
     guardedHosts.has(host) || (guarded.length > 0 && changesMasterRole(host, deployed, wanted));
   const isTaken = ({ target, effect }: Row): boolean => {
-    const host = hostOf(target, PLATFORMS);
+    const host = hostOfTarget(target, PLATFORMS);
     return ORDINARY.has(effect) && (host === undefined || !waitsForRunbook(host));
   };
   const taken = changes.filter(isTaken);
@@ -79,7 +79,7 @@ function mixed(
   left: readonly Row[],
 ): ClusterRecord {
   const staying = new Set(left.filter(({ target }) => target.type === 'object').map(({ target }) => target.name));
-  const stayingHosts = new Set(left.map(({ target }) => hostOf(target, PLATFORMS)));
+  const stayingHosts = new Set(left.map(({ target }) => hostOfTarget(target, PLATFORMS)));
   const runbooks = new Set(left.flatMap(({ runbook }) => runbook ?? []));
   const properties = new Map<string, Set<string | undefined>>();
   for (const { target, property } of taken) {
@@ -99,7 +99,7 @@ function mixed(
       return !stayingHosts.has(name) && (isWorker || runbooks.size === 0);
     }),
     fields: mergeRecords(deployed.fields, wanted.fields, (key) =>
-      isTaken(split(key)[0]!, reportedProperty(key, { before: deployed, after: wanted })),
+      isTaken(splitFieldKey(key)[0]!, reportedProperty(key, { before: deployed, after: wanted })),
     ),
     // An adopted node may be a master or a worker, so its runbook shares the held values of the other runbooks.
     held: mergeRecords(deployed.held, wanted.held, (name) => !runbooks.has(name) && !runbooks.has(ADOPT_NODES)),

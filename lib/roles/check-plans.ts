@@ -28,8 +28,8 @@ const HOST_ROLES: readonly HostRole[] = ['master', 'worker', 'arbiter'];
  */
 export function checkHostPlan(context: ClusterContext, given: unknown, distribution: IDistribution): HostPlan {
   const by = 'infrastructure.bindHosts';
-  const plan = objectOf(context, by, given) as Partial<Record<keyof HostPlan, unknown>>;
-  const hosts = listOf(context, `${by}.hosts`, plan.hosts);
+  const plan = requireObject(context, by, given) as Partial<Record<keyof HostPlan, unknown>>;
+  const hosts = requireList(context, `${by}.hosts`, plan.hosts);
   const problems = new HostProblems(context.chart);
   hosts.forEach((host, i) => checkHost(host, `${by}.hosts[${i}]`, problems));
   problems.throwAll();
@@ -45,7 +45,7 @@ export function checkHostPlan(context: ClusterContext, given: unknown, distribut
     problems.add(ROLES.noGroups, { message, property: 'infrastructure.groups', given: Object.keys(groups).join(', ') });
   }
   problems.throwAll();
-  for (const [name, group] of Object.entries(groups)) objectOf(context, propertyPath(`${by}.groups`, name), group);
+  for (const [name, group] of Object.entries(groups)) requireObject(context, propertyPath(`${by}.groups`, name), group);
   hosts.forEach((host, i) => optionalObject(context, `${by}.hosts[${i}].ssh`, (host as Partial<Host>).ssh));
   optionalObject(context, `${by}.ssh`, plan.ssh);
   optionalObject(context, `${by}.installerSsh`, plan.installerSsh);
@@ -85,12 +85,12 @@ function checkLabelNames(hosts: readonly Host[], distribution: string, problems:
  */
 export function checkEndpointPlan(context: ClusterContext, given: unknown): EndpointPlan {
   const by = 'endpoint.bindEndpoint';
-  const { host, port, certSans, address, parts, steps } = objectOf(context, by, given);
+  const { host, port, certSans, address, parts, steps } = requireObject(context, by, given);
   if (typeof host !== 'string' || host === '')
     rejectStrategyResult(context, `${by}.host`, host, 'a name or an address');
   if (!Number.isInteger(port) || (port as number) < 1 || (port as number) > 65535)
     rejectStrategyResult(context, `${by}.port`, port, 'a TCP port, 1 to 65535');
-  listOf(context, `${by}.certSans`, certSans).forEach((san, i) => {
+  requireList(context, `${by}.certSans`, certSans).forEach((san, i) => {
     if (typeof san !== 'string') rejectStrategyResult(context, `${by}.certSans[${i}]`, san, 'a name or an address');
   });
   if (address !== undefined) {
@@ -110,7 +110,7 @@ export function checkEndpointPlan(context: ClusterContext, given: unknown): Endp
  */
 export function checkDistributionPlan(context: ClusterContext, given: unknown): DistributionPlan {
   const by = 'distribution.bindDistribution';
-  const { machines, ca, defaultChild, steps } = objectOf(context, by, given);
+  const { machines, ca, defaultChild, steps } = requireObject(context, by, given);
   checkHostParts(context, `${by}.machines`, machines);
   if (ca !== undefined && !SecretValue.isSecretValue(ca))
     rejectStrategyResult(context, `${by}.ca`, ca, 'a SecretValue');
@@ -127,34 +127,34 @@ export function checkDistributionPlan(context: ClusterContext, given: unknown): 
  */
 export function checkMachinePlan(context: ClusterContext, given: unknown): MachinePlan {
   const by = 'infrastructure.bindMachines';
-  const { steps } = objectOf(context, by, given);
+  const { steps } = requireObject(context, by, given);
   optionalList(context, `${by}.steps`, steps);
   return given as MachinePlan;
 }
 
 function checkHostParts(context: ClusterContext, at: string, given: unknown): void {
   optionalList(context, at, given).forEach((item, i) => {
-    const { host, parts } = objectOf(context, `${at}[${i}]`, item);
+    const { host, parts } = requireObject(context, `${at}[${i}]`, item);
     if (typeof host !== 'string') rejectStrategyResult(context, `${at}[${i}].host`, host, 'the name of a host');
-    listOf(context, `${at}[${i}].parts`, parts);
+    requireList(context, `${at}[${i}].parts`, parts);
   });
 }
 
-function objectOf(context: ClusterContext, property: string, given: unknown): Readonly<Record<string, unknown>> {
+function requireObject(context: ClusterContext, property: string, given: unknown): Readonly<Record<string, unknown>> {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     rejectStrategyResult(context, property, given, 'an object');
   return given as Readonly<Record<string, unknown>>;
 }
 
 function optionalObject(context: ClusterContext, property: string, given: unknown): Readonly<Record<string, unknown>> {
-  return given === undefined || given === null ? {} : objectOf(context, property, given);
+  return given === undefined || given === null ? {} : requireObject(context, property, given);
 }
 
 function optionalList(context: ClusterContext, property: string, given: unknown): readonly unknown[] {
-  return given === undefined ? [] : listOf(context, property, given);
+  return given === undefined ? [] : requireList(context, property, given);
 }
 
-function listOf(context: ClusterContext, property: string, given: unknown): readonly unknown[] {
+function requireList(context: ClusterContext, property: string, given: unknown): readonly unknown[] {
   if (!Array.isArray(given)) rejectStrategyResult(context, property, given, 'a list');
   return given as readonly unknown[];
 }

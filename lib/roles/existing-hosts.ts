@@ -39,8 +39,8 @@ export class ExistingHosts implements IInfrastructure {
     const { os, platform, parts, ...unknown } = others;
     const all: MachineOfAll = { os, platform, parts };
     checkMachine(all, 'infrastructure', problems);
-    const masterHosts = hostsOf(masters, 'master', 'infrastructure.masters', all, problems);
-    const workerHosts = hostsOf(workers, 'worker', 'infrastructure.workers', all, problems);
+    const masterHosts = readHosts(masters, 'master', 'infrastructure.masters', all, problems);
+    const workerHosts = readHosts(workers, 'worker', 'infrastructure.workers', all, problems);
     const arbiters =
       arbiter === undefined ? [] : [readHost(arbiter, 'arbiter', 'infrastructure.arbiter', all, problems)];
     checkCounts(context, masterHosts.length, arbiters.length, problems);
@@ -92,7 +92,7 @@ interface MachineOfAll {
   readonly parts: readonly IMachinePart[] | undefined;
 }
 
-function hostsOf(
+function readHosts(
   given: unknown,
   role: HostRole,
   property: string,

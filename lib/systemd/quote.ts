@@ -15,6 +15,6 @@ export function quoteWord(word: string, { specifiers, variables }: Expansions): 
 }
 
 /** Escapes a literal value that runs to the end of the line. */
-export function escapeLiteral(text: string): string {
+export function escapeSpecifiers(text: string): string {
   return text.replace(/%/g, '%%');
 }

@@ -9,7 +9,7 @@ import { UNITS } from './codes';
 import { SystemdCommand } from './command';
 import type { DirectiveType } from './directives';
 import { CONDITIONS, DIRECTIVES, ITEM_PATTERNS, LINE_PATTERN, SPAN_PATTERN } from './directives';
-import { escapeLiteral, quoteWord } from './quote';
+import { escapeSpecifiers, quoteWord } from './quote';
 import type { SystemdCondition, SystemdDirective } from './sections';
 
 /** A rendered section, with its problems. */
@@ -81,7 +81,7 @@ class SectionWriter {
       case 'path':
       case 'output':
         if (this.fits(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN))
-          add(type === 'unit' ? value : escapeLiteral(value));
+          add(type === 'unit' ? value : escapeSpecifiers(value));
         return;
       case 'documentation':
       case 'directories':
@@ -92,7 +92,7 @@ class SectionWriter {
       case 'addresses':
       case 'files':
       case 'optionalFiles':
-        for (const item of this.items(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN)) add(escapeLiteral(item));
+        for (const item of this.items(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN)) add(escapeSpecifiers(item));
         return;
       case 'calendars':
         return this.calendars(name, value, add);
@@ -180,7 +180,7 @@ class SectionWriter {
         const details = { given: show(operand), allowed: 'an absolute path; `not` negates the condition' };
         return this.problem(UNITS.badValue, `${at}.value`, 'the path of a condition is relative', details);
       }
-      const text = expand === true ? operand : escapeLiteral(operand);
+      const text = expand === true ? operand : escapeSpecifiers(operand);
       this.lines.push(`${failing === true ? 'Assert' : 'Condition'}${test}=${not === true ? '!' : ''}${text}`);
     });
   }
@@ -268,5 +268,5 @@ const VARIABLE_PATTERN: TextPattern = {
 
 function writeItem(type: string, item: string): string {
   if (type === 'units') return item;
-  return type === 'paths' ? quoteWord(item, { specifiers: false, variables: true }) : escapeLiteral(item);
+  return type === 'paths' ? quoteWord(item, { specifiers: false, variables: true }) : escapeSpecifiers(item);
 }

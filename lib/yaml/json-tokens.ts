@@ -113,10 +113,10 @@ export class JsonTokens {
       return c;
     }
     if (c === '"') this.string();
-    else if (c === '-' || isDigit(c)) this.number();
+    else if (c === '-' || isDigitChar(c)) this.number();
     else this.word(c);
     this.expected = this.after();
-    return c === '"' ? 'text' : c === '-' || isDigit(c) ? 'number' : 'word';
+    return c === '"' ? 'text' : c === '-' || isDigitChar(c) ? 'number' : 'word';
   }
 
   private close(c: '}' | ']'): JsonToken {
@@ -207,6 +207,6 @@ export class JsonTokens {
   }
 }
 
-function isDigit(c: string): boolean {
+function isDigitChar(c: string): boolean {
   return c >= '0' && c <= '9';
 }

@@ -10,7 +10,7 @@ const FLAGS = {
 
 function read(...args: readonly string[]): readonly unknown[] {
   const flags = parseGoFlags(args, FLAGS, () => undefined);
-  return [flags.is('all'), flags.text('file'), flags.text('color'), flags.words];
+  return [flags.is('all'), flags.text('file'), flags.text('color'), flags.positionals];
 }
 
 describe('Go-style flags', () => {

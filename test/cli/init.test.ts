@@ -78,7 +78,7 @@ it('prompts for values that no option sets', () => {
     usual === '3' ? '5' : _.includes('SSH key') ? 'later' : (choices?.at(-1) ?? usual),
   );
   const out = { write: jest.fn() };
-  expect(init({ words: [at('new')], values: { ci: 'gitlab' } }, out, out, ask)).toBe(0);
+  expect(init({ positionals: [at('new')], values: { ci: 'gitlab' } }, out, out, ask)).toBe(0);
   expect(ask.mock.calls.map(([question]) => question)).toEqual([
     'which Kubernetes distribution?',
     'which release?',
@@ -111,7 +111,7 @@ describe('the SSH key', () => {
     writeFileSync(at('id.pub'), KEY);
     const ask = jest.fn().mockReturnValueOnce(at('id')).mockReturnValueOnce(at('id.pub'));
     const values = { infrastructure: 'libvirt', release: '1.34.3', os: 'debian', masters: '3', ci: 'none' } as const;
-    init({ words: [at('new')], values }, { write: jest.fn() }, { write: jest.fn() }, ask);
+    init({ positionals: [at('new')], values }, { write: jest.fn() }, { write: jest.fn() }, ask);
     expect(ask.mock.calls[1][0]).toMatch(/is a private key\. Which file\?$/);
     expect(program()).toContain(LITERAL);
   });

@@ -43,7 +43,7 @@ export class Dependencies {
     for (let source = 0; source < tree.constructs.length; source++) {
       const inChart: number[] = [];
       for (const target of declaredTargets(tree, source, problems)) {
-        if (chartOf(tree, source) >= 0 && chartOf(tree, target) >= 0) inChart.push(target);
+        if (chartNumberOf(tree, source) >= 0 && chartNumberOf(tree, target) >= 0) inChart.push(target);
         else outside.push({ source, target });
       }
       targets.push(inChart);
@@ -63,10 +63,12 @@ export class Dependencies {
       if (known === undefined) unitTargets.set(source, (known = new Set()));
       known.add(target);
       if (!this.origins.has(`${source} ${target}`)) this.origins.set(`${source} ${target}`, declared);
-      if (chartOf(tree, source) === source && chartOf(tree, target) === target) chartPairs.push({ source, target });
+      if (chartNumberOf(tree, source) === source && chartNumberOf(tree, target) === target)
+        chartPairs.push({ source, target });
     };
     targets.forEach((list, source) => {
-      for (const target of list) noteUnits(chartOf(tree, source), chartOf(tree, target), { source, target });
+      for (const target of list)
+        noteUnits(chartNumberOf(tree, source), chartNumberOf(tree, target), { source, target });
     });
     // cdk8s rejects a dependency unless both sides are in a chart. Here it becomes a dependency between charts and
     // stacks.
@@ -93,17 +95,17 @@ export class Dependencies {
     return cycle
       .map((source, i) => this.origins.get(`${source} ${cycle[(i + 1) % cycle.length]!}`))
       .filter((d) => d !== undefined)
-      .map((d) => `${nameOf(tree.at(d.source))} depends on ${nameOf(tree.at(d.target))}`)
+      .map((d) => `${constructLabel(tree.at(d.source))} depends on ${constructLabel(tree.at(d.target))}`)
       .join(', ');
   }
 }
 
 /** The name of a construct in messages. The root needs one because its path is empty. */
-export function nameOf(construct: IConstruct): string {
+export function constructLabel(construct: IConstruct): string {
   return construct.node.path === '' ? 'the app' : construct.node.path;
 }
 
-function chartOf(tree: ConstructIndex, number: number): number {
+function chartNumberOf(tree: ConstructIndex, number: number): number {
   return tree.charts[number]!;
 }
 
@@ -140,7 +142,7 @@ function declaredTargets(tree: ConstructIndex, source: number, problems: KvorumE
   for (const construct of declared) {
     const target = tree.numberOf(construct);
     if (target === undefined) {
-      const message = `it depends on ${nameOf(construct)}, which belongs to another app`;
+      const message = `it depends on ${constructLabel(construct)}, which belongs to another app`;
       problems.push(new KvorumError(APP.badDependency, scope, { message }));
     } else if (target === source) {
       problems.push(new KvorumError(APP.dependencyCycle, scope, { message: 'it depends on itself' }));

@@ -13,7 +13,7 @@ import type { OutputPlaces } from '../writer/output';
 import { realPath } from '../writer/real-path';
 import { RUN_PREFIX } from '../writer/run-name';
 import { LIST_NAME, SECRET_LIST_NAME } from '../writer/written-list';
-import { nameOf } from './dependencies';
+import { constructLabel } from './dependencies';
 import type { PendingFile } from './pending-file';
 import type { RenderedDocument } from './render';
 
@@ -24,7 +24,7 @@ export function findDuplicateObjects(root: IConstruct, documents: readonly Rende
   const first = new Map<string, ApiObject>();
   const findings: Finding[] = [];
   for (const { object, manifest } of documents) {
-    const identity = identityOf(manifest);
+    const identity = manifestIdentity(manifest);
     if (object === undefined || identity === undefined) continue;
     const home = several ? (markedClusterOf(object)?.node.path ?? '') : '';
     const key = `${home}\0${identity}`;
@@ -41,7 +41,7 @@ export function findDuplicateObjects(root: IConstruct, documents: readonly Rende
 }
 
 function clustersTogether(root: IConstruct, clusters: readonly IConstruct[]): Finding {
-  const given = clusters.map(nameOf).join(', ');
+  const given = clusters.map(constructLabel).join(', ');
   const message = `the app holds ${clusters.length} clusters, and their manifests are in one folder, so one kubectl apply would mix them`;
   const fix =
     "give each its own app, new ClusterApp({ outdir: 'out/NAME/dist' }), and cdk8s.yaml the line `output: out`; " +
@@ -133,7 +133,7 @@ function describeTwin(twin: PendingFile, file: PendingFile): string {
 
 function sourceOf(file: PendingFile): string {
   const [source] = file.sources;
-  return source === undefined ? 'the app itself' : nameOf(source);
+  return source === undefined ? 'the app itself' : constructLabel(source);
 }
 
 interface ManifestHead {
@@ -142,7 +142,7 @@ interface ManifestHead {
   readonly metadata?: { readonly name?: unknown; readonly namespace?: unknown };
 }
 
-function identityOf(manifest: unknown): string | undefined {
+function manifestIdentity(manifest: unknown): string | undefined {
   if (typeof manifest !== 'object' || manifest === null) return undefined;
   const { apiVersion, kind, metadata } = manifest as ManifestHead;
   if (typeof apiVersion !== 'string' || typeof kind !== 'string' || typeof metadata?.name !== 'string')

@@ -41,13 +41,19 @@ export function layOut(charts: readonly RenderedChart[], layout: ManifestLayout,
       return charts.flatMap(({ chart, documents }) =>
         documents
           .filter((d) => d.manifest !== undefined)
-          .map((d) => pendingFile(fileName(d, d.manifest, layout), [chart], [d], layout, markers)),
+          .map((d) => pendingManifestFile(fileName(d, d.manifest, layout), [chart], [d], layout, markers)),
       );
     case YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE:
       return charts.flatMap(({ chart, documents }, index) => {
         const folder = chartName(chart, index, layout);
         return documents.map((d) => {
-          return pendingFile(`${folder}/${fileName(d, d.object ?? d.manifest, layout)}`, [chart], [d], layout, markers);
+          return pendingManifestFile(
+            `${folder}/${fileName(d, d.object ?? d.manifest, layout)}`,
+            [chart],
+            [d],
+            layout,
+            markers,
+          );
         });
       });
     case YamlOutputType.FILE_PER_CHART:
@@ -62,10 +68,10 @@ function filePerApp(charts: readonly RenderedChart[], layout: ManifestLayout, ma
   const secret = documents.filter(isSecret);
   const holders = charts.filter((c) => c.documents.some(isSecret)).map((c) => c.chart);
   const all = charts.map((c) => c.chart);
-  const open = pendingFile(`app${extension}`, all, documents.filter(isOpen), layout, markers);
+  const open = pendingManifestFile(`app${extension}`, all, documents.filter(isOpen), layout, markers);
   return secret.length === 0
     ? [open]
-    : [open, pendingFile(`app-secrets${extension}`, holders, secret, layout, markers)];
+    : [open, pendingManifestFile(`app-secrets${extension}`, holders, secret, layout, markers)];
 }
 
 interface FilePlan {
@@ -101,7 +107,9 @@ function filePerChart(charts: readonly RenderedChart[], layout: ManifestLayout, 
   }
   return [...own.values(), ...apart]
     .filter((plan) => plan.charts.size > 0)
-    .map((plan) => pendingFile(plan.base + layout.extension, [...plan.charts], plan.documents, layout, markers));
+    .map((plan) =>
+      pendingManifestFile(plan.base + layout.extension, [...plan.charts], plan.documents, layout, markers),
+    );
 }
 
 const SECRETS_SUFFIX = '-secrets';
@@ -142,7 +150,7 @@ function isOpen(document: RenderedDocument): boolean {
 
 const READABLE_BY_ALL = 0o644;
 
-function pendingFile(
+function pendingManifestFile(
   path: string,
   charts: readonly Chart[],
   documents: readonly RenderedDocument[],

@@ -2,7 +2,7 @@ import { KvorumError } from '../../core';
 import { APP } from '../codes';
 import type { ConstructIndex } from './construct-index';
 import type { Dependencies } from './dependencies';
-import { nameOf } from './dependencies';
+import { constructLabel } from './dependencies';
 import { PostOrderWalk } from './post-order';
 
 interface Walked {
@@ -179,11 +179,11 @@ export class SynthOrder {
   }
 
   private cycleError(cycle: readonly number[], declared?: readonly [number, number]): KvorumError {
-    const names = [...cycle, cycle[0]!].map((i) => nameOf(this.tree.at(i)));
+    const names = [...cycle, cycle[0]!].map((i) => constructLabel(this.tree.at(i)));
     const given =
       declared === undefined
         ? this.dependencies.explain(this.tree, cycle)
-        : `${nameOf(this.tree.at(declared[0]))} depends on ${nameOf(this.tree.at(declared[1]))}`;
+        : `${constructLabel(this.tree.at(declared[0]))} depends on ${constructLabel(this.tree.at(declared[1]))}`;
     const message = `dependencies form a cycle: ${names.join(' => ')}`;
     return new KvorumError(APP.dependencyCycle, this.tree.at(cycle[0]!), {
       message,

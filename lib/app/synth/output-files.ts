@@ -109,7 +109,7 @@ function pendingFileOf(file: OutputFile, content: unknown): PendingFile {
         new KvorumError(CORE.fileMode, file, { message, property: 'mode', given, allowed: '0o400, 0o600 or 0o700' }),
       );
     }
-    return pendingFile(file, mode, (reveal) => reveal(content), [{ secret: content, scope: file }]);
+    return pendingOutputFile(file, mode, (reveal) => reveal(content), [{ secret: content, scope: file }]);
   }
   const mode = file.mode ?? READABLE_BY_ALL;
   if (typeof content !== 'string' && !(content instanceof Uint8Array)) {
@@ -130,10 +130,10 @@ function pendingFileOf(file: OutputFile, content: unknown): PendingFile {
     raise(new KvorumError(APP.secretAsText, file, { message, property: 'content' }));
   }
   if (hasTerraformToken(text)) rejectTerraformValue(file, 'content');
-  return pendingFile(file, mode, () => content);
+  return pendingOutputFile(file, mode, () => content);
 }
 
-function pendingFile(
+function pendingOutputFile(
   file: OutputFile,
   mode: number,
   produce: PendingFileProps['produce'],

@@ -4,7 +4,7 @@ import { KvorumError } from '../../core';
 import { APP } from '../codes';
 import type { ConstructIndex } from './construct-index';
 import type { Dependencies } from './dependencies';
-import { nameOf } from './dependencies';
+import { constructLabel } from './dependencies';
 import type { PendingFile } from './pending-file';
 import { PostOrderWalk } from './post-order';
 
@@ -67,7 +67,7 @@ export function planPhases(
 }
 
 function cycleProblem(tree: ConstructIndex, dependencies: Dependencies, cycle: readonly number[]): KvorumError {
-  const names = [...cycle, cycle[0]!].map((i) => nameOf(tree.at(i)));
+  const names = [...cycle, cycle[0]!].map((i) => constructLabel(tree.at(i)));
   const message = `dependencies form a cycle: ${names.join(' => ')}`;
   const given = dependencies.explain(tree, cycle);
   const fix = 'remove one of these dependencies';

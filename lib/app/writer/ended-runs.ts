@@ -5,7 +5,7 @@ import { KvorumError, raise } from '../../core';
 import { APP } from '../codes';
 import { hashOf } from '../hash';
 import { Commit } from './commit';
-import { attempt, NeededFolders } from './folders';
+import { ignoreErrors, NeededFolders } from './folders';
 import type { Journal, JournalFile, JournalFolder } from './journal';
 import { readJournal } from './journal';
 import { OutputFolder } from './output-folder';
@@ -63,7 +63,7 @@ export function settle(outputs: readonly Output[], lock: OutputLock): string[] {
     else if (run.some(hasFiles))
       notes.push(`${CUT} before it moved any file into place: its temporary files were removed`);
     for (const { folder } of run) {
-      attempt(() => rmSync(folder, { recursive: true, force: true }));
+      ignoreErrors(() => rmSync(folder, { recursive: true, force: true }));
       // It may belong to another user.
       if (existsSync(folder)) notes.push(`${CUT}, and its folder ${folder} cannot be removed: do it by hand`);
     }
@@ -170,7 +170,7 @@ function hashAt(path: string): string | undefined {
 /** Removes the folders that earlier runs created and the killed run emptied, innermost first. */
 function removeEmptied(folder: OutputFolder): void {
   for (const path of [...folder.madeBefore].sort((a, b) => b.length - a.length)) {
-    attempt(() => rmdirSync(join(folder.root, path)));
+    ignoreErrors(() => rmdirSync(join(folder.root, path)));
   }
 }
 

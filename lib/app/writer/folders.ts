@@ -30,11 +30,11 @@ function makeOne(folder: string, made: string[]): void {
 
 /** Removes the created folders that are empty, innermost first. */
 export function removeEmpty(made: readonly string[]): void {
-  for (const folder of [...made].reverse()) attempt(() => rmdirSync(folder));
+  for (const folder of [...made].reverse()) ignoreErrors(() => rmdirSync(folder));
 }
 
 /** Runs a best-effort cleanup action. Its error is ignored, so that the original error is reported. */
-export function attempt(action: () => void): void {
+export function ignoreErrors(action: () => void): void {
   try {
     action();
   } catch {

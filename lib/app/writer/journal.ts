@@ -1,7 +1,7 @@
 import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { isInside, isOfVersion, isRecord, isTextList, NewerRecordError, toMap } from './record-form';
+import { isOfVersion, isPlainRelativePath, isRecord, isTextList, NewerRecordError, toMap } from './record-form';
 
 /** Name of the journal in the folder of its run. */
 export const JOURNAL_NAME = 'journal.json';
@@ -70,18 +70,18 @@ export function readJournal(runFolder: string): Journal | undefined {
   try {
     const journal: unknown = JSON.parse(readFileSync(join(runFolder, JOURNAL_NAME), 'utf8'));
     if (!isOfVersion(journal, VERSION)) return undefined;
-    return { folders: toMap(journal.folders, toFolder), lists: toMap(journal.lists, toFile) };
+    return { folders: toMap(journal.folders, toJournalFolder), lists: toMap(journal.lists, toFile) };
   } catch (e) {
     if (e instanceof NewerRecordError) throw e;
     return undefined;
   }
 }
 
-function toFolder(folder: unknown): JournalFolder {
+function toJournalFolder(folder: unknown): JournalFolder {
   if (!isRecord(folder) || typeof folder.apart !== 'boolean' || !isTextList(folder.made)) throw new Error();
   const files = toMap(folder.files, toFile);
   const old = toMap(folder.old, toText);
-  if (![...files.keys(), ...old.keys(), ...folder.made].every(isInside)) throw new Error();
+  if (![...files.keys(), ...old.keys(), ...folder.made].every(isPlainRelativePath)) throw new Error();
   return { apart: folder.apart, files, old, made: folder.made };
 }
 

@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { attempt } from './folders';
+import { ignoreErrors } from './folders';
 import { isRunning } from './is-running';
 
 /** A temporary file from a release without run folders. It is next to its target, and its name contains the PID. */
@@ -17,11 +17,11 @@ const OLD_ENOUGH = 3_600_000;
  */
 export function removeOldTemporaries(folders: Iterable<string>): void {
   for (const folder of folders) {
-    attempt(() => {
+    ignoreErrors(() => {
       for (const name of readdirSync(folder)) {
         const [, owner] = FORM.exec(name) ?? [];
         const path = join(folder, name);
-        if (owner !== undefined && !isRunning(Number(owner)) && isOldFile(path)) attempt(() => rmSync(path));
+        if (owner !== undefined && !isRunning(Number(owner)) && isOldFile(path)) ignoreErrors(() => rmSync(path));
       }
     });
   }

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 
 import { KvorumError, raise } from '../../core/errors/error';
 import { APP } from '../codes';
-import { attempt, makeFolder, removeEmpty } from './folders';
+import { ignoreErrors, makeFolder, removeEmpty } from './folders';
 import { realPath } from './real-path';
 import { RUN_PREFIX, RunName } from './run-name';
 
@@ -116,7 +116,7 @@ export class OutputLock {
       try {
         rmdirSync(folder);
       } catch {
-        attempt(() => rmSync(folder, { recursive: true, force: true }));
+        ignoreErrors(() => rmSync(folder, { recursive: true, force: true }));
       }
     }
     this.entered.length = 0;

@@ -6,7 +6,7 @@ import { APP } from '../codes';
 import type { PendingFile, Reveal } from '../synth/pending-file';
 import type { OutputFolder } from '../synth/rendered-file';
 import type { Output } from './ended-runs';
-import { isWithin, realPath } from './real-path';
+import { containsPath, realPath } from './real-path';
 import type { FolderContent } from './writer';
 import { Writer } from './writer';
 import { LIST_NAME } from './written-list';
@@ -75,14 +75,14 @@ export function validatePlace(places: OutputPlaces): KvorumError[] {
   };
   const problem = (message: string): KvorumError => new KvorumError(APP.outdirsOverlap, undefined, { message });
   const problems = (['files', 'terraform'] as const)
-    .filter((folder) => isWithin(real.manifests, real[folder]))
+    .filter((folder) => containsPath(real.manifests, real[folder]))
     .map((folder) => problem(`${places[folder]} is inside ${places.manifests}, which is for manifests only`));
   if (real.files === real.terraform) {
     problems.push(problem(`${places.files} is used for both the Terraform stacks and all other files`));
   }
   const working = realPath('.');
   for (const folder of ['manifests', 'files', 'terraform'] as const) {
-    if (!isWithin(real[folder], working)) continue;
+    if (!containsPath(real[folder], working)) continue;
     const message = `${places[folder]} ${real[folder] === working ? 'is' : 'holds'} the working folder`;
     problems.push(new KvorumError(APP.workingFolder, undefined, { message }));
   }

@@ -15,6 +15,6 @@ export function realPath(path: string): string {
 }
 
 /** Whether a real path equals another one or is below it. */
-export function isWithin(outer: string, inner: string): boolean {
+export function containsPath(outer: string, inner: string): boolean {
   return inner === outer || inner.startsWith(outer.endsWith(sep) ? outer : outer + sep);
 }

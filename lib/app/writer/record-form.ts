@@ -20,7 +20,7 @@ export function toMap<T>(object: unknown, toItem: (value: unknown) => T): Readon
 }
 
 /** Whether a path stays inside its folder. A record may have been edited. */
-export function isInside(path: string): boolean {
+export function isPlainRelativePath(path: string): boolean {
   if (path.startsWith('/') || path.includes('\0') || path.includes('\\')) return false;
   return path.split('/').every((part) => part !== '' && part !== '.' && part !== '..');
 }

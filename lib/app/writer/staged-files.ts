@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
-import { attempt, withUmask } from './folders';
+import { ignoreErrors, withUmask } from './folders';
 
 /** A staged file that still has to be renamed. */
 export interface Move {
@@ -61,7 +61,7 @@ export function give({ temporary, target }: Move): void {
       writeNew(copy, readFileSync(temporary), statSync(temporary).mode & 0o7777, 'w');
       renameSync(copy, target);
     } catch (problem) {
-      attempt(() => unlinkSync(copy));
+      ignoreErrors(() => unlinkSync(copy));
       throw problem;
     }
     unlinkSync(temporary);

@@ -2,7 +2,15 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 import { reasonOf } from '../../core/errors/format';
-import { isInside, isOfVersion, isRecord, isTextList, NewerRecordError, toMap, UNKNOWN_FORM } from './record-form';
+import {
+  isOfVersion,
+  isPlainRelativePath,
+  isRecord,
+  isTextList,
+  NewerRecordError,
+  toMap,
+  UNKNOWN_FORM,
+} from './record-form';
 
 /** Names of the lists, in the folder that keeps them. */
 export const LIST_NAME = '.written.json';
@@ -147,7 +155,7 @@ function readList(path: string): Apps {
   }
   const list = parse(text);
   if (!isOfVersion(list, VERSION)) throw new Error(UNKNOWN_FORM);
-  return toMap(list.apps, (folders) => toMap(folders, toFolder));
+  return toMap(list.apps, (folders) => toMap(folders, toWrittenFolder));
 }
 
 function parse(text: string): unknown {
@@ -158,7 +166,7 @@ function parse(text: string): unknown {
   }
 }
 
-function toFolder(folder: unknown): WrittenFolder {
+function toWrittenFolder(folder: unknown): WrittenFolder {
   if (!isRecord(folder)) throw new Error(UNKNOWN_FORM);
   const files = toMap(folder.files, (hash) => {
     if (typeof hash !== 'string') throw new Error(UNKNOWN_FORM);
@@ -166,6 +174,6 @@ function toFolder(folder: unknown): WrittenFolder {
   });
   const made: unknown = folder.made ?? [];
   if (!isTextList(made)) throw new Error(UNKNOWN_FORM);
-  if (![...made, ...files.keys()].every(isInside)) throw new Error('it names a path outside its folder');
+  if (![...made, ...files.keys()].every(isPlainRelativePath)) throw new Error('it names a path outside its folder');
   return { files, made };
 }

@@ -45,7 +45,9 @@ function validateInstance(props: ExistingKeepalivedProps, index: number): readon
   if (addressesOf(vrrp).some((address) => address === own || peers.includes(address)))
     add(KEEPALIVED.addressTaken, 'virtual_ipaddress', 'the virtual address is already used by a host');
   const isSameRouter = (other: ExistingVrrpInstance): boolean =>
-    other.virtual_router_id === id && other.interface === vrrp.interface && isIpv6(other) === isIpv6(vrrp);
+    other.virtual_router_id === id &&
+    other.interface === vrrp.interface &&
+    hasIpv6Address(other) === hasIpv6Address(vrrp);
   if (props.vrrp_instance.slice(0, index).some((other) => other.name === vrrp.name || isSameRouter(other)))
     add(KEEPALIVED.sharedIdInFile, 'name', 'an earlier instance has the same name or id');
   if (tracked.length === 0 && !extra.some((line) => /^track_(?:process|file)/.test(line)))
@@ -134,7 +136,7 @@ function addressesOf(vrrp: ExistingVrrpInstance): readonly string[] {
   return vrrp.virtual_ipaddress.map(firstWord);
 }
 
-function isIpv6(vrrp: ExistingVrrpInstance): boolean {
+function hasIpv6Address(vrrp: ExistingVrrpInstance): boolean {
   return addressesOf(vrrp).some((address) => address.includes(':'));
 }
 

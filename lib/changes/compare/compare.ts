@@ -1,11 +1,11 @@
 import { sortByUrgency } from '../change';
 import type { Row } from '../target';
 import { startRow } from '../target';
-import { diffTrackedFields, listUncomparedFields } from './field-changes';
 import { diffHeldValues, isCoveredByHold } from './held-changes';
 import { diffGuardedHosts, diffWorkers } from './host-changes';
 import { diffObjectContents } from './object-changes';
 import type { Comparison } from './platform-rules';
+import { diffTrackedFields, listUncomparedFields } from './tracked-field-changes';
 import { diffZones } from './zone-changes';
 
 /**

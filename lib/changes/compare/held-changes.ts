@@ -2,7 +2,7 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import { describeChange } from '../change-report';
 import { listHeldValues } from '../hold-back/held-values';
 import { contentsOf, diffContents, isWithin } from '../lock/contents';
-import { split } from '../lock/object-keys';
+import { splitFieldKey } from '../lock/object-keys';
 import type { Row } from '../target';
 import { presence, startObjectRow, targetId } from '../target';
 import type { Comparison } from './platform-rules';
@@ -14,7 +14,7 @@ import type { Comparison } from './platform-rules';
  */
 export function diffHeldValues(comparison: Comparison, causes: readonly Row[]): readonly Row[] {
   return listHeldValues(causes, comparison).map(({ runbook, key, deployed, wanted }): Row => {
-    const [object = '', property] = split(key);
+    const [object = '', property] = splitFieldKey(key);
     const start = startObjectRow(object);
     const verdict = { effect: 'held back', runbook } as const;
     if (property !== undefined) {

@@ -6,7 +6,7 @@ import type { MastersOfCluster } from './changed-masters';
 import { hasOtherMasters, movedMasters, SCALE_MASTERS } from './changed-masters';
 import { needsRunbook } from './field-effects';
 import type { Comparison, Records } from './platform-rules';
-import { hostOf } from './platform-rules';
+import { hostOfTarget } from './platform-rules';
 
 /** The host changes that need a runbook or a review: changed masters, and whatever the platforms guard. */
 export function diffGuardedHosts(comparison: Comparison): readonly Row[] {
@@ -33,9 +33,9 @@ export function listLeavingWorkers({ before, after }: Records, runbook: string):
  * @param reported Earlier rows. A worker that already has one gets no second row.
  */
 export function diffWorkers({ before, after, platforms }: Comparison, reported: readonly Row[]): readonly Row[] {
-  const reportedHosts = new Set(reported.map(({ target }) => hostOf(target, platforms)));
+  const reportedHosts = new Set(reported.map(({ target }) => hostOfTarget(target, platforms)));
   const workersOf = (record: ClusterRecord): readonly string[] =>
-    namesOf(record, 'worker').filter((name) => !reportedHosts.has(name));
+    hostNamesWithRole(record, 'worker').filter((name) => !reportedHosts.has(name));
   const addressIn = (record: ClusterRecord, name: string): string => record.hosts[name]?.address ?? 'a host';
   const effect = 'adds or removes nodes';
 
@@ -61,8 +61,8 @@ export function diffWorkers({ before, after, platforms }: Comparison, reported: 
 }
 
 function diffMasters({ before, after }: Records): readonly Row[] {
-  const from = mastersOf(before);
-  const to = mastersOf(after);
+  const from = recordedMasters(before);
+  const to = recordedMasters(after);
   if (!hasOtherMasters(from, to)) {
     return movedMasters(from, to).map(({ name, role, runbook }) => {
       const values = { before: before.hosts[name]!.address, after: after.hosts[name]!.address };
@@ -82,7 +82,7 @@ function diffMasters({ before, after }: Records): readonly Row[] {
   return [{ ...startRow('cluster', 'arbiter'), before: from.arbiter?.[0], after: to.arbiter?.[0], ...verdict }];
 }
 
-function namesOf({ hosts }: ClusterRecord, role: RecordedHost['role']): readonly string[] {
+function hostNamesWithRole({ hosts }: ClusterRecord, role: RecordedHost['role']): readonly string[] {
   return Object.keys(hosts)
     .filter((name) => hosts[name]!.role === role)
     .sort();
@@ -93,8 +93,8 @@ function spareMembers({ masters }: ClusterRecord): number {
   return tolerated(masters === 2 ? 3 : masters);
 }
 
-function mastersOf(record: ClusterRecord): MastersOfCluster {
+function recordedMasters(record: ClusterRecord): MastersOfCluster {
   const addresses = (role: RecordedHost['role']): (readonly [string, string | undefined])[] =>
-    namesOf(record, role).map((name) => [name, record.hosts[name]!.address]);
+    hostNamesWithRole(record, role).map((name) => [name, record.hosts[name]!.address]);
   return { count: record.masters, masters: new Map(addresses('master')), arbiter: addresses('arbiter')[0] };
 }

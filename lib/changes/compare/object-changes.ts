@@ -5,16 +5,17 @@ import type { Contents } from '../lock/contents';
 import {
   diffContents,
   isDigest,
-  isSameContent,
+  isSameOrItsDigest,
   isWithin,
   keepInnermostPaths,
   recordedContents,
 } from '../lock/contents';
-import { keysOf, kindOf, nameOf } from '../lock/object-keys';
+import { keysOfBoth, kindOf, nameOf } from '../lock/object-keys';
 import { FILE, isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
 import type { Row } from '../target';
 import { presence, startObjectRow } from '../target';
 import type { Verdict } from './field-effects';
+import { addedOrRemovedMachineEffect, editedMachineConfigEffect } from './machine-config-changes';
 import type { Comparison, Records } from './platform-rules';
 import { firstResult } from './platform-rules';
 
@@ -46,7 +47,7 @@ export function diffObjectContents(comparison: Comparison, reported: readonly Ro
   }
   const isRecordedInBoth = (kind: string): boolean =>
     !LATER_KINDS.includes(kind) || (isTracked(before, kind) === true && isTracked(after, kind) === true);
-  const changed = keysOf(before.objects, after.objects).filter(
+  const changed = keysOfBoth(before.objects, after.objects).filter(
     (key) => before.objects[key] !== after.objects[key] && isRecordedInBoth(kindOf(key)),
   );
   const hasOtherRows = reported.length > 0 || changed.some((key) => kindOf(key) !== FILE);
@@ -69,15 +70,9 @@ function addedOrRemovedRow(comparison: Comparison, key: string): Row {
   const { before, after, platforms } = comparison;
   const verdict =
     firstResult(platforms, (platform) => platform.presenceEffect?.(key, comparison)) ??
-    (kindOf(key) === MACHINE ? machinePresenceEffect(comparison, nameOf(key)) : undefined);
+    (kindOf(key) === MACHINE ? addedOrRemovedMachineEffect(comparison, nameOf(key)) : undefined);
   const values = presence(before.objects[key], after.objects[key]);
   return { ...startObjectRow(key), ...values, effect: defaultEffect(key), ...verdict };
-}
-
-/** A new master and any removed host also get a separate row for their runbook. */
-function machinePresenceEffect({ before, after }: Records, host: string): Verdict {
-  const isNewWorker = !Object.hasOwn(before.hosts, host) && after.hosts[host]?.role === 'worker';
-  return isNewWorker ? { effect: 'adds or removes nodes' } : { effect: 'in place', note: 'only its machine config' };
 }
 
 function diffEditedObject(comparison: Comparison, key: string, reported: readonly Row[]): readonly Row[] {
@@ -91,7 +86,7 @@ function diffEditedObject(comparison: Comparison, key: string, reported: readonl
     .map((changed) => ({ ...startObjectRow(key), ...changed, ...verdictAt(changed.property) }));
   // If a stack differs only in its resources, the rows of those resources are enough.
   if (rows.length > 0 || reported.length > 0 || (kindOf(key) === STACK && properties !== undefined)) return rows;
-  const machineVerdict = kindOf(key) === MACHINE ? machineEditEffect(comparison, nameOf(key)) : undefined;
+  const machineVerdict = kindOf(key) === MACHINE ? editedMachineConfigEffect(comparison, nameOf(key)) : undefined;
   return [{ ...startObjectRow(key), ...verdictAt(), ...machineVerdict }];
 }
 
@@ -104,10 +99,10 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
   if (from === undefined || to === undefined) return undefined;
   // A record stores a value either in its fields or in its contents, depending on the release that wrote it.
   const withFields = ({ fields }: ClusterRecord, contents: Contents): Contents => ({
-    ...Object.fromEntries(keysOf(from, to).map((property) => [property, fields[`${key} ${property}`]?.value])),
+    ...Object.fromEntries(keysOfBoth(from, to).map((property) => [property, fields[`${key} ${property}`]?.value])),
     ...contents,
   });
-  return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameContent)).map(
+  return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameOrItsDigest)).map(
     (changed) =>
       isDigest(changed.before) || isDigest(changed.after) ? { property: changed.property } : withoutAbsent(changed),
   );
@@ -117,16 +112,4 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
 function covers(row: Row, property: string): boolean {
   const { property: reported = '' } = row;
   return reported === '' || isWithin(property, reported) || reported.startsWith(`${property}.`);
-}
-
-/** The note lists the paths and unit names that differ. */
-function machineEditEffect(comparison: Comparison, host: string): Partial<Verdict> {
-  const from = comparison.before.machines;
-  const to = comparison.after.machines;
-  if (from === undefined || to === undefined) return { note: 'the lock is too old to say which files differ' };
-  const digestOf = (entry: string | Readonly<Record<string, string>> | undefined): string | undefined =>
-    typeof entry === 'object' ? entry[host] : entry;
-  const entries = keysOf(from, to).filter((name) => digestOf(from[name]) !== digestOf(to[name]));
-  const verdict = firstResult(comparison.platforms, (platform) => platform.machineEffect?.(entries, comparison));
-  return verdict ?? (entries.length === 0 ? {} : { note: entries.join(', ') });
 }

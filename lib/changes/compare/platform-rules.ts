@@ -27,7 +27,7 @@ export interface PlatformRules {
   /** The effect of adding or removing an object. */
   readonly presenceEffect?: (key: string, records: Records) => Partial<Verdict> | undefined;
   /** The effect of changing a machine config. `entries` are the paths and unit names that differ. */
-  readonly machineEffect?: (entries: readonly string[], records: Records) => Verdict | undefined;
+  readonly machineConfigEffect?: (entries: readonly string[], records: Records) => Verdict | undefined;
 }
 
 /** A cluster as it is deployed, and as the program describes it. */
@@ -52,7 +52,7 @@ export function firstResult<T>(
 }
 
 /** The host name of a target that is a host or belongs to one. Undefined for other targets. */
-export function hostOf({ type, name }: Target, platforms: readonly PlatformRules[]): string | undefined {
+export function hostOfTarget({ type, name }: Target, platforms: readonly PlatformRules[]): string | undefined {
   if (type !== 'object') return type === 'host' ? name : undefined;
   const kind = kindOf(name);
   return kind === MACHINE || platforms.some(({ hostKinds }) => hostKinds?.includes(kind)) ? nameOf(name) : undefined;

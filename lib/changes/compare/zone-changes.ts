@@ -3,7 +3,7 @@ import type { ClusterRecord } from '../lock/cluster-record';
 import type { Row, RowStart, Target } from '../target';
 import { startHostRow, targetId } from '../target';
 import type { Comparison } from './platform-rules';
-import { hostOf } from './platform-rules';
+import { hostOfTarget } from './platform-rules';
 
 interface Location {
   readonly address?: string;
@@ -23,7 +23,7 @@ export function diffZones({ before, after, platforms }: Comparison, reported: re
   // A lock without a route has no zones for these machines.
   if (before.route === undefined) return [];
   const moves = reported.filter(({ property }) => LOCATION_PROPERTIES.includes(property));
-  const movedHosts = new Set(moves.map(({ target }) => hostOf(target, platforms)));
+  const movedHosts = new Set(moves.map(({ target }) => hostOfTarget(target, platforms)));
   const oldLocations = new Map(listMachines(before).map(({ start, location }) => [targetId(start.target), location]));
   return listMachines(after).flatMap(({ start, location: { address, zone } }): readonly Row[] => {
     const { target } = start;

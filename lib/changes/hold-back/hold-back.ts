@@ -34,7 +34,7 @@ export function holdBack(
   const newForms = new Map<string, unknown>();
   return {
     written: (manifest) => {
-      const identity = identityOf(manifest);
+      const identity = manifestObjectKey(manifest);
       const object = held.get(identity);
       if (object === undefined) return manifest;
       newForms.set(identity, manifest);
@@ -73,7 +73,7 @@ function filesOf(
   });
 }
 
-function identityOf(manifest: unknown): string {
+function manifestObjectKey(manifest: unknown): string {
   const { kind, metadata } = manifest as { readonly kind?: unknown; readonly metadata?: { readonly name?: unknown } };
   return `${String(kind)}/${String(metadata?.name)}`;
 }

@@ -26,7 +26,7 @@ export function contentsOf(document: unknown): Contents {
 
 /** The contents of an object that the program created itself. Only digests are stored, because any value may be secret. */
 export function digestsIn(document: unknown): Contents {
-  return leavesOf(document, DEEPEST, mark);
+  return leavesOf(document, DEEPEST, digestMark);
 }
 
 /** All values of an object in full, secrets included. */
@@ -66,8 +66,8 @@ export function isDigest(value: unknown): boolean {
 }
 
 /** Whether two recorded values are the same. One release may store a digest where another stores the full value. */
-export function isSameContent(a: unknown, b: unknown): boolean {
-  return isSame(a, b) || (a !== undefined && b !== undefined && (a === mark(b) || b === mark(a)));
+export function isSameOrItsDigest(a: unknown, b: unknown): boolean {
+  return isSame(a, b) || (a !== undefined && b !== undefined && (a === digestMark(b) || b === digestMark(a)));
 }
 
 /** The recorded contents of an object, or undefined if they were not recorded. */
@@ -107,14 +107,14 @@ function entriesOf(value: unknown): readonly (readonly [string, unknown])[] | un
 function toLockValue(value: unknown): unknown {
   if (isShort(value)) return value;
   const entries = Array.isArray(value) ? withDigests(value) : undefined;
-  return entries !== undefined && JSON.stringify(entries).length <= LONGEST_LIST ? entries : mark(value);
+  return entries !== undefined && JSON.stringify(entries).length <= LONGEST_LIST ? entries : digestMark(value);
 }
 
 /** Replaces the secrets and long strings in a value with digests. */
 function withDigests(value: unknown): unknown {
   if (isShort(value)) return value;
   if (Array.isArray(value)) return value.map(withDigests);
-  if (!isPlain(value) || Object.keys(value).some(hasPlaceholder)) return mark(value);
+  if (!isPlain(value) || Object.keys(value).some(hasPlaceholder)) return digestMark(value);
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withDigests(inner)]));
 }
 
@@ -123,6 +123,6 @@ function isShort(value: unknown): boolean {
   return text.length <= LONGEST && !text.includes('\\n') && !hasPlaceholder(text);
 }
 
-function mark(value: unknown): string {
+function digestMark(value: unknown): string {
   return `#${digestOf(JSON.stringify(value) ?? '', DIGITS)}`;
 }

@@ -1,10 +1,10 @@
 /** Splits a key into object and property, as in `NodeGroup/worker spec.kubelet`. `StaticInstance/master-1` has no property. */
-export function split(key: string): readonly string[] {
+export function splitFieldKey(key: string): readonly string[] {
   const at = key.indexOf(' ');
   return at < 0 ? [key] : [key.slice(0, at), key.slice(at + 1)];
 }
 
-export function keysOf(a: object, b: object): readonly string[] {
+export function keysOfBoth(a: object, b: object): readonly string[] {
   return [...new Set([...Object.keys(a), ...Object.keys(b)])].sort();
 }
 

@@ -41,7 +41,7 @@ const rawErrors = {
 /** Every `kvorum` command, by its one- or two-word name. Parsers, help, completion and docs are generated from this. */
 export const COMMANDS = {
   init: {
-    words: '[DIR]',
+    positionals: '[DIR]',
     completes: 'folders',
     summary: 'create a program for a new cluster, with a test and a CI pipeline',
     details:
@@ -93,7 +93,7 @@ export const COMMANDS = {
     },
   },
   check: {
-    words: '[FILE | DIR | -]...',
+    positionals: '[FILE | DIR | -]...',
     completes: 'files',
     summary: 'find problems in the files of an existing cluster, without a program',
     details:
@@ -124,7 +124,7 @@ export const COMMANDS = {
     },
   },
   import: {
-    words: '[FILE | DIR | -]...',
+    positionals: '[FILE | DIR | -]...',
     completes: 'files',
     summary: 'create a program from the files of a running cluster, or from the cluster',
     details:
@@ -158,7 +158,7 @@ export const COMMANDS = {
     },
   },
   explain: {
-    words: '[CODE...]',
+    positionals: '[CODE...]',
     summary: 'explain a code such as KV3101, and how to fix it; without a code, list all',
     details:
       '2001 is short for KV2001. KVORUM_LANG=ru also adds Russian to the errors of a synth; KVORUM_LANG=auto follows the locale.',
@@ -173,7 +173,7 @@ export const COMMANDS = {
     },
   },
   plan: {
-    words: '[CLUSTER...]',
+    positionals: '[CLUSTER...]',
     summary: 'show what the program would change in the running clusters',
     details:
       'CLUSTER is the name of a cluster in the program; the default is all. The command compiles and runs the program named in ' +
@@ -192,7 +192,7 @@ export const COMMANDS = {
     },
   },
   diff: {
-    words: '[CLUSTER]',
+    positionals: '[CLUSTER]',
     summary: 'show what an apply of the manifests would change, by reading the running cluster',
     details:
       'The command runs the program as plan does, and reads its objects with kubectl. It changes nothing, and needs neither a ' +
@@ -208,7 +208,7 @@ export const COMMANDS = {
     },
   },
   accept: {
-    words: '[CLUSTER...]',
+    positionals: '[CLUSTER...]',
     summary: 'record in the lock that the clusters match the program',
     details: `${CLUSTERS} A change that needs a runbook also needs the journal of its run.`,
     options: {
@@ -245,13 +245,13 @@ export const COMMANDS = {
     },
   },
   verify: {
-    words: '[CLUSTER...]',
+    positionals: '[CLUSTER...]',
     summary: 'check whether the running clusters match the program',
     details: `${CLUSTERS} It runs their runbooks/status.sh, which contacts the masters but changes nothing.`,
     options: { output: clusterFiles.output },
   },
   kubeconfig: {
-    words: '[CLUSTER]',
+    positionals: '[CLUSTER]',
     summary: "write an administrator's kubeconfig that works from this machine",
     details:
       'Run the program first. The command reads admin.conf from a master over SSH, with the command in KVORUM_SSH if that is set. ' +
@@ -273,7 +273,7 @@ export const COMMANDS = {
     },
   },
   graph: {
-    words: '[CLUSTER...]',
+    positionals: '[CLUSTER...]',
     summary: 'show what a cluster survives: the loss of each host, zone and balancer',
     details: 'The command runs the program, as plan does. Each synth also writes the picture, as CLUSTER/topology.svg.',
     options: {
@@ -284,7 +284,7 @@ export const COMMANDS = {
     },
   },
   'audit check': {
-    words: 'FILE',
+    positionals: 'FILE',
     completes: 'files',
     summary: 'check an audit policy for Kubernetes or Deckhouse',
     details: POLICY,
@@ -312,7 +312,7 @@ export const COMMANDS = {
     },
   },
   'audit explain': {
-    words: 'FILE',
+    positionals: 'FILE',
     completes: 'files',
     summary: 'show how an audit policy logs a request, and which rule decides',
     details: `${POLICY} --verb is required, and one of --resource and --url.`,
@@ -344,13 +344,13 @@ export const COMMANDS = {
     },
   },
   butane: {
-    words: '[FILE...]',
+    positionals: '[FILE...]',
     completes: 'files',
     summary: 'convert Butane configs to Ignition, with the flags of butane',
     options: BUTANE_FLAGS,
   },
   'ignition validate': {
-    words: 'FILE',
+    positionals: 'FILE',
     completes: 'files',
     summary: 'check an Ignition config, with the messages of ignition-validate',
     details: IGNITION,
@@ -358,7 +358,7 @@ export const COMMANDS = {
     ignored: { pretty: { type: 'boolean', short: 'p' }, output: { type: 'string', short: 'o' } },
   },
   'ignition merge': {
-    words: 'PARENT CHILD...',
+    positionals: 'PARENT CHILD...',
     completes: 'files',
     summary: 'merge Ignition configs: each one overrides those before it',
     details: IGNITION,
@@ -369,7 +369,7 @@ export const COMMANDS = {
     },
   },
   'secrets init': {
-    words: 'DIR',
+    positionals: 'DIR',
     completes: 'folders',
     summary: 'create the missing secrets of a kubeadm cluster in a folder',
     details:
@@ -390,14 +390,14 @@ export const COMMANDS = {
     },
   },
   'secrets check': {
-    words: 'DIR',
+    positionals: 'DIR',
     completes: 'folders',
     summary: 'check that the secrets of a kubeadm cluster are complete and match, and show when they expire',
     details: `${SECRETS} A CA that expires in less than 90 days is an error.`,
     options: { json },
   },
   completion: {
-    words: 'SHELL',
+    positionals: 'SHELL',
     completes: ['bash', 'zsh', 'fish'],
     summary: 'print the completion script for a shell',
     details:
@@ -406,7 +406,7 @@ export const COMMANDS = {
     options: {},
   },
   help: {
-    words: '[COMMAND]',
+    positionals: '[COMMAND]',
     summary: 'show the help of a command',
     options: {},
   },

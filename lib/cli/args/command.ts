@@ -17,7 +17,7 @@ export interface Option {
 /** A command definition, from which its help, completion, docs page and parser are generated. */
 export interface Command {
   /** Its positional arguments, as help shows them. */
-  readonly words: string;
+  readonly positionals: string;
   /** The shell completions for these arguments: paths, or a fixed list. */
   readonly completes?: 'files' | 'folders' | readonly string[];
   /** Its purpose, in one line. */

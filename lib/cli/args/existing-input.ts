@@ -10,12 +10,12 @@ import type { FilePlace } from '../../existing/source-text';
 import { checkOptions } from '../output/file-findings';
 
 /** The files that a command's arguments name. `-` is the standard input. */
-export function inputFiles(words: readonly string[]): readonly InputFile[] {
-  const files = readFiles(words.filter((word) => word !== '-'));
-  if (!words.includes('-')) return files;
+export function inputFiles(positionals: readonly string[]): readonly InputFile[] {
+  const files = readFiles(positionals.filter((word) => word !== '-'));
+  if (!positionals.includes('-')) return files;
   const piped = { name: '<stdin>', content: readBytes(0, 'the standard input') };
   // If an object is defined twice, the first definition wins.
-  return words[0] === '-' ? [piped, ...files] : [...files, piped];
+  return positionals[0] === '-' ? [piped, ...files] : [...files, piped];
 }
 
 /** @throws UsageError for a release or a version that cannot be used. */

@@ -17,7 +17,7 @@ export interface Flag {
 /** A parsed command line. */
 export class GoFlags {
   /** The positional arguments. */
-  public readonly words: string[] = [];
+  public readonly positionals: string[] = [];
   private readonly texts = new Map<string, string>();
   private readonly truths = new Map<string, boolean>();
 
@@ -73,8 +73,8 @@ class Reader {
 
   public read(): GoFlags {
     for (let word = this.rest.shift(); word !== undefined; word = this.rest.shift()) {
-      if (!word.startsWith('-') || word === '-') this.found.words.push(word);
-      else if (word === '--') this.found.words.push(...this.rest.splice(0));
+      if (!word.startsWith('-') || word === '-') this.found.positionals.push(word);
+      else if (word === '--') this.found.positionals.push(...this.rest.splice(0));
       else if (word.startsWith('--')) this.long(word);
       else this.letters(word.slice(1));
     }

@@ -15,7 +15,7 @@ export interface Args<N extends CommandName> {
   /** The options. */
   readonly values: Values<N>;
   /** The positional arguments. */
-  readonly words: readonly string[];
+  readonly positionals: readonly string[];
 }
 
 /**
@@ -42,7 +42,7 @@ export function parse<N extends CommandName>(name: N, args: readonly string[]): 
     if (given === undefined || choices?.includes(given as string) !== false) continue;
     throw new UsageError(`--${option} is one of ${choices.join(', ')}, not ${JSON.stringify(given)}`);
   }
-  return { values: values as Values<N>, words: parsed.positionals };
+  return { values: values as Values<N>, positionals: parsed.positionals };
 }
 
 function optionProblem(name: CommandName, error: Error): string {

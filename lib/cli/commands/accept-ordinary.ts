@@ -36,20 +36,22 @@ interface LockedClusters {
  * It runs the program as `kvorum plan` does, so that a pipeline needs neither secrets nor the output.
  */
 export function acceptOrdinary(
-  { words, values }: Args<'accept'>,
+  { positionals, values }: Args<'accept'>,
   out: TextSink,
   err: TextSink,
 ): number | Promise<number> {
   const program = values.output === undefined ? readProgram('.') : undefined;
   if (program === undefined) {
-    const clusters = synthesizedClusters({ output: outputPath(values) }, words);
+    const clusters = synthesizedClusters({ output: outputPath(values) }, positionals);
     return acceptIn([{ path: lockPath(values), clusters, isOfLock: true }], digestOfProgram(outputPath(values)), out);
   }
   const options = { folder: '.', seconds: parseTimeout(undefined) };
   return planProgram(program, options, err, (apps) => {
     const planned = appsOf(apps, values.lock);
     // The lock must record what was applied, which is the output of the last synth.
-    const mismatches = compareWithLastSynth(planned, words).filter(({ differences }) => differences !== undefined);
+    const mismatches = compareWithLastSynth(planned, positionals).filter(
+      ({ differences }) => differences !== undefined,
+    );
     if (mismatches.length > 0) throw new CommandError(`nothing was accepted.\n${describeMismatches(mismatches)}`);
     const locked = planned.map(({ places, clusters, isOfLock }) => ({
       path: relative('.', places.lock),
@@ -58,9 +60,9 @@ export function acceptOrdinary(
     }));
     selectClusters(
       locked.flatMap(({ clusters }) => clusters),
-      words,
+      positionals,
     );
-    const isAsked = ({ name }: SynthesizedCluster): boolean => words.length === 0 || words.includes(name);
+    const isAsked = ({ name }: SynthesizedCluster): boolean => positionals.length === 0 || positionals.includes(name);
     return acceptIn(
       locked.map((one) => ({ ...one, clusters: one.clusters.filter(isAsked) })),
       digestOfProgram(),

@@ -12,7 +12,7 @@ import { acceptOrdinary } from './accept-ordinary';
 
 /** Updates the lock to record the clusters as the program describes them. */
 export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): number | Promise<number> {
-  const { words, values } = given;
+  const { positionals, values } = given;
   const ways = ['journal', 'by-hand', 'forget', 'adopt', 'ordinary', 'correct'].filter(
     (name) => values[name as keyof typeof values] !== undefined,
   );
@@ -26,10 +26,10 @@ export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): num
   }
   const journals: string[] = [];
   const isChanged = changeLock(lockPath(values), (lock) => {
-    if (values.forget === true) return forgetClusters(lock, words);
-    if (values.correct !== undefined) return applyCorrections(lock ?? Lock.EMPTY, words, values.correct);
-    if (isOld && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, words, values);
-    return acceptChanges(lock, words, values, journals, out);
+    if (values.forget === true) return forgetClusters(lock, positionals);
+    if (values.correct !== undefined) return applyCorrections(lock ?? Lock.EMPTY, positionals, values.correct);
+    if (isOld && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, positionals, values);
+    return acceptChanges(lock, positionals, values, journals, out);
   });
   journals.forEach(archiveJournal);
   out.write(`${lockPath(values)} ${isChanged ? 'is up to date. Commit it.' : 'stays as it is.'}\n`);

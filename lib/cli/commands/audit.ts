@@ -13,8 +13,8 @@ import { checkOptions, findingJson, reasonsOf } from '../output/file-findings';
 // This file loads only the audit policy modules: no cdk8s, no YAML writer.
 
 /** Prints all problems in a policy. Fails if there is an error, or a warning with `--level warning`. */
-export function checkPolicy({ words, values }: Args<'audit check'>, out: TextSink, err: TextSink): number {
-  const policy = read(words);
+export function checkPolicy({ positionals, values }: Args<'audit check'>, out: TextSink, err: TextSink): number {
+  const policy = read(positionals);
   const found = checkOptions(() => findingsOf(policy, values));
   if (values.json === true) out.write(`${JSON.stringify(found.map(findingJson), undefined, 2)}\n`);
   else report(found, err);
@@ -47,11 +47,11 @@ function report(found: readonly AuditFinding[], err: TextSink): number {
 }
 
 /** Prints how a request is logged. Fails if the API server would reject the policy. */
-export function explainRequest({ words, values }: Args<'audit explain'>, out: TextSink, err: TextSink): number {
+export function explainRequest({ positionals, values }: Args<'audit explain'>, out: TextSink, err: TextSink): number {
   const { group: groups, 'api-group': apiGroup, url: path, kubernetes, json, verb = '', ...rest } = values;
   if (verb === '') throw new UsageError('--verb is missing');
   if ((rest.resource === undefined) === (path === undefined)) throw new UsageError('give --resource or --url');
-  const { file, content } = read(words);
+  const { file, content } = read(positionals);
   const options = { file, ...(kubernetes !== undefined && { kubernetes }) };
   const refused = checkOptions(() => AuditPolicy.serverVerdict(content, options));
   if (refused.length > 0) return report(refused, err);
@@ -81,8 +81,8 @@ interface PolicyFile {
   readonly content: Uint8Array;
 }
 
-function read(words: readonly string[]): PolicyFile {
-  const file = requireOneArgument(words, 'file', 'policy');
+function read(positionals: readonly string[]): PolicyFile {
+  const file = requireOneArgument(positionals, 'file', 'policy');
   try {
     return file === '-'
       ? { file: '<stdin>', content: readBytes(0, 'the standard input') }

@@ -25,8 +25,8 @@ const BAD_USAGE = 2;
 export function butane(args: readonly string[], out: TextSink, err: TextSink): number {
   const plain = printableSink(err);
   try {
-    const words = parse(args, plain);
-    return run(words, out, printableSink(err, isColored(words.flags.text('color') ?? 'auto')));
+    const parsed = parse(args, plain);
+    return run(parsed, out, printableSink(err, isColored(parsed.flags.text('color') ?? 'auto')));
   } catch (e) {
     if (e instanceof FileError) {
       plain.write(`${e.message}\n`);
@@ -59,13 +59,16 @@ function parse(args: readonly string[], err: TextSink): Words {
   if (ignition !== undefined && ImageIgnition.of(ignition) === undefined) {
     throw new UsageError(`--ignition is ${ImageIgnition.form}, not ${JSON.stringify(ignition)}`);
   }
-  const { words } = flags;
+  const { positionals } = flags;
   const input = given(flags.text('input'));
-  const needsFolder = words.length > 1 && !flags.is('check');
-  if ((words.length > 0 && input !== undefined) || (needsFolder && given(flags.text('output')) === undefined)) {
+  const needsFolder = positionals.length > 1 && !flags.is('check');
+  if ((positionals.length > 0 && input !== undefined) || (needsFolder && given(flags.text('output')) === undefined)) {
     throw new UsageError('');
   }
-  return { flags, files: words.length > 1 ? words : [input ?? words[0] ?? ''].filter((file) => file !== '') };
+  return {
+    flags,
+    files: positionals.length > 1 ? positionals : [input ?? positionals[0] ?? ''].filter((file) => file !== ''),
+  };
 }
 
 /** An empty string counts as not given. */

@@ -12,14 +12,14 @@ import { findingJson, reasonsOf } from '../output/file-findings';
 import { toSarif } from '../output/sarif';
 
 /** Prints the problems in existing files. Fails if there is an error, or a warning with `--level warning`. */
-export function check({ words, values }: Args<'check'>, out: TextSink, err: TextSink): number {
+export function check({ positionals, values }: Args<'check'>, out: TextSink, err: TextSink): number {
   if (values.json === true && values.sarif === true) throw new UsageError('--json and --sarif exclude each other');
   const unnamed = values.exists?.find((identity) => !/^\w+\/./.test(identity));
   if (unnamed !== undefined)
     throw new UsageError(`--exists requires a kind and a name, such as SSHCredentials/caps: ${unnamed}`);
   checkVersions(values);
   const accepted = Object.keys(reasonsOf(values.acknowledge ?? []));
-  const files = inputFiles(words.length === 0 ? ['.'] : words);
+  const files = inputFiles(positionals.length === 0 ? ['.'] : positionals);
   const inventory = new Inventory(files);
   const verdict = checkFiles(inventory, values);
   const all = sortFindings(verdict.problems);

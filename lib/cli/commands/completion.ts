@@ -7,8 +7,8 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Prints the shell completion script. */
-export function printCompletion({ words }: Args<'completion'>, out: TextSink): number {
-  const shell = requireOneArgument(words, 'name', 'shell');
+export function printCompletion({ positionals }: Args<'completion'>, out: TextSink): number {
+  const shell = requireOneArgument(positionals, 'name', 'shell');
   if (!Object.hasOwn(SCRIPTS, shell)) {
     const known = COMMANDS.completion.completes.join(', ');
     throw new UsageError(`there is no completion script for ${JSON.stringify(shell)}, only for ${known}`);
@@ -47,7 +47,7 @@ function places(): readonly Place[] {
 }
 
 function place(name: string, completes: readonly string[], options: Command['options']): Place {
-  return { name, command: { words: '', summary: '', completes, options } };
+  return { name, command: { positionals: '', summary: '', completes, options } };
 }
 
 function firstWords(): readonly string[] {
@@ -105,7 +105,7 @@ function renderZsh(): string {
     const words = wordsOf(command);
     const follows =
       words.length > 0 ? `(${words.join(' ')})` : command.completes === 'folders' ? '_files -/' : '_files';
-    const rest = singleQuote(`*:${command.words === '' ? 'command' : bracketed(command.words)}:${follows}`);
+    const rest = singleQuote(`*:${command.positionals === '' ? 'command' : bracketed(command.positionals)}:${follows}`);
     return `    ${singleQuote(name === '' ? '' : `${name} `)}*)\n      _arguments ${[...flags, rest].join(' \\\n        ')}\n      ;;\n`;
   });
   return `#compdef kvorum

@@ -30,15 +30,15 @@ interface Report extends Differences {
 }
 
 /** Prints what an apply of the program's manifests would change in the running cluster. */
-export function diff({ words, values }: Args<'diff'>, out: TextSink, err: TextSink): Promise<number> {
-  if (words.length > 1) throw new UsageError('only one cluster can be compared at a time');
+export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: TextSink): Promise<number> {
+  if (positionals.length > 1) throw new UsageError('only one cluster can be compared at a time');
   const seconds = parseTimeout(values.timeout);
   const program = readProgram('.');
   if (program === undefined)
     throw new CommandError('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
   const env = { ...program.env, [PLAN_OBJECTS]: '1' };
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
-    const parts = partsOf(apps.map(objectsOf), words[0]);
+    const parts = partsOf(apps.map(readPlannedObjects), positionals[0]);
     const manifests = parts.flatMap((part) => part.manifests);
     const found = findDifferences(manifests, new Kubectl(values.context), values.server === true);
     const report = {
@@ -57,7 +57,7 @@ export function diff({ words, values }: Args<'diff'>, out: TextSink, err: TextSi
   });
 }
 
-function objectsOf({ folder }: AppPlan): readonly PlannedObjects[] {
+function readPlannedObjects({ folder }: AppPlan): readonly PlannedObjects[] {
   const path = join(folder, PLANNED_OBJECTS);
   if (!existsSync(path)) throw new CommandError('the program uses an older kvorum than this command: update it');
   return JSON.parse(readFileSync(path, 'utf8')) as readonly PlannedObjects[];

@@ -10,11 +10,11 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Explains the given codes, or lists all codes one per line. Fails if a code does not exist. */
-export function explain({ words, values }: Args<'explain'>, out: TextSink, err: TextSink): number {
+export function explain({ positionals, values }: Args<'explain'>, out: TextSink, err: TextSink): number {
   const isRussian = values.lang === undefined ? wantsRussian() : values.lang === 'ru';
   const known = new Map(allCodes().map((type) => [type.code, isRussian ? { ...type, ...inRussian(type.code) } : type]));
-  const found: (FindingType | RetiredCode)[] = words.length === 0 ? [...known.values()] : [];
-  for (const given of words) {
+  const found: (FindingType | RetiredCode)[] = positionals.length === 0 ? [...known.values()] : [];
+  for (const given of positionals) {
     const code = given.toUpperCase().replace(/^(?=\d{4}$)/, 'KV');
     const type = known.get(code) ?? retiredCode(code);
     if (type !== undefined) {
@@ -23,10 +23,10 @@ export function explain({ words, values }: Args<'explain'>, out: TextSink, err: 
     }
     err.write(`kvorum: there is no code ${JSON.stringify(given)}${suggestSimilar(code, [...known.keys()])}\n`);
   }
-  const isWhole = words.length === 0 || found.length === words.length;
+  const isWhole = positionals.length === 0 || found.length === positionals.length;
   if (!isWhole) err.write('`kvorum explain` without a code lists all codes, as docs/errors.md does\n');
   if (values.json === true) out.write(`${JSON.stringify(found.map(toPlainObject), undefined, 2)}\n`);
-  else if (words.length > 0) out.write(found.map(isRussian ? russianExplanationOf : explanationOf).join('\n'));
+  else if (positionals.length > 0) out.write(found.map(isRussian ? russianExplanationOf : explanationOf).join('\n'));
   else for (const { code, level, title } of known.values()) out.write(`${code}  ${level.padEnd(7)}  ${title}\n`);
   return isWhole ? EXIT.ok : EXIT.failure;
 }

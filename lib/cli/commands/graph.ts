@@ -15,7 +15,11 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Prints the failures that a program's clusters survive, or a diagram of one cluster. */
-export function printGraph({ words, values }: Args<'graph'>, out: TextSink, err: TextSink): number | Promise<number> {
+export function printGraph(
+  { positionals, values }: Args<'graph'>,
+  out: TextSink,
+  err: TextSink,
+): number | Promise<number> {
   if (values.svg === true && values.json === true) throw new UsageError('--svg and --json exclude each other');
   const show = (clusters: readonly SynthesizedCluster[]): number => {
     printableSink(out).write(
@@ -28,12 +32,12 @@ export function printGraph({ words, values }: Args<'graph'>, out: TextSink, err:
   };
   const seconds = parseTimeout(values.timeout);
   const program = values.output === undefined ? readProgram('.') : undefined;
-  if (program === undefined) return show(synthesizedClusters(values, words));
+  if (program === undefined) return show(synthesizedClusters(values, positionals));
   return planProgram(program, { folder: '.', seconds }, err, (apps) =>
     show(
       selectClusters(
         apps.flatMap(({ folder }) => clustersBelow(folder)),
-        words,
+        positionals,
       ),
     ),
   );
@@ -48,7 +52,7 @@ function renderGraph(maps: readonly ClusterMap[], { svg, json }: Args<'graph'>['
       undefined,
       2,
     )}\n`;
-  if (svg !== true) return maps.map(renderTable).join('\n');
+  if (svg !== true) return maps.map(renderLossTable).join('\n');
   if (others.length > 0)
     throw new UsageError(
       `the program has several clusters; name one of the clusters: ${maps.map(({ name }) => name).join(', ')}`,
@@ -56,7 +60,7 @@ function renderGraph(maps: readonly ClusterMap[], { svg, json }: Args<'graph'>['
   return renderTopologySvg(first);
 }
 
-function renderTable(map: ClusterMap): string {
+function renderLossTable(map: ClusterMap): string {
   const rows = computeLosses(map).map(({ sort, name, outcome, note }) => [
     sort === 'zone' ? `zone ${name}` : name,
     outcome,

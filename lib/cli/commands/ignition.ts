@@ -12,18 +12,18 @@ function read(file: string): Buffer {
   return readInput(file === '-' ? undefined : file);
 }
 
-function nameOf(file: string): string {
+function fileLabel(file: string): string {
   return file === '-' ? '<stdin>' : file;
 }
 
 /** Prints the problems in a config. Fails if Ignition would reject it. */
-export function validate({ words, values }: Args<'ignition validate'>, out: TextSink, err: TextSink): number {
-  const file = requireOneArgument(words, 'file', 'config');
+export function validate({ positionals, values }: Args<'ignition validate'>, out: TextSink, err: TextSink): number {
+  const file = requireOneArgument(positionals, 'file', 'config');
   const input = checkInput(read(file));
   if (values.json !== true) return isValid(input, file, values['raw-errors'] === true, err) ? EXIT.ok : EXIT.failure;
   const { report, failure } = verdictOn(input);
   const entries = report.entries.map(({ code, level, message, path, line, column }) => {
-    return { code, level, message, path, file: nameOf(file), line, column };
+    return { code, level, message, path, file: fileLabel(file), line, column };
   });
   out.write(`${JSON.stringify(entries, undefined, 2)}\n`);
   return failure === undefined ? EXIT.ok : EXIT.failure;
@@ -32,20 +32,20 @@ export function validate({ words, values }: Args<'ignition validate'>, out: Text
 /** Prints the problems in a file. */
 function isValid(input: CheckedInput, file: string, isRaw: boolean, err: TextSink): boolean {
   const { report, failure } = verdictOn(input);
-  err.write(isRaw ? report.toString() : report.pretty({ file: nameOf(file) }));
+  err.write(isRaw ? report.toString() : report.pretty({ file: fileLabel(file) }));
   if (failure === undefined) return true;
-  err.write(`${nameOf(file)}: ${failure}\n`);
+  err.write(`${fileLabel(file)}: ${failure}\n`);
   return false;
 }
 
 /** Merges several configs into one. Fails if an input or the result is rejected. */
-export function merge({ words: files, values }: Args<'ignition merge'>, out: TextSink, err: TextSink): number {
+export function merge({ positionals: files, values }: Args<'ignition merge'>, out: TextSink, err: TextSink): number {
   if (files.length < 2) throw new UsageError('at least two files are required: a parent and a child');
   if (files.filter((file) => file === '-').length > 1) throw new UsageError('the standard input can be read only once');
   const { output, pretty = false, 'raw-errors': isRaw = false } = values;
   const inputs = files.map((file) => {
     const bytes = read(file);
-    if (!isUtf8(bytes)) err.write(`warning: ${nameOf(file)} is not UTF-8: its other characters become U+FFFD\n`);
+    if (!isUtf8(bytes)) err.write(`warning: ${fileLabel(file)} is not UTF-8: its other characters become U+FFFD\n`);
     return checkInput(bytes);
   });
   // Every report is printed, not only the first.
@@ -56,7 +56,7 @@ export function merge({ words: files, values }: Args<'ignition merge'>, out: Tex
     merged = mergeInputs(merged, input, pretty);
     const { failure, report } = verdictOn(merged);
     if (failure === undefined) continue;
-    err.write(`${report.toString()}${nameOf(files[i]!)}: merged with the files before it: ${failure}\n`);
+    err.write(`${report.toString()}${fileLabel(files[i]!)}: merged with the files before it: ${failure}\n`);
     return EXIT.failure;
   }
   const { text } = merged.document;

@@ -26,9 +26,9 @@ const SEVERAL_DEFINITIONS =
   'mixes their objects: import the files of each cluster separately.';
 
 /** Writes a project whose program reproduces existing files or a cluster, and prints how the two compare. */
-export function importCluster({ words, values }: Args<'import'>, out: TextSink, err: TextSink): number {
+export function importCluster({ positionals, values }: Args<'import'>, out: TextSink, err: TextSink): number {
   const { context, into = 'cluster' } = values;
-  if (words.length === 0 && context === undefined)
+  if (positionals.length === 0 && context === undefined)
     throw new UsageError('there is nothing to import: name files or folders, or a cluster with --context');
   if (context === '') throw new UsageError('--context requires the name of a context');
   checkVersions(values);
@@ -36,7 +36,7 @@ export function importCluster({ words, values }: Args<'import'>, out: TextSink, 
   const folder = resolve(into);
   requireEmptyFolder(folder, into, 'kvorum import --into my-cluster');
 
-  const files = inputFiles(words);
+  const files = inputFiles(positionals);
   const cluster = context === undefined ? undefined : readCluster(context);
   const inventory = new Inventory([...(cluster === undefined ? [] : [cluster.file]), ...files]);
   const rivals = keepOneDefinition(inventory, files);

@@ -33,12 +33,12 @@ const DEFAULTS = {
  * @param ask Prompts for values that no option sets. Undefined if the run is not interactive.
  */
 export function init(
-  { words, values }: Args<'init'>,
+  { positionals, values }: Args<'init'>,
   out: TextSink,
   _err: TextSink,
   ask: Ask | undefined = terminalQuestion(),
 ): number {
-  const [given = '.', more] = words;
+  const [given = '.', more] = positionals;
   if (more !== undefined) throw new UsageError(`only one folder can be given: ${JSON.stringify(more)} is one too many`);
   const folder = resolve(given);
   requireEmptyFolder(folder, given);

@@ -26,7 +26,7 @@ const SSH_DESTINATION = /^(?:\w[\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*$/;
  * @param ask Asks whether to replace a file. Undefined if the run is not interactive.
  */
 export function writeAdminKubeconfig(
-  { words, values }: Args<'kubeconfig'>,
+  { positionals, values }: Args<'kubeconfig'>,
   out: TextSink,
   err: TextSink,
   ask: Ask | undefined = terminalQuestion(),
@@ -38,7 +38,7 @@ export function writeAdminKubeconfig(
   if (host !== undefined && !SSH_DESTINATION.test(host)) {
     throw new UsageError(`--host ${JSON.stringify(host)} is not an address, or USER@ADDRESS`);
   }
-  const cluster = onlyCluster(synthesizedClusters(values, words));
+  const cluster = onlyCluster(synthesizedClusters(values, positionals));
   const name = runbookName(cluster.name);
   const file = resolve(values.file ?? join(homedir(), '.kvorum', `${name}.conf`));
   const masters = masterAddresses(cluster.wanted);

@@ -41,10 +41,10 @@ interface Compared {
 }
 
 /** Prints what the program changes in the running clusters. */
-export function plan({ words, values }: Args<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
+export function plan({ positionals, values }: Args<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
   const seconds = parseTimeout(values.timeout);
   const program = values.output === undefined ? readProgram('.') : undefined;
-  if (program !== undefined) return planOfProgram(program, seconds, words, values, out, err);
+  if (program !== undefined) return planOfProgram(program, seconds, positionals, values, out, err);
   const earlier = values.since === undefined ? undefined : clustersOfOutput(values.since);
   if (values.since !== undefined && earlier === undefined) {
     throw new CommandError(
@@ -54,27 +54,27 @@ export function plan({ words, values }: Args<'plan'>, out: TextSink, err: TextSi
   const places = { lock: lockPath(values), output: outputPath(values) };
   const lock = Lock.read(places.lock);
   if (lock === undefined) throw noLock(places);
-  const clusters = synthesizedClusters(values, words);
+  const clusters = synthesizedClusters(values, positionals);
   if (isOutdated(places.output)) {
     err.write(
       'The program has changed since its last successful synth: run it again. This is the plan of that synth.\n',
     );
   }
-  const compared = compare([{ places, lock, clusters, isOfLock: true }], words, places.output);
+  const compared = compare([{ places, lock, clusters, isOfLock: true }], positionals, places.output);
   return show({ ...compared, missing: [] }, earlier, { ...values, since: undefined }, out, err);
 }
 
 async function planOfProgram(
   program: Program,
   seconds: number,
-  words: readonly string[],
+  positionals: readonly string[],
   values: Values,
   out: TextSink,
   err: TextSink,
 ): Promise<number> {
   const { compared, mismatches } = await planProgram(program, { folder: '.', seconds }, err, (planned) => {
     const apps = appsOf(planned, values.lock);
-    return { compared: compare(apps, words), mismatches: compareWithLastSynth(apps, words) };
+    return { compared: compare(apps, positionals), mismatches: compareWithLastSynth(apps, positionals) };
   });
   const { since, ...others } = values;
   const output = since === undefined ? undefined : clustersOfOutput(since);

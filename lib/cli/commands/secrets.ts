@@ -13,8 +13,8 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Generates the missing secrets. It never prints one. */
-export function init({ words, values }: Args<'secrets init'>, out: TextSink, err: TextSink): number {
-  const folder = knownFolder(words);
+export function init({ positionals, values }: Args<'secrets init'>, out: TextSink, err: TextSink): number {
+  const folder = knownFolder(positionals);
   const number = values['encryption-key'] ?? '1';
   if (!/^[1-9]\d{0,3}$/.test(number)) throw new UsageError('--encryption-key takes a number from 1 to 9999');
   const made = initSecrets(folder, (values.algorithm ?? KEY_ALGORITHMS[0]) as KeyAlgorithm, Number(number));
@@ -29,8 +29,8 @@ export function init({ words, values }: Args<'secrets init'>, out: TextSink, err
 }
 
 /** @throws CommandError for a folder that a later release created. */
-function knownFolder(words: readonly string[]): string {
-  const folder = requireOneArgument(words, 'folder', 'secrets');
+function knownFolder(positionals: readonly string[]): string {
+  const folder = requireOneArgument(positionals, 'folder', 'secrets');
   const newer = newerFormat(folder);
   if (newer !== undefined) throw new CommandError(`${newer}: update the library`);
   return folder;
@@ -44,8 +44,8 @@ function isOpenToGit(folder: string): boolean {
 }
 
 /** Prints which secrets exist and when they expire. Fails if something is missing or wrong. */
-export function check({ words, values }: Args<'secrets check'>, out: TextSink, err: TextSink): number {
-  const reports = checkSecrets(knownFolder(words));
+export function check({ positionals, values }: Args<'secrets check'>, out: TextSink, err: TextSink): number {
+  const reports = checkSecrets(knownFolder(positionals));
   const code = reports.every(({ faults }) => faults.length === 0) ? EXIT.ok : EXIT.failure;
   if (values.json === true) {
     out.write(`${JSON.stringify(reports, undefined, 2)}\n`);

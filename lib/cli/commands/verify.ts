@@ -8,8 +8,8 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Checks whether the running clusters match the lock. */
-export function verify({ words, values }: Args<'verify'>, out: TextSink, err: TextSink): number {
-  const codes = synthesizedClusters(values, words).map(({ name, folder }) => {
+export function verify({ positionals, values }: Args<'verify'>, out: TextSink, err: TextSink): number {
+  const codes = synthesizedClusters(values, positionals).map(({ name, folder }) => {
     const script = join(folder, 'runbooks/status.sh');
     if (!existsSync(script)) {
       err.write(`${name} has no ${script}, so it cannot be checked\n`);

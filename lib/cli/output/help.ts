@@ -7,11 +7,13 @@ const HELP = { help: { type: 'boolean', short: 'h', description: 'show this help
 
 /** The text of `kvorum --help`. */
 export function renderOverview(): string {
-  const commands = ALL.map(([name, { words, summary }]) => [`  ${name} ${words}`.trimEnd(), summary] as const);
+  const commands = ALL.map(
+    ([name, { positionals, summary }]) => [`  ${name} ${positionals}`.trimEnd(), summary] as const,
+  );
   return [
     'Usage: kvorum COMMAND [options]\n',
-    `Commands:\n${renderTable(commands)}`,
-    `Options:\n${renderTable(optionRows(GLOBAL_OPTIONS))}`,
+    `Commands:\n${renderTwoColumns(commands)}`,
+    `Options:\n${renderTwoColumns(optionRows(GLOBAL_OPTIONS))}`,
     'Run `kvorum help COMMAND` for more about a command.\n',
   ].join('\n');
 }
@@ -22,12 +24,12 @@ export function helpOf(commands: typeof ALL): string {
 }
 
 function helpOfOne(name: string, command: Command): string {
-  const parts = [`Usage: ${formatUsage(name, command.words)}\n`, wrap(formatDescription(command))];
-  parts.push(`Options:\n${renderTable(optionRows({ ...command.options, ...HELP }))}`);
+  const parts = [`Usage: ${formatUsage(name, command.positionals)}\n`, wrap(formatDescription(command))];
+  parts.push(`Options:\n${renderTwoColumns(optionRows({ ...command.options, ...HELP }))}`);
   const codes = Object.entries(EXIT_CODES).map(
     ([key, description]) => [`  ${EXIT[key as keyof typeof EXIT]}`, description] as const,
   );
-  parts.push(`Exit codes:\n${renderTable(codes)}`);
+  parts.push(`Exit codes:\n${renderTwoColumns(codes)}`);
   return parts.join('\n');
 }
 
@@ -37,8 +39,8 @@ export function formatDescription({ summary, details }: Command): string {
 }
 
 /** The usage line of a command. */
-export function formatUsage(name: string, words: string): string {
-  return `kvorum ${name} ${words} [options]`.replace('  ', ' ');
+export function formatUsage(name: string, positionals: string): string {
+  return `kvorum ${name} ${positionals} [options]`.replace('  ', ' ');
 }
 
 /** The syntax and description of each option. */
@@ -50,7 +52,7 @@ export function optionRows(options: Command['options']): readonly (readonly [str
   });
 }
 
-function renderTable(rows: readonly (readonly [string, string])[]): string {
+function renderTwoColumns(rows: readonly (readonly [string, string])[]): string {
   const width = Math.max(...rows.map(([first]) => first.length)) + 3;
   return rows.map(([first, second]) => `${first.padEnd(width)}${second}\n`).join('');
 }

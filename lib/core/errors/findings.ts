@@ -205,7 +205,7 @@ export function collectFindings(
         found.push({ type: CORE.foreignValidation, scope, details: { message } });
       }
     }
-    const set = sortFindings(constructs, [...found, ...extra]);
+    const set = classifyFindings(constructs, [...found, ...extra]);
     return { ...set, errors: [...thrown, ...set.errors] };
   });
 }
@@ -240,7 +240,7 @@ export function formatWarning(finding: Finding): string {
   return describe(type, scope.node.path, details).replace(type.code, `warning ${type.code}`);
 }
 
-function sortFindings(constructs: readonly IConstruct[], found: readonly Finding[]): FindingSet {
+function classifyFindings(constructs: readonly IConstruct[], found: readonly Finding[]): FindingSet {
   const errors: KvorumError[] = [];
   const warnings: Finding[] = [];
   const acknowledged: AcknowledgedFinding[] = [];
@@ -285,7 +285,7 @@ function validateAlone(findings: Findings, scope: IConstruct): string[] {
   const root = scope.node.root;
   if (collecting.has(root)) return [];
   const { findings: found, errors } = findings._collect();
-  const set = sortFindings([], found);
+  const set = classifyFindings([], found);
   const seen = printed.get(root) ?? new Set<string>();
   printed.set(root, seen);
   for (const text of set.warnings.map(formatWarning)) {

@@ -52,7 +52,7 @@ export function withProp(root: IConstruct, error: KvorumError): KvorumError {
 
 function propOf({ props, given }: Known, construct: string, property: string): string | undefined {
   for (const origin of given) {
-    if (origin.construct !== construct || !isWithin(property, origin.property)) continue;
+    if (origin.construct !== construct || !isPartOfProperty(property, origin.property)) continue;
     const rest = property.slice(origin.property.length).replace(/^\./, '');
     const joint = rest === '' || rest.startsWith('[') ? '' : '.';
     const prop = `${origin.prop}${joint}${rest}`;
@@ -61,7 +61,7 @@ function propOf({ props, given }: Known, construct: string, property: string): s
   return undefined;
 }
 
-function isWithin(property: string, whole: string): boolean {
+function isPartOfProperty(property: string, whole: string): boolean {
   return whole === '' || property === whole || [`${whole}.`, `${whole}[`].some((start) => property.startsWith(start));
 }
 

@@ -82,13 +82,13 @@ class PlainWriter {
   private text(value: string, indent: string): string {
     if (!isPrintable(value)) return this.unknown();
     if (value.includes('\n')) return this.block(value, indent);
-    return needsQuotes(value) ? quoteString(value) : value;
+    return needsQuotes(value) ? quoteYamlString(value) : value;
   }
 
   private key(value: string, indent: string): string {
     if (value.length > LONGEST_KEY || value.includes('\n') || !isPrintable(value)) return this.unknown();
     const isMarker = indent === '' && (value.startsWith('---') || value.startsWith('...'));
-    return isMarker || value === '<<' || needsQuotes(value) ? quoteString(value) : value;
+    return isMarker || value === '<<' || needsQuotes(value) ? quoteYamlString(value) : value;
   }
 
   /** Writes a multi-line string as a literal block. */
@@ -131,7 +131,7 @@ function numberText(value: number): string {
 }
 
 /** Prefers the quotes that need no escapes. */
-function quoteString(value: string): string {
+function quoteYamlString(value: string): string {
   return value.includes('"') && !value.includes("'") ? `'${value}'` : JSON.stringify(value);
 }
 

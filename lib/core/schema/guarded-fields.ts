@@ -87,11 +87,11 @@ function inferJsonSchema(value: unknown): Schema<never> {
 
 /** The fields of a schema that are guarded or contain guarded fields. */
 const guardedEntries = onceFor((fields: ObjectSchema['fields']): readonly (readonly [string, AnyField])[] =>
-  Object.entries(fields).filter(([, { change, shape }]) => change !== undefined || isGuarded(shape)),
+  Object.entries(fields).filter(([, { change, shape }]) => change !== undefined || hasGuardedFields(shape)),
 );
 
-function isGuarded(shape: AnySchema): boolean {
-  if (shape.type === 'list') return isGuarded(shape.item);
+function hasGuardedFields(shape: AnySchema): boolean {
+  if (shape.type === 'list') return hasGuardedFields(shape.item);
   return shape.type === 'object' && guardedEntries(shape.fields).length > 0;
 }
 

@@ -4,7 +4,7 @@ import { KvorumError, raise } from '../errors/error';
 import { typeName } from '../errors/type-name';
 
 /** Runs a user function. Its error is not passed on, because it may quote the value. */
-function attempt(source: string, action: () => unknown): unknown {
+function convertOrRaise(source: string, action: () => unknown): unknown {
   try {
     return action();
   } catch {
@@ -20,7 +20,7 @@ function attempt(source: string, action: () => unknown): unknown {
  * @throws KV1103 if the function rejects them, or returns nothing that can be written.
  */
 export function runConversion(source: string, values: readonly string[], convert: () => unknown): string {
-  const made = attempt(source, convert);
+  const made = convertOrRaise(source, convert);
   if (typeof made === 'string' && made !== '') return made;
   if (made === '')
     return raise(

@@ -58,13 +58,13 @@ export function describeCluster(
 ): ClusterDescription {
   const held: Record<string, Record<string, unknown>> = {};
   const objects = [chart, ...membersOf(chart)].flatMap((scope) => scope.node.findAll()).filter(isOwn);
-  const documents = new Map(objects.map((object) => [identityOf(object), object._document()]));
+  const documents = new Map(objects.map((object) => [recordedObjectKey(object), object._document()]));
   const isOnLts = valueAt(documents.get('ModuleConfig/deckhouse'), 'spec.settings.releaseChannel') === 'LTS';
   const fields: Record<string, RecordedField> = {
     release: { value: release.version, change: isOnLts ? 'upgrades Deckhouse on LTS' : 'upgrades Deckhouse' },
   };
   for (const object of objects) {
-    const identity = identityOf(object);
+    const identity = recordedObjectKey(object);
     for (const { property, value, change } of object._guardedFields()) {
       const obstacle = property === 'spec.cri.type' ? runtimeObstacle(identity, documents) : undefined;
       fields[`${identity} ${property}`] = { value, change, ...(obstacle === undefined ? {} : { obstacle }) };
@@ -165,7 +165,7 @@ function isOwn(construct: IConstruct): construct is IConstruct & Described {
   return PlatformObject.isPlatformObject(construct) || DhctlDocument.isDhctlDocument(construct);
 }
 
-function identityOf(object: IConstruct): string {
+function recordedObjectKey(object: IConstruct): string {
   const { kind, name } = object as unknown as { readonly kind: string; readonly name?: string };
   return name === undefined ? kind : `${kind}/${name}`;
 }

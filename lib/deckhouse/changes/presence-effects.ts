@@ -3,7 +3,7 @@ import type { Verdict } from '../../changes/compare/field-effects';
 import { fieldEffect } from '../../changes/compare/field-effects';
 import type { Records } from '../../changes/compare/platform-rules';
 import type { RecordedField } from '../../changes/lock/cluster-record';
-import { kindOf, nameOf, split } from '../../changes/lock/object-keys';
+import { kindOf, nameOf, splitFieldKey } from '../../changes/lock/object-keys';
 import { onceFor } from '../../core/once-for';
 import { DECKHOUSE_EFFECTS } from './field-effects';
 import { objectVerdict } from './object-effects';
@@ -15,7 +15,7 @@ const RESTARTS: readonly ChangeEffect[] = ['disrupts nodes', 'restarts the contr
 const fieldsByObject = onceFor(({ before, after }: Records) => {
   const found = new Map<string, RecordedField[]>();
   for (const [key, field] of Object.entries({ ...before.fields, ...after.fields })) {
-    const [object = ''] = split(key);
+    const [object = ''] = splitFieldKey(key);
     found.set(object, [...(found.get(object) ?? []), field]);
   }
   return found;

@@ -2,11 +2,11 @@ import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import type { PlatformRules } from '../../changes/compare/platform-rules';
 import { isWithin } from '../../changes/lock/contents';
 import { DECKHOUSE_EFFECTS } from './field-effects';
-import { reviseFields } from './field-rows';
 import { ADOPT_NODES, diffHosts, REMOVE_NODES } from './host-rows';
 import { objectVerdict } from './object-effects';
 import { presenceEffect } from './presence-effects';
 import { listRegroupedNodes } from './regrouped-nodes';
+import { reviseFields } from './revise-fields';
 
 /** How Deckhouse reacts to changes. */
 export const DECKHOUSE_RULES = {

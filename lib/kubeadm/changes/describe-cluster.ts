@@ -7,7 +7,7 @@ import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { usesInstaller } from '../installer/installed-hosts';
 import { KUBEADM_PROPS } from '../kubeadm-props';
-import { INSTALLER_FIELD } from './installer-effects';
+import { INSTALLER_FIELD } from './machine-config-effects';
 
 /**
  * The property prefix for external etcd members; the member's URL follows it. With one property per member, a plan
@@ -36,7 +36,7 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
     network: network.podSubnet,
     certSANs: certSANs.length === 0 ? undefined : [...certSANs].sort(),
   };
-  const description = describeByTable(plan, KUBEADM_PROPS, given);
+  const description = describeBySchema(plan, KUBEADM_PROPS, given);
   if (!usesInstaller(plan)) return description;
   return {
     ...description,
@@ -46,7 +46,7 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
 }
 
 /** Describes a cluster from the schema of its settings. */
-export function describeByTable(
+export function describeBySchema(
   { endpoint, input }: ClusterLayout,
   table: AnySchema,
   given: { readonly kubernetesVersion: string },

@@ -5,7 +5,7 @@ import { kindOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
 import type { Row } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
-import { installerEffect } from './installer-effects';
+import { machineConfigEffect } from './machine-config-effects';
 import { hostsInOtherZones } from './moved-hosts';
 
 /** How a kubeadm cluster reacts to changes. */
@@ -17,8 +17,8 @@ export const KUBEADM_RULES = {
   },
   diffHosts,
   presenceEffect: (key, { after }) =>
-    kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? installerEffect(after, []) : undefined,
-  machineEffect: (entries, { after }) => installerEffect(after, entries),
+    kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
+  machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),
 } satisfies PlatformRules;
 
 /** Lists hosts that move to another zone, where their disks cannot follow, and workers that are removed. */

@@ -1,7 +1,7 @@
 import type { ObjectSchema } from '../../core/schema/schema';
 import { optional, text } from '../../core/schema/schema';
 import type { ClusterDescription } from '../../roles/cluster-description';
-import { describeByTable } from '../changes/describe-cluster';
+import { describeBySchema } from '../changes/describe-cluster';
 import { DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import type { ExistingPlan } from './configuration';
 import { EXISTING_FIELDS } from './props';
@@ -20,5 +20,5 @@ export function describeExisting(plan: ExistingPlan): ClusterDescription {
   const { podSubnet: network, serviceSubnet = SERVICE_SUBNET, dnsDomain = DNS_DOMAIN } = networking;
   const given = { ...plan.props, kubernetesVersion: kubernetesVersion.version, network, serviceSubnet, dnsDomain };
   const { host, port } = plan.endpoint;
-  return { ...describeByTable(plan, RECORDED, given), route: { endpoint: `${host}:${port}` } };
+  return { ...describeBySchema(plan, RECORDED, given), route: { endpoint: `${host}:${port}` } };
 }

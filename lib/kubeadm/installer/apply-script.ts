@@ -1,7 +1,7 @@
 import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
 import type { PlannedHost } from '../../roles/plans';
-import { JOIN_FILES, JOIN_UNITS } from '../changes/installer-effects';
+import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, workersOf } from '../cluster-plan';
 import { filesOfLaterVersions } from '../configuration/api-server';

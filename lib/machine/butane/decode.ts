@@ -129,13 +129,13 @@ export class Decoder {
     if (!hasRepeatedKeys(children)) return false;
     const seen = new Map<string, number[]>();
     for (let i = 0; i < children.length; i += 2) {
-      const key = keyOf(children[i]!);
+      const key = comparableKey(children[i]!);
       const places = seen.get(key);
       if (places === undefined) seen.set(key, [i]);
       else places.push(i);
     }
     for (let i = 0; i < children.length; i += 2) {
-      for (const later of seen.get(keyOf(children[i]!))!) {
+      for (const later of seen.get(comparableKey(children[i]!))!) {
         if (later <= i) continue;
         const first = children[i]!;
         const second = children[later]!;
@@ -239,11 +239,11 @@ function describeNode(node: RawNode): string {
   const tag = node.type === 'scalar' ? tagOf(node) : shortTag(node.tag);
   if (tag === '' || tag === '!') return node.type === 'list' ? '!!seq' : '!!map';
   if (tag === '!!seq' || tag === '!!map') return tag;
-  return `${tag} \`${node.type === 'scalar' ? truncate(node.value) : ''}\``;
+  return `${tag} \`${node.type === 'scalar' ? truncateBytes(node.value) : ''}\``;
 }
 
 /** Keeps a string of up to ten bytes, and truncates a longer one to its first seven. */
-function truncate(text: string): string {
+function truncateBytes(text: string): string {
   const bytes = Buffer.from(text);
   return bytes.length > 10 ? `${bytes.subarray(0, 7).toString('utf8')}...` : text;
 }
@@ -254,18 +254,18 @@ const FEW_CHILDREN = 16;
 function hasRepeatedKeys(children: readonly RawNode[]): boolean {
   if (children.length > FEW_CHILDREN) {
     const keys = new Set<string>();
-    for (let i = 0; i < children.length; i += 2) keys.add(keyOf(children[i]!));
+    for (let i = 0; i < children.length; i += 2) keys.add(comparableKey(children[i]!));
     return keys.size < children.length / 2;
   }
   for (let i = 2; i < children.length; i += 2) {
-    const key = keyOf(children[i]!);
-    for (let j = 0; j < i; j += 2) if (keyOf(children[j]!) === key) return true;
+    const key = comparableKey(children[i]!);
+    for (let j = 0; j < i; j += 2) if (comparableKey(children[j]!) === key) return true;
   }
   return false;
 }
 
 // Keys are compared by node kind and source text, not by resolved value.
-function keyOf(node: RawNode): string {
+function comparableKey(node: RawNode): string {
   return node.type === 'scalar' ? node.value : `\0${node.type}${textOfKey(node)}`;
 }
 

@@ -176,22 +176,25 @@ function onlyAppends(value: Readonly<Record<string, unknown>>): boolean {
 
 /** The merged value of two parts; undefined if they conflict. */
 function bothOf(rule: FieldRule | undefined, a: unknown, b: unknown): unknown {
-  if (rule === undefined || !Array.isArray(a) || !Array.isArray(b)) return isSame(a, b) ? a : undefined;
+  if (rule === undefined || !Array.isArray(a) || !Array.isArray(b)) return isSameEntryValue(a, b) ? a : undefined;
   const first = a as readonly unknown[];
   const second = b as readonly unknown[];
   if (rule === 'concat') return [...first, ...second];
   const nameOf = (item: unknown): unknown => (isPlain(item) ? item.name : item);
   const fresh = second.filter((item) => !first.some((other) => nameOf(other) === nameOf(item)));
-  const clashes = second.some((item) => first.some((other) => nameOf(other) === nameOf(item) && !isSame(other, item)));
+  const clashes = second.some((item) =>
+    first.some((other) => nameOf(other) === nameOf(item) && !isSameEntryValue(other, item)),
+  );
   return clashes ? undefined : [...first, ...fresh];
 }
 
-function isSame(a: unknown, b: unknown): boolean {
+function isSameEntryValue(a: unknown, b: unknown): boolean {
   if (isSameContent(a, b)) return true;
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => isSame(item, b[i]));
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, i) => isSameEntryValue(item, b[i]));
   if (!isPlain(a) || !isPlain(b)) return false;
   const keys = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...keys].every((key) => isSame(a[key], b[key]));
+  return [...keys].every((key) => isSameEntryValue(a[key], b[key]));
 }
 
 function conflictProblem({ kind, key, part }: Entry, differing: readonly Difference[]): Diagnostic {

@@ -163,13 +163,13 @@ export function luksEntries(path: string, part: string, props: MachineLuks): rea
     device: device.path,
     ...(keyFile !== undefined && { key_file: keyFile }),
     ...(wipeVolume !== undefined && { wipe_volume: wipeVolume }),
-    ...((tpm2 ?? tang) !== undefined && { clevis: keysOf({ tpm2, tang, threshold }) }),
+    ...((tpm2 ?? tang) !== undefined && { clevis: unlockingFields({ tpm2, tang, threshold }) }),
   };
   return [{ kind: 'luks', key: rest.name, part, value }];
 }
 
 /** The keys of a volume, with Butane's field names. */
-export function keysOf({ tpm2, tang, threshold }: VolumeUnlocking): Readonly<Record<string, unknown>> {
+export function unlockingFields({ tpm2, tang, threshold }: VolumeUnlocking): Readonly<Record<string, unknown>> {
   return {
     ...(tpm2 !== undefined && { tpm2 }),
     ...(tang !== undefined && { tang }),

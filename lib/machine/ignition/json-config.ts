@@ -86,7 +86,7 @@ export class JsonConfigReader {
 
   private refuse(node: RawNode, go: string): undefined {
     if (this.problem !== undefined) return undefined;
-    const what = kindOf(node, go);
+    const what = jsonTypeName(node, go);
     const where =
       this.fields.length === 0
         ? `value of type ${go}`
@@ -110,7 +110,7 @@ function wholeNumber(text: string): number | bigint | undefined {
   return exact >= LEAST && exact <= MOST ? exact : undefined;
 }
 
-function kindOf(node: RawNode, go: string): string {
+function jsonTypeName(node: RawNode, go: string): string {
   if (node.type === 'list') return 'array';
   if (node.type !== 'scalar') return 'object';
   if (node.style === 'double') return 'string';

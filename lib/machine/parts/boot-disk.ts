@@ -5,7 +5,7 @@ import type { IMachine, IMachinePart } from '../config/machine';
 import type { BlockDevice } from '../entries/block-device';
 import { DEVICE } from '../entries/disks';
 import type { VolumeUnlocking } from '../entries/volumes';
-import { keysOf, UNLOCKING_FIELDS, validateUnlocking } from '../entries/volumes';
+import { UNLOCKING_FIELDS, unlockingFields, validateUnlocking } from '../entries/volumes';
 
 /** Props of `BootDisk`. */
 export interface BootDiskProps {
@@ -58,7 +58,7 @@ export class BootDisk implements IMachinePart {
     machine.addButane({
       boot_device: {
         layout,
-        ...(encryption && { luks: { ...keysOf(encryption), ...(discard !== undefined && { discard }) } }),
+        ...(encryption && { luks: { ...unlockingFields(encryption), ...(discard !== undefined && { discard }) } }),
         ...(mirror && { mirror: { devices: mirror.map(({ path }) => path) } }),
       },
     });

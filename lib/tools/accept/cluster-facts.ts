@@ -67,7 +67,7 @@ export function readFacts(record: ClusterRecord, context: string): readonly Clus
   const text = source.text(dataOf(context, kind, name));
   if (text === undefined) throw new CommandError(`the ${kind} ${name} of ${context} has no configuration`);
   return assumedFacts(record).flatMap((fact) => {
-    const value = valueAt(text, source.places[fact.key]!, `the ${kind} ${name} of ${context}`);
+    const value = readFact(text, source.places[fact.key]!, `the ${kind} ${name} of ${context}`);
     return value === undefined ? [] : [{ ...fact, value }];
   });
 }
@@ -79,7 +79,7 @@ function dataOf(context: string, kind: string, name: string): Readonly<Record<st
   throw new CommandError(`kubectl cannot read the ${kind} ${name} of ${context}: ${reason ?? 'it does not exist'}`);
 }
 
-function valueAt(text: string, place: readonly string[], where: string): string | undefined {
+function readFact(text: string, place: readonly string[], where: string): string | undefined {
   try {
     return readYamlString(text, ...place);
   } catch (e) {

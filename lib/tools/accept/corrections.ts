@@ -1,6 +1,6 @@
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
 import type { Lock } from '../../changes/lock/lock';
-import { split } from '../../changes/lock/object-keys';
+import { splitFieldKey } from '../../changes/lock/object-keys';
 import { findClosest } from '../../core/errors/format';
 import { CommandError, UsageError } from '../system/errors';
 import type { ClusterFact } from './cluster-facts';
@@ -20,7 +20,7 @@ export function applyCorrections(lock: Lock, names: readonly string[], correctio
   const facts = corrections.map((text): ClusterFact => {
     const [, field = '', value = ''] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
     if (field === '') throw new UsageError(`--correct takes FIELD=VALUE, not ${JSON.stringify(text)}`);
-    const key = keyOf(record, name, field);
+    const key = findFieldKey(record, name, field);
     return { key, name: field, value: parseValueLike(record.fields[key]!.value, value, field) };
   });
   return lock.with(name, {
@@ -43,13 +43,13 @@ function cannotChange({ change }: RecordedField): boolean {
   return ['refused', 'refused once set', 'stays on'].includes(change);
 }
 
-function keyOf({ fields }: ClusterRecord, cluster: string, given: string): string {
+function findFieldKey({ fields }: ClusterRecord, cluster: string, given: string): string {
   const known = Object.keys(fields).filter((key) => cannotChange(fields[key]!));
-  const found = known.filter((key) => key === given || `.${split(key).at(-1)}`.endsWith(`.${given}`));
+  const found = known.filter((key) => key === given || `.${splitFieldKey(key).at(-1)}`.endsWith(`.${given}`));
   const [key, another] = found;
   if (another !== undefined) throw new CommandError(`${given} is the name of several fields: ${found.join(', ')}`);
   if (key !== undefined) return key;
-  const names = [...new Set(known.map((one) => split(one).at(-1)!))];
+  const names = [...new Set(known.map((one) => splitFieldKey(one).at(-1)!))];
   const guess = findClosest(given, names) ?? names.join(', ');
   throw new CommandError(`the lock has no immutable field ${given} for ${cluster}; it has ${guess}`);
 }

@@ -5,7 +5,7 @@ import { fieldAt } from '../../core/schema/fields-at';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
 import { predictAppliedObject } from './applied-object';
-import { fieldChanges } from './field-changes';
+import { driftedFields } from './drifted-fields';
 
 /** An object that was not compared, or not in full. */
 export interface Remark extends RowStart {
@@ -61,7 +61,7 @@ export function findDifferences(
       else if (tried?.refusal !== undefined) changes.push({ ...start, effect: 'refused', note: tried.reason ?? '' });
       else if (live === undefined) changes.push({ ...start, after: 'new', effect: 'in place' });
       else {
-        changes.push(...fieldChanges(key, manifest, live, tried?.objects[0] ?? predictAppliedObject(live, manifest)));
+        changes.push(...driftedFields(key, manifest, live, tried?.objects[0] ?? predictAppliedObject(live, manifest)));
         if (hasSecrets) withSecrets.push(start.subject);
       }
     }

@@ -9,7 +9,7 @@ import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import type { Expression } from './expression';
 import { newOf } from './expression';
-import { mastersOf, nodesOf } from './hosts';
+import { importedMasters, nodesOf } from './hosts';
 
 /** The machines of a cluster, as props. */
 export interface Machines {
@@ -53,7 +53,7 @@ export function importStaticMachines(draft: Draft): Machines {
     return { name: instance.name, address: addressOf(instance), zone: node?.zone };
   };
 
-  const known = mastersOf(draft);
+  const known = importedMasters(draft);
   const managed = membersOf(fitting.find(({ identity }) => identity === 'NodeGroup/master'));
   if (managed?.every((one) => known.some(({ address }) => address === addressOf(one))) !== true) {
     throw new IncompleteClusterError(

@@ -63,7 +63,7 @@ export class Expression {
   /** The path of a project file. */
   public static path(path: string): Expression {
     return new Expression(
-      () => quoteString(path),
+      () => stringLiteral(path),
       ({ folder }) => join(folder, path),
     );
   }
@@ -178,7 +178,7 @@ function printValue(given: unknown, at: Position): string {
     const lines = value.split('\n');
     return lines.length > 2
       ? `${printValue(lines, { ...at, room: at.room === Infinity ? Infinity : 0 })}.join('\\n')`
-      : quoteString(value);
+      : stringLiteral(value);
   }
   if (Array.isArray(value))
     return printItems(
@@ -190,7 +190,7 @@ function printValue(given: unknown, at: Position): string {
   if (!isPlain(value)) return String(value);
   return printItems(
     '{ ',
-    entriesOf(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : quoteString(key)}: `, item]),
+    entriesOf(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : stringLiteral(key)}: `, item]),
     ' }',
     at,
   );
@@ -230,7 +230,7 @@ function withArguments(callee: string, args: readonly unknown[], at: Position): 
   return `${callee}(${leading}${printValue(last, { ...at, room: room - leading.length })})`;
 }
 
-function quoteString(text: string): string {
+function stringLiteral(text: string): string {
   const inner = JSON.stringify(text)
     .slice(1, -1)
     .replace(/\\.|'/g, (part) => (part === '\\"' ? '"' : part === "'" ? "\\'" : part));

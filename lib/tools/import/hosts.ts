@@ -49,7 +49,7 @@ export function nodesOf({ input }: Draft): readonly KnownNode[] {
  *
  * @throws IncompleteClusterError if no source lists them.
  */
-export function mastersOf(draft: Draft): readonly ExistingHost[] {
+export function importedMasters(draft: Draft): readonly ExistingHost[] {
   const { masters, inventory } = draft.input;
   if (masters.length > 0) return masters;
   const nodes = nodesOf(draft).filter(({ isMaster }) => isMaster);

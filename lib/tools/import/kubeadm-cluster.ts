@@ -12,7 +12,7 @@ import { takePolicy } from './audit-policy';
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
-import { mastersOf, nodesOf } from './hosts';
+import { importedMasters, nodesOf } from './hosts';
 
 /** Normalizes a ClusterConfiguration of any version: flags become maps, and empty fields are removed. */
 export function normalConfiguration(document: Fields): Fields {
@@ -44,7 +44,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
     throw new IncompleteClusterError(
       'the patch version of Kubernetes is unknown: import again with --kubernetes 1.MINOR.PATCH',
     );
-  const masters = mastersOf(draft);
+  const masters = importedMasters(draft);
   const workers = nodesOf(draft)
     .filter(({ isMaster }) => !isMaster)
     .map(({ host }) => host);

@@ -36,14 +36,14 @@ export class Trial {
     );
     const written = new Map<string, SourceObject[]>();
     for (const object of [...objects, ...policies.objects])
-      written.set(keyOf(object), [...(written.get(keyOf(object)) ?? []), object]);
+      written.set(sourceObjectKey(object), [...(written.get(sourceObjectKey(object)) ?? []), object]);
     for (const source of draft.taken.keys()) {
-      const candidates = (written.get(keyOf(source)) ?? []).map((output) =>
+      const candidates = (written.get(sourceObjectKey(source)) ?? []).map((output) =>
         diffImportedObject(source, draft.redacted(source), output),
       );
       this.differences.set(source, candidates.sort((a, b) => a.length - b.length)[0]);
     }
-    for (const source of draft.taken.keys()) written.delete(keyOf(source));
+    for (const source of draft.taken.keys()) written.delete(sourceObjectKey(source));
     this.added = [...written.values()].map(([first]) => first!).filter(({ isConfiguration }) => !isConfiguration);
   }
 
@@ -53,7 +53,7 @@ export class Trial {
   }
 }
 
-function keyOf({ group, identity }: SourceObject): string {
+function sourceObjectKey({ group, identity }: SourceObject): string {
   return group === 'audit.k8s.io' ? group : `${group} ${identity}`;
 }
 

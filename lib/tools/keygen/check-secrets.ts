@@ -42,7 +42,7 @@ export function checkSecrets(folder: string): readonly SecretFileReport[] {
     const expected = form(text);
     const faults = [
       ...(expected === undefined ? [] : [`expected ${expected}`]),
-      ...findModeProblems(join(folder, file)),
+      ...findPermissionProblems(join(folder, file)),
     ];
     return { file, says, faults };
   };
@@ -114,7 +114,7 @@ function ownerOf(owners: Map<string, string>, pem: string, file: string): string
   return twin;
 }
 
-function findModeProblems(path: string): readonly string[] {
+function findPermissionProblems(path: string): readonly string[] {
   // Windows does not have these modes.
   if (process.platform === 'win32') return [];
   return (statSync(path).mode & 0o077) === 0 ? [] : ['others can read it: chmod 600'];

@@ -56,7 +56,7 @@ interface Step {
  * @throws KeygenError before anything is written, and file system errors.
  */
 export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
-  makeFolder(folder);
+  makePrivateFolder(folder);
   const steps = [
     ...stepsFor(KEY_MAKERS[algorithm]),
     ...(keyNumber === 1 ? [] : [{ file: encryptionKeyFile(keyNumber), make: newEncryptionKey }]),
@@ -81,9 +81,9 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
 }
 
 /** Node's recursive mkdir reports a read-only disk as a missing file. */
-function makeFolder(folder: string): void {
+function makePrivateFolder(folder: string): void {
   if (existsSync(folder)) return;
-  makeFolder(dirname(folder));
+  makePrivateFolder(dirname(folder));
   try {
     mkdirSync(folder, { mode: OWNER_ONLY });
   } catch (e) {

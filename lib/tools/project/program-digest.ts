@@ -67,10 +67,10 @@ export function digestOfFiles({ top, root, paths }: ProgramFiles): string | unde
 export function digestOfProgram(output?: string): string | undefined {
   const since = output === undefined ? Infinity : timeOfSynth(output);
   if (since === undefined) return undefined;
-  const top = runGit('.', 'rev-parse', '--show-toplevel')?.trimEnd();
+  const top = tryGit('.', 'rev-parse', '--show-toplevel')?.trimEnd();
   if (top === undefined) return undefined;
   const [paths, all] = [['--cached'], ['--cached', '--others', '--exclude-standard']].map(
-    (options) => runGit(top, 'ls-files', '-z', ...options)?.split('\0') ?? [],
+    (options) => tryGit(top, 'ls-files', '-z', ...options)?.split('\0') ?? [],
   );
   const tracked = new Set(paths);
   const present = filterInputs(all!);
@@ -88,15 +88,15 @@ export function digestOfProgram(output?: string): string | undefined {
  */
 export function isUnchangedSinceCommitOf(lock: string): boolean {
   const [top = '', isShallow] =
-    runGit('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
-  const commit = runGit('.', 'log', '-1', '--format=%H', '--', lock)?.trim() ?? '';
-  if (isShallow !== 'false' || commit === '' || runGit('.', 'diff', '--quiet', commit, '--', lock) === undefined)
+    tryGit('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
+  const commit = tryGit('.', 'log', '-1', '--format=%H', '--', lock)?.trim() ?? '';
+  if (isShallow !== 'false' || commit === '' || tryGit('.', 'diff', '--quiet', commit, '--', lock) === undefined)
     return false;
-  const changed = runGit(top, 'diff', '--name-only', '--no-renames', '-z', commit)?.split('\0');
+  const changed = tryGit(top, 'diff', '--name-only', '--no-renames', '-z', commit)?.split('\0');
   if (changed === undefined) return false;
-  const inputs = new Set(filterInputs([...(runGit(top, 'ls-files', '-z')?.split('\0') ?? []), ...changed]));
+  const inputs = new Set(filterInputs([...(tryGit(top, 'ls-files', '-z')?.split('\0') ?? []), ...changed]));
   const hasSamePackages = (path: string): boolean => {
-    const committed = runGit(top, 'show', `${commit}:${path}`);
+    const committed = tryGit(top, 'show', `${commit}:${path}`);
     try {
       return (
         committed !== undefined &&
@@ -131,7 +131,7 @@ function otherPackages(file: string, text: string): string {
   return JSON.stringify(names.map((name) => packages[`node_modules/${name}`]));
 }
 
-function runGit(folder: string, ...args: readonly string[]): string | undefined {
+function tryGit(folder: string, ...args: readonly string[]): string | undefined {
   const { status, stdout } = spawnSync('git', args, { cwd: folder, encoding: 'utf8', maxBuffer: 1 << 26 });
   return status === 0 ? stdout : undefined;
 }

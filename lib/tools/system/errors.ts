@@ -36,8 +36,8 @@ export function suggestSimilar(word: string, known: readonly string[], prefix = 
  * @param owner What it belongs to: `policy`.
  * @throws UsageError unless there is exactly one.
  */
-export function requireOneArgument(words: readonly string[], what: string, owner: string): string {
-  const [word, more] = words;
+export function requireOneArgument(positionals: readonly string[], what: string, owner: string): string {
+  const [word, more] = positionals;
   if (word === undefined || word === '') throw new UsageError(`the ${what} of the ${owner} is missing`);
   if (more !== undefined)
     throw new UsageError(`only one ${what} can be given: ${JSON.stringify(more)} is one too many`);

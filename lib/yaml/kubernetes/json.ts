@@ -25,7 +25,7 @@ export function parseJson(text: string): SourceNode {
 
 function nodeOf(tokens: JsonTokens, token: JsonToken): SourceNode {
   if (token === '{') return mapOf(tokens);
-  return token === '[' ? listOf(tokens) : scalarOf(tokens, token);
+  return token === '[' ? readList(tokens) : scalarOf(tokens, token);
 }
 
 function scalarOf(tokens: JsonTokens, token: JsonToken): ScalarNode {
@@ -37,7 +37,7 @@ function scalarOf(tokens: JsonTokens, token: JsonToken): ScalarNode {
   return { type: 'scalar', value: Number(written), isInteger, start, end };
 }
 
-function listOf(tokens: JsonTokens): ListNode {
+function readList(tokens: JsonTokens): ListNode {
   const { start } = tokens;
   const items: SourceNode[] = [];
   for (let token = tokens.next(); token !== ']'; token = tokens.next()) items.push(nodeOf(tokens, token));

@@ -11,7 +11,7 @@ import { listGuardedFields } from '../../../lib/core/schema/guarded-fields';
 import { KINDS } from '../../../lib/deckhouse/kinds';
 import { secretSchema } from '../../../lib/deckhouse/kinds/kind';
 import { compareClusters, FIELD_EFFECTS } from '../../../lib/plan/compare-clusters';
-import { fieldChanges } from '../../../lib/tools/drift/field-changes';
+import { driftedFields } from '../../../lib/tools/drift/drifted-fields';
 import { recordOf, rowsBetween } from '../../changes/records';
 import { kvorum } from '../../cli/kvorum';
 import type { Program } from '../../cluster/changed-programs';
@@ -180,7 +180,7 @@ describe('a NodeGroupConfiguration', () => {
       metadata: { name: 'tune.sh' },
       spec: { weight },
     }));
-    expect(fieldChanges('NodeGroupConfiguration/tune.sh', wanted!, live!, wanted!)).toMatchObject([
+    expect(driftedFields('NodeGroupConfiguration/tune.sh', wanted!, live!, wanted!)).toMatchObject([
       { after: 20, effect: 'runs on nodes' },
     ]);
   });

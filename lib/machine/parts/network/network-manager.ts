@@ -40,8 +40,8 @@ function addressSections(network: InterfaceNetwork): readonly IniSection[] {
             const more = metric === undefined ? [via] : [via ?? '', String(metric)];
             return { key: `route${i + 1}`, value: [to, ...more].filter((part) => part !== undefined).join(',') };
           }),
-        { key: 'dns', value: listOf(dns.filter(ofFamily)) },
-        { key: 'dns-search', value: search ? listOf(searchDomains) : undefined },
+        { key: 'dns', value: semicolonList(dns.filter(ofFamily)) },
+        { key: 'dns-search', value: search ? semicolonList(searchDomains) : undefined },
       ],
     };
   };
@@ -52,7 +52,7 @@ function addressSections(network: InterfaceNetwork): readonly IniSection[] {
   return [section('ipv4', ipv4, gateway, ipv4 !== 'disabled'), section('ipv6', ipv6, ipv6Gateway, ipv4 === 'disabled')];
 }
 
-function listOf(items: readonly string[]): string | undefined {
+function semicolonList(items: readonly string[]): string | undefined {
   return items.length === 0 ? undefined : `${items.join(';')};`;
 }
 

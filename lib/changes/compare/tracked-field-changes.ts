@@ -1,19 +1,19 @@
 import { withoutAbsent } from '../../core/schema/fields-at';
 import type { ClusterRecord } from '../lock/cluster-record';
 import { isDigest, recordedContents } from '../lock/contents';
-import { kindOf, split } from '../lock/object-keys';
+import { kindOf, splitFieldKey } from '../lock/object-keys';
 import { isTracked, STACK } from '../lock/tracked-fields';
 import type { Row } from '../target';
 import { startObjectRow, startRow } from '../target';
-import { changedFields, fieldValue, isCompared } from './changed-fields';
 import { fieldEffect } from './field-effects';
 import type { Comparison, Records } from './platform-rules';
+import { changedFields, fieldValue, isCompared } from './recorded-fields';
 
-/** One row for each changed field that has an effect of its own, such as a kubelet setting. */
+/** One row for each changed field that has an effect of its own, such as the `kubelet` of a NodeGroup. */
 export function diffTrackedFields(comparison: Comparison): readonly Row[] {
   const { before, after, platforms, fieldEffects } = comparison;
   let rows: readonly Row[] = changedFields(before, after).flatMap((key) => {
-    const [object = '', property = ''] = split(key);
+    const [object = '', property = ''] = splitFieldKey(key);
     // An object that is added or removed gets a single row.
     if (Object.hasOwn(before.objects, object) !== Object.hasOwn(after.objects, object)) return [];
     const values = withoutAbsent({ before: displayedValue(before, key), after: displayedValue(after, key) });
@@ -27,7 +27,7 @@ export function diffTrackedFields(comparison: Comparison): readonly Row[] {
 /** A value that equals the platform's default is not among the record's fields, but the object's contents have it. */
 function displayedValue(record: ClusterRecord, key: string): unknown {
   if (record.fields[key] !== undefined) return fieldValue(record, key);
-  const [object = '', property = ''] = split(key);
+  const [object = '', property = ''] = splitFieldKey(key);
   const value = recordedContents(record, object)?.[property];
   return isDigest(value) ? undefined : value;
 }
@@ -36,7 +36,7 @@ function displayedValue(record: ClusterRecord, key: string): unknown {
 export function listUncomparedFields({ before, after }: Records): readonly Row[] {
   const propertiesByKind = new Map<string, Set<string>>();
   for (const [key, { change }] of Object.entries(after.fields)) {
-    const [object = '', property = ''] = split(key);
+    const [object = '', property = ''] = splitFieldKey(key);
     if (change === 'new clusters only' || Object.hasOwn(before.fields, key) || isCompared(before, after, key)) continue;
     // A new object has its own row, and an object with the same digest has the same fields.
     const oldDigest = before.objects[object];

@@ -22,7 +22,7 @@ export const JOIN_UNITS: readonly string[] = ['kvorum-init.service', 'kvorum-joi
  *
  * @param entries The paths and unit names that differ.
  */
-export function installerEffect({ fields }: ClusterRecord, entries: readonly string[]): Verdict | undefined {
+export function machineConfigEffect({ fields }: ClusterRecord, entries: readonly string[]): Verdict | undefined {
   if (!Object.hasOwn(fields, INSTALLER_FIELD)) return undefined;
   const isForJoin = (entry: string): boolean => JOIN_FILES.includes(entry) || JOIN_UNITS.includes(entry);
   const delivered = entries.filter((entry) => !isForJoin(entry));

@@ -1,6 +1,6 @@
 import type { ClusterRecord } from '../lock/cluster-record';
 import { isSame } from '../lock/lock-text';
-import { keysOf, split } from '../lock/object-keys';
+import { keysOfBoth, splitFieldKey } from '../lock/object-keys';
 import { resolveAlias } from '../lock/stored-values';
 import { isTracked } from '../lock/tracked-fields';
 
@@ -9,7 +9,7 @@ export type RecordedFields = Pick<ClusterRecord, 'fields' | 'tracked'>;
 
 /** The keys of the fields whose values differ, in alphabetical order. */
 export function changedFields(before: RecordedFields, after: RecordedFields): readonly string[] {
-  return keysOf(before.fields, after.fields).filter(
+  return keysOfBoth(before.fields, after.fields).filter(
     (key) => !isSame(fieldValue(before, key), fieldValue(after, key)) && isCompared(before, after, key),
   );
 }
@@ -24,7 +24,7 @@ export function fieldValue({ fields }: RecordedFields, key: string): unknown {
  * from the program.
  */
 export function isCompared(before: RecordedFields, after: RecordedFields, key: string): boolean {
-  const [object = '', property] = split(key);
+  const [object = '', property] = splitFieldKey(key);
   const wasTracked = isTracked(before, object, property);
   const isStillTracked = isTracked(after, object, property);
   // Strategies from other packages need not list the fields that they track.

@@ -21,7 +21,7 @@ import { declaredPart } from './applied-object';
 const NO_TABLE: ObjectSchema = { type: 'object', fields: {} };
 
 /** The fields that an apply would change, each with the effect that `kvorum plan` would report. */
-export function fieldChanges(
+export function driftedFields(
   key: string,
   manifest: ClusterObject,
   live: ClusterObject,

@@ -3,7 +3,7 @@ import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import { needsRunbook } from '../../changes/compare/field-effects';
 import type { Records } from '../../changes/compare/platform-rules';
 import { isWithin } from '../../changes/lock/contents';
-import { keysOf, split } from '../../changes/lock/object-keys';
+import { keysOfBoth, splitFieldKey } from '../../changes/lock/object-keys';
 import { isTracked } from '../../changes/lock/tracked-fields';
 import type { Row } from '../../changes/target';
 import { startRow } from '../../changes/target';
@@ -33,7 +33,7 @@ export function reviseFields(rows: readonly Row[], records: Records): readonly R
 
 /** The property whose row reports a changed field. A dhctl node group that is added or removed has one row, for its replicas. */
 export function reportedProperty(key: string, { before, after }: Records): string {
-  const [object = '', property = ''] = split(key);
+  const [object = '', property = ''] = splitFieldKey(key);
   const replicas = `${/^nodeGroups\.(?:"[^"]+"|[^.]+)/.exec(property)?.[0]}.replicas`;
   const replicasKey = `${object} ${replicas}`;
   return Object.hasOwn(before.fields, replicasKey) === Object.hasOwn(after.fields, replicasKey) ? property : replicas;
@@ -87,7 +87,7 @@ function listImpliedUpgrade(rows: readonly Row[], { before, after }: Records): r
 function listAddedOrRemovedGroups({ before, after }: Records): readonly string[] {
   const isInOneRecord = (key: string): boolean =>
     Object.hasOwn(before.fields, key) !== Object.hasOwn(after.fields, key);
-  return keysOf(before.fields, after.fields)
+  return keysOfBoth(before.fields, after.fields)
     .flatMap((key) => /^(\w+ nodeGroups\..+)\.replicas$/.exec(key)?.[1] ?? [])
     .filter((group) => isInOneRecord(`${group}.name`) && isInOneRecord(`${group}.replicas`));
 }
