@@ -5,7 +5,7 @@ import type { Phase } from './synth/phases';
 import type { StepPhase } from './synth/step-phases';
 
 /** The report's file name in the output folder. */
-export const REPORT_NAME = 'report.json';
+const REPORT_NAME = 'report.json';
 
 /** Input of `reportFile`. */
 export interface ReportInput {

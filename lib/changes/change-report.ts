@@ -185,7 +185,6 @@ function truncate(text: string): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST - 3)}...` : text;
 }
 
-/** Describes the effect of a change. */
 export function describeEffect({ effect, runbook, note, madeBy }: Omit<Change, 'subject'>): string {
   const words = effect === 'needs a runbook' ? `needs a runbook: ${runbook}` : EFFECTS[effect];
   return [words, note, madeBy && `by ${madeBy}, not by you`]

@@ -4,7 +4,7 @@ import { CommandError, suggestSimilar, UsageError } from '../tools/system/errors
 import type { TextSink } from '../tools/system/text-sink';
 import { printableSink } from '../tools/system/text-sink';
 import type { CommandName } from './args/command-table';
-import { ALL, GLOBAL_OPTIONS } from './args/command-table';
+import { ALL, firstWords, GLOBAL_OPTIONS, secondWords } from './args/command-table';
 import type { Args } from './args/parse';
 import { parse } from './args/parse';
 import type * as Accept from './commands/accept';
@@ -108,8 +108,7 @@ function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code
     const [name] = commands[0]!;
     return runNamed(name, args.slice(name.split(' ').length), out, err);
   }
-  if (args[1] === undefined)
-    throw new UsageError(`${first} requires a subcommand: ${secondWords(commands).join(' or ')}`);
+  if (args[1] === undefined) throw new UsageError(`${first} requires a subcommand: ${secondWords(first).join(' or ')}`);
   out.write(helpOf(commands));
   return EXIT.ok;
 }
@@ -131,16 +130,12 @@ function runNamed<N extends CommandName>(name: N, args: readonly string[], out: 
  */
 function commandsOf([first = '', second]: readonly string[]): typeof ALL {
   const group = ALL.filter(([name]) => name.split(' ')[0] === first);
-  if (group.length === 0) throw new UsageError(unknown(first, [...new Set(ALL.map(([name]) => name.split(' ')[0]!))]));
+  if (group.length === 0) throw new UsageError(unknown(first, firstWords()));
   const isGroup = group.some(([name]) => name.includes(' '));
   if (!isGroup || second === undefined || second === '--help' || second === '-h') return group;
   const command = group.filter(([name]) => name === `${first} ${second}`);
-  if (command.length === 0) throw new UsageError(unknown(second, secondWords(group), `${first} `));
+  if (command.length === 0) throw new UsageError(unknown(second, secondWords(first), `${first} `));
   return command;
-}
-
-function secondWords(group: typeof ALL): readonly string[] {
-  return group.map(([name]) => name.split(' ')[1] ?? '');
 }
 
 function unknown(word: string, known: readonly string[], group = ''): string {

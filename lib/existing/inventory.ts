@@ -50,7 +50,6 @@ export class Inventory {
     for (const input of files) this.read(new SourceText(input));
   }
 
-  /** The files of a format. */
   public filesOf(format: FileFormat): readonly SourceText[] {
     return [...this.others].filter(([, its]) => its === format).map(([file]) => file);
   }

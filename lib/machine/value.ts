@@ -7,7 +7,6 @@ export type Value = string | number | bigint | boolean | ConfigObject | readonly
 /** A value that is neither an object nor a list. */
 export type Scalar = string | number | bigint | boolean;
 
-/** Formats a scalar as a string. */
 export function formatScalar(value: Scalar): string {
   return String(value);
 }

@@ -14,7 +14,6 @@ const FORMER_OPTIONS: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.bac
 
 const isFormer = ({ serves }: Partial<IDistribution>): boolean => serves === undefined;
 
-/** The options that a distribution supports. */
 export function supportedOptions(distribution: IDistribution): readonly ClusterOption[] {
   return isFormer(distribution) ? FORMER_OPTIONS : distribution.serves;
 }

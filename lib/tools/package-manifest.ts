@@ -19,7 +19,6 @@ export function packageFolder(): string {
   return resolve(__dirname, '../..');
 }
 
-/** The version of the package. */
 export function packageVersion(): string {
   return packageManifest().version;
 }

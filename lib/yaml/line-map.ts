@@ -35,7 +35,6 @@ export class LineMap {
     return this.lineStarts()[line - 1] ?? this.text.length;
   }
 
-  /** The column of an offset. */
   public columnOf(offset: number): number {
     const start = this.lineStarts()[this.indexOf(offset)]!;
     return offset - start + 1 - (this.halves === undefined ? 0 : this.halvesBefore(offset) - this.halvesBefore(start));

@@ -4,7 +4,7 @@ import type { ScalarStyle } from './token';
 export const SCALAR = 0;
 export const LIST = 1;
 export const MAP = 2;
-export const ALIAS = 3;
+const ALIAS = 3;
 
 const KIND = 3;
 const STYLE_SHIFT = 2;
@@ -70,7 +70,6 @@ export class Tape {
     this.cells[node + REFERENCE] = this.length;
   }
 
-  /** Sets the tag of a node. */
   public setTag(node: number, tag: string): void {
     this.tags.set(node, tag);
   }

@@ -17,7 +17,7 @@ import type { AddressInfo } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 
 import source from '../../lib/machine/downloads/download.sh';
-import { withIgnitionSettings } from '../../lib/machine/downloads/ignition-settings';
+import { withIgnitionSettings } from '../../lib/machine/downloads/downloads';
 import { run } from '../judges/run';
 import { freshFolder } from '../support/folders';
 

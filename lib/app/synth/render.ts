@@ -184,7 +184,7 @@ export function withSecrets(json: unknown, markers: Markers, reveal: (secret: Se
 }
 
 /** Whether a value is, or holds, a secret. */
-export function hasSecret(value: unknown, depth = 0): boolean {
+function hasSecret(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null || depth > DEEPEST) return false;
   return SecretValue.isSecretValue(value) || Object.values(value).some((inner) => hasSecret(inner, depth + 1));
 }

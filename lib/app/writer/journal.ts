@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { isOfVersion, isPlainRelativePath, isRecord, isTextList, NewerRecordError, toMap } from './record-form';
 
 /** Name of the journal in the folder of its run. */
-export const JOURNAL_NAME = 'journal.json';
+const JOURNAL_NAME = 'journal.json';
 
 /** A file that has been written under a temporary name. */
 export interface JournalFile {

@@ -96,7 +96,6 @@ const BACKEND: Keywords<HaproxyBackend> = {
   server: (value) => value.map(serverLine),
 };
 
-/** The text of a configuration. */
 export function configurationText(props: HaproxyProps): string {
   const { global, defaults, frontends, backends = [], stats } = withOptionsTurnedOff(props);
   return [

@@ -217,7 +217,7 @@ function lineAt(lines: ReadonlyMap<string, number>, property: string): number {
  *
  * @param moved Maps the names in the record to the new names.
  */
-export function renamedHosts(record: ClusterRecord, moved: Readonly<Record<string, string>>): ClusterRecord {
+function renamedHosts(record: ClusterRecord, moved: Readonly<Record<string, string>>): ClusterRecord {
   const renamed = <T>(values: Readonly<Record<string, T>>, prefix = ''): Readonly<Record<string, T>> =>
     Object.fromEntries(
       Object.entries(values).map(([key, value]) => {

@@ -423,3 +423,13 @@ export const GLOBAL_OPTIONS = {
   help: { type: 'boolean', short: 'h', description: 'show this help, or the help of a command' },
   version: { type: 'boolean', short: 'V', description: 'show the version' },
 } as const satisfies Command['options'];
+
+/** The words that can follow `kvorum`: commands and groups of commands. */
+export function firstWords(): readonly string[] {
+  return [...new Set(ALL.map(([name]) => name.split(' ')[0]!))];
+}
+
+/** The subcommands of a group. */
+export function secondWords(first: string): readonly string[] {
+  return ALL.flatMap(([name]) => (name.startsWith(`${first} `) ? [name.slice(first.length + 1)] : []));
+}

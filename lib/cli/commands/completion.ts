@@ -2,7 +2,7 @@ import { singleQuote } from '../../core/output/bash-word';
 import { requireOneArgument, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Command } from '../args/command';
-import { ALL, COMMANDS, GLOBAL_OPTIONS } from '../args/command-table';
+import { ALL, COMMANDS, firstWords, GLOBAL_OPTIONS, secondWords } from '../args/command-table';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
@@ -48,14 +48,6 @@ function places(): readonly Place[] {
 
 function place(name: string, completes: readonly string[], options: Command['options']): Place {
   return { name, command: { positionals: '', summary: '', completes, options } };
-}
-
-function firstWords(): readonly string[] {
-  return [...new Set(ALL.map(([name]) => name.split(' ')[0]!))];
-}
-
-function secondWords(first: string): readonly string[] {
-  return ALL.flatMap(([name]) => (name.startsWith(`${first} `) ? [name.slice(first.length + 1)] : []));
 }
 
 function wordsOf({ completes }: Command): readonly string[] {

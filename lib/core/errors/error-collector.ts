@@ -15,7 +15,6 @@ export class ErrorCollector {
     return this.errors.length === 0;
   }
 
-  /** Adds an error. */
   public add(error: KvorumError): void {
     this.errors.push(...error.all.filter(({ code }) => !this.overlooked.has(code)));
   }

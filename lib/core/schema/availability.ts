@@ -14,7 +14,6 @@ export interface Target {
   readonly isNewerThanKnown?: boolean;
 }
 
-/** Whether a target requires a field. */
 export function isRequiredBy(target: Target, field: AnyField): boolean {
   const { required, optionalSince } = field;
   return (required || (optionalSince !== undefined && !target.isAtLeast(optionalSince))) && isKnownTo(target, field);

@@ -349,11 +349,6 @@ class Checker {
 
 const JSON_SHAPE: AnySchema = { type: 'json' };
 
-/** Whether every target has a field. Used for documentation. */
-export function isAlwaysKnown(field: AnyField): boolean {
-  return field.since === undefined && field.until === undefined && field.settings === undefined;
-}
-
 function withUnit(value: number, unit: string | undefined): string {
   return unit === undefined ? String(value) : `${value} ${unit}`;
 }

@@ -28,7 +28,6 @@ export const HOST_FORM: TextPattern = {
   maxLength: SUBDOMAIN_PATTERN.maxLength,
 };
 
-/** Whether a string is an IP address. */
 export function isIpAddress(text: string): boolean {
   return IP_FORM.pattern.test(text);
 }

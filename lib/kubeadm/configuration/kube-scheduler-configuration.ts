@@ -6,6 +6,7 @@ import { throwIfProblems } from '../../core/errors/diagnostic';
 import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANY_LABEL } from '../../core/schema/patterns';
 import { copyProps, LIST, TEXT } from '../../core/schema/props';
 import { flag, list, object, optional, required, text } from '../../core/schema/schema';
@@ -166,9 +167,7 @@ function validateList(extenders: unknown): readonly Diagnostic[] {
 function validateOwn(given: unknown, at: string): readonly Diagnostic[] {
   if (typeof given !== 'object' || given === null) return validateExtender(given, at);
   const { url, bindVerb, nodeCacheCapable, managedResources, ...shared } = given as KubeadmSchedulerExtender;
-  const extra = Object.fromEntries(
-    Object.entries({ url, bindVerb, nodeCacheCapable, managedResources }).filter(([, value]) => value !== undefined),
-  );
+  const extra = withoutAbsent({ url, bindVerb, nodeCacheCapable, managedResources });
   return [...validateExtender(shared, at), ...checkSchema({ type: 'object', fields: EXTRA }, extra, at, ANY_TARGET)];
 }
 

@@ -11,7 +11,6 @@ const DISKS: Readonly<Record<string, RegExp>> = {
   's390x-zfcp': /\/dev\/sd[a-z]$/,
 };
 
-/** Checks the boot device. */
 export function checkBootDevice(boot: ConfigObject, context: CheckContext, { minor }: Dialect): void {
   const layout = stringValueOf(boot, 'layout');
   const luks = objectOf(boot, 'luks');

@@ -1,8 +1,9 @@
 import { isMergeKey, isTooMuchFromAliases } from '../../yaml/aliases';
 import type { RawAlias, RawMap, RawNode, RawScalar } from '../../yaml/node';
+import { keyText } from '../report/source-map';
 import type { DialectField, DialectStruct } from '../schema/dialect-struct';
-import type { ConfigObject, Value } from '../value';
 import { quote } from '../syntax/quote';
+import type { ConfigObject, Value } from '../value';
 import { asBool, asInt, resolveScalar, ScalarError, shortTag, tagOf } from './scalars';
 
 /** A value of the wrong type, and its position. */
@@ -141,7 +142,7 @@ export class Decoder {
         const second = children[later]!;
         // The number of pairs is quadratic in the number of keys, so only some are listed.
         if (this.errors.length >= MOST_ERRORS) return true;
-        const message = `mapping key ${quote(textOfKey(second))} already defined at ${this.placeOf(first.start)}`;
+        const message = `mapping key ${quote(keyText(second))} already defined at ${this.placeOf(first.start)}`;
         this.errors.push({ message, offset: second.start, isRepeatedKey: true });
       }
     }
@@ -155,7 +156,7 @@ export class Decoder {
     into: ConfigObject,
     known: Set<string> | undefined,
   ): void {
-    const merged = known ?? new Set(keys.filter((key, i) => i % 2 === 0 && key.type === 'scalar').map(textOfKey));
+    const merged = known ?? new Set(keys.filter((key, i) => i % 2 === 0 && key.type === 'scalar').map(keyText));
     const sources = merge.type === 'list' ? merge.children : [merge];
     for (const source of sources) {
       const target = source.type === 'alias' ? source.target : source;
@@ -266,9 +267,5 @@ function hasRepeatedKeys(children: readonly RawNode[]): boolean {
 
 // Keys are compared by node kind and source text, not by resolved value.
 function comparableKey(node: RawNode): string {
-  return node.type === 'scalar' ? node.value : `\0${node.type}${textOfKey(node)}`;
-}
-
-function textOfKey(node: RawNode): string {
-  return node.type === 'scalar' ? node.value : node.type === 'alias' ? node.name : '';
+  return node.type === 'scalar' ? node.value : `\0${node.type}${keyText(node)}`;
 }

@@ -4,6 +4,7 @@ import type { Path } from '../report/path';
 import type { FoundInText } from '../report/report-of';
 import type { DialectStruct } from '../schema/dialect-struct';
 import { rootStruct } from '../schema/dialect-struct';
+import { ignitionFor } from '../schema/ignition-release';
 import type { Dialect } from '../schema/versions';
 import { DIALECTS } from '../schema/versions';
 import { NEWER_FIELD, UNKNOWN_FIELD } from './rules-of-reading';
@@ -26,14 +27,14 @@ function unknownFieldProblem({ path }: FoundInText, dialect: Dialect): FoundInTe
 }
 
 /** The first later version of a variant that has a field, if there is one. */
-export function newerDialectWith(path: Path, dialect: Dialect): Dialect | undefined {
+function newerDialectWith(path: Path, dialect: Dialect): Dialect | undefined {
   return DIALECTS.find(
     (other) => other.variant === dialect.variant && other.minor > dialect.minor && hasField(other, path),
   );
 }
 
 /** Whether a version has a field. List indexes in the path are ignored. */
-export function hasField(dialect: Dialect, path: Path): boolean {
+function hasField(dialect: Dialect, path: Path): boolean {
   let struct: DialectStruct | undefined = rootStruct(dialect);
   for (const step of path) {
     if (typeof step === 'number') continue;
@@ -42,4 +43,16 @@ export function hasField(dialect: Dialect, path: Path): boolean {
     struct = field.struct;
   }
   return true;
+}
+
+/**
+ * Explains why a Butane version lacks a field that another version has. Undefined if it has the field, or if no version
+ * of any variant does.
+ */
+export function explainTooNew(dialect: Dialect, path: Path): string | undefined {
+  if (hasField(dialect, path)) return undefined;
+  const newer = newerDialectWith(path, dialect);
+  if (newer !== undefined) return `it was added in ${newer.variant} ${newer.version} (Ignition ${ignitionFor(newer)})`;
+  const others = DIALECTS.filter((other) => other.variant !== dialect.variant);
+  return others.some((other) => hasField(other, path)) ? `no version of ${dialect.variant} has it` : undefined;
 }

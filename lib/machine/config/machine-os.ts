@@ -8,6 +8,7 @@ import { USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkProps } from '../../core/schema/props';
 import { object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { FcosVersion, FlatcarVersion } from '../butane/config';
+import { explainTooNew } from '../butane/typed-fields';
 import { MACHINE } from '../codes/machine';
 import type { Path } from '../report/path';
 import { ignitionFor, isAtLeast, newestDialect } from '../schema/ignition-release';
@@ -15,7 +16,6 @@ import type { Dialect } from '../schema/versions';
 import { dialectOf, DIALECTS, formatSpec } from '../schema/versions';
 import type { ImageContents } from './image-contents';
 import { ALT_CONTENTS, FEDORA_COREOS_CONTENTS, flatcarContents, IMAGE_CONTENTS } from './image-contents';
-import { explainTooNew } from './specs';
 
 /** The service that configures the network. */
 export type NetworkService = 'systemd-networkd' | 'NetworkManager';

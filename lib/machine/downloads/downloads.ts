@@ -1,5 +1,6 @@
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
+import type { ButaneConfig, ButaneFile } from '../butane/config';
 import type { IMachine } from '../config/machine';
 import type { Architecture } from '../installer/requests';
 import source from './download.sh';
@@ -61,4 +62,26 @@ export function addDownloads(
   if (machine.os.setup === 'installer') return;
   machine.addUnit(UNIT);
   machine.addDropIn(new SystemdDropIn({ of: DOWNLOAD_UNIT, name: `50-${name}`, unit: { Before: before } }));
+}
+
+const SETTINGS_DIRECTORY = '/etc/kvorum/downloads';
+
+/** Gives the download unit the proxy and the CAs that a config sets for Ignition's own downloads. */
+export function withIgnitionSettings(config: ButaneConfig): ButaneConfig {
+  const { proxy, security } = config.ignition ?? {};
+  if (config.systemd?.units?.some(({ name }) => name === DOWNLOAD_UNIT) !== true) return config;
+  // The section is the user's input, and is validated later.
+  const list = <T>(items: readonly T[] | undefined): readonly T[] =>
+    Array.isArray(items) ? (items as readonly T[]) : [];
+  const variables = {
+    http_proxy: proxy?.http_proxy,
+    https_proxy: proxy?.https_proxy ?? proxy?.http_proxy,
+    no_proxy: list(proxy?.no_proxy).join(','),
+  };
+  const files: readonly ButaneFile[] = [
+    ...Object.entries(variables).flatMap(([name, inline]) => (inline ? [[name, { inline }] as const] : [])),
+    ...list(security?.tls?.certificate_authorities).map((resource, i) => [`ca-${i}.pem`, resource] as const),
+  ].map(([name, contents]) => ({ path: `${SETTINGS_DIRECTORY}/${name}`, contents, mode: 0o600, overwrite: true }));
+  if (files.length === 0) return config;
+  return { ...config, storage: { ...config.storage, files: [...(config.storage?.files ?? []), ...files] } };
 }

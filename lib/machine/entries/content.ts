@@ -15,7 +15,7 @@ export const CONTENT: Schema<MachineFileContent> = instance(
 );
 
 /** Whether a value can be the contents of a file. */
-export function isContent(value: unknown): boolean {
+function isContent(value: unknown): boolean {
   return (
     typeof value === 'string' ||
     value instanceof FileContent ||

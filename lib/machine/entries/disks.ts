@@ -127,7 +127,6 @@ const FILESYSTEM = object<MachineFilesystem>({
   options: optional(list(text({ minLength: 1 }))),
 });
 
-/** The entry of a disk. */
 export function diskEntries(path: string, part: string, props: MachineDisk): readonly Entry[] {
   const { device, wipeTable, partitions } = checkProps(path, DISK, props, validateDisk);
   const value = {
@@ -167,7 +166,6 @@ function validateDisk({ partitions }: MachineDisk): readonly Diagnostic[] {
   });
 }
 
-/** The entries of a filesystem. */
 export function filesystemEntries(path: string, part: string, props: MachineFilesystem): readonly Entry[] {
   const given = checkProps(path, FILESYSTEM, props, validateFilesystem);
   const { device, wipeFilesystem, ...rest } = given;

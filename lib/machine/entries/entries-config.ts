@@ -2,7 +2,7 @@ import { isPlain } from '../../core/schema/check-schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneIgnition, ButaneResource } from '../butane/config';
 import type { MachineOs } from '../config/machine-os';
-import { withIgnitionSettings } from '../downloads/ignition-settings';
+import { withIgnitionSettings } from '../downloads/downloads';
 import type { Path } from '../report/path';
 import type { Reveal } from './content';
 import { toResource } from './content';

@@ -218,7 +218,7 @@ const LOOPBACK = ['127.0.0.1 localhost localhost.localdomain', '::1 localhost lo
  *
  * @param settings The settings of the machine, which include its host names.
  */
-export function renderHostsFile(settings: readonly MergedEntry[]): string {
+function renderHostsFile(settings: readonly MergedEntry[]): string {
   const byAddress = new Map<unknown, string>();
   for (const { address, hostName } of settings.map(({ value }) => value)) {
     if (typeof hostName === 'string')

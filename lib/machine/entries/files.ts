@@ -120,7 +120,6 @@ const LINK = object<MachineLink>({
   hard: optional(flag()),
 });
 
-/** The entry of a file. */
 export function fileEntries(path: string, part: string, props: MachineFile): readonly Entry[] {
   const { user, group, ...rest } = checkProps(path, FILE, props, validateFile);
   return [{ kind: 'files', key: rest.path, part, value: { ...rest, ...owners(user, group) } }];
@@ -163,7 +162,6 @@ function directoriesBetween(folder: string, path: string): readonly string[] {
   return parts.slice(0, -1).map((_, i) => `${base}/${parts.slice(0, i + 1).join('/')}`);
 }
 
-/** The entry of a link. */
 export function linkEntries(path: string, part: string, props: MachineLink): readonly Entry[] {
   const { user, group, ...rest } = checkProps(path, LINK, props);
   const value: ButaneLink = { ...rest, ...owners(user, group) };

@@ -30,7 +30,7 @@ import type { MachineLuks, MachineRaid } from './volumes';
 import { luksEntries, raidEntries } from './volumes';
 
 /** The hosts file, which the machine writes from the entries of all parts. */
-export const HOSTS_FILE = '/etc/hosts';
+const HOSTS_FILE = '/etc/hosts';
 
 const KERNEL_ARGUMENT = text({
   pattern: /^[!#-~]+(?:"[ -!#-~]*")?$/,

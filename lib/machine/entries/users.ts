@@ -154,7 +154,6 @@ const FIELDS: Readonly<Record<string, string>> = {
   shouldExist: 'should_exist',
 };
 
-/** The entry of a user. */
 export function userEntries(path: string, part: string, props: MachineUser): readonly Entry[] {
   const { passwordHash, ...rest } = checkProps(path, USER, props, validateUser);
   const value = { ...rest, ...(passwordHash && { passwordHash: passwordHash.checked(hashProblem) }) };
@@ -164,7 +163,6 @@ export function userEntries(path: string, part: string, props: MachineUser): rea
   ];
 }
 
-/** The entry of a group. */
 export function groupEntries(path: string, part: string, props: MachineGroup): readonly Entry[] {
   const value = checkProps(path, GROUP, props);
   return [

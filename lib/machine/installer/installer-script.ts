@@ -111,7 +111,7 @@ function attributes({ path, mode, user, group }: ButaneDirectory, defaultMode: n
  * Renders the function `set_up_host` of an installer: disks, then users. It runs before packages and files, because apt starts
  * services that write to the disks, and files may belong to the users.
  */
-export function renderHostSetup(config: ButaneConfig): string {
+function renderHostSetup(config: ButaneConfig): string {
   const disks = renderDiskCommands(config);
   const accounts = renderAccountCommands(config);
   const commands = [...disks, ...accounts];

@@ -109,7 +109,6 @@ const indexOf = onceFor((node: RawMap): ReadonlyMap<string, number> => {
   return index;
 });
 
-/** The text of a key. */
 export function keyText(key: RawNode): string {
   return key.type === 'scalar' ? key.value : key.type === 'alias' ? key.name : '';
 }

@@ -81,7 +81,6 @@ const IGNITION: readonly Dialect[] = SPECS.map((spec) => ({
   minor: spec,
 }));
 
-/** The dialect for a variant and a version string. */
 export function dialectOf(variant: string, version: string): Dialect | undefined {
   return DIALECTS.find((dialect) => dialect.variant === variant && dialect.version === version);
 }

@@ -35,7 +35,6 @@ export function dataUrlProblem(text: string): string | undefined {
   return splitDataUrl(text).problem;
 }
 
-/** Decodes a data URL. */
 export function decodeDataUrl(text: string): DecodedDataUrl {
   const { problem, base64, data } = splitDataUrl(text);
   if (problem !== undefined) return { problem, bytes: Buffer.alloc(0) };

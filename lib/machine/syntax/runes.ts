@@ -10,7 +10,6 @@ export interface Rune {
   readonly size: number;
 }
 
-/** The bytes of a string. */
 export function bytesOf(text: string | Uint8Array): Uint8Array {
   return typeof text === 'string' ? Buffer.from(text, 'utf8') : text;
 }

@@ -3,15 +3,15 @@ import { join } from 'node:path';
 
 import type { ChangedCluster } from '../../changes/change-report';
 import { describeChange, runbooksIn } from '../../changes/change-report';
-import type { Acceptance } from '../../changes/lock/cluster-record';
+import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterFiles } from '../project/deployed-clusters';
 import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
 import { digestOfProgram } from '../project/program-digest';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
-import { keysIn } from './cluster-keys';
 
 /** The options of `kvorum accept` that determine what is recorded in the lock. */
 export interface AcceptOptions extends ClusterFiles {
@@ -156,4 +156,22 @@ function acceptanceOf(
       ? `${journal} belongs to another plan: run ${join(folder, 'runbooks', runbook)}.sh again`
       : `${journal} is incomplete: run ${join(folder, 'runbooks', runbook)}.sh again to continue`,
   );
+}
+
+/**
+ * The digests of a cluster's keys, which a synth writes next to the cluster's other files.
+ *
+ * @param folder The folder of the cluster.
+ * @returns Undefined if the synth could not read the keys and wrote placeholders.
+ */
+function keysIn(folder: string): ClusterRecord['keys'] {
+  const path = join(folder, 'keys.json');
+  if (!existsSync(path)) return undefined;
+  try {
+    const keys: unknown = JSON.parse(readFileSync(path, 'utf8'));
+    const isWhole = isPlain(keys) && Object.values(keys).every((digest) => /^[0-9a-f]{12}$/.test(String(digest)));
+    return isWhole ? (keys as ClusterRecord['keys']) : undefined;
+  } catch {
+    return undefined;
+  }
 }

@@ -99,7 +99,6 @@ function normalizeObject(object: SourceObject, value: Fields): Fields {
   return { type: 'Opaque', ...value, metadata, data, stringData, policy: parsePolicyValue(policy.text) };
 }
 
-/** Describes a difference. */
 export function describeDifference({ path, read, written, reason = 'cdk8s writes it this way' }: Difference): string {
   const change =
     read === undefined

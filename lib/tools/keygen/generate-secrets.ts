@@ -27,7 +27,7 @@ const KEY_MAKERS: Readonly<Record<KeyAlgorithm, () => KeyObject>> = {
 };
 
 /** The reason why secrets cannot be generated. */
-export class KeygenError extends CommandError {}
+class KeygenError extends CommandError {}
 
 // The same validity as the CAs that kubeadm generates.
 const DAYS = 3650;

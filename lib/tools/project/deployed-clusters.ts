@@ -32,7 +32,6 @@ export interface SynthesizedCluster {
   readonly wanted: ClusterRecord;
 }
 
-/** The path of the lock. */
 export function lockPath({ lock = 'kvorum.lock.json' }: ClusterFiles): string {
   return lock;
 }

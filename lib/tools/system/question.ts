@@ -14,8 +14,8 @@ const INPUT = 0;
 const PAUSE_MS = 20;
 
 /** Asks on the terminal; undefined if there is none, and in CI. */
-export function terminalQuestion(env: NodeJS.ProcessEnv = process.env): Ask | undefined {
-  if (isCi(env) || !process.stdin.isTTY || !process.stderr.isTTY) return undefined;
+export function terminalQuestion(): Ask | undefined {
+  if (isCi() || !process.stdin.isTTY || !process.stderr.isTTY) return undefined;
   return (question, usual, choices) => {
     for (;;) {
       const among = choices === undefined ? '' : ` ${choices.join(', ')}`;

@@ -92,7 +92,7 @@ export function runShell(line: string, { folder, env, seconds }: ShellOptions, e
 }
 
 /** This process got a termination signal while a command was running. */
-export class InterruptedError extends Error {
+class InterruptedError extends Error {
   public constructor(public readonly signal: NodeJS.Signals) {
     super(`interrupted by ${signal}`);
   }

@@ -58,7 +58,7 @@ export function addBootDevice(root: ConfigObject, translation: Translation): Con
 }
 
 /** Whether the boot disk is to be encrypted. */
-export function hasMethod(luks: ConfigObject | undefined): boolean {
+function hasMethod(luks: ConfigObject | undefined): boolean {
   return isTrue(luks, 'tpm2') || objectsOf(luks, 'tang').length > 0 || isTrue(objectOf(luks, 'cex'), 'enabled');
 }
 
