@@ -14,7 +14,7 @@ import { LIST_NAME } from './writer/written-list';
  */
 export function rememberSynth(output: string): void {
   try {
-    const record = recordOf(output);
+    const record = lastSynthPath(output);
     const sources = record && digestOfSources('.');
     if (record === undefined || sources === undefined) return;
     mkdirSync(dirname(record), { recursive: true });
@@ -33,7 +33,7 @@ export function isOutdated(output: string): boolean {
 /** Whether the sources of the program are those of the last synth that succeeded. Undefined if that is unknown. */
 export function hasSameSources(output: string): boolean | undefined {
   try {
-    const record = recordOf(output);
+    const record = lastSynthPath(output);
     if (record === undefined) return undefined;
     const { folder, sources } = JSON.parse(readFileSync(record, 'utf8')) as Readonly<Record<string, unknown>>;
     const current = typeof folder === 'string' ? digestOfSources(folder) : undefined;
@@ -46,7 +46,7 @@ export function hasSameSources(output: string): boolean | undefined {
 /** When the program in the working folder last wrote its output, in milliseconds. Undefined if that is unknown. */
 export function timeOfSynth(output: string): number | undefined {
   try {
-    const record = recordOf(output);
+    const record = lastSynthPath(output);
     if (record === undefined) return undefined;
     const { folder } = JSON.parse(readFileSync(record, 'utf8')) as Readonly<Record<string, unknown>>;
     return folder === resolve('.') ? statSync(record).mtimeMs : undefined;
@@ -56,7 +56,7 @@ export function timeOfSynth(output: string): number | undefined {
 }
 
 /** The path of the record. Undefined if there is no `node_modules` folder. */
-function recordOf(output: string): string | undefined {
+function lastSynthPath(output: string): string | undefined {
   for (let at = resolve('.'); ; at = dirname(at)) {
     const modules = join(at, 'node_modules');
     if (existsSync(modules)) return join(modules, '.cache/kvorum-synths', `${digestOf(resolve(output), 16)}.json`);

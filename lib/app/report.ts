@@ -31,18 +31,18 @@ export function reportFile(input: ReportInput): PendingFile {
     mode: 0o644,
     sources: [],
     secrets: [],
-    produce: () => `${toPrintable(JSON.stringify(reportOf(input), undefined, 2))}\n`,
+    produce: () => `${toPrintable(JSON.stringify(buildReport(input), undefined, 2))}\n`,
   });
 }
 
-function reportOf({ pending, findings, phases, steps }: ReportInput): object {
+function buildReport({ pending, findings, phases, steps }: ReportInput): object {
   return {
     version: 1,
     // Excludes the file that cdk8s-cli requests through the environment, or the report would depend on the caller.
     files: pending
       .filter((d) => d.kind !== 'construct-metadata')
       .sort(byPlace)
-      .map(fileOf),
+      .map(reportEntry),
     warnings: findings.warnings.map(findingOf),
     acknowledgements: findings.acknowledged.map(acknowledgementOf),
     phases: [...phasesWithWaits(phases, steps), ...steps],
@@ -61,7 +61,7 @@ function phasesWithWaits(phases: readonly Phase[], steps: readonly StepPhase[]):
   });
 }
 
-function fileOf(file: PendingFile): object {
+function reportEntry(file: PendingFile): object {
   return {
     folder: file.folder,
     path: file.path,

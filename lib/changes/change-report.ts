@@ -39,7 +39,7 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
 /** Formats the changes for a terminal. */
 export function formatChanges(clusters: readonly ChangedCluster[]): string {
   const parts = clusters.map((cluster) =>
-    [titleOf(cluster), ...formatRows(cluster.changes).map((row) => `  ${row}`)].join('\n'),
+    [clusterTitle(cluster), ...formatRows(cluster.changes).map((row) => `  ${row}`)].join('\n'),
   );
   return `${parts.join('\n\n')}\n`;
 }
@@ -47,7 +47,7 @@ export function formatChanges(clusters: readonly ChangedCluster[]): string {
 /** Formats one line per change, in columns. */
 export function formatRows(changes: readonly Change[]): readonly string[] {
   return alignColumns(
-    changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, valuesOf(change), describeEffect(change)]),
+    changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, formatValues(change), describeEffect(change)]),
   );
 }
 
@@ -56,13 +56,13 @@ export function formatChangesMarkdown(clusters: readonly ChangedCluster[]): stri
   const parts = clusters.map((cluster) => {
     const rows = cluster.changes.map((change) => [
       `${markOf(change)} ${whatOf(change)}`.trim(),
-      valuesOf(change),
+      formatValues(change),
       describeEffect(change),
     ]);
     const table = rows.map((row) => `| ${row.map(escapeCell).join(' | ')} |`);
     const head = ['| | change | effect |', '|---|---|---|'];
     return [
-      `### ${escapeCell(titleOf(cluster))}`,
+      `### ${escapeCell(clusterTitle(cluster))}`,
       '',
       ...(rows.length === 0 ? ['No changes.'] : [...head, ...table]),
       '',
@@ -92,7 +92,7 @@ export function summaryOf(clusters: readonly ChangedCluster[]): string {
 
 /** A change in one line: `masters 3 -> 1`. */
 export function describeChange(change: Change): string {
-  return [whatOf(change).replace('  ', ' '), valuesOf(change)].filter((text) => text !== '').join(' ');
+  return [whatOf(change).replace('  ', ' '), formatValues(change)].filter((text) => text !== '').join(' ');
 }
 
 /** The runbooks that changes need. */
@@ -100,7 +100,7 @@ export function runbooksIn(changes: readonly Change[]): readonly string[] {
   return [...new Set(changes.flatMap(({ effect, runbook }) => (effect === 'needs a runbook' ? (runbook ?? []) : [])))];
 }
 
-function titleOf({ name, deployed, changes }: ChangedCluster): string {
+function clusterTitle({ name, deployed, changes }: ChangedCluster): string {
   const { platform, version = '', masters } = deployed;
   const about = `${`${platform} ${version}`.trim()}, ${masters} ${masters === 1 ? 'master' : 'masters'}`;
   return `${name} (${about})${changes.length === 0 ? ': nothing changes' : ''}`;
@@ -118,7 +118,7 @@ function whatOf({ subject, property }: Change): string {
   return property === undefined ? subject : `${subject}  ${property.replace(/^spec\.(?:settings\.)?/, '')}`;
 }
 
-function valuesOf({ property, before, after, effect }: Change): string {
+function formatValues({ property, before, after, effect }: Change): string {
   if (effect === 'not compared') return '';
   const isOneMissing = before === undefined || after === undefined;
   if (isOneMissing && (property === undefined || before === after)) return '';

@@ -34,7 +34,7 @@ export interface ClusterMap {
 /** Builds the map of a cluster from its record in the program or the lock. */
 export function buildClusterMap(name: string, record: ClusterRecord): ClusterMap {
   const { platform, version = '', route = {} } = record;
-  const nodes = nodesOf(record);
+  const nodes = mappedNodes(record);
   const masters = nodes.filter(({ role }) => role === 'master');
   const nodeAt = (address: string): MappedHost | undefined =>
     nodes.find((node) => node.address === address || node.name === address);
@@ -75,7 +75,7 @@ export function zonesOf(hosts: readonly MappedHost[]): readonly string[] {
 }
 
 /** Sorted, because the lock sorts them: a program and its record give the same picture. */
-function nodesOf({ hosts, fields, masters, route }: ClusterRecord): readonly MappedHost[] {
+function mappedNodes({ hosts, fields, masters, route }: ClusterRecord): readonly MappedHost[] {
   const named = Object.entries(hosts).map(([name, host]): MappedHost => ({ name, ...host }));
   // For machines that an installer creates, a record has only the zones.
   const installed = Object.entries(fields).flatMap(([key, { value }]): readonly MappedHost[] => {

@@ -33,7 +33,7 @@ export function findDuplicateObjects(root: IConstruct, documents: readonly Rende
       first.set(key, object);
       continue;
     }
-    const message = `${describe(manifest)} is also created by ${known.node.path}`;
+    const message = `${describeManifest(manifest)} is also created by ${known.node.path}`;
     const details = { message, fix: 'rename one of them, or acknowledge it when they go to different clusters' };
     findings.push({ type: APP.duplicateObject, scope: object, details });
   }
@@ -153,7 +153,7 @@ function manifestIdentity(manifest: unknown): string | undefined {
   return `${String(group)}/${kind}/${typeof namespace === 'string' ? namespace : ''}/${name}`;
 }
 
-function describe(manifest: unknown): string {
+function describeManifest(manifest: unknown): string {
   const { kind, metadata } = manifest as ManifestHead;
   const namespace = typeof metadata?.namespace === 'string' ? `${metadata.namespace}/` : '';
   return `the ${String(kind)} ${namespace}${String(metadata?.name)}`;

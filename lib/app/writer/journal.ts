@@ -1,7 +1,8 @@
 import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { isOfVersion, isPlainRelativePath, isRecord, isTextList, NewerRecordError, toMap } from './record-form';
+import { isPlain } from '../../core/schema/type-guards';
+import { isOfVersion, isPlainRelativePath, isTextList, NewerRecordError, toMap } from './record-form';
 
 /** Name of the journal in the folder of its run. */
 const JOURNAL_NAME = 'journal.json';
@@ -78,7 +79,7 @@ export function readJournal(runFolder: string): Journal | undefined {
 }
 
 function toJournalFolder(folder: unknown): JournalFolder {
-  if (!isRecord(folder) || typeof folder.apart !== 'boolean' || !isTextList(folder.made)) throw new Error();
+  if (!isPlain(folder) || typeof folder.apart !== 'boolean' || !isTextList(folder.made)) throw new Error();
   const files = toMap(folder.files, toFile);
   const old = toMap(folder.old, toText);
   if (![...files.keys(), ...old.keys(), ...folder.made].every(isPlainRelativePath)) throw new Error();
@@ -86,7 +87,7 @@ function toJournalFolder(folder: unknown): JournalFolder {
 }
 
 function toFile(file: unknown): JournalFile {
-  if (!isRecord(file) || typeof file.temporary !== 'string' || typeof file.hash !== 'string') throw new Error();
+  if (!isPlain(file) || typeof file.temporary !== 'string' || typeof file.hash !== 'string') throw new Error();
   if (!/^\d+\.tmp$/.test(file.temporary)) throw new Error();
   return { temporary: file.temporary, hash: file.hash };
 }

@@ -1,5 +1,7 @@
 // Helpers for reading the records that a synth leaves for the next one.
 
+import { isPlain } from '../../core/schema/type-guards';
+
 /** The message for a record that no synth could have written. */
 export const UNKNOWN_FORM = 'it does not have the form that a synth writes';
 
@@ -8,14 +10,14 @@ export class NewerRecordError extends Error {}
 
 /** @throws NewerRecordError if the record's version is from a later library. */
 export function isOfVersion(record: unknown, known: number): record is Record<string, unknown> {
-  if (!isRecord(record)) return false;
+  if (!isPlain(record)) return false;
   if (typeof record.version === 'number' && record.version > known) throw new NewerRecordError();
   return record.version === known;
 }
 
 /** Converts an object to a map. `toItem` reads each value, and throws if it is invalid. */
 export function toMap<T>(object: unknown, toItem: (value: unknown) => T): ReadonlyMap<string, T> {
-  if (!isRecord(object)) throw new Error(UNKNOWN_FORM);
+  if (!isPlain(object)) throw new Error(UNKNOWN_FORM);
   return new Map(Object.entries(object).map(([key, value]) => [key, toItem(value)]));
 }
 
@@ -27,9 +29,4 @@ export function isPlainRelativePath(path: string): boolean {
 
 export function isTextList(value: unknown): value is string[] {
   return Array.isArray(value) && value.every((item) => typeof item === 'string');
-}
-
-/** Whether a value is an object. */
-export function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

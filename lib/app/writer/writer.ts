@@ -176,7 +176,7 @@ export class Writer {
       return { folder, apart, ...stageFolder(folder, apart ? new StagedFiles(own) : staged, needed) };
     });
     this.records = new Map(
-      this.folders.map((folder) => [this.keyOf(folder.name), recordOf(folder, [...lock.made, ...needed.all])]),
+      this.folders.map((folder) => [this.keyOf(folder.name), folderRecord(folder, [...lock.made, ...needed.all])]),
     );
     const { open, secret } = this.list.texts(this.records);
     const shownHome = relative(process.cwd(), this.home);
@@ -274,7 +274,7 @@ function journalFiles(files: readonly StagedFile[]): ReadonlyMap<string, Journal
   return new Map(files.map(({ path, hash, move }) => [path, { temporary: basename(move.temporary), hash }]));
 }
 
-function recordOf(folder: OutputFolder, made: readonly string[]): FolderRecord {
+function folderRecord(folder: OutputFolder, made: readonly string[]): FolderRecord {
   const hashes = (isSecret: boolean): Map<string, string> =>
     new Map(folder.files.filter((f) => f.secret === isSecret).map((f) => [f.path, f.hash()]));
   const kept = [...folder.madeBefore].filter((path) => !folder.isEmptied(path));

@@ -2,15 +2,8 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 import { reasonOf } from '../../core/errors/format';
-import {
-  isOfVersion,
-  isPlainRelativePath,
-  isRecord,
-  isTextList,
-  NewerRecordError,
-  toMap,
-  UNKNOWN_FORM,
-} from './record-form';
+import { isPlain } from '../../core/schema/type-guards';
+import { isOfVersion, isPlainRelativePath, isTextList, NewerRecordError, toMap, UNKNOWN_FORM } from './record-form';
 
 /** Names of the lists, in the folder that keeps them. */
 export const LIST_NAME = '.written.json';
@@ -167,7 +160,7 @@ function parse(text: string): unknown {
 }
 
 function toWrittenFolder(folder: unknown): WrittenFolder {
-  if (!isRecord(folder)) throw new Error(UNKNOWN_FORM);
+  if (!isPlain(folder)) throw new Error(UNKNOWN_FORM);
   const files = toMap(folder.files, (hash) => {
     if (typeof hash !== 'string') throw new Error(UNKNOWN_FORM);
     return hash;

@@ -43,7 +43,7 @@ export class ExistingKeepalived {
       (typeof one === 'string' ? SecretValue.unsafePlainText(one) : one).checked(passwordProblem),
     );
     const render = (values: readonly string[]): string =>
-      `${linesOf(KEEPALIVED_FILE, { ...props }, [...values]).join('\n')}\n`;
+      `${renderFields(KEEPALIVED_FILE, { ...props }, [...values]).join('\n')}\n`;
     const file = new OutputFile(scope, id, {
       path,
       content: passwords.length === 0 ? render([]) : SecretValue.combine(passwords, render),
@@ -58,18 +58,18 @@ function passwordProblem(value: string): string | undefined {
 }
 
 /** @param passwords The passwords that have not been written yet, in order. */
-function linesOf(table: ObjectSchema['fields'], fields: Fields, passwords: string[]): readonly string[] {
+function renderFields(table: ObjectSchema['fields'], fields: Fields, passwords: string[]): readonly string[] {
   return Object.entries(table).flatMap(([keyword, { shape }]): readonly string[] => {
     const value = fields[keyword];
     if (value === undefined || value === false || keyword === 'name') return [];
     if (keyword === 'extra') return value as readonly string[];
     if (shape.type === 'secret') return [`${keyword} ${passwords.shift()}`];
-    if (shape.type === 'object') return renderBlock(keyword, linesOf(shape.fields, value as Fields, passwords));
+    if (shape.type === 'object') return renderBlock(keyword, renderFields(shape.fields, value as Fields, passwords));
     if (shape.type !== 'list') return [value === true ? keyword : `${keyword} ${value as string}`];
     const { item } = shape;
     if (item.type !== 'object') return renderBlock(keyword, value as readonly string[]);
     return (value as readonly Fields[]).flatMap((one) =>
-      renderBlock(`${keyword} ${String(one.name)}`, linesOf(item.fields, one, passwords)),
+      renderBlock(`${keyword} ${String(one.name)}`, renderFields(item.fields, one, passwords)),
     );
   });
 }

@@ -57,7 +57,7 @@ export class SectionReader {
     const isOfCheck = ({ words }: ConfigLine): boolean =>
       words[0] === 'http-check' || (words[0] === 'option' && words[1] === 'httpchk');
     const requests = checkRequests(lines.filter(isOfCheck));
-    const hasCheck = requests?.every((request) => fits(schemaAt(this.type, 'httpchk'), request)) === true;
+    const hasCheck = requests?.every((request) => fitsSchema(schemaAt(this.type, 'httpchk'), request)) === true;
     if (hasCheck) this.fields.httpchk = requests;
     for (const line of lines) {
       if (hasCheck && isOfCheck(line)) continue;
@@ -94,7 +94,7 @@ export class SectionReader {
           line,
         );
       case 'timeout':
-        return this.set(path, valueOf(shape, more.join(' ')), line);
+        return this.set(path, parseWord(shape, more.join(' ')), line);
       case 'log':
         return this.readLog(rest, line);
       case 'bind':
@@ -108,7 +108,7 @@ export class SectionReader {
           this.fields.server === undefined
         );
       default:
-        return this.set(path, rest.length === 0 ? true : valueOf(shape, rest.join(' ')), line);
+        return this.set(path, rest.length === 0 ? true : parseWord(shape, rest.join(' ')), line);
     }
   }
 
@@ -118,7 +118,7 @@ export class SectionReader {
     const format = rest[0] === 'format' ? rest[1] : undefined;
     const [facility, level, more] = rest.slice(format === undefined ? 0 : 2);
     const log = { target, format, facility, level };
-    if (!fits(schemaAt('global', 'log'), log)) return false;
+    if (!fitsSchema(schemaAt('global', 'log'), log)) return false;
     this.fields.log = [...itemsAt(this.fields, 'log'), log];
     return more === undefined;
   }
@@ -138,16 +138,16 @@ export class SectionReader {
       const word = words[i]!;
       const key = word.replace(/^no-/, '');
       const shape = schemaAt('backends', 'default-server', key);
-      const value = shape === undefined || shape.type === 'boolean' ? key === word : valueOf(shape, words[++i] ?? '');
+      const value = shape === undefined || shape.type === 'boolean' ? key === word : parseWord(shape, words[++i] ?? '');
       if (word === 'check-ssl' || word === 'ssl') this.checkedByTls.push(line);
-      if (fits(shape, value)) options[key] = value;
+      if (fitsSchema(shape, value)) options[key] = value;
       else if (word !== 'check-ssl') this.notes.unfit.push(line);
     }
     return options;
   }
 
   private set(path: readonly string[], value: unknown, line: ConfigLine): boolean {
-    if (!fits(schemaAt(this.type, ...path), value)) return false;
+    if (!fitsSchema(schemaAt(this.type, ...path), value)) return false;
     const [key = '', inner] = path;
     this.fields[key] = inner === undefined ? value : { ...fieldsAt(this.fields, key), [inner]: value };
     this.notes.places.set([this.at, ...path].join('.'), line);
@@ -155,18 +155,18 @@ export class SectionReader {
   }
 
   private add(key: string, item: unknown, line: ConfigLine): boolean {
-    if (!fits(schemaAt(this.type, key), item)) return false;
+    if (!fitsSchema(schemaAt(this.type, key), item)) return false;
     const items = (this.fields[key] ??= []) as unknown[];
     this.notes.places.set(`${this.at}.${key}[${items.push(item) - 1}]`, line);
     return true;
   }
 }
 
-function fits(shape: AnySchema | undefined, value: unknown): boolean {
+function fitsSchema(shape: AnySchema | undefined, value: unknown): boolean {
   return shape !== undefined && checkSchema(shape, value, '', ANY_TARGET).length === 0;
 }
 
-function valueOf(shape: AnySchema, word: string): string | number {
+function parseWord(shape: AnySchema, word: string): string | number {
   if (!/^\d+$/.test(word)) return word;
   if (shape.type === 'number') return Number(word);
   return shape.type === 'string' && shape.pattern === TIME_PATTERN.pattern ? `${word}ms` : word;

@@ -97,7 +97,7 @@ function readFields(
     notes.places.set(property, statement);
     if (shape === undefined) {
       notes.addUnknown(statement, keyword, [...keywords, ...NEIGHBOURS]);
-      if ('extra' in table) fields.extra = [...itemsAt(fields, 'extra'), ...linesOf(statement)];
+      if ('extra' in table) fields.extra = [...itemsAt(fields, 'extra'), ...statementLines(statement)];
       else notes.unfit.push(statement);
     } else if (shape.type === 'list') {
       const items = (fields[keyword] ??= []) as unknown[];
@@ -106,21 +106,21 @@ function readFields(
         notes.places.set(place, item);
         if (shape.item.type === 'object')
           items.push({ name: rest[0], ...readFields(shape.item.fields, block, place, notes) });
-        else for (const line of linesOf(item)) items.push(line);
+        else for (const line of statementLines(item)) items.push(line);
       }
       // keepalived ignores a script that comes after its instance, and the model writes scripts first.
       if (keyword === 'vrrp_script' && 'vrrp_instance' in fields) notes.unfit.push(statement);
     } else if (shape.type === 'object') fields[keyword] = readFields(shape.fields, block, property, notes);
-    else fields[keyword] = scalarOf(shape, rest.join(' '));
+    else fields[keyword] = parseScalar(shape, rest.join(' '));
   }
   return fields;
 }
 
-function scalarOf({ type }: AnySchema, written: string): unknown {
+function parseScalar({ type }: AnySchema, written: string): unknown {
   if (type === 'boolean') return true;
   return type === 'number' && /^[-+]?[\d.]+$/.test(written) ? Number(written) : written;
 }
 
-function linesOf({ words, block }: Statement): readonly string[] {
-  return block === undefined ? [words.join(' ')] : [`${words.join(' ')} {`, ...block.flatMap(linesOf), '}'];
+function statementLines({ words, block }: Statement): readonly string[] {
+  return block === undefined ? [words.join(' ')] : [`${words.join(' ')} {`, ...block.flatMap(statementLines), '}'];
 }

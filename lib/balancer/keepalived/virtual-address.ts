@@ -112,7 +112,7 @@ export class VirtualAddress {
    */
   public constructor(props: VirtualAddressProps) {
     this.props = checkProps('', PROPS, props, validateAddress);
-    const { cluster, address, virtualRouterId = idOf(cluster, address), hosts } = this.props;
+    const { cluster, address, virtualRouterId = derivedRouterId(cluster, address), hosts } = this.props;
     this.address = address;
     this.virtualRouterId = virtualRouterId;
     this.hosts = hosts.map((host, i) => ({ ...host, priority: host.priority ?? HIGHEST - STEP * i }));
@@ -150,7 +150,7 @@ export class VirtualAddress {
 }
 
 /** An ID from 1 to 255, excluding 51, that is stable for the same cluster and address. */
-function idOf(cluster: string, address: string): number {
+function derivedRouterId(cluster: string, address: string): number {
   const digest = createHash('sha256').update(`${cluster}\n${address}`).digest();
   const id = 1 + (digest.readUIntBE(0, HASHED_BYTES) % IDS);
   return id < EVERYBODYS_ID ? id : id + 1;

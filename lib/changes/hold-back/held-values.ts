@@ -24,8 +24,8 @@ export function listHeldValues(
   changes: readonly Change[],
   { before: deployed, after: wanted, platforms }: Omit<Comparison, 'fieldEffects'>,
 ): readonly HeldValue[] {
-  const from = valuesOf(deployed);
-  const to = valuesOf(wanted);
+  const from = allHeldValues(deployed);
+  const to = allHeldValues(wanted);
   // An object's old form can be written only if the lock has its content. Objects with secrets have none there.
   const isKnown = ({ objects }: ClusterRecord, values: object, key: string): boolean =>
     Object.hasOwn(values, key) || !Object.hasOwn(objects, key);
@@ -43,6 +43,6 @@ export function listHeldValues(
 }
 
 /** A host that changes its role belongs to one runbook before the change and to another after it. */
-function valuesOf({ held }: ClusterRecord): Readonly<Record<string, unknown>> {
+function allHeldValues({ held }: ClusterRecord): Readonly<Record<string, unknown>> {
   return Object.assign({}, ...Object.values(held)) as Record<string, unknown>;
 }

@@ -43,7 +43,7 @@ export function holdBack(
     },
     // Both are called after all manifests have been processed.
     others: () => [...held].flatMap(([identity, object]) => (newForms.has(identity) ? [] : (object.deployed ?? []))),
-    files: () => filesOf(folder, held, newForms, rank),
+    files: () => revisionFiles(folder, held, newForms, rank),
   };
 }
 
@@ -60,7 +60,7 @@ function heldObjects(values: readonly HeldValue[]): ReadonlyMap<string, HeldObje
   return held;
 }
 
-function filesOf(
+function revisionFiles(
   folder: string,
   held: ReadonlyMap<string, HeldObject>,
   newForms: ReadonlyMap<string, unknown>,

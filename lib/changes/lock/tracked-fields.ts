@@ -79,12 +79,12 @@ export function isTracked(
 ): boolean | undefined {
   const rows = tracked[object] ?? tracked[kindOf(object)];
   if (rows === undefined) return undefined;
-  const steps = stepsOf(property);
+  const steps = splitPath(property);
   let longest = -1;
   let isIn = false;
   for (const row of [...rows, ...(ALWAYS_TRACKED[object] ?? [])]) {
     const isOut = row.startsWith('!');
-    const wanted = row === '*' ? [] : stepsOf(isOut ? row.slice(1) : row);
+    const wanted = row === '*' ? [] : splitPath(isOut ? row.slice(1) : row);
     if (wanted.length <= longest || !wanted.every((step, i) => (step === '*' ? i < steps.length : step === steps[i])))
       continue;
     [longest, isIn] = [wanted.length, !isOut];
@@ -93,6 +93,6 @@ export function isTracked(
 }
 
 /** The segments of a path. `a["b.c"][0]` has three. */
-function stepsOf(path: string): readonly string[] {
+function splitPath(path: string): readonly string[] {
   return path.match(/"(?:[^"\\]|\\.)*"|\[\d+\]|[^.[]+/g) ?? [];
 }

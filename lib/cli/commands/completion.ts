@@ -50,7 +50,7 @@ function place(name: string, completes: readonly string[], options: Command['opt
   return { name, command: { positionals: '', summary: '', completes, options } };
 }
 
-function wordsOf({ completes }: Command): readonly string[] {
+function fixedCompletions({ completes }: Command): readonly string[] {
   return typeof completes === 'string' || completes === undefined ? [] : completes;
 }
 
@@ -64,7 +64,7 @@ function renderBash(): string {
         const names = [`--${option}`, ...(short ? [`-${short}`] : [])].join(' | ');
         return `        ${names}) words=${singleQuote(choices.join(' '))} ;;\n`;
       });
-    const rest = `        *) words=${singleQuote(wordsOf(command).join(' '))} flags=${singleQuote(flags.join(' '))} ;;\n`;
+    const rest = `        *) words=${singleQuote(fixedCompletions(command).join(' '))} flags=${singleQuote(flags.join(' '))} ;;\n`;
     return `    ${singleQuote(name === '' ? ' ' : ` ${name} `)}*)\n      case "$before" in\n${values.join('')}${rest}      esac\n      ;;\n`;
   });
   return `# Completion of kvorum for bash: source <(kvorum completion bash)
@@ -94,7 +94,7 @@ function renderZsh(): string {
         return [`--${option}`, ...(short ? [`-${short}`] : [])].map((flag) => singleQuote(`${many}${flag}${end}`));
       },
     );
-    const words = wordsOf(command);
+    const words = fixedCompletions(command);
     const follows =
       words.length > 0 ? `(${words.join(' ')})` : command.completes === 'folders' ? '_files -/' : '_files';
     const rest = singleQuote(`*:${command.positionals === '' ? 'command' : bracketed(command.positionals)}:${follows}`);
@@ -113,7 +113,7 @@ if [[ "\${funcstack[1]}" == _kvorum ]]; then _kvorum "$@"; else compdef _kvorum 
 
 function renderFish(): string {
   const lines = places().flatMap(({ name, command }) => {
-    const words = wordsOf(command);
+    const words = fixedCompletions(command);
     const start = `complete -c kvorum -n ${singleQuote(`__kvorum_at ${name}`.trim())}`;
     const flags = Object.entries(command.options).map(([option, { short, value, choices, description }]) => {
       const offered = choices === undefined ? ' -r -F' : ` -x -a ${singleQuote(choices.join(' '))}`;

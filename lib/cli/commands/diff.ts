@@ -38,7 +38,7 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
     throw new CommandError('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
   const env = { ...program.env, [PLAN_OBJECTS]: '1' };
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
-    const parts = partsOf(apps.map(readPlannedObjects), positionals[0]);
+    const parts = selectPlannedObjects(apps.map(readPlannedObjects), positionals[0]);
     const manifests = parts.flatMap((part) => part.manifests);
     const found = findDifferences(manifests, new Kubectl(values.context), values.server === true);
     const report = {
@@ -64,7 +64,10 @@ function readPlannedObjects({ folder }: AppPlan): readonly PlannedObjects[] {
 }
 
 /** The objects of one cluster, plus the app's objects that belong to no cluster. */
-function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | undefined): readonly PlannedObjects[] {
+function selectPlannedObjects(
+  apps: readonly (readonly PlannedObjects[])[],
+  name: string | undefined,
+): readonly PlannedObjects[] {
   const names = [...new Set(apps.flat().flatMap(({ cluster }) => cluster ?? []))];
   if (name === undefined) {
     if (names.length > 1)

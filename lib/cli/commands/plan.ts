@@ -60,7 +60,7 @@ export function plan({ positionals, values }: Args<'plan'>, out: TextSink, err: 
       'The program has changed since its last successful synth: run it again. This is the plan of that synth.\n',
     );
   }
-  const compared = compare([{ places, lock, clusters, isOfLock: true }], positionals, places.output);
+  const compared = compareApps([{ places, lock, clusters, isOfLock: true }], positionals, places.output);
   return show({ ...compared, missing: [] }, earlier, { ...values, since: undefined }, out, err);
 }
 
@@ -74,7 +74,7 @@ async function planOfProgram(
 ): Promise<number> {
   const { compared, mismatches } = await planProgram(program, { folder: '.', seconds }, err, (planned) => {
     const apps = appsOf(planned, values.lock);
-    return { compared: compare(apps, positionals), mismatches: compareWithLastSynth(apps, positionals) };
+    return { compared: compareApps(apps, positionals), mismatches: compareWithLastSynth(apps, positionals) };
   });
   const { since, ...others } = values;
   const output = since === undefined ? undefined : clustersOfOutput(since);
@@ -98,7 +98,7 @@ function noLock(places: ProgramPlaces): CommandError {
  * @param output The folder of the last synth, if the program was not run.
  * @throws CommandError if there is no lock at all, or a requested cluster does not exist.
  */
-function compare(apps: readonly PlannedApp[], names: readonly string[], output?: string): Compared {
+function compareApps(apps: readonly PlannedApp[], names: readonly string[], output?: string): Compared {
   const [first] = apps;
   if (apps.every(({ lock }) => lock === undefined)) throw noLock(first!.places);
   const all = apps.flatMap(({ clusters, ...app }) => clusters.map((cluster) => ({ name: cluster.name, cluster, app })));

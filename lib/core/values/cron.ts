@@ -101,7 +101,7 @@ function isItem(field: CronField, item: string): boolean {
   const [range = '', step, ...more] = item.split('/');
   if (more.length > 0 || (step !== undefined && !(/^\d{1,2}$/.test(step) && Number(step) > 0))) return false;
   if (range === '*') return true;
-  const ends = range.split('-').map((end) => numberOf(field, end));
+  const ends = range.split('-').map((end) => parseFieldValue(field, end));
   const [from, to = from] = ends;
   return (
     ends.length <= 2 && from !== undefined && to !== undefined && from >= field.min && to <= field.max && from <= to
@@ -112,18 +112,18 @@ function isItem(field: CronField, item: string): boolean {
 function isEver([, , day = '', month = '', weekday = '']: readonly string[]): boolean {
   // If both the day of month and the day of week are set, either one may match.
   if (day.startsWith('*') || weekday !== '*') return true;
-  const first = Math.min(...day.split(',').map((item) => valuesOf(FIELDS[2]!, item)[0]!));
-  return month.split(',').some((item) => valuesOf(FIELDS[3]!, item).some((of) => first <= LENGTHS[of - 1]!));
+  const first = Math.min(...day.split(',').map((item) => expandItem(FIELDS[2]!, item)[0]!));
+  return month.split(',').some((item) => expandItem(FIELDS[3]!, item).some((of) => first <= LENGTHS[of - 1]!));
 }
 
 /** The number of days in each month of a leap year. */
 const LENGTHS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 /** The values of a valid item, in their order. */
-function valuesOf(field: CronField, item: string): readonly number[] {
+function expandItem(field: CronField, item: string): readonly number[] {
   const [range = '', step = '1'] = item.split('/');
   const [from = field.min, to = from] =
-    range === '*' ? [field.min, field.max] : range.split('-').map((end) => numberOf(field, end)!);
+    range === '*' ? [field.min, field.max] : range.split('-').map((end) => parseFieldValue(field, end)!);
   // A single value with a step runs to the field's maximum.
   const last = item.includes('/') && !range.includes('-') ? field.max : to;
   const values: number[] = [];
@@ -131,7 +131,7 @@ function valuesOf(field: CronField, item: string): readonly number[] {
   return values;
 }
 
-function numberOf({ names }: CronField, text: string): number | undefined {
+function parseFieldValue({ names }: CronField, text: string): number | undefined {
   if (/^\d{1,2}$/.test(text)) return Number(text);
   const index = names.indexOf(text.toLowerCase());
   // Months count from 1, days of the week from 0.

@@ -50,7 +50,7 @@ export class Ipv4 {
         }),
       );
     }
-    return new Ipv4(numberOf(library().parse(text)));
+    return new Ipv4(ipv4ToNumber(library().parse(text)));
   }
 
   /** @internal */
@@ -104,7 +104,7 @@ export class Cidr {
   public static lenient(text: unknown): Cidr | undefined {
     if (typeof text !== 'string' || NETWORK_FORM.pattern?.test(text) !== true) return undefined;
     const prefix = Number(text.slice(text.indexOf('/') + 1));
-    return new Cidr(numberOf(library().networkAddressFromCIDR(text)), prefix);
+    return new Cidr(ipv4ToNumber(library().networkAddressFromCIDR(text)), prefix);
   }
 
   private constructor(
@@ -162,7 +162,7 @@ export class Cidr {
   }
 }
 
-function numberOf(address: IpAddr.IPv4): number {
+function ipv4ToNumber(address: IpAddr.IPv4): number {
   return address.toByteArray().reduce((sum, octet) => sum * 256 + octet, 0);
 }
 

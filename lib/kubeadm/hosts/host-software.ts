@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { MachineOs } from '../../machine/config/machine-os';
-import { isAtLeast } from '../../machine/schema/ignition-release';
+import { isVersionAtLeast } from '../../machine/schema/ignition-release';
 import type { ClusterPlan } from '../cluster-plan';
 import { HOST } from '../host-codes';
 import type { KubeadmProps } from '../kubeadm-props';
@@ -58,7 +58,7 @@ export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: Ku
   if (_source.type !== 'release' || listed.length === 0) return [];
   const { version } = _source.options.containerd;
   const series = version.slice(0, version.lastIndexOf('.'));
-  if (listed.some((minimum) => isSameVersion(minimum, series) && isAtLeast(version, minimum))) return [];
+  if (listed.some((minimum) => isSameVersion(minimum, series) && isVersionAtLeast(version, minimum))) return [];
   const message = `containerd ${version} is not listed for Kubernetes 1.${kubernetesVersion.minor}`;
   const more = { given: version, allowed: `${listed.join(', ')}, or a later patch release` };
   return [problem(HOST.unlistedContainerd, 'distribution.runtime.containerd.version', message, more)];

@@ -9,7 +9,7 @@ import { addDownloads, DOWNLOAD_UNIT } from '../../machine/downloads/downloads';
 import type { MachineFile, MachineLink } from '../../machine/entries/files';
 import { requestPackages, requestProxy } from '../../machine/installer/requests';
 import { CONTAINER_FILESYSTEM_SETTING } from '../../machine/parts/data-disk';
-import { isAtLeast } from '../../machine/schema/ignition-release';
+import { isVersionAtLeast } from '../../machine/schema/ignition-release';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import { HOST } from '../host-codes';
@@ -245,7 +245,7 @@ const FLATCAR_CONFIG: MachineFile = {
 
 /** containerd rejects the config format of a later version, but reads that of an earlier one. */
 function oldestVersion(version: string, { contains: { containerd } }: MachineOs): string {
-  return typeof containerd === 'string' && isAtLeast(version, containerd) ? containerd : version;
+  return typeof containerd === 'string' && isVersionAtLeast(version, containerd) ? containerd : version;
 }
 
 function validateVersion(property: string, version: string): readonly Diagnostic[] {

@@ -11,7 +11,7 @@ import type { FcosVersion, FlatcarVersion } from '../butane/config';
 import { explainTooNew } from '../butane/typed-fields';
 import { MACHINE } from '../codes/machine';
 import type { Path } from '../report/path';
-import { ignitionFor, isAtLeast, newestDialect } from '../schema/ignition-release';
+import { ignitionFor, isVersionAtLeast, newestDialect } from '../schema/ignition-release';
 import type { Dialect } from '../schema/versions';
 import { dialectOf, DIALECTS, formatSpec } from '../schema/versions';
 import type { ImageContents } from './image-contents';
@@ -322,7 +322,9 @@ export class MachineOs {
 
 function dialectFor(variant: 'fcos' | 'flatcar', ignition: string | undefined, butane: string | undefined): Dialect {
   const newest =
-    ignition === undefined ? undefined : newestDialect(variant, (spec) => isAtLeast(ignition, ignitionFor({ spec })));
+    ignition === undefined
+      ? undefined
+      : newestDialect(variant, (spec) => isVersionAtLeast(ignition, ignitionFor({ spec })));
   if (ignition !== undefined && newest === undefined) {
     const first = DIALECTS.find((dialect) => dialect.variant === variant);
     const message = `Ignition ${ignition} does not read any specification of ${variant}`;
@@ -332,7 +334,7 @@ function dialectFor(variant: 'fcos' | 'flatcar', ignition: string | undefined, b
     ]);
   }
   const named = butane === undefined ? undefined : dialectOf(variant, butane);
-  if (named !== undefined && ignition !== undefined && !isAtLeast(ignition, ignitionFor(named))) {
+  if (named !== undefined && ignition !== undefined && !isVersionAtLeast(ignition, ignitionFor(named))) {
     const message = `${variant} ${butane} needs Ignition ${ignitionFor(named)}`;
     const given = `Ignition ${ignition}`;
     throwIfProblems('', [
@@ -349,7 +351,7 @@ function dialectFor(variant: 'fcos' | 'flatcar', ignition: string | undefined, b
 }
 
 function validateFlatcar({ release }: FlatcarImageOptions): readonly Diagnostic[] {
-  if (release === undefined || isAtLeast(release, FIRST_FLATCAR)) return [];
+  if (release === undefined || isVersionAtLeast(release, FIRST_FLATCAR)) return [];
   const message = 'the release does not read configs of this kind';
   return [problem(CORE.notYetKnown, 'release', message, { given: release, allowed: `${FIRST_FLATCAR} and later` })];
 }

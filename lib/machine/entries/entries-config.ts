@@ -63,7 +63,7 @@ export function sectionPath(kind: EntryKind): Path {
 
 function itemOf(entry: MergedEntry, entries: MachineEntries, reveal: Reveal): Readonly<Record<string, unknown>> {
   const { value } = entry;
-  if (entry.kind === 'files') return fileOf(value, entries, reveal);
+  if (entry.kind === 'files') return toButaneFile(value, entries, reveal);
   const { key_file: keyFile, ...rest } = value;
   return {
     ...(revealSecrets(rest, reveal) as typeof rest),
@@ -78,7 +78,7 @@ function revealSecrets(value: unknown, reveal: Reveal): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, revealSecrets(field, reveal)]));
 }
 
-function fileOf(
+function toButaneFile(
   { hosts, contents, append, ...rest }: Readonly<Record<string, unknown>>,
   entries: MachineEntries,
   reveal: Reveal,

@@ -156,7 +156,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 
 export function userEntries(path: string, part: string, props: MachineUser): readonly Entry[] {
   const { passwordHash, ...rest } = checkProps(path, USER, props, validateUser);
-  const value = { ...rest, ...(passwordHash && { passwordHash: passwordHash.checked(hashProblem) }) };
+  const value = { ...rest, ...(passwordHash && { passwordHash: passwordHash.checked(passwordHashProblem) }) };
   return [
     { kind: 'users', key: rest.name, part, value: renameFields(value) },
     ...numberEntries('user', part, rest.name, rest.uid),
@@ -191,7 +191,7 @@ function validateUser({ shouldExist, ...user }: MachineUser): readonly Diagnosti
 const CRYPT = /^(?:\$(?:y|gy|7|2[aby]|6|5)\$[!-9;-~]+|!|\*)$/;
 
 /** Checks the format of a password hash. */
-function hashProblem(value: string): string | undefined {
+function passwordHashProblem(value: string): string | undefined {
   return CRYPT.test(value)
     ? undefined
     : 'a hash of crypt(3), without line end, that starts with $y$, $6$, $5$, $2b$, $7$ or $gy$';

@@ -80,7 +80,7 @@ export class JsonConfigReader {
           : this.refuse(node, go);
       case 'int':
       case undefined:
-        return (isText ? undefined : wholeNumber(node.value)) ?? this.refuse(node, go);
+        return (isText ? undefined : parseInt64(node.value)) ?? this.refuse(node, go);
     }
   }
 
@@ -102,7 +102,7 @@ function isKept({ list, struct, required, zeroIsUnset, pointer }: DialectField):
   return list === undefined && ((struct !== undefined && !pointer) || required || zeroIsUnset);
 }
 
-function wholeNumber(text: string): number | bigint | undefined {
+function parseInt64(text: string): number | bigint | undefined {
   if (text.length > LONGEST || !WHOLE.test(text)) return undefined;
   const value = Number(text);
   if (Number.isSafeInteger(value)) return value + 0;

@@ -73,12 +73,12 @@ export function hasHugeNumber(node: RawNode): boolean {
  */
 export function readJson(text: string): RawNode {
   const tokens = new JsonTokens(text);
-  const node = nodeOf(tokens, tokens.next());
+  const node = readRawNode(tokens, tokens.next());
   tokens.next();
   return node;
 }
 
-function nodeOf(tokens: JsonTokens, token: JsonToken): RawNode {
+function readRawNode(tokens: JsonTokens, token: JsonToken): RawNode {
   const { start, end } = tokens;
   if (token === 'text' || token === 'key') {
     // A lone surrogate is not a character in Go.
@@ -89,7 +89,7 @@ function nodeOf(tokens: JsonTokens, token: JsonToken): RawNode {
   const node = new (token === '{' ? RawMap : RawList)(true, '', false, start, start);
   const children: RawNode[] = [];
   for (let next = tokens.next(); next !== '}' && next !== ']'; next = tokens.next())
-    children.push(nodeOf(tokens, next));
+    children.push(readRawNode(tokens, next));
   node.children = children;
   node.end = tokens.end;
   return node;

@@ -98,7 +98,7 @@ export class FileTree implements IMachinePart {
             problems.set(folder, `there are more than ${MOST_FILES} files, or more than 64 MiB`);
             return;
           }
-          this.files.push({ path, contents: contentsOf(local), mode: modeOf(stats), overwrite: true });
+          this.files.push({ path, contents: readFileContent(local), mode: normalizedMode(stats), overwrite: true });
         } else problems.set(local, 'it is neither a file nor a link');
       } catch (e) {
         problems.set(local, whyNot(e));
@@ -107,12 +107,12 @@ export class FileTree implements IMachinePart {
   }
 }
 
-function modeOf({ mode }: Stats): number {
+function normalizedMode({ mode }: Stats): number {
   return (mode & 0o111) === 0 ? 0o644 : 0o755;
 }
 
 /** Text files stay text, so that the Butane file is readable. */
-function contentsOf(path: string): string | FileContent {
+function readFileContent(path: string): string | FileContent {
   const bytes = readFileSync(path);
   try {
     const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);

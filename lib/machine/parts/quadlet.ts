@@ -92,8 +92,8 @@ export class Quadlet implements IMachinePart {
       sections.flatMap(({ problems }) => problems),
     );
     const own = [
-      `[${typeOf(name).section}]`,
-      ...Object.entries(options).flatMap(([key, value]) => linesOf(key, value)),
+      `[${quadletType(name).section}]`,
+      ...Object.entries(options).flatMap(([key, value]) => optionLines(key, value)),
     ];
     const isBefore = ({ title }: { readonly title: string }): boolean => title === 'Unit';
     const all = [
@@ -110,17 +110,17 @@ export class Quadlet implements IMachinePart {
   }
 }
 
-function typeOf(name: string): (typeof QUADLET_TYPES)[string] {
+function quadletType(name: string): (typeof QUADLET_TYPES)[string] {
   return QUADLET_TYPES[name.slice(name.indexOf('.') + 1)]!;
 }
 
-function linesOf(key: string, value: QuadletProps['options'][string]): readonly string[] {
+function optionLines(key: string, value: QuadletProps['options'][string]): readonly string[] {
   const values = Array.isArray(value) ? (value as readonly string[]) : [String(value)];
   return values.map((one) => `${key}=${one}`);
 }
 
 function validateOption({ name, options }: QuadletProps): readonly Diagnostic[] {
-  const { section, keys, needs } = typeOf(name);
+  const { section, keys, needs } = quadletType(name);
   const unknown = Object.keys(options)
     .filter((key) => !keys.includes(key))
     .map((key) => {

@@ -7,7 +7,7 @@ export function ignitionFor({ spec }: Pick<Dialect, 'spec'>): string {
 }
 
 /** Whether `version` is `other` or later. Both are `major.minor.patch`, and trailing numbers may be omitted. */
-export function isAtLeast(version: string, other: string): boolean {
+export function isVersionAtLeast(version: string, other: string): boolean {
   const [a, b] = [version, other].map((text) => text.split('.').map(Number));
   for (let i = 0; i < 3; i++) {
     const difference = (a?.[i] ?? 0) - (b?.[i] ?? 0);
@@ -38,7 +38,7 @@ export class ImageIgnition {
   /** Whether it supports a spec. */
   public reads(spec: Spec): boolean {
     const { version } = this;
-    if (version.startsWith('2.')) return isAtLeast(version, ignitionFor({ spec }));
+    if (version.startsWith('2.')) return isVersionAtLeast(version, ignitionFor({ spec }));
     const newest = Number(version.split('.')[1]);
     // An experimental spec is not ordered among the others: it needs an exact match.
     return formatSpec(spec).endsWith('.0') ? spec <= newest : formatSpec(spec) === version;

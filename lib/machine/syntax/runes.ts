@@ -24,7 +24,7 @@ export function runeAt(bytes: Uint8Array, at: number, end: number = bytes.length
   const first = bytes[at];
   if (first === undefined || at >= end) return { code: BROKEN, size: 0 };
   if (first < 0x80) return { code: first, size: 1 };
-  const size = sizeOf(first);
+  const size = runeSize(first);
   if (size === 0 || at + size > end) return { code: BROKEN, size: 1 };
   let code = first & (0x7f >> size);
   for (let i = 1; i < size; i++) {
@@ -39,7 +39,7 @@ export function runeAt(bytes: Uint8Array, at: number, end: number = bytes.length
 export function isWholeRune(bytes: Uint8Array, at: number, end: number): boolean {
   const first = bytes[at];
   if (first === undefined || at >= end) return false;
-  const size = sizeOf(first);
+  const size = runeSize(first);
   if (first < 0x80 || size === 0 || end - at >= size) return true;
   for (let i = 1; at + i < end; i++) {
     if (!isValidContinuation(first, i, bytes[at + i] ?? 0)) return true;
@@ -68,7 +68,7 @@ export function trimSpace(bytes: Uint8Array): Uint8Array {
   return bytes.subarray(from, to);
 }
 
-function sizeOf(first: number): number {
+function runeSize(first: number): number {
   if (first >= 0xc2 && first <= 0xdf) return 2;
   if (first >= 0xe0 && first <= 0xef) return 3;
   return first >= 0xf0 && first <= 0xf4 ? 4 : 0;

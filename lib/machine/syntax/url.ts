@@ -25,7 +25,7 @@ export function parseUrl(text: string): ParsedUrl {
   const url = hash < 0 ? text : text.slice(0, hash);
   const parsed = parseWithoutFragment(url);
   if (parsed.problem !== undefined) return { ...parsed, problem: `parse ${quote(url)}: ${parsed.problem}` };
-  const problem = hash < 0 ? undefined : escapeProblem(text.slice(hash + 1), 'text');
+  const problem = hash < 0 ? undefined : urlPartProblem(text.slice(hash + 1), 'text');
   return problem === undefined ? parsed : failed(`parse ${quote(text)}: ${problem}`);
 }
 
@@ -37,7 +37,7 @@ export function queryValue(query: string, key: string): string | undefined {
     const equals = pair.indexOf('=');
     const name = equals < 0 ? pair : pair.slice(0, equals);
     const value = equals < 0 ? '' : pair.slice(equals + 1);
-    if (pair.includes(';') || [name, value].some((part) => escapeProblem(part, 'text') !== undefined)) continue;
+    if (pair.includes(';') || [name, value].some((part) => urlPartProblem(part, 'text') !== undefined)) continue;
     if (unescape(toByteString(name).replaceAll('+', ' ')) === key) return unescape(value);
   }
   return undefined;
@@ -68,7 +68,7 @@ function parseWithoutFragment(text: string): ParsedUrl {
   const slash = hasAuthority ? rest.indexOf('/', 2) : 0;
   const authority = hasAuthority ? rest.slice(2, slash < 0 ? undefined : slash) : '';
   const path = slash < 0 ? '' : rest.slice(slash);
-  const problem = authorityProblem(authority) ?? escapeProblem(path, 'text');
+  const problem = authorityProblem(authority) ?? urlPartProblem(path, 'text');
   return problem === undefined ? parsed : failed(problem);
 }
 
@@ -83,8 +83,8 @@ function authorityProblem(authority: string): string | undefined {
   const user = authority.slice(0, at);
   if (!USER.test(user)) return 'net/url: invalid userinfo';
   const colon = user.indexOf(':');
-  if (colon < 0) return escapeProblem(user, 'text');
-  return escapeProblem(user.slice(0, colon), 'text') ?? escapeProblem(user.slice(colon + 1), 'text');
+  if (colon < 0) return urlPartProblem(user, 'text');
+  return urlPartProblem(user.slice(0, colon), 'text') ?? urlPartProblem(user.slice(colon + 1), 'text');
 }
 
 function hostProblem(host: string): string | undefined {
@@ -92,7 +92,7 @@ function hostProblem(host: string): string | undefined {
   if (open > 0) return 'invalid IP-literal';
   if (open < 0) {
     const colon = host.lastIndexOf(':');
-    return (colon < 0 ? undefined : portProblem(host.slice(colon))) ?? escapeProblem(host, 'host');
+    return (colon < 0 ? undefined : portProblem(host.slice(colon))) ?? urlPartProblem(host, 'host');
   }
   const close = host.lastIndexOf(']');
   if (close < 0) return "missing ']' in host";
@@ -101,8 +101,8 @@ function hostProblem(host: string): string | undefined {
   const address = zone < 0 ? literal : literal.slice(0, zone);
   const problem =
     portProblem(host.slice(close + 1)) ??
-    escapeProblem(address, 'host') ??
-    (zone < 0 ? undefined : escapeProblem(literal.slice(zone), 'zone'));
+    urlPartProblem(address, 'host') ??
+    (zone < 0 ? undefined : urlPartProblem(literal.slice(zone), 'zone'));
   return problem ?? addressProblem(unescape(toByteString(literal)));
 }
 
@@ -111,7 +111,7 @@ function portProblem(port: string): string | undefined {
 }
 
 /** The first bad escape, or the first character that this part must not contain. */
-function escapeProblem(text: string, part: Part): string | undefined {
+function urlPartProblem(text: string, part: Part): string | undefined {
   if (part === 'text' && !text.includes('%')) return undefined;
   for (let i = 0; i < text.length; i++) {
     const char = text.charAt(i);

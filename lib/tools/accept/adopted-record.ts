@@ -26,7 +26,7 @@ export function adoptedRecord(
     out.write(`${name} matches the program in: ${read.map((fact) => fact.name).join(', ')}.\n`);
     return record;
   }
-  out.write(`${name} differs from the program. Correct the program:\n${wrong.map(lineOf).join('')}`);
+  out.write(`${name} differs from the program. Correct the program:\n${wrong.map(formatFact).join('')}`);
   return withFacts(record, wrong);
 }
 
@@ -43,10 +43,10 @@ export function withUnread(deployed: ClusterRecord, wanted: ClusterRecord): Clus
 export function reportAssumed(name: string, record: ClusterRecord, out: TextSink): void {
   const assumed = assumedFacts(record);
   if (assumed.length === 0) return;
-  out.write(`Recorded from the program, without checking ${name}:\n${assumed.map(lineOf).join('')}`);
+  out.write(`Recorded from the program, without checking ${name}:\n${assumed.map(formatFact).join('')}`);
   out.write(`If one is wrong: kvorum accept ${name} --correct FIELD=VALUE\n`);
 }
 
-function lineOf({ name, value }: ClusterFact): string {
+function formatFact({ name, value }: ClusterFact): string {
   return `  ${name}: ${typeof value === 'string' ? value : JSON.stringify(value)}\n`;
 }

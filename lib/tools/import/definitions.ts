@@ -57,14 +57,14 @@ function patchesIn(file: InputFile): readonly (readonly [path: string, folder: s
   const root = readDocuments(new SourceText(file).text).find((document) => document.root?.type === 'map')?.root;
   const folder = dirname(file.name);
   return ['patches', 'patchesStrategicMerge'].flatMap((key) => {
-    const list = fieldOf(root, key);
+    const list = childNode(root, key);
     return (list?.type === 'list' ? list.items : []).flatMap((item) => {
-      const path = fieldOf(item, 'path') ?? item;
+      const path = childNode(item, 'path') ?? item;
       return path.type === 'scalar' ? [[resolve(folder, String(path.value)), folder] as const] : [];
     });
   });
 }
 
-function fieldOf(node: SourceNode | undefined, name: string): SourceNode | undefined {
+function childNode(node: SourceNode | undefined, name: string): SourceNode | undefined {
   return node?.type === 'map' ? node.entries.find(({ key }) => key === name)?.value : undefined;
 }

@@ -56,7 +56,7 @@ export class Expression {
   public static named(name: string): Expression {
     return new Expression(
       ({ names }) => (names.add(name), name),
-      ({ variables }) => variables.get(name) ?? MODULES[moduleOf(name)!]![name],
+      ({ variables }) => variables.get(name) ?? MODULES[moduleThatExports(name)!]![name],
     );
   }
 
@@ -77,7 +77,7 @@ export class Expression {
   public construct(...args: readonly unknown[]): Expression {
     return new Expression(
       (at) => withArguments(`new ${this.print(at)}`, args, at),
-      (it) => Reflect.construct(this.evaluate(it) as Callable, valueOf(args, it) as unknown[]) as unknown,
+      (it) => Reflect.construct(this.evaluate(it) as Callable, evaluateValue(args, it) as unknown[]) as unknown,
     );
   }
 
@@ -85,7 +85,7 @@ export class Expression {
   public invoke(...args: readonly unknown[]): Expression {
     return new Expression(
       (at) => withArguments(this.print(at), args, at),
-      (it) => (this.evaluate(it) as Callable)(...(valueOf(args, it) as unknown[])),
+      (it) => (this.evaluate(it) as Callable)(...(evaluateValue(args, it) as unknown[])),
     );
   }
 
@@ -93,7 +93,7 @@ export class Expression {
   public call(method: string, ...args: readonly unknown[]): Expression {
     return new Expression(
       (at) => withArguments(`${this.print(at)}.${method}`, args, at),
-      (it) => (this.evaluate(it) as Record<string, Callable>)[method]!(...(valueOf(args, it) as unknown[])),
+      (it) => (this.evaluate(it) as Record<string, Callable>)[method]!(...(evaluateValue(args, it) as unknown[])),
     );
   }
 
@@ -135,7 +135,7 @@ export function programText(paragraphs: readonly Paragraph[]): string {
       ].join(''),
     );
   const imports = Object.keys(MODULES).flatMap((module) => {
-    const own = [...names].filter((name) => moduleOf(name) === module).sort();
+    const own = [...names].filter((name) => moduleThatExports(name) === module).sort();
     const line = importLine(own, module);
     return own.length === 0
       ? []
@@ -146,7 +146,7 @@ export function programText(paragraphs: readonly Paragraph[]): string {
   return `${importLine(['App'], 'cdk8s', 'type ')}${imports.join('')}\nexport function cluster(app: App): void {\n${body.join('\n')}}\n`;
 }
 
-function moduleOf(name: string): string | undefined {
+function moduleThatExports(name: string): string | undefined {
   return Object.keys(MODULES).find((module) => name in MODULES[module]!);
 }
 
@@ -158,16 +158,16 @@ function liftSecret(value: unknown): unknown {
     : value;
 }
 
-function entriesOf(value: Fields): readonly (readonly [string, unknown])[] {
+function definedEntries(value: Fields): readonly (readonly [string, unknown])[] {
   return Object.entries(value).filter(([, item]) => item !== undefined);
 }
 
-function valueOf(given: unknown, environment: Environment): unknown {
+function evaluateValue(given: unknown, environment: Environment): unknown {
   const value = liftSecret(given);
   if (value instanceof Expression) return value.evaluate(environment);
-  if (Array.isArray(value)) return value.map((item) => valueOf(item, environment));
+  if (Array.isArray(value)) return value.map((item) => evaluateValue(item, environment));
   return isPlain(value)
-    ? Object.fromEntries(entriesOf(value).map(([key, item]) => [key, valueOf(item, environment)]))
+    ? Object.fromEntries(definedEntries(value).map(([key, item]) => [key, evaluateValue(item, environment)]))
     : value;
 }
 
@@ -190,7 +190,7 @@ function printValue(given: unknown, at: Position): string {
   if (!isPlain(value)) return String(value);
   return printItems(
     '{ ',
-    entriesOf(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : stringLiteral(key)}: `, item]),
+    definedEntries(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : stringLiteral(key)}: `, item]),
     ' }',
     at,
   );

@@ -50,8 +50,8 @@ export function checkSecrets(folder: string): readonly SecretFileReport[] {
   const owners = new Map<string, string>();
   const authorities = Object.values(AUTHORITIES).flatMap(({ certificate, key }) => {
     const text = read(certificate) ?? '';
-    const { says, faults } = describe(text);
-    const twin = ownerOf(owners, text, certificate);
+    const { says, faults } = describeCertificate(text);
+    const twin = claimPublicKey(owners, text, certificate);
     const shared =
       twin === undefined
         ? []
@@ -92,7 +92,7 @@ function laterKeys(folder: string): readonly string[] {
 }
 
 /** Describes the subject and the validity period of a certificate. */
-function describe(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
+function describeCertificate(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
   const certificate = parseCertificate(pem);
   if (certificate === undefined) return { says: '', faults: [] };
   const end = new Date(certificate.validTo);
@@ -105,7 +105,7 @@ function describe(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
 }
 
 /** The file of a previously checked certificate that has the same key. */
-function ownerOf(owners: Map<string, string>, pem: string, file: string): string | undefined {
+function claimPublicKey(owners: Map<string, string>, pem: string, file: string): string | undefined {
   const certificate = parseCertificate(pem);
   if (certificate === undefined) return undefined;
   const key = certificate.publicKey.export({ type: 'spki', format: 'pem' }) as string;

@@ -69,7 +69,7 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
     const missing = steps.filter(({ file }) => !existsSync(join(folder, file)));
     const lost = missing.filter(({ owner }) => owner !== undefined && existsSync(join(folder, owner)));
     if (lost.length > 0)
-      throw new KeygenError(lost.map((step) => step.lost?.(folder) ?? lostKey(folder, step)).join('\n'));
+      throw new KeygenError(lost.map((step) => step.lost?.(folder) ?? missingKeyMessage(folder, step)).join('\n'));
     for (const { file, make } of missing) {
       const content = make((name) => readFileSync(join(folder, name), 'utf8'));
       place(content, join(lock.folderIn(folder), 'new'), join(folder, file));
@@ -135,7 +135,7 @@ function rejectForeignFiles(folder: string, steps: readonly Step[]): void {
     throw new KeygenError(`${folder} holds other files (${other}): name a folder for the secrets alone`);
 }
 
-function lostKey(folder: string, { file, owner = '' }: Step): string {
+function missingKeyMessage(folder: string, { file, owner = '' }: Step): string {
   return (
     `${join(folder, owner)} exists, but its key ${file} is missing: restore the key. ` +
     `A new key would not work for an existing cluster; for a new cluster, remove ${owner}`

@@ -28,7 +28,8 @@ const DEPENDENCY_FIELDS = ['dependencies', 'devDependencies', 'optionalDependenc
 export function findOrigin(folder: string, version: string): Origin {
   const modules = dirname(folder);
   if (basename(folder) !== 'kvorum' || basename(modules) !== 'node_modules') return { type: 'other' };
-  const lock = readJson(join(modules, '.package-lock.json')) as { packages?: Record<string, LockEntry> } | undefined;
+  const lock = tryReadJsonFile(join(modules, '.package-lock.json')) as
+    { packages?: Record<string, LockEntry> } | undefined;
   const entry = lock?.packages?.['node_modules/kvorum'];
   if (entry === undefined) return { type: 'other' };
   const { resolved, name = 'kvorum' } = entry;
@@ -45,12 +46,12 @@ function isSharedGitUrl(url: string): boolean {
 
 /** Whether a project depends on kvorum by a version range or a tag, rather than a URL, a path or an alias. */
 function usesRegistry(project: string): boolean {
-  const manifest = readJson(join(project, 'package.json')) as Record<string, { kvorum?: string }> | undefined;
+  const manifest = tryReadJsonFile(join(project, 'package.json')) as Record<string, { kvorum?: string }> | undefined;
   const specs = DEPENDENCY_FIELDS.flatMap((field) => manifest?.[field]?.kvorum ?? []);
   return specs.length > 0 && specs.every((spec) => !/[:/\\]|^\.|\.(?:tgz|tar|gz)$/.test(spec));
 }
 
-function readJson(path: string): unknown {
+function tryReadJsonFile(path: string): unknown {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch {

@@ -45,9 +45,9 @@ class SortedExtents {
 
   public constructor(extents: readonly Extent[]) {
     const straight = extents.filter(({ start, end }) => end >= start);
-    this.starts = straight.map(({ start }) => start).sort(compare);
-    this.ends = straight.map(({ end }) => end).sort(compare);
-    this.inverted = extents.filter(({ start, end }) => end < start).sort((a, b) => compare(a.start, b.start));
+    this.starts = straight.map(({ start }) => start).sort(compareBigInts);
+    this.ends = straight.map(({ end }) => end).sort(compareBigInts);
+    this.inverted = extents.filter(({ start, end }) => end < start).sort((a, b) => compareBigInts(a.start, b.start));
     const least: bigint[] = [];
     for (let i = this.inverted.length - 1; i >= 0; i--) {
       const { end } = this.inverted[i]!;
@@ -72,7 +72,7 @@ class SortedExtents {
   }
 }
 
-function compare(a: bigint, b: bigint): number {
+function compareBigInts(a: bigint, b: bigint): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
