@@ -4,7 +4,7 @@ import { CommandError, suggestSimilar, UsageError } from '../tools/system/errors
 import type { TextSink } from '../tools/system/text-sink';
 import { printableSink } from '../tools/system/text-sink';
 import type { CommandName } from './args/command-table';
-import { ALL, GLOBAL_OPTIONS } from './args/command-table';
+import { ALL, firstWords, GLOBAL_OPTIONS, secondWords } from './args/command-table';
 import type { Args } from './args/parse';
 import { parse } from './args/parse';
 import type * as Accept from './commands/accept';
@@ -51,10 +51,10 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   completion: () => (require('./commands/completion') as typeof Completion).printCompletion,
   help:
     () =>
-    ({ words }, out, err) => {
+    ({ positionals }, out, err) => {
       // This help imitates butane's.
-      if (words[0] === 'butane') return butane()(['--help'], out, err);
-      out.write(words.length === 0 ? renderOverview() : helpOf(commandsOf(words)));
+      if (positionals[0] === 'butane') return butane()(['--help'], out, err);
+      out.write(positionals.length === 0 ? renderOverview() : helpOf(commandsOf(positionals)));
       return EXIT.ok;
     },
 };
@@ -108,8 +108,7 @@ function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code
     const [name] = commands[0]!;
     return runNamed(name, args.slice(name.split(' ').length), out, err);
   }
-  if (args[1] === undefined)
-    throw new UsageError(`${first} requires a subcommand: ${secondWords(commands).join(' or ')}`);
+  if (args[1] === undefined) throw new UsageError(`${first} requires a subcommand: ${secondWords(first).join(' or ')}`);
   out.write(helpOf(commands));
   return EXIT.ok;
 }
@@ -131,16 +130,12 @@ function runNamed<N extends CommandName>(name: N, args: readonly string[], out: 
  */
 function commandsOf([first = '', second]: readonly string[]): typeof ALL {
   const group = ALL.filter(([name]) => name.split(' ')[0] === first);
-  if (group.length === 0) throw new UsageError(unknown(first, [...new Set(ALL.map(([name]) => name.split(' ')[0]!))]));
+  if (group.length === 0) throw new UsageError(unknown(first, firstWords()));
   const isGroup = group.some(([name]) => name.includes(' '));
   if (!isGroup || second === undefined || second === '--help' || second === '-h') return group;
   const command = group.filter(([name]) => name === `${first} ${second}`);
-  if (command.length === 0) throw new UsageError(unknown(second, secondWords(group), `${first} `));
+  if (command.length === 0) throw new UsageError(unknown(second, secondWords(first), `${first} `));
   return command;
-}
-
-function secondWords(group: typeof ALL): readonly string[] {
-  return group.map(([name]) => name.split(' ')[1] ?? '');
 }
 
 function unknown(word: string, known: readonly string[], group = ''): string {
@@ -153,7 +148,7 @@ function usageOf([first, second]: readonly string[]): string {
   const exact = group.filter(([name]) => name === `${first} ${second}`);
   const meant = exact.length > 0 ? exact : group;
   if (meant.length === 0) return 'Usage: kvorum COMMAND [options]\n`kvorum --help` lists the commands\n';
-  const lines = meant.map(([name, { words }]) => `Usage: ${formatUsage(name, words)}\n`);
+  const lines = meant.map(([name, { positionals }]) => `Usage: ${formatUsage(name, positionals)}\n`);
   const more = exact.length > 0 ? exact[0]![0] : (first ?? '');
   return `${lines.join('')}Run \`kvorum help ${more}\` for help\n`;
 }

@@ -34,7 +34,7 @@ export function holdBack(
   const newForms = new Map<string, unknown>();
   return {
     written: (manifest) => {
-      const identity = identityOf(manifest);
+      const identity = manifestObjectKey(manifest);
       const object = held.get(identity);
       if (object === undefined) return manifest;
       newForms.set(identity, manifest);
@@ -43,7 +43,7 @@ export function holdBack(
     },
     // Both are called after all manifests have been processed.
     others: () => [...held].flatMap(([identity, object]) => (newForms.has(identity) ? [] : (object.deployed ?? []))),
-    files: () => filesOf(folder, held, newForms, rank),
+    files: () => revisionFiles(folder, held, newForms, rank),
   };
 }
 
@@ -60,7 +60,7 @@ function heldObjects(values: readonly HeldValue[]): ReadonlyMap<string, HeldObje
   return held;
 }
 
-function filesOf(
+function revisionFiles(
   folder: string,
   held: ReadonlyMap<string, HeldObject>,
   newForms: ReadonlyMap<string, unknown>,
@@ -73,7 +73,7 @@ function filesOf(
   });
 }
 
-function identityOf(manifest: unknown): string {
+function manifestObjectKey(manifest: unknown): string {
   const { kind, metadata } = manifest as { readonly kind?: unknown; readonly metadata?: { readonly name?: unknown } };
   return `${String(kind)}/${String(metadata?.name)}`;
 }

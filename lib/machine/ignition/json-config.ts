@@ -80,13 +80,13 @@ export class JsonConfigReader {
           : this.refuse(node, go);
       case 'int':
       case undefined:
-        return (isText ? undefined : wholeNumber(node.value)) ?? this.refuse(node, go);
+        return (isText ? undefined : parseInt64(node.value)) ?? this.refuse(node, go);
     }
   }
 
   private refuse(node: RawNode, go: string): undefined {
     if (this.problem !== undefined) return undefined;
-    const what = kindOf(node, go);
+    const what = jsonTypeName(node, go);
     const where =
       this.fields.length === 0
         ? `value of type ${go}`
@@ -102,7 +102,7 @@ function isKept({ list, struct, required, zeroIsUnset, pointer }: DialectField):
   return list === undefined && ((struct !== undefined && !pointer) || required || zeroIsUnset);
 }
 
-function wholeNumber(text: string): number | bigint | undefined {
+function parseInt64(text: string): number | bigint | undefined {
   if (text.length > LONGEST || !WHOLE.test(text)) return undefined;
   const value = Number(text);
   if (Number.isSafeInteger(value)) return value + 0;
@@ -110,7 +110,7 @@ function wholeNumber(text: string): number | bigint | undefined {
   return exact >= LEAST && exact <= MOST ? exact : undefined;
 }
 
-function kindOf(node: RawNode, go: string): string {
+function jsonTypeName(node: RawNode, go: string): string {
   if (node.type === 'list') return 'array';
   if (node.type !== 'scalar') return 'object';
   if (node.style === 'double') return 'string';
