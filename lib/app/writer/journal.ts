@@ -1,10 +1,11 @@
 import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { isInside, isOfVersion, isRecord, isTextList, NewerRecordError, toMap } from './record-form';
+import { isPlain } from '../../core/schema/type-guards';
+import { isOfVersion, isPlainRelativePath, isTextList, NewerRecordError, toMap } from './record-form';
 
 /** Name of the journal in the folder of its run. */
-export const JOURNAL_NAME = 'journal.json';
+const JOURNAL_NAME = 'journal.json';
 
 /** A file that has been written under a temporary name. */
 export interface JournalFile {
@@ -70,23 +71,23 @@ export function readJournal(runFolder: string): Journal | undefined {
   try {
     const journal: unknown = JSON.parse(readFileSync(join(runFolder, JOURNAL_NAME), 'utf8'));
     if (!isOfVersion(journal, VERSION)) return undefined;
-    return { folders: toMap(journal.folders, toFolder), lists: toMap(journal.lists, toFile) };
+    return { folders: toMap(journal.folders, toJournalFolder), lists: toMap(journal.lists, toFile) };
   } catch (e) {
     if (e instanceof NewerRecordError) throw e;
     return undefined;
   }
 }
 
-function toFolder(folder: unknown): JournalFolder {
-  if (!isRecord(folder) || typeof folder.apart !== 'boolean' || !isTextList(folder.made)) throw new Error();
+function toJournalFolder(folder: unknown): JournalFolder {
+  if (!isPlain(folder) || typeof folder.apart !== 'boolean' || !isTextList(folder.made)) throw new Error();
   const files = toMap(folder.files, toFile);
   const old = toMap(folder.old, toText);
-  if (![...files.keys(), ...old.keys(), ...folder.made].every(isInside)) throw new Error();
+  if (![...files.keys(), ...old.keys(), ...folder.made].every(isPlainRelativePath)) throw new Error();
   return { apart: folder.apart, files, old, made: folder.made };
 }
 
 function toFile(file: unknown): JournalFile {
-  if (!isRecord(file) || typeof file.temporary !== 'string' || typeof file.hash !== 'string') throw new Error();
+  if (!isPlain(file) || typeof file.temporary !== 'string' || typeof file.hash !== 'string') throw new Error();
   if (!/^\d+\.tmp$/.test(file.temporary)) throw new Error();
   return { temporary: file.temporary, hash: file.hash };
 }

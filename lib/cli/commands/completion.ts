@@ -2,13 +2,13 @@ import { singleQuote } from '../../core/output/bash-word';
 import { requireOneArgument, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Command } from '../args/command';
-import { ALL, COMMANDS, GLOBAL_OPTIONS } from '../args/command-table';
+import { ALL, COMMANDS, firstWords, GLOBAL_OPTIONS, secondWords } from '../args/command-table';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Prints the shell completion script. */
-export function printCompletion({ words }: Args<'completion'>, out: TextSink): number {
-  const shell = requireOneArgument(words, 'name', 'shell');
+export function printCompletion({ positionals }: Args<'completion'>, out: TextSink): number {
+  const shell = requireOneArgument(positionals, 'name', 'shell');
   if (!Object.hasOwn(SCRIPTS, shell)) {
     const known = COMMANDS.completion.completes.join(', ');
     throw new UsageError(`there is no completion script for ${JSON.stringify(shell)}, only for ${known}`);
@@ -47,18 +47,10 @@ function places(): readonly Place[] {
 }
 
 function place(name: string, completes: readonly string[], options: Command['options']): Place {
-  return { name, command: { words: '', summary: '', completes, options } };
+  return { name, command: { positionals: '', summary: '', completes, options } };
 }
 
-function firstWords(): readonly string[] {
-  return [...new Set(ALL.map(([name]) => name.split(' ')[0]!))];
-}
-
-function secondWords(first: string): readonly string[] {
-  return ALL.flatMap(([name]) => (name.startsWith(`${first} `) ? [name.slice(first.length + 1)] : []));
-}
-
-function wordsOf({ completes }: Command): readonly string[] {
+function fixedCompletions({ completes }: Command): readonly string[] {
   return typeof completes === 'string' || completes === undefined ? [] : completes;
 }
 
@@ -72,7 +64,7 @@ function renderBash(): string {
         const names = [`--${option}`, ...(short ? [`-${short}`] : [])].join(' | ');
         return `        ${names}) words=${singleQuote(choices.join(' '))} ;;\n`;
       });
-    const rest = `        *) words=${singleQuote(wordsOf(command).join(' '))} flags=${singleQuote(flags.join(' '))} ;;\n`;
+    const rest = `        *) words=${singleQuote(fixedCompletions(command).join(' '))} flags=${singleQuote(flags.join(' '))} ;;\n`;
     return `    ${singleQuote(name === '' ? ' ' : ` ${name} `)}*)\n      case "$before" in\n${values.join('')}${rest}      esac\n      ;;\n`;
   });
   return `# Completion of kvorum for bash: source <(kvorum completion bash)
@@ -102,10 +94,10 @@ function renderZsh(): string {
         return [`--${option}`, ...(short ? [`-${short}`] : [])].map((flag) => singleQuote(`${many}${flag}${end}`));
       },
     );
-    const words = wordsOf(command);
+    const words = fixedCompletions(command);
     const follows =
       words.length > 0 ? `(${words.join(' ')})` : command.completes === 'folders' ? '_files -/' : '_files';
-    const rest = singleQuote(`*:${command.words === '' ? 'command' : bracketed(command.words)}:${follows}`);
+    const rest = singleQuote(`*:${command.positionals === '' ? 'command' : bracketed(command.positionals)}:${follows}`);
     return `    ${singleQuote(name === '' ? '' : `${name} `)}*)\n      _arguments ${[...flags, rest].join(' \\\n        ')}\n      ;;\n`;
   });
   return `#compdef kvorum
@@ -121,7 +113,7 @@ if [[ "\${funcstack[1]}" == _kvorum ]]; then _kvorum "$@"; else compdef _kvorum 
 
 function renderFish(): string {
   const lines = places().flatMap(({ name, command }) => {
-    const words = wordsOf(command);
+    const words = fixedCompletions(command);
     const start = `complete -c kvorum -n ${singleQuote(`__kvorum_at ${name}`.trim())}`;
     const flags = Object.entries(command.options).map(([option, { short, value, choices, description }]) => {
       const offered = choices === undefined ? ' -r -F' : ` -x -a ${singleQuote(choices.join(' '))}`;

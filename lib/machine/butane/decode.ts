@@ -1,8 +1,9 @@
 import { isMergeKey, isTooMuchFromAliases } from '../../yaml/aliases';
 import type { RawAlias, RawMap, RawNode, RawScalar } from '../../yaml/node';
+import { keyText } from '../report/source-map';
 import type { DialectField, DialectStruct } from '../schema/dialect-struct';
-import type { ConfigObject, Value } from '../value';
 import { quote } from '../syntax/quote';
+import type { ConfigObject, Value } from '../value';
 import { asBool, asInt, resolveScalar, ScalarError, shortTag, tagOf } from './scalars';
 
 /** A value of the wrong type, and its position. */
@@ -129,19 +130,19 @@ export class Decoder {
     if (!hasRepeatedKeys(children)) return false;
     const seen = new Map<string, number[]>();
     for (let i = 0; i < children.length; i += 2) {
-      const key = keyOf(children[i]!);
+      const key = comparableKey(children[i]!);
       const places = seen.get(key);
       if (places === undefined) seen.set(key, [i]);
       else places.push(i);
     }
     for (let i = 0; i < children.length; i += 2) {
-      for (const later of seen.get(keyOf(children[i]!))!) {
+      for (const later of seen.get(comparableKey(children[i]!))!) {
         if (later <= i) continue;
         const first = children[i]!;
         const second = children[later]!;
         // The number of pairs is quadratic in the number of keys, so only some are listed.
         if (this.errors.length >= MOST_ERRORS) return true;
-        const message = `mapping key ${quote(textOfKey(second))} already defined at ${this.placeOf(first.start)}`;
+        const message = `mapping key ${quote(keyText(second))} already defined at ${this.placeOf(first.start)}`;
         this.errors.push({ message, offset: second.start, isRepeatedKey: true });
       }
     }
@@ -155,7 +156,7 @@ export class Decoder {
     into: ConfigObject,
     known: Set<string> | undefined,
   ): void {
-    const merged = known ?? new Set(keys.filter((key, i) => i % 2 === 0 && key.type === 'scalar').map(textOfKey));
+    const merged = known ?? new Set(keys.filter((key, i) => i % 2 === 0 && key.type === 'scalar').map(keyText));
     const sources = merge.type === 'list' ? merge.children : [merge];
     for (const source of sources) {
       const target = source.type === 'alias' ? source.target : source;
@@ -239,11 +240,11 @@ function describeNode(node: RawNode): string {
   const tag = node.type === 'scalar' ? tagOf(node) : shortTag(node.tag);
   if (tag === '' || tag === '!') return node.type === 'list' ? '!!seq' : '!!map';
   if (tag === '!!seq' || tag === '!!map') return tag;
-  return `${tag} \`${node.type === 'scalar' ? truncate(node.value) : ''}\``;
+  return `${tag} \`${node.type === 'scalar' ? truncateBytes(node.value) : ''}\``;
 }
 
 /** Keeps a string of up to ten bytes, and truncates a longer one to its first seven. */
-function truncate(text: string): string {
+function truncateBytes(text: string): string {
   const bytes = Buffer.from(text);
   return bytes.length > 10 ? `${bytes.subarray(0, 7).toString('utf8')}...` : text;
 }
@@ -254,21 +255,17 @@ const FEW_CHILDREN = 16;
 function hasRepeatedKeys(children: readonly RawNode[]): boolean {
   if (children.length > FEW_CHILDREN) {
     const keys = new Set<string>();
-    for (let i = 0; i < children.length; i += 2) keys.add(keyOf(children[i]!));
+    for (let i = 0; i < children.length; i += 2) keys.add(comparableKey(children[i]!));
     return keys.size < children.length / 2;
   }
   for (let i = 2; i < children.length; i += 2) {
-    const key = keyOf(children[i]!);
-    for (let j = 0; j < i; j += 2) if (keyOf(children[j]!) === key) return true;
+    const key = comparableKey(children[i]!);
+    for (let j = 0; j < i; j += 2) if (comparableKey(children[j]!) === key) return true;
   }
   return false;
 }
 
 // Keys are compared by node kind and source text, not by resolved value.
-function keyOf(node: RawNode): string {
-  return node.type === 'scalar' ? node.value : `\0${node.type}${textOfKey(node)}`;
-}
-
-function textOfKey(node: RawNode): string {
-  return node.type === 'scalar' ? node.value : node.type === 'alias' ? node.name : '';
+function comparableKey(node: RawNode): string {
+  return node.type === 'scalar' ? node.value : `\0${node.type}${keyText(node)}`;
 }

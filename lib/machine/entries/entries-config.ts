@@ -2,7 +2,7 @@ import { isPlain } from '../../core/schema/check-schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneIgnition, ButaneResource } from '../butane/config';
 import type { MachineOs } from '../config/machine-os';
-import { withIgnitionSettings } from '../downloads/ignition-settings';
+import { withIgnitionSettings } from '../downloads/downloads';
 import type { Path } from '../report/path';
 import type { Reveal } from './content';
 import { toResource } from './content';
@@ -63,7 +63,7 @@ export function sectionPath(kind: EntryKind): Path {
 
 function itemOf(entry: MergedEntry, entries: MachineEntries, reveal: Reveal): Readonly<Record<string, unknown>> {
   const { value } = entry;
-  if (entry.kind === 'files') return fileOf(value, entries, reveal);
+  if (entry.kind === 'files') return toButaneFile(value, entries, reveal);
   const { key_file: keyFile, ...rest } = value;
   return {
     ...(revealSecrets(rest, reveal) as typeof rest),
@@ -78,7 +78,7 @@ function revealSecrets(value: unknown, reveal: Reveal): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, revealSecrets(field, reveal)]));
 }
 
-function fileOf(
+function toButaneFile(
   { hosts, contents, append, ...rest }: Readonly<Record<string, unknown>>,
   entries: MachineEntries,
   reveal: Reveal,

@@ -27,7 +27,7 @@ const KEY_MAKERS: Readonly<Record<KeyAlgorithm, () => KeyObject>> = {
 };
 
 /** The reason why secrets cannot be generated. */
-export class KeygenError extends CommandError {}
+class KeygenError extends CommandError {}
 
 // The same validity as the CAs that kubeadm generates.
 const DAYS = 3650;
@@ -56,7 +56,7 @@ interface Step {
  * @throws KeygenError before anything is written, and file system errors.
  */
 export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
-  makeFolder(folder);
+  makePrivateFolder(folder);
   const steps = [
     ...stepsFor(KEY_MAKERS[algorithm]),
     ...(keyNumber === 1 ? [] : [{ file: encryptionKeyFile(keyNumber), make: newEncryptionKey }]),
@@ -69,7 +69,7 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
     const missing = steps.filter(({ file }) => !existsSync(join(folder, file)));
     const lost = missing.filter(({ owner }) => owner !== undefined && existsSync(join(folder, owner)));
     if (lost.length > 0)
-      throw new KeygenError(lost.map((step) => step.lost?.(folder) ?? lostKey(folder, step)).join('\n'));
+      throw new KeygenError(lost.map((step) => step.lost?.(folder) ?? missingKeyMessage(folder, step)).join('\n'));
     for (const { file, make } of missing) {
       const content = make((name) => readFileSync(join(folder, name), 'utf8'));
       place(content, join(lock.folderIn(folder), 'new'), join(folder, file));
@@ -81,9 +81,9 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
 }
 
 /** Node's recursive mkdir reports a read-only disk as a missing file. */
-function makeFolder(folder: string): void {
+function makePrivateFolder(folder: string): void {
   if (existsSync(folder)) return;
-  makeFolder(dirname(folder));
+  makePrivateFolder(dirname(folder));
   try {
     mkdirSync(folder, { mode: OWNER_ONLY });
   } catch (e) {
@@ -135,7 +135,7 @@ function rejectForeignFiles(folder: string, steps: readonly Step[]): void {
     throw new KeygenError(`${folder} holds other files (${other}): name a folder for the secrets alone`);
 }
 
-function lostKey(folder: string, { file, owner = '' }: Step): string {
+function missingKeyMessage(folder: string, { file, owner = '' }: Step): string {
   return (
     `${join(folder, owner)} exists, but its key ${file} is missing: restore the key. ` +
     `A new key would not work for an existing cluster; for a new cluster, remove ${owner}`
