@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 import { packageFolder, packageManifest } from '../package-manifest';
@@ -6,6 +6,11 @@ import { CommandError } from '../system/errors';
 import { findOrigin } from './origin';
 import { packSelf } from './package-archive';
 import type { Versions } from './project-files';
+
+// The name of the folder in which a project is assembled ends with this, and the process ID.
+const UNFINISHED = '.kvorum-unfinished-';
+// Nothing can be synthesized without this file.
+const ENTRY_POINT = 'main.ts';
 
 /** Writes a project that depends on this copy of the library, and returns the paths of its files. */
 export function createProject(
@@ -21,25 +26,71 @@ export function createProject(
     ...filesFor({ ...devDependencies, ...peerDependencies, kvorum }),
     ...(origin.type === 'other' && { [archive]: packSelf() }),
   };
-  writeProject(folder, files);
+  writeAllOrNothing(folder, files);
   return Object.keys(files);
 }
 
+type ProjectFiles = Readonly<Record<string, string | Buffer>>;
+
+/**
+ * A project with only some of its manifests would synthesize, and a tool that prunes would delete the other objects. So
+ * it is assembled in a hidden folder, and then moved.
+ *
+ * @throws CommandError if a file cannot be written.
+ */
+function writeAllOrNothing(folder: string, files: ProjectFiles): void {
+  // An existing folder may be the working folder, a repository or a mount point, so it is filled, not replaced.
+  const isNew = !existsSync(folder);
+  const parent = isNew ? dirname(folder) : folder;
+  const prefix = isNew ? `.${basename(folder)}${UNFINISHED}` : UNFINISHED;
+  const staging = join(parent, `${prefix}${process.pid}`);
+  const outermostCreated = mkdirSync(parent, { recursive: true });
+  const moved: string[] = [];
+  try {
+    rmSync(staging, { recursive: true, force: true });
+    writeProject(staging, files);
+    requireEmptyFolder(folder, folder);
+    if (isNew) renameSync(staging, folder);
+    else {
+      const names = readdirSync(staging).sort((a, b) => Number(a === ENTRY_POINT) - Number(b === ENTRY_POINT));
+      for (const name of names) {
+        renameSync(join(staging, name), join(folder, name));
+        moved.push(join(folder, name));
+      }
+    }
+  } catch (e) {
+    for (const path of [staging, ...moved]) rmSync(path, { recursive: true, force: true });
+    if (outermostCreated !== undefined) removeEmptyFolders(parent, outermostCreated);
+    const { syscall, message } = e as NodeJS.ErrnoException;
+    if (syscall === undefined) throw e;
+    throw new CommandError(`the project cannot be written to ${folder}, and nothing was changed: ${message}`);
+  }
+  // These include the folders of runs that were killed.
+  for (const name of readdirSync(parent)) {
+    if (name.startsWith(prefix)) rmSync(join(parent, name), { recursive: true, force: true });
+  }
+}
+
+/** Removes a folder and its parents up to `outermost`, as far as they are empty. */
+function removeEmptyFolders(folder: string, outermost: string): void {
+  for (let at = folder; at.startsWith(outermost) && readdirSync(at).length === 0; at = dirname(at)) rmdirSync(at);
+}
+
 /** Writes new files below a folder. */
-export function writeProject(folder: string, files: Readonly<Record<string, string | Buffer>>): void {
+export function writeProject(folder: string, files: ProjectFiles): void {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    // Another process may have created the file since the folder was checked.
     writeFileSync(join(folder, path), content, { flag: 'wx' });
   }
 }
 
+/** @throws CommandError unless the folder is missing or empty. */
 export function requireEmptyFolder(folder: string, given: string, example = 'kvorum init my-cluster'): void {
   const known = statSync(folder, { throwIfNoEntry: false });
   if (known === undefined) return;
   if (!known.isDirectory()) throw new CommandError(`${given} is a file: choose a new or empty folder`);
   // A freshly created or cloned repository also counts as empty.
-  const [other] = readdirSync(folder).filter((name) => name !== '.git');
+  const [other] = readdirSync(folder).filter((name) => name !== '.git' && !name.startsWith(UNFINISHED));
   if (other !== undefined) {
     throw new CommandError(`${given} is not empty (${other}): choose a new or empty folder, for example ${example}`);
   }
