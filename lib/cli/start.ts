@@ -16,9 +16,11 @@ export function start(): void {
       process.kill(process.pid, signal);
       return;
     }
-    if ((e as NodeJS.ErrnoException).code === 'EPIPE') return;
+    const { code, syscall, stack } = e as NodeJS.ErrnoException;
+    if (code === 'EPIPE') return;
     process.exitCode = FAILURE;
-    printToStderr(`kvorum: the output cannot be written: ${reasonOf(e)}\n`);
+    if (syscall === undefined) printToStderr(`kvorum: internal error; please report it: ${stack ?? reasonOf(e)}\n`);
+    else printToStderr(`kvorum: the output cannot be written: ${reasonOf(e)}\n`);
   };
   process.stdout.on('error', failed);
   process.stderr.on('error', () => (process.exitCode = FAILURE));

@@ -54,6 +54,14 @@ describe('kvorum plan', () => {
     expect(out).toContain('| \\> masters | 3 -\\> 1 | needs a runbook: scale-masters; spare members 1 -\\> 0 |');
   });
 
+  it.each([[[]], [['--markdown']]])('escapes the control characters of a value, with %j', (args) => {
+    const lock = adopted(onHosts(), folder());
+    const result = changed(onHosts({ group: { annotations: { note: '\u001b[2Kerased' } } }), lock);
+    const { out } = plan(lock, result, ...args);
+    expect(out).toContain('2Kerased');
+    expect(out).not.toContain('\u001b');
+  });
+
   it('ends with the next steps', () => {
     const lock = adopted(onHosts(), folder());
     const next = (program: Program): string => {

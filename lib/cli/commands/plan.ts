@@ -23,6 +23,7 @@ import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
 import { CommandError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
+import { printableSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import type { PlacedCluster } from '../output/next-steps';
@@ -152,7 +153,8 @@ function show(
 ): number {
   const parts = earlier === undefined ? undefined : dividedClusters(known, earlier);
   const json = known.map((one, i) => asJson(one, parts?.[i]));
-  out.write(values.json === true ? `${JSON.stringify(json, undefined, 2)}\n` : planPage(known, parts, values));
+  if (values.json === true) out.write(`${JSON.stringify(json, undefined, 2)}\n`);
+  else printableSink(out).write(planPage(known, parts, values));
   for (const { name, places } of unknown) {
     err.write(`${name} is not in the lock: once it is running, run ${acceptCommand(places, '--adopt', name)}\n`);
   }
