@@ -87,4 +87,13 @@ export const EXISTING = {
     fix: 'move it out of the folder; `kvorum import` converts such files',
     source: 'kvorum',
   }),
+  tooLarge: defineFinding('existing', {
+    code: 'KV9011',
+    level: 'error',
+    title: 'a file is too large to be read',
+    explanation:
+      'A file may have 2,000,000 keys and values, and its aliases may repeat 16 MiB of text. Larger ones would exhaust the memory of a small CI runner.',
+    fix: 'split the file, or leave it out with --exclude',
+    source: 'kvorum',
+  }),
 };

@@ -4,6 +4,7 @@ import { throwYamlError } from './error';
 import type { RawDocument } from './node';
 import { rootOf } from './node';
 import type { YamlDialect } from './scanner';
+import type { ReadLimits } from './read-limits';
 import { Scanner } from './scanner';
 import { TagNames } from './tag-names';
 import { ANCHORED, FLOW, LIST, MAP, Tape } from './tape';
@@ -13,6 +14,8 @@ import type { Token, TokenType } from './token';
 export interface YamlOptions {
   /** The parser whose rules apply. */
   readonly dialect: YamlDialect;
+  /** Parsing stops if the document has more values than these limits have room for. */
+  readonly limits?: ReadLimits;
 }
 
 // Go's parsers allow 10000, but that depth would overflow the stack of this parser, or of code that walks the nodes.
@@ -26,11 +29,11 @@ const DEEPEST = 500;
  * @param text The text, without a byte order mark.
  * @throws a `YamlError` for input that those parsers reject.
  */
-export function parseYaml(text: string, { dialect }: YamlOptions): RawDocument {
+export function parseYaml(text: string, { dialect, limits }: YamlOptions): RawDocument {
   const control = controlCharacter(text);
-  if (control < 0) return new Parser(text, dialect).document();
+  if (control < 0) return new Parser(text, dialect, limits).document();
   // A control character is an error only if it is in the part that is read.
-  const parser = new Parser(text.slice(0, control), dialect);
+  const parser = new Parser(text.slice(0, control), dialect, limits);
   let document: RawDocument | undefined;
   try {
     document = parser.document();
@@ -50,10 +53,15 @@ class Parser {
   private readonly anchors = new Map<string, number>();
   private readonly tags = new TagNames();
   private depth = 0;
+  private values = 0;
   // The end of the last node: a block ends where its contents end.
   private lastEnd = 0;
 
-  public constructor(text: string, dialect: YamlDialect) {
+  public constructor(
+    text: string,
+    dialect: YamlDialect,
+    private readonly limits: ReadLimits | undefined,
+  ) {
     this.scanner = new Scanner(text, dialect);
     this.tape = new Tape(text);
   }
@@ -97,6 +105,7 @@ class Parser {
   }
 
   private empty(at: number): void {
+    this.limits?.checkRoom(++this.values, at);
     this.tape.addScalar(0, 'plain', at, at, at);
     this.lastEnd = at;
   }
@@ -108,6 +117,7 @@ class Parser {
   private node(inBlock: boolean, indentless: boolean): void {
     const token = this.scanner.peek();
     const { type, start } = token;
+    this.limits?.checkRoom(++this.values, start);
     if (type === 'alias') return this.alias();
     if (type === 'anchor' || type === 'tag') return this.nodeWithProperties(start, inBlock, indentless);
     if (type === 'scalar') this.scalar(token, 0, start);

@@ -1,6 +1,7 @@
 import { isMergeKey, isTooMuchFromAliases } from '../aliases';
 import { throwYamlError } from '../error';
 import type { RawCollection, RawNode, RawScalar } from '../node';
+import type { ReadLimits } from '../read-limits';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
 import { resolveScalar } from './resolve';
 
@@ -10,9 +11,10 @@ import { resolveScalar } from './resolve';
  * @throws a `YamlError` for problems that the API server's parser finds only at this stage: an alias that contains
  * itself, a key that is not a string, or excessive aliasing.
  */
-export function compose(root: RawNode): SourceNode {
-  const composer = new Composer();
+export function compose(root: RawNode, limits?: ReadLimits): SourceNode {
+  const composer = new Composer(limits);
   const node = composer.node(root);
+  limits?.addValues(composer.decoded, root.start);
   if (composer.hasOddNumber) checkNumbers(node, new Set());
   return node;
 }
@@ -20,12 +22,17 @@ export function compose(root: RawNode): SourceNode {
 class Composer {
   /** Whether it holds a number that JSON cannot express. */
   public hasOddNumber = false;
+  /** The number of values so far, with aliases expanded. */
+  public decoded = 0;
   private readonly made = new Map<RawNode, SourceNode>();
   private readonly sizes = new Map<RawNode, number>();
+  /** The bytes that the aliases inside an anchored collection repeat. */
+  private readonly innerAliasBytes = new Map<RawNode, number>();
   private readonly open = new Set<RawNode>();
-  private decoded = 0;
   private fromAliases = 0;
   private aliasDepth = 0;
+
+  public constructor(private readonly limits: ReadLimits | undefined) {}
 
   public node(raw: RawNode): SourceNode {
     this.count(1);
@@ -39,11 +46,13 @@ class Composer {
       return known;
     }
     const before = this.decoded;
+    const bytesBefore = this.limits?.aliasBytes ?? 0;
     if (this.open.has(raw)) throwYamlError('the value of an anchor contains itself', raw.start);
     this.open.add(raw);
     const node = this.collection(raw);
     this.open.delete(raw);
     this.made.set(raw, node);
+    this.innerAliasBytes.set(raw, (this.limits?.aliasBytes ?? 0) - bytesBefore);
     this.sizes.set(raw, this.decoded - before + 1);
     return node;
   }
@@ -67,6 +76,8 @@ class Composer {
     if (isTooMuchFromAliases(this.fromAliases, this.decoded)) {
       throwYamlError('aliases multiply: they produce too much of the file', raw.start, raw.end);
     }
+    this.limits?.checkRoom(this.decoded, raw.start);
+    this.limits?.addAlias(target.end - target.start + (this.innerAliasBytes.get(target) ?? 0), raw.start);
     return node;
   }
 

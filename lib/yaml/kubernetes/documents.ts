@@ -1,6 +1,7 @@
 import { YamlError } from '../error';
 import type { Span } from '../node';
 import { parseYaml } from '../parser';
+import { LimitError, ReadLimits } from '../read-limits';
 import { compose } from './compose';
 import { leadingJson } from './json';
 import type { SourceNode } from './node';
@@ -19,40 +20,54 @@ export interface StreamDocument extends Span {
 const SEPARATOR = /(?<![^\n])---([^\n]*)\n?/g;
 const OPENS_JSON = /^\s*\{/;
 
-/** Reads the documents of a file as kubectl does: it first splits at `---` lines, so an error affects only one document. */
+/**
+ * Reads the documents of a file as kubectl does: it first splits at `---` lines, so an error affects only one document.
+ * Reading ends with the first document that exceeds a limit; its problem is a `LimitError`.
+ */
 export function readDocuments(text: string): readonly StreamDocument[] {
   const documents: StreamDocument[] = [];
+  const limits = new ReadLimits();
   let start = 0;
   for (const { 0: line, 1: after = '', index } of text.includes('---') ? text.matchAll(SEPARATOR) : []) {
-    readPart(text, start, index, documents);
+    readPart(text, { start, end: index }, limits, documents);
+    if (documents.at(-1)?.problem instanceof LimitError) return documents;
     start = index + line.length;
     if (/^\s*(?:#|$)/.test(after)) continue;
     const problem = new YamlError('kubectl allows only a comment after ---', 3, line.length);
     documents.push({ start: index, end: start, problem });
   }
-  readPart(text, start, text.length, documents);
+  readPart(text, { start, end: text.length }, limits, documents);
   return documents;
 }
 
-function readPart(text: string, start: number, end: number, documents: StreamDocument[]): void {
-  // JSON objects may follow each other without a separator, as jq prints them.
-  while (OPENS_JSON.test(text.slice(start, end))) {
-    const root = leadingJson(text.slice(start, end));
-    if (root === undefined) break;
-    documents.push({ start, end: start + root.end, root });
-    start += root.end;
-  }
-  if (start === end) return;
-  const simple = simpleDocument(text.slice(start, end));
-  if (simple !== undefined) {
-    documents.push({ start, end, root: simple });
-    return;
-  }
+function readPart(text: string, part: Span, limits: ReadLimits, documents: StreamDocument[]): void {
+  let { start } = part;
+  const { end } = part;
   try {
-    const { root, rest } = parseYaml(text.slice(start, end), { dialect: 'v2' });
-    documents.push({ start, end, root: root && compose(root), rest });
+    // JSON objects may follow each other without a separator, as jq prints them.
+    while (OPENS_JSON.test(text.slice(start, end))) {
+      const root = leadingJson(text.slice(start, end), limits);
+      if (root === undefined) break;
+      documents.push({ start, end: start + root.end, root });
+      start += root.end;
+    }
+    if (start === end) return;
+    const simple = simpleDocument(text.slice(start, end));
+    if (simple !== undefined) {
+      limits.addValues(countValues(simple), 0);
+      documents.push({ start, end, root: simple });
+      return;
+    }
+    const { root, rest } = parseYaml(text.slice(start, end), { dialect: 'v2', limits });
+    documents.push({ start, end, root: root && compose(root, limits), rest });
   } catch (e) {
     if (!(e instanceof YamlError)) throw e;
     documents.push({ start, end, problem: e });
   }
+}
+
+function countValues(node: SourceNode): number {
+  if (node.type === 'scalar') return 1;
+  if (node.type === 'list') return node.items.reduce((sum, item) => sum + countValues(item), 1);
+  return node.entries.reduce((sum, { value }) => sum + 1 + countValues(value), 1);
 }

@@ -1,6 +1,7 @@
 import { throwYamlError } from '../error';
 import type { JsonProblem, JsonToken } from '../json-tokens';
 import { JsonTokens, NotJson } from '../json-tokens';
+import type { ReadLimits } from '../read-limits';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
 
 const WHOLE = /^-?\d+$/;
@@ -14,7 +15,7 @@ const WORDS: Readonly<Record<string, boolean | null>> = { true: true, false: fal
 export function parseJson(text: string): SourceNode {
   const tokens = new JsonTokens(text);
   try {
-    const node = nodeOf(tokens, tokens.next());
+    const node = nodeOf(tokens, tokens.next(), undefined);
     tokens.next();
     return node;
   } catch (e) {
@@ -23,9 +24,10 @@ export function parseJson(text: string): SourceNode {
   }
 }
 
-function nodeOf(tokens: JsonTokens, token: JsonToken): SourceNode {
-  if (token === '{') return mapOf(tokens);
-  return token === '[' ? readList(tokens) : scalarOf(tokens, token);
+function nodeOf(tokens: JsonTokens, token: JsonToken, limits: ReadLimits | undefined): SourceNode {
+  limits?.addValues(1, tokens.start);
+  if (token === '{') return mapOf(tokens, limits);
+  return token === '[' ? readList(tokens, limits) : scalarOf(tokens, token);
 }
 
 function scalarOf(tokens: JsonTokens, token: JsonToken): ScalarNode {
@@ -37,14 +39,14 @@ function scalarOf(tokens: JsonTokens, token: JsonToken): ScalarNode {
   return { type: 'scalar', value: Number(written), isInteger, start, end };
 }
 
-function readList(tokens: JsonTokens): ListNode {
+function readList(tokens: JsonTokens, limits: ReadLimits | undefined): ListNode {
   const { start } = tokens;
   const items: SourceNode[] = [];
-  for (let token = tokens.next(); token !== ']'; token = tokens.next()) items.push(nodeOf(tokens, token));
+  for (let token = tokens.next(); token !== ']'; token = tokens.next()) items.push(nodeOf(tokens, token, limits));
   return { type: 'list', items, start, end: tokens.end };
 }
 
-function mapOf(tokens: JsonTokens): MapNode {
+function mapOf(tokens: JsonTokens, limits: ReadLimits | undefined): MapNode {
   const { start } = tokens;
   const entries: Entry[] = [];
   const keys = new Set<string>();
@@ -52,7 +54,8 @@ function mapOf(tokens: JsonTokens): MapNode {
   while (tokens.next() !== '}') {
     const keySpan = { start: tokens.start, end: tokens.end };
     const key = tokens.textValue;
-    const entry = { key, keySpan, value: nodeOf(tokens, tokens.next()) };
+    limits?.addValues(1, tokens.start);
+    const entry = { key, keySpan, value: nodeOf(tokens, tokens.next(), limits) };
     if (keys.has(key)) repeated.push(entry);
     keys.add(key);
     entries.push(entry);
@@ -73,10 +76,10 @@ function rejectJson({ problem, expected, start, at }: JsonProblem, text: string)
 }
 
 /** The JSON value at the start of a string; undefined if the string starts with something else. */
-export function leadingJson(text: string): SourceNode | undefined {
+export function leadingJson(text: string, limits: ReadLimits): SourceNode | undefined {
   const tokens = new JsonTokens(text);
   try {
-    return nodeOf(tokens, tokens.next());
+    return nodeOf(tokens, tokens.next(), limits);
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;
     return undefined;
