@@ -12,15 +12,16 @@ import type { StreamDocument } from '../yaml/kubernetes/documents';
 import { readDocuments } from '../yaml/kubernetes/documents';
 import type { SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
+import { LimitError } from '../yaml/read-limits';
 import { EXISTING } from './codes';
-import type { InputFile } from './input-files';
+import type { InputFile, SkipReason } from './input-files';
 import { secretsOfObject } from './object-secrets';
 import type { ObjectPlace } from './source-object';
 import { LAST_APPLIED, SourceObject } from './source-object';
 import { SourceText } from './source-text';
 
 /** The formats of files that are not made of objects. */
-export type FileFormat = 'haproxy' | 'keepalived' | 'butane' | 'ignition' | 'template' | 'encrypted' | 'unknown';
+export type FileFormat = 'haproxy' | 'keepalived' | 'butane' | 'ignition' | 'encrypted' | 'unknown' | SkipReason;
 
 /** The keys of Secrets and ConfigMaps in kube-system that hold the configuration of a cluster. */
 export const EMBEDDED: Readonly<Record<string, string>> = {
@@ -41,6 +42,10 @@ const LABELS = new Set(['labels', 'matchLabels', 'nodeSelector']);
 export class Inventory {
   /** All documents with an apiVersion and a kind, also those in lists and in the objects of `EMBEDDED`. */
   public objects: SourceObject[] = [];
+  /** The partial objects in patch files. They are not among `objects`. */
+  public readonly patches: SourceObject[] = [];
+  /** The patch files, also those without an object. */
+  public readonly patchFiles: SourceText[] = [];
   /** The other files. */
   public readonly others = new Map<SourceText, FileFormat>();
   /** The problems that were found while reading. */
@@ -66,15 +71,21 @@ export class Inventory {
   }
 
   private read(file: SourceText): void {
-    const { failure } = file.input;
-    if (failure !== undefined)
-      return this.report(file, 0, { start: 0, end: 0 }, EXISTING.unreadable, { message: failure });
-    const format = formatOf(file);
+    const { failure, skipped, patchAdvice } = file.input;
+    if (failure !== undefined) return this.report(file, 0, { start: 0, end: 0 }, EXISTING.unreadable, failure);
+    if (patchAdvice !== undefined) return this.readPatches(file);
+    const format = skipped ?? formatOf(file);
     if (format !== undefined) {
       this.others.set(file, format);
       return;
     }
     const documents = readDocuments(file.text);
+    const problem = documents.at(-1)?.problem;
+    if (problem instanceof LimitError) {
+      // Quoting a line would mean searching the whole file for secrets.
+      const blank = new SourceText({ ...file.input, content: '' }, file.outer);
+      return this.report(blank, 0, { start: 0, end: 0 }, EXISTING.tooLarge, { message: problem.message });
+    }
     if (documents.some((document) => isTemplate(file, document))) {
       this.others.set(file, 'template');
       return;
@@ -82,6 +93,13 @@ export class Inventory {
     if (file.text.includes('\ufffd'))
       this.attempt(file, { start: 0, end: file.text.length }, () => decodeText(file.input.content));
     for (const document of documents) this.attempt(file, document, () => this.readDocument(file, document));
+  }
+
+  /** A patch may lack anything, so its problems are dropped. */
+  private readPatches(file: SourceText): void {
+    const { name, content } = file.input;
+    this.patchFiles.push(file);
+    for (const object of new Inventory([{ name, content }]).objects) this.patches.push(object);
   }
 
   private attempt(file: SourceText, document: Span, action: () => unknown): void {

@@ -40,6 +40,11 @@ export class SourceText {
     return this.lineMap.lineOf(offset);
   }
 
+  /** `file:line` in the input file, even for a file inside a Secret or a ConfigMap. */
+  public placeOf({ start }: Span): string {
+    return this.outer?.file.placeOf(this.outer.span) ?? `${this.name}:${this.lineOf(start)}`;
+  }
+
   /** The word at a line and a column, both from 1. */
   public wordAt(line: number, column: number): Span {
     const start = Math.min(this.lineMap.startOf(line) + column - 1, this.text.length);

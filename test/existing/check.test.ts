@@ -233,7 +233,7 @@ it('reports skipped input once, and survives a symlink loop', () => {
     'values.yaml': 'a: [',
     '.git/a.yaml': 'kind: [',
   });
-  expect(code).toBe(0);
+  expect([code, err]).toEqual([1, expect.stringContaining('the input holds nothing to check')]);
   expect(err).toMatch(
     /unknown: Widget\n {2}templates.*chart.yaml\n {2}encrypted.*sealed.yaml\n.*values.yaml\nChecked 0 documents in 4 files/,
   );

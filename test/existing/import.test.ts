@@ -217,11 +217,16 @@ describe('an object with several definitions', () => {
       'shared/a.yaml': widget(1),
     });
     expect(project['manifests/widget-a.yaml']).toContain('size: 1');
-    expect(leftOut(out)).toEqual([expect.stringMatching(/at shared\/a.yaml:1.*kubectl kustomize '?dev'? \|/)]);
+    expect(JSON.parse(out).outcomes).toContainEqual({
+      subject: old('dev/a.yaml'),
+      result: 'left out',
+      reasons: [expect.stringMatching(/kubectl kustomize \S+dev'? \|/)],
+    });
   });
 
-  it('may be in one file', () => {
-    const { out } = imported({ 'a.yaml': `${widget(1)}\n---\n${widget(2)}` });
+  it('uses the last one of a file, as kubectl apply does', () => {
+    const { out, project } = imported({ 'a.yaml': `${widget(1)}\n---\n${widget(2)}` });
+    expect(project['manifests/widget-a.yaml']).toContain('size: 2');
     expect(leftOut(out)).toEqual([expect.stringContaining('remove that one from the file')]);
   });
 

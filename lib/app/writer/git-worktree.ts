@@ -1,10 +1,9 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 
-import type Ignore from 'ignore';
-
-type Rules = ReturnType<typeof Ignore>;
+import type { IgnoreRules } from '../../core/ignore-rules';
+import { readIgnoreRules, readOptionalFile } from '../../core/ignore-rules';
 
 /** A git worktree, read from its files without running git. */
 export class GitWorktree {
@@ -16,8 +15,8 @@ export class GitWorktree {
     }
   }
 
-  private readonly known = new Map<string, Rules | undefined>();
-  private readonly general: readonly Rules[];
+  private readonly known = new Map<string, IgnoreRules | undefined>();
+  private readonly general: readonly IgnoreRules[];
 
   private constructor(public readonly root: string) {
     const config = process.env.XDG_CONFIG_HOME ?? join(homedir(), '.config');
@@ -69,38 +68,20 @@ export class GitWorktree {
     return false;
   }
 
-  private rulesOf(file: string): Rules | undefined {
-    if (!this.known.has(file)) this.known.set(file, readRules(file));
+  private rulesOf(file: string): IgnoreRules | undefined {
+    if (!this.known.has(file)) this.known.set(file, readIgnoreRules(file));
     return this.known.get(file);
   }
 }
 
-function readRules(file: string): Rules | undefined {
-  const text = readFileText(file);
-  if (text === undefined) return undefined;
-  // Few programs need it.
-  // eslint-disable-next-line @typescript-eslint/no-require-imports
-  const ignore = require('ignore') as typeof Ignore;
-  return ignore({ ignorecase: false }).add(text);
-}
-
 /** The folder with a worktree's index. In a linked worktree or a submodule, `.git` is a file. */
 function ownFolder(git: string): string {
-  const [, linked] = /^gitdir: (.*)/.exec(readFileText(git) ?? '') ?? [];
+  const [, linked] = /^gitdir: (.*)/.exec(readOptionalFile(git) ?? '') ?? [];
   return linked === undefined ? git : resolve(dirname(git), linked.trimEnd());
 }
 
 /** The folder that all worktrees of a repository share. */
 function commonFolder(git: string): string {
   const folder = ownFolder(git);
-  return resolve(folder, readFileText(join(folder, 'commondir'))?.trim() ?? '.');
-}
-
-function readFileText(file: string): string | undefined {
-  try {
-    // Reading a pipe would block until something is written to it.
-    return statSync(file).isFile() ? readFileSync(file, 'utf8') : undefined;
-  } catch {
-    return undefined;
-  }
+  return resolve(folder, readOptionalFile(join(folder, 'commondir'))?.trim() ?? '.');
 }

@@ -33,6 +33,12 @@ const versions = {
     description: 'the Kubernetes version (default: inferred from the input)',
   },
 } as const;
+const exclude = {
+  type: 'string',
+  value: 'PATTERN',
+  multiple: true,
+  description: 'leave out files and folders, in the syntax of .gitignore; .kvorumignore files do the same',
+} as const;
 const rawErrors = {
   type: 'boolean',
   description: 'print one line per error or warning, without the surrounding lines',
@@ -101,6 +107,7 @@ export const COMMANDS = {
       'All files together are one cluster. The default is the working folder; - reads standard input.',
     options: {
       ...versions,
+      exclude,
       exists: {
         type: 'string',
         value: 'KIND/NAME',
@@ -119,6 +126,7 @@ export const COMMANDS = {
         choices: ['error', 'warning'],
         description: 'fail on findings of this level or above (default error)',
       },
+      verbose: { type: 'boolean', description: 'list everything that was not checked' },
       json,
       sarif: { type: 'boolean', description: 'print the result as SARIF 2.1.0, for code scanning' },
     },
@@ -148,6 +156,7 @@ export const COMMANDS = {
         description: 'a master (default: from the Nodes, or from haproxy.cfg)',
       },
       ...versions,
+      exclude,
       ci: {
         type: 'string',
         value: 'NAME',

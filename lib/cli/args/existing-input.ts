@@ -5,13 +5,16 @@ import { readBytes } from '../../core/read-bytes';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import type { CheckOptions } from '../../existing/check/check-files';
 import type { InputFile } from '../../existing/input-files';
-import { readFiles } from '../../existing/input-files';
+import { readRepository } from '../../existing/repository';
 import type { FilePlace } from '../../existing/source-text';
 import { checkOptions } from '../output/file-findings';
 
 /** The files that a command's arguments name. `-` is the standard input. */
-export function inputFiles(positionals: readonly string[]): readonly InputFile[] {
-  const files = readFiles(positionals.filter((word) => word !== '-'));
+export function inputFiles(positionals: readonly string[], excluded?: readonly string[]): readonly InputFile[] {
+  const files = readRepository(
+    positionals.filter((word) => word !== '-'),
+    excluded,
+  );
   if (!positionals.includes('-')) return files;
   const piped = { name: '<stdin>', content: readBytes(0, 'the standard input') };
   // If an object is defined twice, the first definition wins.

@@ -2,6 +2,7 @@ import { unusedAcknowledgement } from '../../audit/acknowledge';
 import { AuditFinding } from '../../audit/finding';
 import { counted } from '../../core/errors/format';
 import { checkFiles, versionLines } from '../../existing/check/check-files';
+import { formatUnchecked } from '../../existing/check/unchecked';
 import { Inventory } from '../../existing/inventory';
 import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
@@ -19,7 +20,7 @@ export function check({ positionals, values }: Args<'check'>, out: TextSink, err
     throw new UsageError(`--exists requires a kind and a name, such as SSHCredentials/caps: ${unnamed}`);
   checkVersions(values);
   const accepted = Object.keys(reasonsOf(values.acknowledge ?? []));
-  const files = inputFiles(positionals.length === 0 ? ['.'] : positionals);
+  const files = inputFiles(positionals.length === 0 ? ['.'] : positionals, values.exclude);
   const inventory = new Inventory(files);
   const verdict = checkFiles(inventory, values);
   const all = sortFindings(verdict.problems);
@@ -35,15 +36,16 @@ export function check({ positionals, values }: Args<'check'>, out: TextSink, err
   else err.write(found.map((one) => `${one.toString()}\n\n`).join(''));
 
   const errors = found.filter(({ level }) => level === 'error').length;
+  const unchecked = formatUnchecked(verdict.unchecked, values.verbose === true);
+  const read = files.filter(({ skipped }) => skipped !== 'excluded');
   const lines = [
     ...versionLines(verdict),
     ...(verdict.assumed.length === 0 ? [] : [`Assumed to exist in the cluster: ${verdict.assumed.join(', ')}`]),
-    ...(verdict.leftAlone.length === 0 ? [] : ['Not checked:', ...verdict.leftAlone.map((line) => `  ${line}`)]),
-    `Checked ${counted(verdict.checked, 'document')} in ${counted(files.length, 'file')}: ${counted(errors, 'error')}, ${counted(found.length - errors, 'warning')}`,
+    ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((line) => `  ${line}`)]),
+    `Checked ${counted(verdict.checked, 'document')} in ${counted(read.length, 'file')}: ${counted(errors, 'error')}, ${counted(found.length - errors, 'warning')}`,
   ];
   err.write(`${lines.join('\n')}\n`);
   // A pipeline whose `helm template` has failed must not pass.
-  if (verdict.checked + inventory.objects.length + errors === 0)
-    throw new CommandError('the input holds nothing to check');
+  if (verdict.checked + errors === 0) throw new CommandError('the input holds nothing to check');
   return (values.level === 'warning' ? found.length : errors) > 0 ? EXIT.failure : EXIT.ok;
 }

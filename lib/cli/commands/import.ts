@@ -4,6 +4,7 @@ import { quoteBashWord } from '../../core/output/bash-word';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
 import { checkFiles } from '../../existing/check/check-files';
+import { formatUnchecked } from '../../existing/check/unchecked';
 import { missingObjects } from '../../existing/deckhouse-object';
 import { Inventory } from '../../existing/inventory';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
@@ -36,10 +37,10 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
   const folder = resolve(into);
   requireEmptyFolder(folder, into, 'kvorum import --into my-cluster');
 
-  const files = inputFiles(positionals);
+  const files = inputFiles(positionals, values.exclude);
   const cluster = context === undefined ? undefined : readCluster(context);
   const inventory = new Inventory([...(cluster === undefined ? [] : [cluster.file]), ...files]);
-  const rivals = keepOneDefinition(inventory, files);
+  const rivals = keepOneDefinition(inventory);
   const { objects } = inventory;
   const unreadable = inventory.problems.filter(({ type }) => type.level === 'error');
   for (const finding of sortFindings(unreadable)) err.write(`${finding.toString()}\n\n`);
@@ -56,7 +57,7 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
         'the input holds nothing to import',
         ...(cluster?.notes ?? []),
         ...machineConfigs(inventory),
-        ...verdict.leftAlone,
+        ...formatUnchecked(verdict.unchecked, true),
       ].join('\n  '),
     );
   const ofCluster = rivals.filter(({ taken }) => inputOf(taken) === cluster?.file);

@@ -6,11 +6,12 @@ import { EXISTING } from '../codes';
 import type { Inventory } from '../inventory';
 import { secretsInText } from '../secret-text';
 import type { FilePlace, SourceText } from '../source-text';
+import type { Unchecked } from './unchecked';
 
 /** The problems in the haproxy and keepalived configurations, and the lines that the library cannot check. */
 export function balancerVerdict(inventory: Inventory): {
   readonly problems: readonly Diagnostic<FilePlace>[];
-  readonly leftAlone: readonly string[];
+  readonly unchecked: readonly Unchecked[];
 } {
   const haproxy = inventory.filesOf('haproxy').map((file) => ({ file, read: readHaproxy(file.text) }));
   const keepalived = inventory.filesOf('keepalived').map((file) => ({ file, read: readKeepalived(file.text) }));
@@ -30,11 +31,9 @@ export function balancerVerdict(inventory: Inventory): {
       ]),
       ...between,
     ],
-    leftAlone: all.flatMap(({ file, read: { notes } }) => {
-      const lines = [...new Set([...notes.unknown, ...notes.unfit].map(({ start }) => file.lineOf(start)))].sort(
-        (a, b) => a - b,
-      );
-      return lines.length === 0 ? [] : [`${file.name}: ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`];
+    unchecked: all.map(({ file, read: { notes } }) => {
+      const lines = [...notes.unknown, ...notes.unfit].map(({ start }) => file.lineOf(start));
+      return { what: `lines of ${file.name}`, names: lines.sort((a, b) => a - b).map(String) };
     }),
   };
 }

@@ -10,10 +10,14 @@ import { validateMisspelledKind } from '../misspelled-kinds';
 import { validatePlainSecret } from '../object-secrets';
 import { withoutRepeats } from '../repeated-objects';
 import type { ObjectPlace, SourceObject } from '../source-object';
+import type { SourceText } from '../source-text';
 import { policyFileOf, validatePolicy } from './audit';
 import type * as Balancers from './balancers';
 import { assumedObjects, validateObject, validateTree } from './deckhouse';
 import type * as MachineConfigs from './machine-configs';
+import { isAboutPlaceholder } from './placeholders';
+import type { Unchecked } from './unchecked';
+import { uncheckedFiles } from './unchecked';
 import type { KnownVersion } from './versions';
 import { deckhouseOf, kubernetesOf } from './versions';
 
@@ -34,8 +38,8 @@ export interface FilesVerdict {
   readonly checked: number;
   /** The objects that the files refer to, and that are assumed to exist. */
   readonly assumed: readonly string[];
-  /** What was not checked, one line per reason. */
-  readonly leftAlone: readonly string[];
+  /** What was not checked, by reason. */
+  readonly unchecked: readonly Unchecked[];
 }
 
 // Most folders have none of these, and a hook should not wait for their schemas to load.
@@ -45,110 +49,152 @@ const balancers = (): typeof Balancers => require('./balancers') as typeof Balan
 const machineConfigs = (): typeof MachineConfigs => require('./machine-configs') as typeof MachineConfigs;
 /* eslint-enable @typescript-eslint/no-require-imports */
 
-/** Why the files of a format are not read. */
-export const UNREAD_FORMATS = [
-  ['template', 'templates, which have to be rendered first'],
-  ['encrypted', 'encrypted files'],
-  ['unknown', 'files with other content'],
-] as const;
+/** What every checker gets. */
+interface CheckInput {
+  readonly inventory: Inventory;
+  readonly options: CheckOptions;
+  readonly deckhouse: KnownVersion | undefined;
+  readonly kubernetes: KnownVersion;
+  /** The first definition of each object. */
+  readonly unique: readonly SourceObject[];
+}
+
+/** What one checker has found. */
+export interface CheckResult {
+  readonly problems: readonly Diagnostic<ObjectPlace>[];
+  /** The objects and files that it has checked. */
+  readonly checked?: readonly (SourceObject | SourceText)[];
+  readonly unchecked?: readonly Unchecked[];
+}
+
+const CHECKERS: readonly ((input: CheckInput) => CheckResult)[] = [
+  checkSecrets,
+  checkDeckhouse,
+  checkAuditPolicies,
+  checkKubeadm,
+  checkMachineConfigs,
+  checkBalancers,
+];
 
 /** Runs all of the library's checks on the files of one cluster. */
 export function checkFiles(inventory: Inventory, options: CheckOptions = {}): FilesVerdict {
-  const { objects } = inventory;
   const deckhouse = deckhouseOf(inventory, options.deckhouse);
   const kubernetes = kubernetesOf(inventory, options.kubernetes, deckhouse);
-  const release = deckhouse && DeckhouseRelease.of(deckhouse.version);
-  const { unique, problems: repeated } = withoutRepeats(objects);
-  const assumed = assumedObjects(objects);
-  const ofKubeadm = new Set(
-    objects.filter(
-      ({ group, kind, value }) =>
-        (['kubeadm.k8s.io', 'kubelet.config.k8s.io'].includes(group) || kind === 'Pod') &&
-        kubeadm().isKnownDocument(value),
-    ),
-  );
-  const machines = (['butane', 'ignition'] as const).flatMap((format) =>
-    inventory.filesOf(format).map((file) => machineConfigs().validateMachineConfig(file, format)),
-  );
-  const balancerFiles = inventory.filesOf('haproxy').length + inventory.filesOf('keepalived').length;
-  const ofBalancers = balancerFiles === 0 ? undefined : balancers().balancerVerdict(inventory);
-  const own = objects.filter(({ identity }) => !Object.hasOwn(EMBEDDED, identity));
-  const unknown = own.filter(
-    (object) =>
-      !(release && describingRelease(object, release)) && !ofKubeadm.has(object) && policyFileOf(object) === undefined,
-  );
-  const problems = [
-    ...inventory.problems,
-    ...repeated,
-    ...own.flatMap(validatePlainSecret),
-    ...unknown.flatMap((object) => validateMisspelledKind(object).map((one) => object.placed(one))),
-    ...(release === undefined
-      ? []
-      : [
-          ...objects.flatMap((object) => validateObject(object, release).problems.map((one) => object.placed(one))),
-          ...validateTree(unique, release, [...assumed, ...(options.exists ?? [])]),
-        ]),
-    ...validatePolicy(inventory, kubernetes.version, deckhouse?.version),
-    ...[...ofKubeadm].flatMap((object) =>
-      kubeadm()
-        .validateDocument(object.value, kubernetes.version)
-        .map((one) => object.placed(one)),
-    ),
-    ...validatePodAddress([...ofKubeadm]),
-    ...objects
-      .filter(({ group }) => group === 'apiserver.config.k8s.io')
-      .flatMap((object) =>
-        kubeadm()
-          .validateServerFile(object.value, kubernetes.version)
-          .map((one) => object.placed(one)),
-      ),
-    ...machines.flat(),
-    ...(ofBalancers?.problems ?? []),
-  ];
-  const leftAlone = [
-    ...formatNameList(
-      'kinds whose fields are unknown',
-      unknown.map(({ kind, table, group, apiVersion }) =>
-        table !== undefined || group === 'kubeadm.k8s.io' ? `${kind} of ${apiVersion}` : kind,
-      ),
-    ),
-    ...formatNameList(
-      'fields other than the masters, zones, node network and secrets',
-      objects.filter(({ table }) => table?.isOpen === true).map(({ kind }) => kind),
-    ),
-    ...formatNameList(
-      'settings of the modules',
-      objects.filter(hasUnknownSettings).map(({ name }) => name),
-    ),
-    ...(ofKubeadm.size > 0 && kubeadm().knownVersion(kubernetes.version) === undefined
-      ? [`flags and feature gates of Kubernetes ${kubernetes.version}`]
-      : []),
-    ...(ofBalancers?.leftAlone ?? []),
-    ...UNREAD_FORMATS.flatMap(([format, what]) =>
-      formatNameList(
-        what,
-        inventory.filesOf(format).map(({ name }) => name),
-      ),
-    ),
-  ];
-  const checked = own.length - unknown.length + machines.length + balancerFiles;
-  return { deckhouse, kubernetes, problems, checked, assumed, leftAlone };
+  const { unique, problems: repeated } = withoutRepeats(inventory.objects);
+  const results = CHECKERS.map((checker) => checker({ inventory, options, deckhouse, kubernetes, unique }));
+  const checked = new Set(results.flatMap((result) => result.checked ?? []));
+  results.push(checkUnknownKinds(ownObjects(inventory).filter((object) => !checked.has(object))));
+
+  const problems = [...inventory.problems, ...repeated, ...results.flatMap((result) => result.problems)];
+  const placeholders = problems.filter(isAboutPlaceholder).map(({ file, span }) => file.placeOf(span));
+  return {
+    deckhouse,
+    kubernetes,
+    problems: problems.filter((problem) => !isAboutPlaceholder(problem)),
+    checked: checked.size,
+    assumed: assumedObjects(inventory.objects),
+    unchecked: [
+      ...results.flatMap((result) => result.unchecked ?? []),
+      { what: 'values with placeholders', names: placeholders },
+      ...uncheckedFiles(inventory),
+    ],
+  };
 }
 
-function validatePodAddress(objects: readonly SourceObject[]): readonly Diagnostic<ObjectPlace>[] {
-  if (objects.length === 0) return [];
-  const byValue = new Map(objects.map((object) => [object.value, object]));
-  return kubeadm()
-    .validatePodAddress([...byValue.keys()])
-    .map(([document, found]) => byValue.get(document)!.placed(found));
+/** All objects but those that only hold a configuration file, which is checked in their place. */
+function ownObjects({ objects }: Inventory): readonly SourceObject[] {
+  return objects.filter(({ identity }) => !Object.hasOwn(EMBEDDED, identity));
+}
+
+function checkSecrets({ inventory }: CheckInput): CheckResult {
+  return { problems: [...ownObjects(inventory), ...inventory.patches].flatMap(validatePlainSecret) };
+}
+
+function checkDeckhouse({ inventory, options, deckhouse, unique }: CheckInput): CheckResult {
+  if (deckhouse === undefined) return { problems: [] };
+  const { objects } = inventory;
+  const release = DeckhouseRelease.of(deckhouse.version);
+  return {
+    problems: [
+      ...objects.flatMap((object) => validateObject(object, release).problems.map((one) => object.placed(one))),
+      ...validateTree(unique, release, [...assumedObjects(objects), ...(options.exists ?? [])]),
+    ],
+    checked: ownObjects(inventory).filter((object) => describingRelease(object, release) !== undefined),
+    unchecked: [
+      {
+        what: 'fields other than the masters, zones, node network and secrets',
+        names: objects
+          .filter(({ table }) => table?.isOpen === true)
+          .map(({ kind }) => kind)
+          .sort(),
+      },
+      {
+        what: 'settings of the modules',
+        names: objects
+          .filter(hasUnknownSettings)
+          .map(({ name }) => name)
+          .sort(),
+      },
+    ],
+  };
 }
 
 function hasUnknownSettings({ kind, name, value }: SourceObject): boolean {
   return kind === 'ModuleConfig' && typedModule(name) === undefined && fieldAt(value, 'spec', 'settings') !== undefined;
 }
 
-function formatNameList(what: string, names: readonly string[]): readonly string[] {
-  return names.length === 0 ? [] : [`${what}: ${[...new Set(names)].sort().join(', ')}`];
+function checkAuditPolicies({ inventory, deckhouse, kubernetes }: CheckInput): CheckResult {
+  return {
+    problems: validatePolicy(inventory, kubernetes.version, deckhouse?.version),
+    checked: ownObjects(inventory).filter((object) => policyFileOf(object) !== undefined),
+  };
+}
+
+function checkKubeadm({ inventory: { objects }, kubernetes: { version } }: CheckInput): CheckResult {
+  const documents = objects.filter(
+    ({ group, kind, value }) =>
+      (['kubeadm.k8s.io', 'kubelet.config.k8s.io'].includes(group) || kind === 'Pod') &&
+      kubeadm().isKnownDocument(value),
+  );
+  const serverFiles = objects.filter(({ group }) => group === 'apiserver.config.k8s.io');
+  if (documents.length + serverFiles.length === 0) return { problems: [] };
+  const { knownVersion, validateDocument, validatePodAddress, validateServerFile } = kubeadm();
+  const byValue = new Map(documents.map((object) => [object.value, object]));
+  const isUnknownVersion = documents.length > 0 && knownVersion(version) === undefined;
+  return {
+    problems: [
+      ...documents.flatMap((object) => validateDocument(object.value, version).map((one) => object.placed(one))),
+      ...validatePodAddress([...byValue.keys()]).map(([document, found]) => byValue.get(document)!.placed(found)),
+      ...serverFiles.flatMap((object) => validateServerFile(object.value, version).map((one) => object.placed(one))),
+    ],
+    checked: documents,
+    unchecked: [{ what: 'flags and feature gates', names: isUnknownVersion ? [`Kubernetes ${version}`] : [] }],
+  };
+}
+
+function checkMachineConfigs({ inventory }: CheckInput): CheckResult {
+  const formats = ['butane', 'ignition'] as const;
+  return {
+    problems: formats.flatMap((format) =>
+      inventory.filesOf(format).flatMap((file) => machineConfigs().validateMachineConfig(file, format)),
+    ),
+    checked: formats.flatMap((format) => inventory.filesOf(format)),
+  };
+}
+
+function checkBalancers({ inventory }: CheckInput): CheckResult {
+  const checked = [...inventory.filesOf('haproxy'), ...inventory.filesOf('keepalived')];
+  return checked.length === 0 ? { problems: [] } : { ...balancers().balancerVerdict(inventory), checked };
+}
+
+function checkUnknownKinds(objects: readonly SourceObject[]): CheckResult {
+  const names = objects.map(({ kind, table, group, apiVersion }) =>
+    table !== undefined || group === 'kubeadm.k8s.io' ? `${kind} of ${apiVersion}` : kind,
+  );
+  return {
+    problems: objects.flatMap((object) => validateMisspelledKind(object).map((one) => object.placed(one))),
+    unchecked: [{ what: 'kinds whose fields are unknown', names: names.sort() }],
+  };
 }
 
 /** The versions used for a check and where they come from, one per line. */

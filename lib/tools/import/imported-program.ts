@@ -1,7 +1,7 @@
 import { KvorumError } from '../../core/errors/error';
 import { findingType, isAcknowledgeable } from '../../core/errors/finding-type';
 import { DeckhouseRelease } from '../../deckhouse/release';
-import { UNREAD_FORMATS } from '../../existing/check/check-files';
+import { UNREAD_FORMATS } from '../../existing/check/unchecked';
 import type { SourceObject } from '../../existing/source-object';
 import { AS_IMPORTED } from './audit-policy';
 import { addBalancers } from './balancers';
@@ -69,10 +69,10 @@ function wholeCluster(draft: Draft): ImportedProgram {
     draft.paragraphs.splice(1, 0, { comment: 'What the objects have beyond the props above.', statements: patches });
     trial = acknowledgedTrial(draft);
   }
-  const [[object, [difference] = []] = []] = findUnexplainedDifferences(draft, trial);
-  if (object !== undefined)
-    throw new IncompleteClusterError(`it would change ${difference?.path.join('.')} of ${object.identity}`);
-  return { draft, trial };
+  const mismatch = findUnexplainedDifferences(draft, trial).at(0);
+  if (mismatch === undefined) return { draft, trial };
+  const [object, differences] = mismatch;
+  throw new IncompleteClusterError(`it would change ${differences[0]?.path.join('.')} of ${object.identity}`);
 }
 
 function addParts(draft: Draft, first: readonly Expression[]): void {
@@ -83,6 +83,7 @@ function addParts(draft: Draft, first: readonly Expression[]): void {
   for (const [format, reason] of [...UNREAD_FORMATS, ['butane', machines], ['ignition', machines]] as const) {
     for (const file of draft.input.inventory.filesOf(format)) draft.leaveOut(file, reason);
   }
+  for (const file of draft.input.inventory.patchFiles) draft.leaveOut(file, file.input.patchAdvice!);
 }
 
 /** The cluster may not follow some of the library's advice. That must not prevent writing its program. */
