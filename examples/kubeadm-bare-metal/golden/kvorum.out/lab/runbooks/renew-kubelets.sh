@@ -114,7 +114,8 @@ standing() {
 serves() {
   ETCDCTL_ENDPOINTS=https://$1:2379 etcdctl get kvorum > /dev/null 2>&1
 }
-# in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses.
+# in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses. A member that does not answer is
+# stored in $silent_member, and $silent_hint is added to the reason.
 in_order() {
   local list state name peer other
   list=$(members)
@@ -128,7 +129,7 @@ in_order() {
     esac
     if [ "$state" != ' started' ]; then echo "no: the member at $other was added and never started" && return; fi
     if [ "$learner" != ' false' ]; then echo "no: the member at $other does not vote yet" && return; fi
-    if ! serves "$other"; then echo "no: the member at $other does not answer" && return; fi
+    if ! serves "$other"; then silent_member=$other && echo "no: the member at $other does not answer${silent_hint-}" && return; fi
   done <<< "$list"
   echo yes
 }

@@ -95,7 +95,8 @@ standing() {
 serves() {
   ETCDCTL_ENDPOINTS=https://$1:2379 etcdctl get kvorum > /dev/null 2>&1
 }
-# in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses.
+# in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses. A member that does not answer is
+# stored in $silent_member, and $silent_hint is added to the reason.
 in_order() {
   local list state name peer other
   list=$(members)
@@ -109,7 +110,7 @@ in_order() {
     esac
     if [ "$state" != ' started' ]; then echo "no: the member at $other was added and never started" && return; fi
     if [ "$learner" != ' false' ]; then echo "no: the member at $other does not vote yet" && return; fi
-    if ! serves "$other"; then echo "no: the member at $other does not answer" && return; fi
+    if ! serves "$other"; then silent_member=$other && echo "no: the member at $other does not answer${silent_hint-}" && return; fi
   done <<< "$list"
   echo yes
 }
@@ -214,7 +215,7 @@ in_russian() {
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     '%s has been starting for %s s. Wait a minute and check again: %s') printf '%s\n' '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s' ;;
-    'no address is known. Check that kubectl points to this cluster and works: %s') printf '%s\n' 'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s' ;;
+    'its address is unknown. Check that kubectl points to this cluster and works: %s') printf '%s\n' 'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s' ;;
     'no output from ssh') printf '%s\n' 'ssh ничего не сообщил' ;;
     '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s') printf '%s\n' 'зайти на %s не удалось: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s' ;;
     'the response from %s was cut off%s. Run again: %s') printf '%s\n' 'ответ от %s оборвался%s. Запустите ещё раз: %s' ;;
@@ -224,41 +225,41 @@ in_russian() {
     'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s') printf '%s\n' 'на %s не удалось узнать срок действия сертификатов. Там есть openssl? Посмотрите: %s' ;;
     'a certificate expires in %s days. %s') printf '%s\n' 'до конца срока сертификата осталось дней: %s. %s' ;;
     'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s') printf '%s\n' 'kubelet запускает также манифест %s. Если это лишняя копия, уберите её: %s' ;;
-    'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s') printf '%s\n' 'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s' ;;
+    'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s') printf '%s\n' 'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s' ;;
     'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s' ;;
     'Compact and defragment etcd') printf '%s\n' 'Выполните compaction и дефрагментацию etcd' ;;
     'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s' ;;
     'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s') printf '%s\n' 'диск с %s заполнен. Старые журналы можно удалить сразу, затем уберите лишнее, и всё остальное поднимется само: %s' ;;
     'only %s MB are left for %s. Check with %s') printf '%s\n' 'осталось всего %s МБ для %s. Что занимает диск, покажет %s' ;;
     'cannot read the free disk space on %s. Check with %s') printf '%s\n' 'не удалось узнать, сколько места осталось на %s. Посмотрите: %s' ;;
-    'etcd does not run: %s. Correct what starts it: %s') printf '%s\n' 'etcd не запущен: %s. Исправьте то, что его запускает: %s' ;;
+    'etcd is not running: %s. Fix its manifest or unit file: %s') printf '%s\n' 'etcd не запущен: %s. Исправьте его манифест или unit-файл: %s' ;;
     'cannot list the processes on %s. Check with %s') printf '%s\n' 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s' ;;
-    'the certificate of its kubelet expired on %s. %s') printf '%s\n' 'сертификат kubelet истёк %s. %s' ;;
-    'the kubelet does not run%s. Start it: %s') printf '%s\n' 'kubelet не запущен%s. Запустите его: %s' ;;
-    '%s does not run%s. If its config is broken, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s' ;;
+    'its kubelet certificate expired on %s. %s') printf '%s\n' 'сертификат kubelet истёк %s. %s' ;;
+    'the kubelet is not running%s. Start it: %s') printf '%s\n' 'kubelet не запущен%s. Запустите его: %s' ;;
+    '%s is not running%s. If its config is broken, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s' ;;
     '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s') printf '%s\n' '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s' ;;
-    '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
+    '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
     'the API server rejects its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
-    'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
+    'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
     'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s') printf '%s\n' 'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s' ;;
     'the API server is not ready%s. It recovers automatically: wait a minute, then %s') printf '%s\n' 'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s' ;;
     'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s') printf '%s\n' 'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s' ;;
     'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s') printf '%s\n' 'etcd работает медленно на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Проверьте: %s' ;;
-    'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s') printf '%s\n' 'etcd продолжил работу без этого master-узла. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s' ;;
+    'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s') printf '%s\n' 'этот master-узел больше не входит в кластер etcd. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s' ;;
     '%s does not answer: %s. If it is off, power it on and it will recover. %s') printf '%s\n' '%s не отвечает: %s. Если он выключен, включите: он восстановится. %s' ;;
     'Lost permanently?') printf '%s\n' 'Потерян безвозвратно?' ;;
     'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s') printf '%s\n' 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s' ;;
     'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s') printf '%s\n' 'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s' ;;
-    'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
-    'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:') printf '%s\n' 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:' ;;
-    'etcd does not run%s. Is its data or disk damaged?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
-    'Lost permanently, and %s, too?') printf '%s\n' 'Потерян безвозвратно, и %s тоже?' ;;
+    'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
+    'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:') printf '%s\n' 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:' ;;
+    'etcd is not running%s. Is its data or disk damaged?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
+    'Are this master and %s lost permanently?') printf '%s\n' 'Этот master-узел и %s потеряны безвозвратно?' ;;
     'Check again when the others are healthy: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
     'Follow the documentation of your release') printf '%s\n' 'Действуйте по документации вашей версии' ;;
     'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s') printf '%s\n' 'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s' ;;
     'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s') printf '%s\n' 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s' ;;
     '%s does not answer (%s)') printf '%s\n' '%s не отвечает (%s)' ;;
-    'etcd does not run on %s%s') printf '%s\n' 'etcd не запущен на %s%s' ;;
+    'etcd is not running on %s%s') printf '%s\n' 'etcd не запущен на %s%s' ;;
     'All lost permanently?') printf '%s\n' 'Все потеряны безвозвратно?' ;;
     'All lost permanently, and can you accept losing the last writes?') printf '%s\n' 'Все потеряны безвозвратно, и последние записи можно потерять?' ;;
     'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s') printf '%s\n' 'Все потеряны безвозвратно? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые master-узлы и запустите %s' ;;
@@ -278,22 +279,22 @@ in_russian() {
     '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s') printf '%s\n' '%s запущен, но не завершён. Если он выполняется в другом терминале, дождитесь завершения. Иначе продолжите той же командой: %s' ;;
     'Renew them: %s') printf '%s\n' 'Обновите их: %s' ;;
     'no answer within a minute') printf '%s\n' 'нет ответа в течение минуты' ;;
-    '%s is not Ready: the certificate of its kubelet expired on %s. %s') printf '%s\n' '%s не Ready: сертификат kubelet истёк %s. %s' ;;
+    '%s is not Ready: its kubelet certificate expired on %s. %s') printf '%s\n' '%s не Ready: сертификат kubelet истёк %s. %s' ;;
     '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s') printf '%s\n' '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s' ;;
     '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s') printf '%s\n' '%s не Ready: haproxy не запущен%s. Если повреждена конфигурация, восстановите исходную: %s' ;;
-    '%s is not Ready: the kubelet does not run%s. Start it: %s') printf '%s\n' '%s не Ready: kubelet не запущен%s. Запустите его: %s' ;;
+    '%s is not Ready: the kubelet is not running%s. Start it: %s') printf '%s\n' '%s не Ready: kubelet не запущен%s. Запустите его: %s' ;;
     'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s') printf '%s\n' 'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s' ;;
     '%s is not Ready: %s. Check with %s') printf '%s\n' '%s не Ready: %s. Подробности покажет %s' ;;
     '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s') printf '%s\n' '%s не Ready: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s' ;;
     '%s is not Ready and could not be checked: %s. Try %s') printf '%s\n' '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s' ;;
     '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s') printf '%s\n' '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s' ;;
     'cannot list the nodes: kubectl fails on every master. See why: %s') printf '%s\n' 'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s' ;;
-    '%s runs Kubernetes %s, and %s is the version in your program. %s') printf '%s\n' 'на %s Kubernetes %s, а в программе %s. %s' ;;
-    'Was it upgraded by hand? Give the program the same version') printf '%s\n' 'Обновляли вручную? Укажите в программе ту же версию' ;;
-    '%s is a master, and should not be one according to your program. %s') printf '%s\n' '%s — master-узел, хотя в программе его среди master-узлов нет. %s' ;;
+    '%s runs Kubernetes %s, but %s is the version in your program. %s') printf '%s\n' 'на %s Kubernetes %s, а в программе %s. %s' ;;
+    'Was it upgraded by hand? Set the same version in your program') printf '%s\n' 'Обновляли вручную? Укажите в программе ту же версию' ;;
+    '%s is a master in the cluster, but not in your program. %s') printf '%s\n' '%s — master-узел, хотя в программе его среди master-узлов нет. %s' ;;
     'Was it added by hand? Add it to the program') printf '%s\n' 'Добавили вручную? Внесите его в программу' ;;
     '%s is low on disk space and is evicting Pods. Check with %s') printf '%s\n' 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s' ;;
-    '%s is missing among the nodes. %s') printf '%s\n' '%s нет среди узлов кластера. %s' ;;
+    '%s is not registered as a node. %s') printf '%s\n' '%s нет среди узлов кластера. %s' ;;
     'Is it powered on? It should join at boot. See why it does not: %s') printf '%s\n' 'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s' ;;
     '%s hold the address %s at the same time. Is VRRP blocked between them? Try %s') printf '%s\n' '%s одновременно держат адрес %s. Между ними не проходит VRRP? Проверьте: %s' ;;
     'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s') printf '%s\n' 'адреса %s нет ни на одном master-узле. keepalived поднимает его там, где работают haproxy и API-сервер. Они работают? Тогда %s' ;;
@@ -339,7 +340,7 @@ last_of_ssh() {
 # is_refused SAID: whether the host may well work, and does not let us in.
 is_refused() {
   case $1 in
-    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | *' is '*' now') ;;
+    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | wrong-host:*) ;;
     *) return 1 ;;
   esac
 }
@@ -355,12 +356,12 @@ wait_for() {
 
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
-judge_host() {
+check_master() {
   local last
   last=$(last_of_ssh "$host")
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
-    found 10 5 "$host" 'no address is known. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
+    found 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
   elif [ -z "${said[$host reached]-}" ]; then
     why[$host]=${last:-$(tell 'no output from ssh')}
     if is_refused "$last"; then
@@ -374,16 +375,16 @@ judge_host() {
     found 10 5 '' 'the response from %s was cut off%s. Run again: %s' "$host" "${last:+: $last}" ./status.sh
   else
     state[$host]=answers
-    judge_reasons
-    judge_manifest
-    judge_programs
+    check_reasons
+    check_manifest
+    check_programs
   fi
 }
 
 # What can stop everything on a host, and is fixed there.
-judge_reasons() {
+check_reasons() {
   local days=${said[$host days]-} copies=${said[$host copies]-} file day
-  judge_space
+  check_space
   if [ -n "${off[$host]-}" ]; then
     state[$host]=explained
     if [ "${off[$host]}" -gt 0 ]; then
@@ -408,13 +409,13 @@ judge_reasons() {
   fi
 }
 
-judge_space() {
+check_space() {
   local place=${said[$host full]-} size file
   if [ -n "$place" ]; then
     state[$host]=explained
     if [ -n "${said[$host beside]-}" ]; then
       read -r size file <<< "${said[$host beside]}"
-      found 20 4 "$host" 'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
+      found 20 4 "$host" 'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
     elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
       found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
     elif [ -n "${said[$host alone]-}" ]; then
@@ -431,28 +432,28 @@ judge_space() {
 }
 
 # An etcd whose manifest is broken has its data, and needs no other machine.
-judge_manifest() {
+check_manifest() {
   local last=${said[$host words-etcd]-}
   if [ "${state[$host]}" = answers ] && [ -n "${said[$host stopped-etcd]-}" ] && ! starts etcd && [[ $last = *manifests/* || $last = *flag* ]]; then
     state[$host]=explained
-    found 55 4 "$host" 'etcd does not run: %s. Correct what starts it: %s' "$last" "$(put_back etcd)"
+    found 55 4 "$host" 'etcd is not running: %s. Fix its manifest or unit file: %s' "$last" "$(put_back etcd)"
   fi
 }
 
 # The programs that serve nobody else, and those that do not depend on etcd.
-judge_programs() {
+check_programs() {
   local program
   if [ -n "${said[$host programs]-}" ]; then found 10 5 '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
-    found 45 4 "$host" 'the certificate of its kubelet expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
+    found 45 4 "$host" 'its kubelet certificate expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     state[$host]=explained
-    found 45 4 "$host" 'the kubelet does not run%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+    found 45 4 "$host" 'the kubelet is not running%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
   fi
   for program in haproxy keepalived; do
     if [ -n "${said[$host stopped-$program]-}" ]; then
-      found 70 4 "$host" '%s does not run%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
+      found 70 4 "$host" '%s is not running%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
     fi
   done
   # Without an API server on their own host they end, too.
@@ -464,7 +465,7 @@ judge_programs() {
       found 85 4 "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" ./status.sh
       continue
     fi
-    found 70 4 "$host" '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
+    found 70 4 "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
 # repair COMMAND: what puts the files of the host back as they are planned, or else what shows the broken one.
@@ -472,13 +473,13 @@ repair() {
   runbook repair-host "--node $host" "$(at "$host" "$1")"
 }
 
-judge_api() {
+check_api() {
   if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != silent ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
   if starts kube-apiserver; then wait_for kube-apiserver && return; fi
   if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
     found 65 4 "$host" 'the API server rejects its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
-    found 65 4 "$host" 'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
+    found 65 4 "$host" 'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
     found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(words kube-apiserver)" ./status.sh
   else
@@ -488,7 +489,7 @@ judge_api() {
 
 # Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too. It explains a member that
 # is silent, but no broken file: while all members answer, it comes after those.
-judge_speed() {
+check_speed() {
   local slow=() most=0 seconds rank=73
   slowest=''
   for host in $masters; do
@@ -507,7 +508,7 @@ judge_speed() {
 }
 
 # Whether etcd has its majority decides what a lost master needs.
-judge_etcd() {
+check_etcd() {
   local gone=() broken=() waits=() given_up=() others='' lost whole=${#state[@]}
   serving=''
   if two_clusters; then return; fi
@@ -532,11 +533,11 @@ judge_etcd() {
   done
   lost=$((${#gone[@]} + ${#broken[@]}))
   if [ -z "$serving$others" ] && [ $((lost * 2)) -ge "$whole" ]; then
-    judge_lost_majority
+    check_lost_majority
     return
   fi
   for host in "${given_up[@]}"; do
-    found 60 4 "$host" 'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
+    found 60 4 "$host" 'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
     found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
@@ -576,15 +577,15 @@ two_clusters() {
   done
   return 1
 }
-# why_broken: why etcd does not run on the host, and the question that decides.
+# why_broken: why etcd is not running on the host, and the question that decides.
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
-  elif [ "$last" = 'a runbook has stopped it' ]; then
-    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
+    tell 'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
+  elif [ -n "${said[$host runbook-stopped-etcd]-}" ]; then
+    tell 'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
   else
-    tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
+    tell 'etcd is not running%s. Is its data or disk damaged?' "$(words etcd)"
   fi
 }
 # for_good [QUESTION]: what to do about a host that does not come back. Nobody gives one up before etcd works without it.
@@ -596,7 +597,7 @@ for_good() {
       if [ "$other" != "$host" ]; then also="$also,$other"; fi
     done
   fi
-  if [ -n "$also" ]; then question="$(tell 'Lost permanently, and %s, too?' "${also#,}") "; fi
+  if [ -n "$also" ]; then question="$(tell 'Are this master and %s lost permanently?' "${also#,}") "; fi
   if [ -z "$serving" ]; then
     tell 'Check again when the others are healthy: %s' ./status.sh
   elif [ "$host" = '' ]; then
@@ -606,7 +607,7 @@ for_good() {
   fi
 }
 by_hand() { tell 'Follow the documentation of your release'; }
-judge_lost_majority() {
+check_lost_majority() {
   local what='' left='' newest=0 readable='' last cure all=4
   last=$(last_backup)
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
@@ -633,7 +634,7 @@ judge_lost_majority() {
     return
   fi
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done
-  for host in "${broken[@]}"; do what="$what, $(tell 'etcd does not run on %s%s' "$host" "$(words etcd)")"; done
+  for host in "${broken[@]}"; do what="$what, $(tell 'etcd is not running on %s%s' "$host" "$(words etcd)")"; done
   if [ -n "$left" ] && [ "${#broken[@]}" = 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook recover-quorum '' "$(by_hand)")"
   elif [ -n "$left" ]; then
@@ -650,27 +651,26 @@ last_backup() {
 }
 
 # What etcd says of its members and of itself. Each master says the same.
-judge_members() {
+check_members() {
   local order=${said[$host order]-} alarms=${said[$host alarms]-} size quota other
   if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
-  case $order in
-    yes | slow) ;;
-    'no: the member at '*' does not answer')
-      # Where something is known of the host itself, that is said already.
-      for other in $masters; do
-        if [ "$order" = "no: the member at $(address_of "$other") does not answer" ] && [ "${state[$other]}" = answers ] && [ "${said[$other etcd]-}" != silent ]; then
-          cut_off etcd
-        fi
-      done
-      ;;
-    'no: the API server of '*)
-      other=${order#no: the API server of }
-      other=${other%% *}
-      if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
-      ;;
-    'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
-    *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
-  esac
+  if [ -n "${said[$host silent-member]-}" ]; then
+    # A problem on that host itself is already reported.
+    for other in $masters; do
+      if [ "${said[$host silent-member]}" = "$(address_of "$other")" ] && [ "${state[$other]}" = answers ] && [ "${said[$other etcd]-}" != silent ]; then
+        cut_off etcd
+      fi
+    done
+  elif [ -n "${said[$host silent-api]-}" ]; then
+    other=${said[$host silent-api]}
+    if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
+  else
+    case $order in
+      yes | slow) ;;
+      'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
+      *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
+    esac
+  fi
   case $alarms in
     *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
     *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
@@ -689,7 +689,7 @@ cut_off() {
 
 # A clock is compared with most of the others, and with that of this machine where there are only two.
 declare -A off=() why=()
-judge_clocks() {
+check_clocks() {
   local clock asked answered all usual ahead limit
   right_time='date +%s'
   all=$(for host in $masters; do
@@ -711,7 +711,7 @@ judge_clocks() {
 }
 
 # A missing backup is a hint: the cluster works without one.
-judge_backup() {
+check_backup() {
   local last made='' place=$HOSTNAME age
   last=$(last_backup)
   if [ -n "$last" ]; then made=$(date -r "$last" +%s); fi
@@ -754,7 +754,7 @@ missing_keys() {
 }
 
 # A run that was ended goes on where it was. Until then the cluster is between two states.
-judge_runs() {
+check_runs() {
   local journal name given
   for journal in "$folder"/*.journal; do
     if [ ! -e "$journal" ]; then continue; fi
@@ -815,7 +815,8 @@ last_words() {
     haproxy | keepalived | kubelet | *.service) lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto') ;;
     *)
       if [ ! -e "/etc/kubernetes/manifests/$1.yaml" ]; then
-        if [ -e "/etc/kubernetes/stopped/$1.yaml" ]; then echo 'a runbook has stopped it'; else echo "/etc/kubernetes/manifests/$1.yaml is missing"; fi
+        # The second line is a separate answer, for the checks.
+        if [ -e "/etc/kubernetes/stopped/$1.yaml" ]; then printf '%s\n' 'a runbook has stopped it' "runbook-stopped-$1 yes"; else echo "/etc/kubernetes/manifests/$1.yaml is missing"; fi
         return
       fi
       # What was said of an earlier manifest says nothing of this one.
@@ -834,14 +835,14 @@ last_words() {
 failing_units() {
   systemctl show --property=Id,LoadState,ActiveState,SubState,NRestarts,StateChangeTimestampMonotonic "$@" |
     awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" '
-      function judge() {
+      function flush() {
         is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
         is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
         if (of["LoadState"] == "loaded" && (is_off || of["NRestarts"] > 0 && is_new)) print of["Id"]
         split("", of)
       }
-      { if ($0 == "") judge(); else of[$1] = $2 }
-      END { judge() }'
+      { if ($0 == "") flush(); else of[$1] = $2 }
+      END { flush() }'
 }
 # since_begin PROGRAM: for how many seconds the host has been on, or the kubelet has had this manifest.
 since_begin() {
@@ -907,7 +908,7 @@ if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
   if [ "$took" -ge 300 ]; then
     echo 'order slow'
   else
-    echo "order $(in_order || echo unknown)"
+    echo "order $(in_order || echo unknown; echo "silent-member ${silent_member-}")"
   fi
   echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
 else
@@ -1043,7 +1044,8 @@ last_words() {
     haproxy | keepalived | kubelet | *.service) lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto') ;;
     *)
       if [ ! -e "/etc/kubernetes/manifests/$1.yaml" ]; then
-        if [ -e "/etc/kubernetes/stopped/$1.yaml" ]; then echo 'a runbook has stopped it'; else echo "/etc/kubernetes/manifests/$1.yaml is missing"; fi
+        # The second line is a separate answer, for the checks.
+        if [ -e "/etc/kubernetes/stopped/$1.yaml" ]; then printf '%s\n' 'a runbook has stopped it' "runbook-stopped-$1 yes"; else echo "/etc/kubernetes/manifests/$1.yaml is missing"; fi
         return
       fi
       # What was said of an earlier manifest says nothing of this one.
@@ -1062,14 +1064,14 @@ last_words() {
 failing_units() {
   systemctl show --property=Id,LoadState,ActiveState,SubState,NRestarts,StateChangeTimestampMonotonic "$@" |
     awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" '
-      function judge() {
+      function flush() {
         is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
         is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
         if (of["LoadState"] == "loaded" && (is_off || of["NRestarts"] > 0 && is_new)) print of["Id"]
         split("", of)
       }
-      { if ($0 == "") judge(); else of[$1] = $2 }
-      END { judge() }'
+      { if ($0 == "") flush(); else of[$1] = $2 }
+      END { flush() }'
 }
 # since_begin PROGRAM: for how many seconds the host has been on, or the kubelet has had this manifest.
 since_begin() {
@@ -1178,14 +1180,14 @@ echo
 
 # --- the verdict
 
-judge_runs
-judge_clocks
-for host in $masters; do judge_host; done
-judge_speed
-judge_etcd
+check_runs
+check_clocks
+for host in $masters; do check_master; done
+check_speed
+check_etcd
 for host in $masters; do
-  judge_members
-  judge_api
+  check_members
+  check_api
 done
 lost_worker() {
   runbook remove-nodes "--node $host" "${KVORUM_KUBECTL:-kubectl} delete node $host"
@@ -1197,17 +1199,17 @@ etcd_ails() {
   done
   [ -n "$slowest" ]
 }
-judge_unready() {
+check_unready() {
   local last=''
   if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
-    found 72 4 '' '%s is not Ready: the certificate of its kubelet expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
+    found 72 4 '' '%s is not Ready: its kubelet certificate expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
   elif [ -n "${said[$host full]-}" ]; then
     found 72 4 '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
   elif [ -n "${said[$host stopped-haproxy]-}" ]; then
     found 72 4 '' '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
-    found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+    found 72 4 '' '%s is not Ready: the kubelet is not running%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
   elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
     # A kubelet that says False has reported, and its reason is its own.
     if [ "$ready" = Unknown ] && etcd_ails; then
@@ -1242,11 +1244,11 @@ for name in "${!nodes[@]}"; do
   IFS='|' read -r ready pressure version labels reason <<< "${nodes[$name]}"
   case "$version " in
     v1.35.4' ' | v1.35.4.* | ' ') ;;
-    *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is the version in your program. %s' "$name" "${version#v}" 1.35.4 "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
+    *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, but %s is the version in your program. %s' "$name" "${version#v}" 1.35.4 "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Set the same version in your program')")" ;; esac ;;
   esac
   case "$labels/ $masters " in
     *" $name "*) ;;
-    *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master, and should not be one according to your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
+    *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master in the cluster, but not in your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
   esac
   case " $masters worker01 worker02 worker03 " in *" $name "*) ;; *) continue ;; esac
   # What is wrong with a master itself was said before.
@@ -1254,14 +1256,14 @@ for name in "${!nodes[@]}"; do
   if [ "$ready" != True ]; then
     if [ -e "$work/$name" ]; then hear "$name"; fi
     host=$name
-    judge_unready
+    check_unready
   elif [ "$pressure" = True ]; then
     found 72 4 '' '%s is low on disk space and is evicting Pods. Check with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
   fi
 done
 for name in $masters worker01 worker02 worker03; do
   if [ "${#nodes[@]}" != 0 ] && [ -z "${nodes[$name]-}" ] && [ "${state[$name]-answers}" = answers ]; then
-    found 72 4 '' '%s is missing among the nodes. %s' "$name" "$(tell 'Is it powered on? It should join at boot. See why it does not: %s' "$(at "$name" "journalctl -u kvorum-join -n 20")")"
+    found 72 4 '' '%s is not registered as a node. %s' "$name" "$(tell 'Is it powered on? It should join at boot. See why it does not: %s' "$(at "$name" "journalctl -u kvorum-join -n 20")")"
   fi
 done
 # Without an API server nobody takes it: that is said already.
@@ -1291,7 +1293,7 @@ if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/ow
   found 88 0 '' 'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s' \
     "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/lab.conf) && export KUBECONFIG=~/.kvorum/lab.conf"
 fi
-judge_backup
+check_backup
 if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No problems found. Still to do:'
 elif [ "$code" = 0 ]; then tell 'No problems found.'; fi
 if [ -s "$work/findings" ]; then
