@@ -212,6 +212,11 @@ export const COMMANDS = {
         type: 'boolean',
         description: 'let the API server try the apply as a dry run; requires the right to write',
       },
+      'request-timeout': {
+        type: 'string',
+        value: 'SECONDS',
+        description: 'the time that one call of kubectl may take (default 60)',
+      },
       timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
       json,
     },

@@ -8,6 +8,7 @@ import { describeChange, formatRows } from '../../changes/change-report';
 import { isWithin } from '../../changes/lock/contents';
 import type { Row } from '../../changes/target';
 import { toChange } from '../../changes/target';
+import { show } from '../../core/errors/format';
 import type { Differences } from '../../tools/drift/cluster-differences';
 import { findDifferences } from '../../tools/drift/cluster-differences';
 import { parseTimeout } from '../../tools/project/planned-apps';
@@ -15,7 +16,8 @@ import { readProgram } from '../../tools/project/program';
 import type { AppPlan } from '../../tools/project/run-program';
 import { planProgram } from '../../tools/project/run-program';
 import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
-import { Kubectl } from '../../tools/system/kubectl';
+import { CALL_SECONDS, Kubectl } from '../../tools/system/kubectl';
+import { Progress } from '../../tools/system/progress';
 import type { TextSink } from '../../tools/system/text-sink';
 import { printableSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
@@ -33,6 +35,7 @@ interface Report extends Differences {
 export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: TextSink): Promise<number> {
   if (positionals.length > 1) throw new UsageError('only one cluster can be compared at a time');
   const seconds = parseTimeout(values.timeout);
+  const callSeconds = parseTimeout(values['request-timeout'] ?? String(CALL_SECONDS), '--request-timeout');
   const program = readProgram('.');
   if (program === undefined)
     throw new CommandError('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
@@ -40,7 +43,9 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
     const parts = selectPlannedObjects(apps.map(readPlannedObjects), positionals[0]);
     const manifests = parts.flatMap((part) => part.manifests);
-    const found = findDifferences(manifests, new Kubectl(values.context), values.server === true);
+    const progress = new Progress();
+    const options = { kubectl: new Kubectl(values.context, callSeconds), asksServer: values.server === true, progress };
+    const found = progress.during(() => findDifferences(manifests, options));
     const report = {
       objects: manifests.length,
       ...withoutWanted(
@@ -102,11 +107,13 @@ function withoutTargets(report: Report): object {
     ...report,
     changes: report.changes.map(toChange),
     acknowledged: report.acknowledged.map(toChange),
+    addedByHand: report.addedByHand.map(({ subject, property, value }) => ({ subject, property, value })),
     unseen: report.unseen.map(({ subject, reason }) => ({ subject, reason })),
   };
 }
 
-function renderReport({ objects, changes, acknowledged, unused, unseen, withSecrets }: Report): string {
+function renderReport(report: Report): string {
+  const { objects, changes, addedByHand, acknowledged, unused, unseen, withSecrets } = report;
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const differing = new Set(changes.map(({ target }) => target.name)).size;
@@ -119,6 +126,12 @@ function renderReport({ objects, changes, acknowledged, unused, unseen, withSecr
     ...section(
       'Acknowledged, but there is no such difference:',
       unused.map(({ object, field = '' }) => `${object} ${field}`.trim()),
+    ),
+    ...section(
+      'Added by hand; an apply leaves these as they are:',
+      addedByHand.map(
+        ({ subject, property, value }) => `${subject} ${property}: ${value === undefined ? '(hidden)' : show(value)}`,
+      ),
     ),
     ...section(
       'Not compared:',

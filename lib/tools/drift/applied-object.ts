@@ -3,12 +3,10 @@ import { isPlain } from '../../core/schema/type-guards';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import { Quantity } from '../../core/values/quantity';
 import type { ClusterObject } from '../system/kubectl';
+import { LAST_APPLIED, ownedFieldsOf } from './field-owners';
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 /** GitOps tools and their kustomizations add these on every apply. */
 const OF_TOOLS = /^(?:[a-z]+\.toolkit\.fluxcd\.io\/|argocd\.argoproj\.io\/|app\.kubernetes\.io\/instance$)/;
-/** Other managers are controllers, whose fields an apply leaves alone. */
-const APPLIERS = ['kubectl', 'kustomize-controller', 'argocd-controller'];
 /** The keys by which Kubernetes merges lists in built-in kinds. */
 const MERGE_KEYS = ['mountPath', 'containerPort', 'name'];
 const MERGED_LISTS = /^(?:containers|initContainers|env|volumes|volumeMounts|ports|secrets|webhooks)$/;
@@ -119,31 +117,4 @@ function asStored(manifest: ClusterObject): ClusterObject {
   const encoded = (text: string): string => (hasPlaceholder(text) ? text : Buffer.from(text).toString('base64'));
   const entries = Object.entries(stringData).map(([key, text]) => [key, encoded(String(text))] as const);
   return { ...others, data: { ...(others.data as object | undefined), ...Object.fromEntries(entries) } };
-}
-
-function ownedFieldsOf(live: ClusterObject): unknown {
-  const applied = itemsAt(fieldAt(live, 'metadata', 'managedFields')).findLast(
-    (entry) => fieldAt(entry, 'operation') === 'Apply' && APPLIERS.includes(String(fieldAt(entry, 'manager'))),
-  );
-  if (applied !== undefined) return parseManagedFields(fieldAt(applied, 'fieldsV1') as ClusterObject);
-  try {
-    return JSON.parse(String(fieldAt(live, 'metadata', 'annotations', LAST_APPLIED)));
-  } catch {
-    // The object was never applied, so an apply removes nothing.
-    return undefined;
-  }
-}
-
-/** Converts managed fields to a plain object. `f:` marks a field, and `k:` a list entry. */
-function parseManagedFields(fields: ClusterObject): object {
-  const marked = (mark: string): readonly (readonly [string, object])[] =>
-    Object.entries(fields).flatMap(([key, inner]) =>
-      key.startsWith(mark) ? [[key.slice(mark.length), parseManagedFields(inner as ClusterObject)] as const] : [],
-    );
-  // A list entry's key also has fields that the server has filled in, such as the protocol of a port.
-  const entries = marked('k:').map(([key, inner]) => ({
-    ...inner,
-    ...Object.fromEntries(Object.entries(JSON.parse(key) as object).filter(([name]) => name in inner)),
-  }));
-  return entries.length > 0 ? entries : Object.fromEntries(marked('f:'));
 }

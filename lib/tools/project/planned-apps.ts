@@ -54,8 +54,8 @@ const LONGEST = 24 * 60 * 60;
  *
  * @throws UsageError for an invalid timeout.
  */
-export function parseTimeout(timeout: string | undefined): number {
+export function parseTimeout(timeout: string | undefined, option = '--timeout'): number {
   const seconds = Number(timeout ?? 600);
   if (seconds > 0 && seconds <= LONGEST) return seconds;
-  throw new UsageError(`--timeout is a number of seconds, not ${JSON.stringify(timeout)}`);
+  throw new UsageError(`${option} is a number of seconds, not ${JSON.stringify(timeout)}`);
 }

@@ -17,6 +17,8 @@ export interface KubectlAnswer {
   readonly refusal?: KubectlRefusal;
   /** The server's error message. */
   readonly reason?: string;
+  /** If objects were requested by name: those that the user may not read. The others are in `objects`, if they exist. */
+  readonly forbiddenNames?: readonly string[];
 }
 
 /** The objects to read. */
@@ -27,6 +29,8 @@ export interface ObjectQuery {
   readonly names?: readonly string[];
   /** @default - the namespace of the context */
   readonly namespace?: string | undefined;
+  /** @default false */
+  readonly allNamespaces?: boolean;
 }
 
 const REFUSALS: readonly (readonly [KubectlRefusal, RegExp])[] = [
@@ -35,42 +39,65 @@ const REFUSALS: readonly (readonly [KubectlRefusal, RegExp])[] = [
   ['invalid', / is invalid|^Error from server \((?:BadRequest|Invalid|Forbidden|NotFound)\)|denied the request/m],
 ];
 
-const LIMIT_MS = 300_000;
+/** The default time limit of one call, in seconds. */
+export const CALL_SECONDS = 60;
+const FORBIDDEN_NAME = / "([^"\n]+)" is forbidden: User /g;
 const MOST_BYTES = 2 ** 29;
 
 /** A running cluster, seen through the user's kubectl. No method changes it. */
 export class Kubectl {
-  /** @param context The kubectl context. Undefined for the current one. */
-  public constructor(private readonly context: string | undefined) {}
+  /**
+   * @param context The kubectl context. Undefined for the current one.
+   * @param seconds The time that one call may take.
+   */
+  public constructor(
+    private readonly context: string | undefined,
+    private readonly seconds = CALL_SECONDS,
+  ) {}
 
   /**
    * Reads objects.
    *
    * @throws CommandError if kubectl is missing, or the cluster is unreachable.
    */
-  public get({ resource, names = [], namespace }: ObjectQuery): KubectlAnswer {
+  public get({ resource, names = [], namespace, allNamespaces = false }: ObjectQuery): KubectlAnswer {
     const place = namespace === undefined ? [] : ['--namespace', namespace];
-    const words = [...place, 'get', '--ignore-not-found', '--show-managed-fields', '--output', 'json'];
-    return this.ask([...words, '--', resource, ...names], `read the ${[resource, ...names.slice(0, 1)].join(' ')}`);
+    const words = [
+      ...place,
+      'get',
+      '--ignore-not-found',
+      '--show-managed-fields',
+      '--chunk-size=0',
+      '--output',
+      'json',
+    ];
+    const what = [...(allNamespaces ? ['--all-namespaces'] : []), '--', resource, ...names];
+    return this.ask([...words, ...what], `read the ${[resource, ...names.slice(0, 1)].join(' ')}`);
   }
 
   /**
    * The object that `kubectl apply` would produce, from a server-side dry run. It requires write permission.
    *
+   * @param manager Applies on the server side under this name. Only then are the fields removed that it has set before.
    * @throws CommandError as `get`.
    */
-  public dryRun(object: ClusterObject): KubectlAnswer {
-    const words = ['apply', '--dry-run=server', '--filename', '-', '--output', 'json'];
+  public dryRun(object: ClusterObject, manager?: string): KubectlAnswer {
+    const mode = manager === undefined ? [] : ['--server-side', '--force-conflicts', `--field-manager=${manager}`];
+    const words = ['apply', '--dry-run=server', ...mode, '--filename', '-', '--output', 'json'];
     return this.ask(words, `try a ${String(object.kind)}`, JSON.stringify(object));
   }
 
   private ask(words: readonly string[], task: string, input = ''): KubectlAnswer {
-    const { context } = this;
-    const common = [...(context === undefined ? [] : ['--context', context]), '--request-timeout', '15s'];
-    const options = { encoding: 'utf8', env: process.env, input, timeout: LIMIT_MS, maxBuffer: MOST_BYTES } as const;
+    const { context, seconds } = this;
+    // With --request-timeout, kubectl would not use the service account of its Pod (kubernetes/kubernetes#93474).
+    const common = context === undefined ? [] : ['--context', context];
+    const timeout = Math.ceil(seconds * 1000);
+    const options = { encoding: 'utf8', env: process.env, input, timeout, maxBuffer: MOST_BYTES } as const;
     const { status, stdout, stderr, error } = spawnSync('kubectl', [...common, ...words], options);
     const problem = (reason: string): CommandError =>
       new CommandError(`kubectl cannot ${task} of ${context ?? 'the current context'}: ${reason}`);
+    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT')
+      throw problem(`there was no answer within ${seconds} s`);
     if (status === null) throw problem(error?.message ?? 'it was killed');
     if (status === 0) {
       const objects = objectsIn(stdout);
@@ -80,7 +107,11 @@ export class Kubectl {
     const reason = stderr.trim().split('\n').at(-1) ?? '';
     const [refusal] = REFUSALS.find(([, pattern]) => pattern.test(stderr)) ?? [];
     if (refusal === undefined) throw problem(reason);
-    return { objects: [], refusal, reason };
+    // kubectl goes on after a forbidden name, and prints the others.
+    const forbiddenNames = [...stderr.matchAll(FORBIDDEN_NAME)].map(([, name]) => name!);
+    const errors = stderr.match(/^error/gim)?.length;
+    if (errors !== forbiddenNames.length) return { objects: [], refusal, reason };
+    return { objects: objectsIn(stdout) ?? [], refusal, reason, forbiddenNames };
   }
 }
 

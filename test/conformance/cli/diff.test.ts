@@ -1,5 +1,8 @@
 import { generateKeyPairSync } from 'node:crypto';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
@@ -13,7 +16,7 @@ const from = (path: string): string => `require(${JSON.stringify(join(checkout, 
 const PROGRAM = `const { ApiObject } = ${from('node_modules/cdk8s')};
 const { ClusterApp, Drift, ExistingHosts, MultiMasterCluster, SecretValue } = ${from('build')};
 const { Cni, Deckhouse, DeckhouseRelease } = ${from('build/deckhouse')};
-const { group = { kubelet: { maxPods: 100 }, labels: { disk: 'ssd' } }, env = [{ name: 'A', value: 'hunter' }], word = 'hunter', drift, more } = JSON.parse(process.env.WISH);
+const { group = { kubelet: { maxPods: 100 }, labels: { disk: 'ssd' } }, env = [{ name: 'A', value: 'hunter' }], word = 'hunter', drift, more, many = [] } = JSON.parse(process.env.WISH);
 const app = new ClusterApp();
 const cluster = new MultiMasterCluster(app, 'prod', {
   replicas: 3,
@@ -30,6 +33,7 @@ const template = { metadata: { labels: { app: 'web' } }, spec: { hostNetwork: fa
 new ApiObject(cluster, 'web', { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector: { matchLabels: { app: 'web' } }, template } });
 new ApiObject(cluster, 'word', { apiVersion: 'v1', kind: 'Secret', metadata, stringData: { word } });
 if (more) new ApiObject(cluster, 'more', { metadata, ...more });
+many.forEach((one, i) => new ApiObject(cluster, 'many-' + i, one));
 if (drift) Drift.of(cluster).acknowledge(drift);
 app.synth();
 `;
@@ -74,7 +78,8 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     beforeAll(async () => {
       await admin('delete --ignore-not-found -f', at('dist'));
       await admin(`${apply} -f`, at('dist'));
-      await admin('label nodegroup worker added=by-a-controller');
+      await admin('label nodegroup worker other=by-a-controller --field-manager=node-manager');
+      await admin('label nodegroup worker added=by-hand');
       await admin('set env deployment/web INJECTED=1');
     });
 
@@ -98,10 +103,118 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
       expect(outcome.stdout).not.toMatch(/hunter|aHVudGVy/);
     });
 
-    if (apply === 'apply') {
-      it('agrees with a server-side dry run, which changes nothing', () => {
-        expect(rowsOf(diff(CHANGED, '--server'))).toEqual(rowsOf(diff(CHANGED)));
+    it('agrees with a server-side dry run, which changes nothing', () => {
+      expect(rowsOf(diff(CHANGED, '--server'))).toEqual(rowsOf(diff(CHANGED)));
+    });
+
+    it('lists the fields that were added by hand separately, and masks them', () => {
+      const { status, stdout } = diff({}, '--json');
+      const env = 'spec.template.spec.containers.web.env.INJECTED';
+      expect([status, JSON.parse(stdout).addedByHand]).toEqual([
+        0,
+        [
+          { subject: 'NodeGroup worker', property: 'metadata.labels.added', value: 'by-hand' },
+          { subject: 'Deployment default/web', property: `${env}.name` },
+          { subject: 'Deployment default/web', property: `${env}.value` },
+        ],
+      ]);
+    });
+  });
+
+  describe('with many objects of a kind', () => {
+    const policy = (namespace: string, name: string) => ({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { namespace, name },
+      spec: { podSelector: { matchLabels: { app: `${namespace}-${name}` } } },
+    });
+    const many = ['default', 'kube-public'].flatMap((namespace) => [...'abc'].map((name) => policy(namespace, name)));
+
+    /** The server's own count of requests for NetworkPolicies, by verb. */
+    async function requests(): Promise<Record<string, number>> {
+      const { stdout } = await kubectl(server.kubeconfig, ['get', '--raw', '/metrics']);
+      const counts: Record<string, number> = { GET: 0, LIST: 0 };
+      const lines = /^apiserver_request_total\{.*resource="networkpolicies".*verb="(GET|LIST)".*\} (\d+)$/gm;
+      for (const [, verb, count] of stdout.matchAll(lines)) counts[verb!]! += Number(count);
+      return counts;
+    }
+
+    beforeAll(async () => {
+      writeFileSync(at('many.json'), JSON.stringify({ apiVersion: 'v1', kind: 'List', items: many }));
+      await admin('apply -f', at('many.json'));
+    });
+
+    it('lists the kind once', async () => {
+      const before = await requests();
+      expect(rowsOf(diff({ many: [...many, policy('default', 'd')] }))).toEqual(['+ NetworkPolicy default/d']);
+      expect(await requests()).toEqual({ GET: before.GET, LIST: before.LIST! + 1 });
+    });
+
+    it('reads what a role allows: a list in one namespace, and some names in another', async () => {
+      await admin('-n default create role some --verb=list --resource=networkpolicies');
+      const names = [...'acd'].map((name) => `--resource-name=${name}`);
+      await admin('-n kube-public create role some --verb=get --resource=networkpolicies', ...names);
+      for (const namespace of ['default', 'kube-public'])
+        await admin(`-n ${namespace} create rolebinding some --role=some --user=reader`);
+      const { stdout } = diff({ many: [...many, policy('kube-public', 'd')] }, '--context', 'reader', '--json');
+      const { changes, unseen } = JSON.parse(stdout) as Record<string, { subject: string }[]>;
+      const policies = (rows: { subject: string }[]) => rows.map((row) => row.subject).filter((s) => /^Net/.test(s));
+      expect([policies(changes!), policies(unseen!)]).toEqual([
+        ['NetworkPolicy kube-public/d'],
+        ['NetworkPolicy kube-public/b'],
+      ]);
+    });
+  });
+
+  it('calls the objects of a new Namespace new, but not those of a missing one', () => {
+    const settings = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'fresh' } };
+    const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'fresh' } };
+    const outcome = diff({ many: [namespace, settings] }, '--server');
+    expect([outcome.status, ...[...rowsOf(outcome)].sort()]).toEqual([2, '+ ConfigMap fresh/a', '+ Namespace fresh']);
+    expect(diff({ many: [settings] }, '--server').status).toBe(1);
+  });
+
+  it('uses the service account of a Pod', () => {
+    const { clusters, users } = JSON.parse(readFileSync(server.kubeconfig, 'utf8'));
+    const { hostname, port } = new URL(clusters[0].cluster.server);
+    const script = `mount -t tmpfs none /var/run/ && account=/var/run/secrets/kubernetes.io/serviceaccount &&
+      mkdir -p $account && cp "$CA" $account/ca.crt && printf %s "$TOKEN" > $account/token && exec "$@"`;
+    const command = [process.execPath, join(checkout, 'build/cli/main.js'), 'diff'];
+    const outcome = run(
+      'unshare',
+      ['--map-root-user', '--mount', 'sh', '-c', script, 'sh', ...command],
+      server.folder,
+      {
+        PATH: `${dirname(judge('kubectl'))}:${process.env.PATH}`,
+        HOME: at('pod'),
+        KUBECONFIG: '',
+        KUBERNETES_SERVICE_HOST: hostname,
+        KUBERNETES_SERVICE_PORT: port,
+        CA: clusters[0].cluster['certificate-authority'],
+        TOKEN: users[0].user.token,
+        WISH: '{}',
+      },
+    );
+    expect([outcome.status, outcome.stderr]).toEqual([0, '']);
+  });
+
+  it('gives up on a server that never answers', async () => {
+    const silent = createServer().listen(0, '127.0.0.1');
+    await once(silent, 'listening');
+    try {
+      const config = JSON.parse(readFileSync(at('contexts'), 'utf8'));
+      config.clusters.push({
+        name: 'silent',
+        cluster: { server: `http://127.0.0.1:${(silent.address() as AddressInfo).port}` },
       });
+      config.contexts.push({ name: 'silent', context: { cluster: 'silent', user: 'reader' } });
+      writeFileSync(at('contexts'), JSON.stringify(config));
+      expect(diff({}, '--context', 'silent', '--request-timeout', '1')).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining('there was no answer within 1 s'),
+      });
+    } finally {
+      silent.close();
     }
   });
 
