@@ -82,6 +82,11 @@ export class SourceObject {
     );
   }
 
+  /** Whether it was read from an API server, and so has every field that the cluster has. */
+  public get isFromServer(): boolean {
+    return fieldAt(this.whole, 'metadata', 'uid') !== undefined;
+  }
+
   /** `file:line`. */
   public get place(): string {
     return `${this.file.name}:${this.file.lineOf(this.span.start)}`;

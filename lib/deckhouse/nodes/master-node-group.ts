@@ -7,7 +7,8 @@ import { show } from '../../core/errors/format';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, copyProps } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
-import type { LabelSelector, NodeTaint } from '../kinds/node-group-instances';
+import { MASTER_TRAITS } from '../kinds/master-traits';
+import type { LabelSelector } from '../kinds/node-group-instances';
 import type { NodeGroupTraits } from '../kinds/node-group-spec';
 import type { DeckhouseRelease } from '../release';
 import { BOOTSTRAPPED_MASTERS } from '../rules/nodes/quorum';
@@ -72,10 +73,6 @@ const PROPS = object<MasterNodeGroupProps>({
   release: ANYTHING,
 });
 
-const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
-const MASTER = 'node-role.kubernetes.io/master';
-const TAINT: NodeTaint = { key: CONTROL_PLANE, effect: 'NoSchedule' };
-
 /**
  * The complete master group: Deckhouse creates it only if it is missing, and never corrects it.
  *
@@ -94,7 +91,7 @@ export class MasterNodeGroup extends NodeGroupBase {
       ...given,
       // Deckhouse identifies the group only by this name.
       name: 'master',
-      ...mergeTemplate({ labels: { [CONTROL_PLANE]: '', [MASTER]: '' }, taints: schedulable ? [] : [TAINT] }, given),
+      ...mergeTemplate(schedulable ? { ...MASTER_TRAITS, taints: [] } : MASTER_TRAITS, given),
       disruptions: given.disruptions ?? { approvalMode: 'Manual' },
     };
     super(scope, id, options, {

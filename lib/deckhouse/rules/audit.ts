@@ -56,7 +56,7 @@ export const ENABLED_POLICY_EXISTS = treeRule(
     if (module?.own !== true || !isEnabled(module) || auditSecrets(tree).length > 0) return;
     if (tree.exists(`Secret/${AUDIT_SECRET.namespace}/${AUDIT_SECRET.name}`)) return;
     report(module.scope, 'spec.settings.apiserver.auditPolicyEnabled', {
-      message: 'the program does not create the Secret kube-system/audit-policy',
+      message: 'nothing creates the Secret kube-system/audit-policy',
       given: 'true',
     });
   },

@@ -42,7 +42,7 @@ export const PROVIDER_IS_CONFIGURED = treeRule(
     const provider = cluster?.fields.clusterType === 'Cloud' ? cluster.fields.cloud?.provider : undefined;
     if (cluster === undefined || provider !== 'Yandex' || isConfigured(tree, provider)) return;
     report(cluster.scope, 'cloud.provider', {
-      message: 'the provider is Yandex, but the program has no YandexClusterConfiguration',
+      message: 'the provider is Yandex, but there is no YandexClusterConfiguration',
       fix: 'add it: `yandex` of DhctlConfiguration',
     });
   },

@@ -14,6 +14,7 @@ import type { SourceText } from '../source-text';
 import { policyFileOf, validatePolicy } from './audit';
 import type * as Balancers from './balancers';
 import { assumedObjects, validateObject, validateTree } from './deckhouse';
+import { withFileAdvice } from './file-advice';
 import type * as MachineConfigs from './machine-configs';
 import { isAboutPlaceholder } from './placeholders';
 import type { Unchecked } from './unchecked';
@@ -118,7 +119,7 @@ function checkDeckhouse({ inventory, options, deckhouse, unique }: CheckInput): 
     problems: [
       ...objects.flatMap((object) => validateObject(object, release).problems.map((one) => object.placed(one))),
       ...validateTree(unique, release, [...assumedObjects(objects), ...(options.exists ?? [])]),
-    ],
+    ].map(withFileAdvice),
     checked: ownObjects(inventory).filter((object) => describingRelease(object, release) !== undefined),
     unchecked: [
       {

@@ -7,6 +7,7 @@ import { diffFields } from '../../core/schema/diff';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldsAt, omitKeys } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
+import { SecretValue } from '../../core/secrets/secret-value';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
 import { policyFileOf } from '../../existing/check/audit';
 import type { SourceObject } from '../../existing/source-object';
@@ -40,16 +41,27 @@ const ADDED: readonly (readonly [RegExp, string])[] = [
     /^ModuleConfig\/global spec\.settings\.modules\.placement\.customTolerationKeys$/,
     'Deckhouse rejects node group taints whose keys are not listed here',
   ],
-  [
-    /^StaticInstance\/\S+ spec\.credentialsRef\.apiVersion$/,
-    'the version that the release stores; the reference stays the same',
-  ],
   [/^ClusterConfiguration (?:podSubnetNodeCIDRPrefix|clusterDomain)$/, DEFAULT],
   [
     /^YandexClusterConfiguration masterNodeGroup\.instanceClass\.(?:diskType|diskSizeGB|etcdDiskSizeGb)$/,
     "the library's default: compare it with the disks before dhctl converges",
   ],
 ];
+const CONVERTED: readonly (readonly [RegExp, string])[] = [
+  [
+    /^StaticInstance\/\S+ (?:spec\.credentialsRef\.)?apiVersion$/,
+    'the version that the release stores; the fields are the same',
+  ],
+];
+/** These hold only for a file. An object from the cluster that lacks them has lost them. */
+const LEFT_OUT_OF_FILE: readonly (readonly [RegExp, string])[] = [
+  [
+    /^NodeGroup\/master spec\.(?:disruptions\.approvalMode|nodeTemplate\.labels\.node-role\.kubernetes\.io\/(?:control-plane|master))$/,
+    'Deckhouse creates the group with it, and an apply of the file keeps it',
+  ],
+];
+// A preview shows this in place of a string that the program gives to a secret field, such as the address of a proxy.
+const LITERAL_SECRET = SecretValue.unsafePlainText('any').placeholder;
 const OF_KUBEADM: readonly (readonly [RegExp, string])[] = [
   [/ apiVersion$/, 'the current version, with flags as lists'],
   [/ kubernetesVersion$/, 'the exact version that the cluster runs'],
@@ -67,12 +79,14 @@ export function diffImportedObject(
   output: SourceObject,
 ): readonly Difference[] {
   const explain = ({ path, before: read, after: written }: ValueDifference): Difference => {
-    const reasons = source.group === 'kubeadm.k8s.io' ? OF_KUBEADM : read === undefined ? ADDED : [];
+    const added = read === undefined ? [...ADDED, ...(source.isFromServer ? [] : LEFT_OUT_OF_FILE)] : [];
+    const reasons = source.group === 'kubeadm.k8s.io' ? OF_KUBEADM : [...CONVERTED, ...added];
     const reason = reasons.find(([pattern]) => pattern.test(`${source.identity} ${path.join('.')}`))?.[1];
     return { path, read, written, reason };
   };
   const policy: DiffPolicy = {
-    isEqual: isDeepStrictEqual,
+    isEqual: (read, written) =>
+      isDeepStrictEqual(read, written) || (typeof read === 'string' && written === LITERAL_SECRET),
     // An object that exists on only one side counts as a single difference, unless one of its fields has a known reason
     // to differ.
     shouldSplit: (difference) => {

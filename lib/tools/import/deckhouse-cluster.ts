@@ -2,6 +2,7 @@ import { checkSchema } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import { CLOUD_KINDS } from '../../deckhouse/kinds/dhctl/cloud-configuration';
+import { MASTER_TRAITS } from '../../deckhouse/kinds/master-traits';
 import type { DeckhouseRelease, TypedModule } from '../../deckhouse/release';
 import { MODULES } from '../../deckhouse/settings/modules';
 import { toRelease } from '../../deckhouse/settings/to-release';
@@ -11,7 +12,6 @@ import { cloudMachines, importStaticMachines, traitsOf, withoutDefaultTraits } f
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
-import { MASTER_LABELS } from './hosts';
 
 // The cluster always writes these objects, so they cannot also be written as layer 1 objects.
 const OF_EVERY_CLUSTER = ['ModuleConfig/global', 'ModuleConfig/control-plane-manager', 'NodeGroup/master'];
@@ -96,16 +96,17 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
     // Otherwise the cluster would get the recommended policy.
     audit: auditPolicyEnabled === undefined ? {} : undefined,
     ...Object.fromEntries(modules.map((module) => [PROP_OF_MODULE[module], settingsOf(module)])),
-    masters: masterOptions(take('NodeGroup/master')?.spec),
+    masters: masterOptions(take('NodeGroup/master')?.spec, find('NodeGroup/master')?.isFromServer === true),
   });
   return { replicas, audit: auditPolicyEnabled === true ? takePolicy(draft) : undefined, distribution, infrastructure };
 }
 
-function masterOptions(spec: unknown): Fields | undefined {
+function masterOptions(spec: unknown, isFromServer: boolean): Fields | undefined {
   if (spec === undefined) return undefined;
   const traits = traitsOf(spec);
-  const labels = Object.fromEntries(MASTER_LABELS.map((label) => [label, '']));
-  const options = withoutDefaultTraits({ labels, taints: [{ key: MASTER_LABELS[0]!, effect: 'NoSchedule' }] }, traits);
+  const options = withoutDefaultTraits(MASTER_TRAITS, traits);
   const isTainted = itemsAt(options, 'taints').length < itemsAt(traits, 'taints').length;
-  return unlessEmpty({ ...options, schedulable: isTainted ? undefined : true });
+  // A file without taints says nothing about them. A patch keeps them out of the program's output, too.
+  const isKnown = isFromServer || traits.taints !== undefined;
+  return unlessEmpty({ ...options, schedulable: isKnown && !isTainted ? true : undefined });
 }

@@ -27,7 +27,7 @@ export function traitsOf(spec: unknown): Fields {
 
 /** Converts static node groups and their StaticInstances to hosts. Groups that a host list cannot express are left unhandled. */
 export function importStaticMachines(draft: Draft): Machines {
-  const fitting = draft.open.filter((object) => draft.fitsClass(object));
+  const fitting = draft.open.filter((object) => draft.fitsClass(object) || isOlderInstance(draft, object));
   const instances = fitting.filter(({ kind }) => kind === 'StaticInstance');
   const existingCredentials = instances.map(credentialsOf)[0];
   const nodes = nodesOf(draft);
@@ -56,8 +56,12 @@ export function importStaticMachines(draft: Draft): Machines {
   const known = importedMasters(draft);
   const managed = membersOf(fitting.find(({ identity }) => identity === 'NodeGroup/master'));
   if (managed?.every((one) => known.some(({ address }) => address === addressOf(one))) !== true) {
+    const unknown = managed?.find((one) => !known.some(({ address }) => address === addressOf(one)));
     throw new IncompleteClusterError(
-      'the StaticInstances that NodeGroup/master selects are not exactly masters with the same credentials',
+      unknown === undefined
+        ? 'NodeGroup/master must select, by matchLabels, as many valid StaticInstances as its count, all with the same ' +
+            'SSHCredentials as the other instances: add those that are missing to the input'
+        : `NodeGroup/master selects ${unknown.identity}, but ${addressOf(unknown)} is not among the masters: add it with --master`,
     );
   }
   const masters = known.map((host) => {
@@ -88,6 +92,12 @@ export function importStaticMachines(draft: Draft): Machines {
     groups: unlessEmpty(groups),
   });
   return { replicas: arbiter === undefined ? masters.length : '2+arbiter', infrastructure, existingCredentials };
+}
+
+/** Both versions of StaticInstance have the same fields, and the cluster converts between them. */
+function isOlderInstance(draft: Draft, object: SourceObject): boolean {
+  const isOlder = object.kind === 'StaticInstance' && object.apiVersion === 'deckhouse.io/v1alpha1';
+  return isOlder && draft.refusalOf(object) === undefined;
 }
 
 /** The machines that dhctl has created in a cloud. */

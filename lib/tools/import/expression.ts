@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { Chart, JsonPatch } from 'cdk8s';
@@ -16,6 +17,7 @@ import * as kubeadm from '../../kubeadm';
 import { importLine } from '../scaffold/cluster-programs';
 
 const MODULES: Readonly<Record<string, Fields>> = {
+  'node:fs': { readFileSync },
   cdk8s: { Chart, JsonPatch },
   kvorum: root,
   'kvorum/audit': audit,
@@ -68,6 +70,22 @@ export class Expression {
     );
   }
 
+  /** A map, with one entry per line. */
+  public static table(entries: Fields): Expression {
+    return new Expression(
+      (at) => printValue(entries, { ...at, room: 0 }),
+      () => entries,
+    );
+  }
+
+  /** A template literal: a prefix that is not the user's, and a variable. */
+  public static prefixed(prefix: string, variable: string): Expression {
+    return new Expression(
+      () => `\`${prefix}\${${variable}}\``,
+      ({ variables }) => prefix + String(variables.get(variable)),
+    );
+  }
+
   private constructor(
     public readonly print: (at: Position) => string,
     public readonly evaluate: (environment: Environment) => unknown,
@@ -94,6 +112,27 @@ export class Expression {
     return new Expression(
       (at) => withArguments(`${this.print(at)}.${method}`, args, at),
       (it) => (this.evaluate(it) as Record<string, Callable>)[method]!(...(evaluateValue(args, it) as unknown[])),
+    );
+  }
+
+  /**
+   * `for (const [key, value] of Object.entries(THIS)) statement`.
+   *
+   * @param names The variables that the statement can use.
+   */
+  public forEachEntry(names: readonly [key: string, value: string], statement: Expression): Expression {
+    return new Expression(
+      (at) => {
+        const indent = `${at.indent}  `;
+        const body = statement.print({ ...at, indent, room: WIDTH - indent.length });
+        return `for (const [${names.join(', ')}] of Object.entries(${this.print(at)}))\n${indent}${body}`;
+      },
+      (it) => {
+        for (const entry of Object.entries(this.evaluate(it) as Fields)) {
+          names.forEach((name, i) => it.variables.set(name, entry[i]));
+          statement.evaluate(it);
+        }
+      },
     );
   }
 

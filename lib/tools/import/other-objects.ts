@@ -1,5 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
+
 import { toYaml } from '../../core/output/yaml';
-import { fieldAt, omitKeys } from '../../core/schema/fields-at';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { missingObjects } from '../../existing/deckhouse-object';
 import { EMBEDDED } from '../../existing/inventory';
 import type { SourceObject } from '../../existing/source-object';
@@ -7,12 +10,19 @@ import type { Draft } from './draft';
 import { SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
 
+const FEWEST_SWITCHES = 2;
+/** In lines. */
+const LONGEST_INLINE_SCRIPT = 3;
+
 /**
  * Adds the objects that the cluster does not write: as layer 1 if they fit, otherwise to `Manifests`, or as files if
  * they are never applied.
  */
 export function addOtherObjects(draft: Draft): void {
-  const [classes, files, unchecked]: [Expression[], Expression[], string[]] = [[], [], []];
+  const classes: Expression[] = [];
+  const files: Expression[] = [];
+  const unchecked: string[] = [];
+  const switches = takeModuleSwitches(draft);
   const fileNameOf = (object: SourceObject): string => draft.fileName(`${object.identity}.yaml`);
   for (const object of draft.open) {
     const refusal = draft.refusalOf(object);
@@ -34,14 +44,7 @@ export function addOtherObjects(draft: Draft): void {
       if (why !== undefined) draft.notes.push(`${object.identity} is only copied, as files/${name}: ${why}.`);
     } else if (draft.fitsClass(object)) {
       draft.taken.set(object, 'class');
-      classes.push(
-        newOf(
-          object.kind,
-          SCOPE,
-          `${object.kind}-${object.name}`,
-          omitKeys(draft.redacted(object), 'apiVersion', 'kind'),
-        ),
-      );
+      classes.push(newOf(object.kind, SCOPE, `${object.kind}-${object.name}`, propsOf(draft, object)));
     } else {
       draft.taken.set(object, 'manifest');
       draft.files.set(`manifests/${fileNameOf(object)}`, toYaml(draft.redacted(object)));
@@ -65,10 +68,38 @@ export function addOtherObjects(draft: Draft): void {
         declarationOf,
       ),
     },
+    { comment: 'Modules that are only switched on or off.', statements: switches },
     { statements: classes },
     { statements: [...draft.taken.values()].includes('manifest') ? [manifests] : [] },
     { comment: 'These are copied to the output, and not applied.', statements: files },
   );
+}
+
+/** The statements for the ModuleConfigs that have nothing but `enabled`: one table, and a loop. */
+function takeModuleSwitches(draft: Draft): readonly Expression[] {
+  const switches = draft.open.flatMap((object) => {
+    const { apiVersion, name, value } = object;
+    const enabled = fieldAt(value, 'spec', 'enabled');
+    const bare = { apiVersion, kind: 'ModuleConfig', metadata: { name }, spec: { enabled } };
+    return isDeepStrictEqual(value, bare) && draft.fitsClass(object) ? [{ object, enabled }] : [];
+  });
+  if (switches.length < FEWEST_SWITCHES) return [];
+  for (const { object } of switches) draft.taken.set(object, 'class');
+  const table = Expression.table(Object.fromEntries(switches.map(({ object, enabled }) => [object.name, enabled])));
+  const props = { metadata: { name: Expression.named('name') }, spec: { enabled: Expression.named('enabled') } };
+  const statement = newOf('ModuleConfig', SCOPE, Expression.prefixed('ModuleConfig-', 'name'), props);
+  return [table.declare('modules'), Expression.named('modules').forEachEntry(['name', 'enabled'], statement)];
+}
+
+/** The props of an object's class. A long node script goes to a file, where editors and linters can read it. */
+function propsOf(draft: Draft, object: SourceObject): Fields {
+  const props = omitKeys(draft.redacted(object), 'apiVersion', 'kind');
+  const script = object.kind === 'NodeGroupConfiguration' ? stringAt(props, 'spec', 'content') : undefined;
+  if (script === undefined || script.trimEnd().split('\n').length <= LONGEST_INLINE_SCRIPT) return props;
+  const path = `scripts/${draft.fileName(`${object.name.replace(/\.sh$/, '')}.sh`)}`;
+  draft.files.set(path, script);
+  const content = Expression.named('readFileSync').invoke(Expression.path(path), 'utf8');
+  return { ...props, spec: { ...fieldsAt(props, 'spec'), content } };
 }
 
 /** A static Pod's file is read by a kubelet. Applying it would start an extra Pod on some node. */

@@ -51,8 +51,11 @@ export function reportText(program: ImportedProgram): string {
   const results = Object.entries(HEADINGS).map(([result, heading]) => {
     const own = outcomes.filter((one) => one.result === result);
     const groups = new Map<string, string[]>();
-    for (const { subject, reasons } of own)
-      groups.set(reasons.join('\n'), [...(groups.get(reasons.join('\n')) ?? []), subject]);
+    for (const { subject, reasons } of own) {
+      const key = reasons.join('\n');
+      if (!groups.has(key)) groups.set(key, []);
+      groups.get(key)!.push(subject);
+    }
     return renderSection(
       `${heading} (${own.length})`,
       [...groups].flatMap(([reasons, subjects]) => [
@@ -65,12 +68,12 @@ export function reportText(program: ImportedProgram): string {
     );
   });
   return [
-    `${versionLines(draft.input.verdict).join('\n')}\n`,
-    ...results,
     renderSection(
       'The program has no MultiMasterCluster, and so no lock, plan or runbooks',
-      obstacle?.split('\n') ?? [],
+      obstacle?.split('\n').flatMap(wrapText) ?? [],
     ),
+    `${versionLines(draft.input.verdict).join('\n')}\n`,
+    ...results,
     renderSection(
       'To look at',
       draft.notes.flatMap((note) => wrapText(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),

@@ -172,7 +172,7 @@ describe('what Deckhouse does to a policy', () => {
 describe('a policy and the setting that enables it', () => {
   it('the setting without a Secret is an error', () => {
     expect(outcome('KV39', enabled())).toEqual([
-      'KV3906 spec.settings.apiserver.auditPolicyEnabled: the program does not create the Secret kube-system/audit-policy (true)',
+      'KV3906 spec.settings.apiserver.auditPolicyEnabled: nothing creates the Secret kube-system/audit-policy (true)',
     ]);
     expect(outcome('KV39', both(enabled(), secret(GOOD)))).toEqual([]);
     expect(outcome('KV39', enabled(false))).toEqual([]);

@@ -74,7 +74,7 @@ describe('cluster file rules', () => {
     [
       'KV3701',
       cluster(CLOUD),
-      'KV3701 cloud.provider: the provider is Yandex, but the program has no YandexClusterConfiguration',
+      'KV3701 cloud.provider: the provider is Yandex, but there is no YandexClusterConfiguration',
     ],
     [
       'KV3712 for another cloud',

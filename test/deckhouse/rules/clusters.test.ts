@@ -39,7 +39,7 @@ describe('plain charts that hold the same object', () => {
     clusterDocument(chart, { clusterType: 'Static', cloud: undefined });
     clusterDocument(other);
     expect(foundOf(app, 'KV3701').map(line)).toEqual([
-      'KV3701 d/cluster cloud.provider: the provider is Yandex, but the program has no YandexClusterConfiguration',
+      'KV3701 d/cluster cloud.provider: the provider is Yandex, but there is no YandexClusterConfiguration',
     ]);
   });
 

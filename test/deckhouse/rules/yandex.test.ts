@@ -174,7 +174,7 @@ describe('Yandex Cloud rules', () => {
     [
       'KV3628',
       yandex({ provider: { cloudID: 'c', folderID: 'f', serviceAccountJSON: '{}' } }),
-      'KV3628 provider.serviceAccountJSON: the service account key is in the program, in plain text',
+      'KV3628 provider.serviceAccountJSON: the service account key is written in plain text',
     ],
     ['KV3629 without a prefix', cluster({}), 'KV3629 cloud.prefix: Yandex Cloud needs a prefix'],
     [

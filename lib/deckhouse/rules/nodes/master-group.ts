@@ -1,3 +1,4 @@
+import { CONTROL_PLANE, MASTER } from '../../kinds/master-traits';
 import { clusterConfiguration } from '../cluster-documents';
 import type { ObjectView } from '../engine/object-view';
 import { propertyAt } from '../engine/rendered-object';
@@ -7,8 +8,6 @@ import { objectRule, treeRule } from '../engine/rule';
 import { mastersOf } from './quorum';
 
 const KINDS = ['NodeGroup'];
-const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
-const MASTER = 'node-role.kubernetes.io/master';
 
 function isMaster({ name }: ObjectView<NodeGroupFields>): boolean {
   return name === 'master';

@@ -262,7 +262,7 @@ export const KEY_IS_NOT_IN_THE_PROGRAM = objectRule<YandexClusterConfigurationFi
   ({ fields: { provider } }, report) => {
     if (!isPlainText(provider.serviceAccountJSON)) return;
     report('provider.serviceAccountJSON', {
-      message: 'the service account key is in the program, in plain text',
+      message: 'the service account key is written in plain text',
       fix: "use SecretValue.fromFile('sa-key.json')",
     });
   },

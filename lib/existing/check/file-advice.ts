@@ -1,0 +1,40 @@
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED } from '../../deckhouse/rules/audit';
+import { PROVIDER_IS_CONFIGURED, PROVIDER_IS_IN_THE_FILE } from '../../deckhouse/rules/cluster-files';
+import { STATIC_CLUSTER_HAS_A_CNI, STATIC_CLUSTER_NAMES_ITS_CNI } from '../../deckhouse/rules/cni';
+import type { Rule } from '../../deckhouse/rules/engine/rule';
+import { GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST } from '../../deckhouse/rules/nodes/node-configuration';
+import { INSTANCE_CLASS_EXISTS } from '../../deckhouse/rules/nodes/node-group-tree';
+import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances';
+import { CONTROLLERS_OWN_THEIR_OBJECTS } from '../../deckhouse/rules/ownership';
+import { KEY_IS_NOT_IN_THE_PROGRAM } from '../../deckhouse/rules/yandex/configuration';
+
+const ADVICE: readonly (readonly [rules: readonly Rule[], fix: string])[] = [
+  [
+    [
+      ENABLED_POLICY_EXISTS,
+      POLICY_IS_ENABLED,
+      GROUPS_OF_CONFIGURATION_EXIST,
+      SELECTED_GROUPS_EXIST,
+      INSTANCE_CLASS_EXISTS,
+      CREDENTIALS_EXIST,
+    ],
+    'correct or add the object that is missing; if only the cluster has it, pass --exists KIND/NAME',
+  ],
+  [
+    [STATIC_CLUSTER_HAS_A_CNI, STATIC_CLUSTER_NAMES_ITS_CNI],
+    'add the ModuleConfig cni-cilium with enabled: true; if only the cluster has it, pass --exists ModuleConfig/cni-cilium',
+  ],
+  [
+    [PROVIDER_IS_CONFIGURED, PROVIDER_IS_IN_THE_FILE],
+    "add the provider's cluster configuration, or also check the file that has it",
+  ],
+  [[CONTROLLERS_OWN_THEIR_OBJECTS], 'remove the object from the files'],
+  [[KEY_IS_NOT_IN_THE_PROGRAM], 'keep the key out of Git, and fill it in when you run dhctl'],
+];
+
+/** Replaces a fix that names constructs or props with one for people who have only files. */
+export function withFileAdvice<T extends Diagnostic>(found: T): T {
+  const fix = ADVICE.find(([rules]) => rules.some(({ finding }) => finding.code === found.type.code))?.[1];
+  return fix === undefined ? found : { ...found, details: { ...found.details, fix } };
+}
