@@ -9,6 +9,15 @@ export const SECTIONS: readonly string[] = [
   ...['cache', 'ring', 'log-forward', 'http-errors', 'fcgi-app', 'crt-store', 'traces', 'acme'],
 ];
 
+/** The options that select the type of health check. The last one in a section applies. */
+export const CHECK_TYPES: readonly string[] = [
+  ...['httpchk', 'ssl-hello-chk', 'tcp-check', 'smtpchk', 'ldap-check', 'mysql-check', 'pgsql-check'],
+  ...['redis-check', 'spop-check', 'external-check'],
+];
+
+/** The keywords of the lines that select them. */
+export const CHECK_OPTIONS = CHECK_TYPES.map((name) => `option ${name}`);
+
 /** Keywords whose second word tells them apart. */
 const PAIRS: readonly string[] = ['option', 'timeout', 'monitor', 'stats', 'no'];
 

@@ -5,6 +5,7 @@ import '../cluster';
 import '../core';
 import '../deckhouse';
 import '../existing';
+import '../existing/check/cluster-codes';
 import '../kubeadm';
 import '../libvirt/codes';
 import '../kubeadm/existing/codes';

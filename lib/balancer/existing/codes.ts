@@ -2,6 +2,15 @@ import { defineFinding } from '../../core/errors/finding-type';
 
 /** Codes for hand-written configurations. */
 export const BALANCER_FILE = {
+  helloInTls: defineFinding('balancer', {
+    code: 'KV6031',
+    level: 'warning',
+    title: 'health checks send an SSL hello inside a TLS connection',
+    explanation:
+      'With `check-ssl`, the API server gets the hello of `option ssl-hello-chk` as an invalid request. Every such server is marked as down.',
+    fix: 'replace `option ssl-hello-chk` with `option httpchk GET /readyz`',
+    source: 'measured with haproxy 2.6 and kube-apiserver 1.34',
+  }),
   haproxySyntax: defineFinding('balancer', {
     code: 'KV6050',
     level: 'error',
@@ -27,6 +36,33 @@ export const BALANCER_FILE = {
     fix: 'correct it in a change of its own, after the program has taken over the file',
     source: 'kvorum',
   }),
+  invalidAddress: defineFinding('balancer', {
+    code: 'KV6117',
+    level: 'warning',
+    title: 'a virtual address or a peer of keepalived is not a valid IP address',
+    explanation:
+      'keepalived logs the line and runs without the address, or with a prefix of one address. It does not resolve names.',
+    fix: 'write one IP address on each line, without commas',
+    source: 'keepalived -t',
+  }),
+  strictMode: defineFinding('balancer', {
+    code: 'KV6118',
+    level: 'warning',
+    title: 'strict mode makes the virtual address unreachable',
+    explanation:
+      'With `vrrp_strict`, keepalived adds firewall rules that drop packets to the virtual address. `accept` prevents that only in VRRP 3.',
+    fix: 'remove `vrrp_strict` and `strict_mode`',
+    source: 'keepalived.conf(5), vrrp_strict; measured with 2.2.7: connections time out',
+  }),
+  differentAddresses: defineFinding('balancer', {
+    code: 'KV6119',
+    level: 'warning',
+    title: 'hosts of one virtual router have different virtual addresses',
+    explanation:
+      'keepalived may drop VRRP advertisements with other addresses, so that both hosts become master. An address that only one host has does not fail over.',
+    fix: 'use the same `virtual_ipaddress` block on all hosts, or another `virtual_router_id` for another cluster',
+    source: 'acassen/keepalived#1515',
+  }),
   keepalivedSyntax: defineFinding('balancer', {
     code: 'KV6150',
     level: 'error',
@@ -40,7 +76,7 @@ export const BALANCER_FILE = {
     level: 'error',
     title: "two hosts of a virtual address ignore each other's VRRP advertisements",
     explanation:
-      'keepalived drops VRRP advertisements with another router id or password. Both hosts then hold the address.',
+      'keepalived drops VRRP advertisements with another router id, password, version or interval, and unicast ones reach only the listed peers. Both hosts then hold the address.',
     fix: 'use the same router id and password on all hosts of the address',
     source: 'keepalived',
   }),

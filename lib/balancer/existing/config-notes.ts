@@ -34,21 +34,31 @@ export function splitConfigLines(text: string, word: RegExp, comments: string): 
   });
 }
 
+/** Whether a word consists of four numbers, one of which is too large for an IPv4 address. */
+export function isMalformedIpv4(word: string): boolean {
+  return /^\d+(?:\.\d+){3}$/.test(word) && word.split('.').some((part) => Number(part) > 255);
+}
+
 /** What a parser records in addition to the model that it builds. */
 export class ConfigNotes {
   public readonly problems: Diagnostic<LinePlace>[] = [];
-  /** Unrecognized lines that the model passes through. */
+  /** The lines that were not checked, because a keyword or a value is unknown. */
   public readonly unknown: ConfigLine[] = [];
   /** Lines that the model cannot express. If there are any, the model must not replace the file. */
   public readonly unfit: ConfigLine[] = [];
   /** The line of each property of the model. */
   public readonly places = new Map<string, ConfigLine>();
 
-  /** Locates a diagnostic of the model at the line of its property, or of the nearest enclosing property. */
+  /** Locates a diagnostic of the model at the line of its property. */
   public placed({ type, details: { property = '', ...details } }: Diagnostic): Diagnostic<LinePlace> {
+    return { type, details, span: this.lineOf(property) };
+  }
+
+  /** The line of a property, or of the nearest enclosing property. */
+  public lineOf(property: string): ConfigLine {
     let at = property;
     while (at !== '' && !this.places.has(at)) at = at.slice(0, Math.max(0, at.lastIndexOf('.'), at.lastIndexOf('[')));
-    return { type, details, span: this.places.get(at) ?? { words: [], start: 0, end: 1 } };
+    return this.places.get(at) ?? { words: [], start: 0, end: 1 };
   }
 
   /** Records a line whose keyword is not in `known`. */

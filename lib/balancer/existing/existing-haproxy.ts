@@ -2,12 +2,11 @@ import type { Construct } from 'constructs';
 
 import { OutputFile } from '../../core/output/output-file';
 import { checkProps } from '../../core/schema/props';
-import { configurationAdvice } from '../haproxy/advice';
 import { configurationText } from '../haproxy/lines';
 import type { HaproxyProps } from '../haproxy/sections';
 import { PROPS } from '../haproxy/tables';
 import { validateConfiguration } from '../haproxy/validate';
-import { reportTolerated, validateFatal } from './tolerated';
+import { reportTolerated, validateFatal, validateInUse } from './tolerated';
 
 /**
  * An haproxy configuration that is already in use. It takes the props of `Haproxy`, but problems that do not stop
@@ -31,7 +30,7 @@ export class ExistingHaproxy {
    */
   public writeTo(scope: Construct, id: string, path: string): OutputFile {
     const file = new OutputFile(scope, id, { path, content: configurationText(this.props) });
-    reportTolerated(file, [...validateConfiguration(this.props), ...configurationAdvice(this.props)]);
+    reportTolerated(file, validateInUse(this.props));
     return file;
   }
 }

@@ -42,8 +42,7 @@ export class ExistingKeepalived {
     const passwords = given.map((one) =>
       (typeof one === 'string' ? SecretValue.unsafePlainText(one) : one).checked(passwordProblem),
     );
-    const render = (values: readonly string[]): string =>
-      `${renderFields(KEEPALIVED_FILE, { ...props }, [...values]).join('\n')}\n`;
+    const render = (values: readonly string[]): string => renderKeepalived(props, values);
     const file = new OutputFile(scope, id, {
       path,
       content: passwords.length === 0 ? render([]) : SecretValue.combine(passwords, render),
@@ -51,6 +50,11 @@ export class ExistingKeepalived {
     reportTolerated(file, validateHost(props));
     return file;
   }
+}
+
+/** The text of keepalived.conf, with the passwords of its instances in order. */
+export function renderKeepalived(props: ExistingKeepalivedProps, passwords: readonly string[]): string {
+  return `${renderFields(KEEPALIVED_FILE, { ...props }, [...passwords]).join('\n')}\n`;
 }
 
 function passwordProblem(value: string): string | undefined {

@@ -2,8 +2,7 @@ import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import type { AnySchema } from '../../core/schema/schema';
 import { PROPS } from '../haproxy/tables';
-import { PORT_RANGE, TIME_PATTERN } from '../patterns';
-import { BALANCER_FILE } from './codes';
+import { TIME_PATTERN } from '../patterns';
 import type { ConfigLine, ConfigNotes } from './config-notes';
 
 /** The sections that the model has. */
@@ -19,23 +18,6 @@ export function schemaAt(...path: readonly string[]): AnySchema | undefined {
   }, PROPS);
 }
 
-const TIME = /^\d+(?:us|ms|s|m|h|d)?$/;
-const MODES = ['tcp', 'http', 'log', 'spop', 'health'];
-const KNOWN = [
-  'server',
-  'bind',
-  'balance',
-  'timeout',
-  'option',
-  'default_backend',
-  'default-server',
-  'maxconn',
-  'retries',
-  'mode',
-  'frontend',
-  'backend',
-  'defaults',
-];
 // Model fields that are not haproxy keywords.
 const OWN_FIELDS = ['name', 'extra', 'httpchk', 'monitor-fail'];
 
@@ -60,11 +42,7 @@ export class SectionReader {
     const hasCheck = requests?.every((request) => fitsSchema(schemaAt(this.type, 'httpchk'), request)) === true;
     if (hasCheck) this.fields.httpchk = requests;
     for (const line of lines) {
-      if (hasCheck && isOfCheck(line)) continue;
-      const message = syntaxProblem(line.words);
-      if (message !== undefined)
-        this.notes.problems.push({ type: BALANCER_FILE.haproxySyntax, details: { message }, span: line });
-      if (message !== undefined || !this.readLine(line)) this.notes.unfit.push(line);
+      if (!(hasCheck && isOfCheck(line)) && !this.readLine(line)) this.notes.unfit.push(line);
     }
   }
 
@@ -77,10 +55,7 @@ export class SectionReader {
     const watched = /^monitor fail if \{ nbsrv\(([\w.-]+)\) lt (\d+) \}$/.exec(line.words.join(' '));
     if (watched !== null) return this.set(['monitor-fail'], { nbsrv: watched[1], lt: Number(watched[2]) }, line);
     const shape = OWN_FIELDS.includes(keyword) ? undefined : schemaAt(this.type, ...path);
-    if (shape === undefined) {
-      this.notes.addUnknown(line, keyword, KNOWN);
-      return this.add('extra', line.words.join(' '), line);
-    }
+    if (shape === undefined) return this.add('extra', line.words.join(' '), line);
     if (isOff) return keyword === 'option' && this.set(path, false, line);
     switch (keyword) {
       case 'option':
@@ -172,25 +147,18 @@ function parseWord(shape: AnySchema, word: string): string | number {
   return shape.type === 'string' && shape.pattern === TIME_PATTERN.pattern ? `${word}ms` : word;
 }
 
-function syntaxProblem([keyword, first = '', second = '']: readonly string[]): string | undefined {
-  // Variables and quotes are resolved by haproxy.
-  if (/["'$]/.test(first + second)) return undefined;
-  if (keyword === 'timeout' && !TIME.test(second))
-    return 'the timeout is invalid: a valid one is a number with a unit (us, ms, s, m, h or d)';
-  if (keyword === 'mode' && !MODES.includes(first)) return 'the mode is neither tcp nor http';
-  if (keyword === 'server' && second === '') return 'the line is incomplete: a server needs a name and an address';
-  const place = keyword === 'bind' ? first : keyword === 'server' ? second : '';
-  return Number(place.split(':').at(-1)) > PORT_RANGE.max ? `the port is above ${PORT_RANGE.max}` : undefined;
-}
-
 /**
  * The requests of `option httpchk` and `http-check`. Undefined if the model cannot express the same requests and
  * expected responses.
  */
-function checkRequests(lines: readonly ConfigLine[]): readonly Draft[] | undefined {
+export function checkRequests(lines: readonly ConfigLine[]): readonly Draft[] | undefined {
   const options = lines.filter(({ words }) => words[0] === 'option');
   const given = options[0]?.words.slice(2) ?? [];
-  if (options.length !== 1 || given.length > 2) return undefined;
+  if (options.length !== 1 || options[0]!.words[1] !== 'httpchk' || given.length > 2) return undefined;
+  // The option would overwrite the request of a `send` rule above it.
+  const above = lines.slice(0, lines.indexOf(options[0]!));
+  if (above.some(({ words }) => words[1] === 'send') || lines.some(({ words }) => words[0] === 'tcp-check'))
+    return undefined;
   const usual = { meth: given.length === 2 ? given[0] : 'OPTIONS', uri: given.at(-1) ?? '/' };
   const requests: Draft[] = [];
   let request: Draft | undefined;
@@ -201,14 +169,14 @@ function checkRequests(lines: readonly ConfigLine[]): readonly Draft[] | undefin
     const expect = /^expect status ([\d,]+)(?: error-status (\S+))?$/.exec(line);
     if (connect !== null && request === undefined)
       request = { ...(connect[1] !== undefined && { ssl: true }), sni: connect[2] };
-    else if (send !== null)
+    else if (send !== null && (request !== undefined || requests.length === 0))
       request = {
         ...request,
         meth: send[1],
         uri: send[2],
         ...(send[3] !== undefined && { hdr: { [send[3]]: send[4] } }),
       };
-    else if (expect === null || (request === undefined && requests.length > 0)) return undefined;
+    else if (expect === null || (request?.uri === undefined && requests.length > 0)) return undefined;
     else {
       const status = expect[1]!.split(',').map(Number);
       requests.push({

@@ -3,42 +3,43 @@ import type { FindingType } from '../../core/errors/finding-type';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, itemsAt } from '../../core/schema/fields-at';
 import { BALANCER, HAPROXY } from '../codes';
-import { keywordOf, SECTIONS } from '../extra-lines';
-import { configurationAdvice } from '../haproxy/advice';
+import { keywordOf } from '../extra-lines';
 import type { HaproxyProps } from '../haproxy/sections';
-import { validateConfiguration } from '../haproxy/validate';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
-import { ConfigNotes, splitConfigLines } from './config-notes';
+import { ConfigNotes } from './config-notes';
+import type { Proxy, Section } from './haproxy-proxies';
+import { readProxies, splitSections, textOf } from './haproxy-proxies';
 import type { SectionType } from './haproxy-section';
 import { schemaAt, SectionReader } from './haproxy-section';
-import { asInUse } from './tolerated';
+import { validateSyntax } from './haproxy-syntax';
+import { asInUse, validateInUse } from './tolerated';
+import type { OtherFiles } from './validate-proxies';
+import { validateProxies } from './validate-proxies';
 
 /** haproxy.cfg as a model. */
 export interface HaproxyReading {
   /** The whole file, unless `notes.unfit` has lines. */
   readonly props: HaproxyProps;
   readonly notes: ConfigNotes;
+  /** All proxies of the file, also those that the model cannot express. Empty if they depend on conditions. */
+  readonly proxies: readonly Proxy[];
   /** The settings that the model writes differently, with the same meaning. */
   readonly rewordings: readonly string[];
 }
 
-interface Section {
-  readonly header: ConfigLine;
-  readonly lines: ConfigLine[];
-}
-
-const WORD = /#|(?:"(?:[^"\\]|\\.){0,2048}"|'[^']{0,2048}'|\\.|[^\s#]){1,4096}/g;
 const OF_CHECKS = /^(?:(?:http|tcp)-check|option (?:httpchk|tcp-check|log-health-checks))$/;
-// These findings hold even if the model could not represent some lines.
-const ALWAYS_SOUND: readonly FindingType[] = [HAPROXY.repeatedName, HAPROXY.unknownBackend];
+// The model does not have the order of lines, so `validateProxies` finds these.
+const OF_PROXIES: readonly FindingType[] = [
+  ...[HAPROXY.unknownBackend, HAPROXY.replacedCheck, HAPROXY.noVerify],
+  ...[HAPROXY.unverifiedChecks, HAPROXY.plainCheck, HAPROXY.blindCheck],
+];
 // A line with one of these keywords may supply what the finding reports as missing, if the model could not represent
 // that line.
 const DEPENDS_ON: ReadonlyMap<FindingType, RegExp> = new Map([
   [HAPROXY.noTimeout, /^timeout/],
   [HAPROXY.shortTunnel, /^timeout/],
   [HAPROXY.noLog, /^log/],
-  [HAPROXY.noVerify, /verify|ca-file/],
   [BALANCER.noServers, /^(?:server|http-request|redirect|stats|stick-table)/],
 ]);
 
@@ -46,15 +47,22 @@ const DEPENDS_ON: ReadonlyMap<FindingType, RegExp> = new Map([
 const FIX_IN_FILE: ReadonlyMap<FindingType, string> = new Map([
   [HAPROXY.httpOptionInTcp, 'move it into the sections with mode http'],
   [HAPROXY.shortTunnel, 'add `timeout tunnel 1h`'],
-  [HAPROXY.noVerify, 'add `verify required ca-file FILE` to the server'],
-  [HAPROXY.unverifiedChecks, 'replace `verify none` with `verify required ca-file FILE`'],
-  [HAPROXY.plainCheck, 'add `check-ssl` and `verify` to each server'],
-  [HAPROXY.blindCheck, 'for API servers: add `option httpchk GET /readyz`, and `check check-ssl` to each server'],
+  [HAPROXY.noLog, 'add `log global` to the section and a `log` line to global, or remove the option'],
+  [HAPROXY.sharedName, 'rename the backend, also in `default_backend` and `use_backend`'],
+  [BALANCER.noServers, 'add `server` lines, or remove the backend'],
 ]);
 
 /** Parses and validates an haproxy configuration. */
-export function readHaproxy(text: string): HaproxyReading {
+export function readHaproxy(text: string, others: OtherFiles = { backends: [], hasDefaults: false }): HaproxyReading {
   const notes = new ConfigNotes();
+  const { sections, conditions, strays } = splitSections(text);
+  for (const span of strays)
+    notes.problems.push({
+      type: BALANCER_FILE.haproxySyntax,
+      details: { message: 'the line is outside any section' },
+      span,
+    });
+  for (const line of conditions) for (const lines of [notes.unfit, notes.unknown]) lines.push(line);
   const rewordings = new Set<string>();
   const readers: Record<SectionType, SectionReader[]> = { global: [], defaults: [], frontends: [], backends: [] };
   const add = (type: SectionType, { header, lines }: Section, fields: Fields = {}): void => {
@@ -64,8 +72,9 @@ export function readHaproxy(text: string): HaproxyReading {
     reader.read(lines);
     readers[type].push(reader);
   };
-  let isSimple = true;
-  for (const section of sectionsOf(text, notes)) {
+  let isSimple = !others.hasDefaults;
+  for (const section of sections) {
+    validateSyntax(section, notes);
     const { header, lines } = section;
     const [type, name = '', more] = header.words;
     const isLate = type === 'defaults' && readers.frontends.length + readers.backends.length > 0;
@@ -81,10 +90,7 @@ export function readHaproxy(text: string): HaproxyReading {
       add('frontends', section, { name, bind: [] });
       rewordings.add(`listen ${name} has no servers, and is written as a frontend`);
     } else {
-      const front = lines.filter((line) => belongsTo('frontends', line));
-      const back = lines.filter(
-        (line) => belongsTo('backends', line) || OF_CHECKS.test(keywordOf(line.words.join(' '))),
-      );
+      const { front, back } = splitListen(lines);
       const taken = new Set([...front, ...back]);
       for (const line of lines) if (!taken.has(line)) notes.unfit.push(line);
       add('frontends', { header, lines: front }, { name: `${name}-clients`, bind: [], default_backend: name });
@@ -106,25 +112,21 @@ export function readHaproxy(text: string): HaproxyReading {
     frontends: readers.frontends.map(({ fields }) => fields),
     backends: readers.backends.map(({ fields }) => ({ ...fields, server: fields.server ?? [] })),
   } as unknown as HaproxyProps;
-  validateNote(props, notes, isSimple);
-  return { props, notes, rewordings: [...rewordings] };
+  // With conditional blocks, it is unknown which lines apply.
+  const proxies = conditions.length > 0 ? [] : readProxies(sections);
+  if (conditions.length === 0) {
+    validateModel(props, notes, isSimple);
+    for (const found of validateProxies(sections, proxies, others)) notes.problems.push(found);
+  }
+  return { props, notes, proxies, rewordings: [...rewordings] };
 }
 
-function sectionsOf(text: string, notes: ConfigNotes): readonly Section[] {
-  const sections: Section[] = [];
-  for (const line of splitConfigLines(text, WORD, '#')) {
-    const [keyword = ''] = line.words;
-    if (SECTIONS.includes(keyword)) sections.push({ header: line, lines: [] });
-    else if (keyword.startsWith('.')) notes.unfit.push(line);
-    else if (sections.length > 0) sections.at(-1)!.lines.push(line);
-    else
-      notes.problems.push({
-        type: BALANCER_FILE.haproxySyntax,
-        details: { message: 'the line is outside any section' },
-        span: line,
-      });
-  }
-  return sections;
+/** The lines of a `listen` section that the model writes into its frontend and into its backend. */
+export function splitListen(lines: readonly ConfigLine[]): Record<'front' | 'back', readonly ConfigLine[]> {
+  return {
+    front: lines.filter((line) => belongsTo('frontends', line)),
+    back: lines.filter((line) => belongsTo('backends', line) || OF_CHECKS.test(keywordOf(textOf(line)))),
+  };
 }
 
 function belongsTo(type: SectionType, { words }: ConfigLine): boolean {
@@ -151,21 +153,23 @@ function moveTlsToChecks(
   return true;
 }
 
-function validateNote(props: HaproxyProps, notes: ConfigNotes, isSimple: boolean): void {
-  const unread = [...notes.unfit, ...notes.unknown].map(({ words }) => words.join(' '));
-  // With conditional blocks, it is unknown which lines apply.
-  if (unread.some((line) => line.startsWith('.'))) return;
+function validateModel(props: HaproxyProps, notes: ConfigNotes, isSimple: boolean): void {
+  const sections = [props.defaults ?? {}, ...props.frontends, ...(props.backends ?? [])];
+  const unread = [...notes.unfit.map(textOf), ...sections.flatMap(({ extra = [] }) => extra)];
   const doubtful = [...DEPENDS_ON]
     .filter(([, pattern]) => unread.some((line) => pattern.test(line)))
     .map(([type]) => type);
   const isHttpBackend = (name: string | undefined): boolean =>
     (props.backends?.find((backend) => backend.name === name)?.mode ?? props.defaults?.mode) === 'http';
-  for (const found of [...validateConfiguration(props), ...configurationAdvice(props)]) {
+  for (const found of validateInUse(props)) {
+    if (OF_PROXIES.includes(found.type)) continue;
     const fix = FIX_IN_FILE.get(found.type) ?? found.details.fix;
     const placed = notes.placed(asInUse({ ...found, details: { ...found.details, fix } }));
     // haproxy lets a frontend in TCP mode pass connections to a backend in HTTP mode.
     const isUpgrade = found.type === HAPROXY.otherMode && isHttpBackend(found.details.given);
     if (isUpgrade || [HAPROXY.badLine, CORE.wrongFormat].includes(found.type)) notes.unfit.push(placed.span);
-    else if (isSimple ? !doubtful.includes(found.type) : ALWAYS_SOUND.includes(found.type)) notes.problems.push(placed);
+    // A repeated name is a problem even if the model could not represent some lines.
+    else if (isSimple ? !doubtful.includes(found.type) : found.type === HAPROXY.repeatedName)
+      notes.problems.push(placed);
   }
 }

@@ -7,6 +7,7 @@ import { object } from '../../core/schema/schema';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
 import { ConfigNotes, splitConfigLines } from './config-notes';
+import { PASSED_KEYWORDS } from './keepalived-keywords';
 import type { ExistingKeepalivedProps } from './keepalived-props';
 import { KEEPALIVED_FILE } from './keepalived-props';
 import { asInUse } from './tolerated';
@@ -19,23 +20,25 @@ export interface KeepalivedReading {
   /** Whether the props match their schema. */
   readonly isSound: boolean;
   readonly notes: ConfigNotes;
+  /** The paths of the scripts that keepalived runs, except programs of the system. */
+  readonly scripts: readonly string[];
 }
 
 /** A line, with the block that it opens. */
-interface Statement extends ConfigLine {
+export interface Statement extends ConfigLine {
   block?: Statement[];
 }
 
-const WORD = /[{}]|(?:"(?:[^"\\]|\\.){0,1024}"|\$\{\w{1,99}\}|[^\s{}]){1,4096}/g;
-// Valid keywords that look similar to those in the schema.
-const NEIGHBOURS = ['preempt', 'mcast_src_ip'];
+// A comment may begin in the middle of a word.
+const WORD = /[{}#!]|(?:"(?:[^"\\]|\\.){0,1024}"|\$\{\w{1,99}\}|[^\s{}#!]){1,4096}/g;
 const DEEPEST = 20;
 
 /** Parses and validates a keepalived configuration. */
 export function readKeepalived(text: string): KeepalivedReading {
   const notes = new ConfigNotes();
   const lines = splitConfigLines(text, WORD, '#!');
-  const statements = parseStatements(lines, notes);
+  const statements = parseStatements(text, notes);
+  const scripts = [...new Set(statements.flatMap(({ block = [] }) => block.flatMap(scriptOf)))];
   const fields = readFields(KEEPALIVED_FILE, statements, '', notes);
   const props = { ...fields, vrrp_instance: itemsAt(fields, 'vrrp_instance') } as ExistingKeepalivedProps;
   // Other files, conditions and variables may supply whatever seems to be missing.
@@ -43,23 +46,32 @@ export function readKeepalived(text: string): KeepalivedReading {
     ({ words }) =>
       /^(?:[@~]|include)/.test(words[0]!) || (words[0] !== 'auth_pass' && words.some((word) => word.startsWith('$'))),
   );
-  for (const line of directives) notes.unfit.push(line);
+  for (const line of directives) for (const noted of [notes.unfit, notes.unknown]) noted.push(line);
   if (directives.length > 0 || notes.problems.some(({ type }) => type.level === 'error'))
-    return { props, notes, isSound: false };
+    return { props, notes, scripts, isSound: false };
   const problems = checkSchema(object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, '', ANY_TARGET);
   for (const found of problems.length > 0 ? problems : validateHost(props))
     notes.problems.push(notes.placed(asInUse(found)));
-  return { props, notes, isSound: problems.length === 0 };
+  return { props, notes, scripts, isSound: problems.length === 0 };
 }
 
-function parseStatements(lines: readonly ConfigLine[], notes: ConfigNotes): readonly Statement[] {
+function scriptOf({ words: [keyword = '', ...command] }: Statement): readonly string[] {
+  if (keyword !== 'script' && !keyword.startsWith('notify')) return [];
+  const [program = '', argument = ''] = command.join(' ').replace(/["']/g, '').split(' ');
+  const path = /(?:^|\/)(?:(?:ba)?sh|python3?)$/.test(program) ? argument : program;
+  const isOfSystem = /^(?:\/usr)?\/s?bin\/[\w-]+$/.test(path);
+  return /^[\w./-]+$/.test(path) && /[./]/.test(path) && !isOfSystem ? [path] : [];
+}
+
+/** The blocks of a configuration. Empty if its braces do not match, which is added to `notes`. */
+export function parseStatements(text: string, notes: ConfigNotes): readonly Statement[] {
   const top: Statement[] = [];
   const open: Statement[] = [];
   const broken = (span: ConfigLine, message: string): readonly Statement[] => {
     notes.problems.push({ type: BALANCER_FILE.keepalivedSyntax, details: { message }, span });
     return [];
   };
-  for (const line of lines) {
+  for (const line of splitConfigLines(text, WORD, '#!')) {
     let words: string[] = [];
     for (const word of line.words) {
       const current = open.at(-1)?.block ?? top;
@@ -95,8 +107,10 @@ function readFields(
     const shape = keywords.includes(keyword) ? table[keyword]!.shape : undefined;
     const property = propertyPath(at, keyword);
     notes.places.set(property, statement);
-    if (shape === undefined) {
-      notes.addUnknown(statement, keyword, [...keywords, ...NEIGHBOURS]);
+    // The model has no field for the `reverse` after a weight.
+    if (shape === undefined || (keyword === 'weight' && rest.length > 1)) {
+      if (shape === undefined && !PASSED_KEYWORDS.includes(keyword))
+        notes.addUnknown(statement, keyword, [...keywords, ...PASSED_KEYWORDS]);
       if ('extra' in table) fields.extra = [...itemsAt(fields, 'extra'), ...statementLines(statement)];
       else notes.unfit.push(statement);
     } else if (shape.type === 'list') {
@@ -105,13 +119,17 @@ function readFields(
         const place = `${property}[${items.length}]`;
         notes.places.set(place, item);
         if (shape.item.type === 'object')
-          items.push({ name: rest[0], ...readFields(shape.item.fields, block, place, notes) });
+          items.push({ name: rest[0] && unquote(rest[0]), ...readFields(shape.item.fields, block, place, notes) });
         else for (const line of statementLines(item)) items.push(line);
       }
-      // keepalived ignores a script that comes after its instance, and the model writes scripts first.
-      if (keyword === 'vrrp_script' && 'vrrp_instance' in fields) notes.unfit.push(statement);
-    } else if (shape.type === 'object') fields[keyword] = readFields(shape.fields, block, property, notes);
-    else fields[keyword] = parseScalar(shape, rest.join(' '));
+    } else if (shape.type === 'object') {
+      const inner = readFields(shape.fields, block, property, notes);
+      // keepalived ignores an authentication block that lacks the type or the password.
+      if (Object.keys(shape.fields).every((key) => key in inner)) fields[keyword] = inner;
+      else notes.unfit.push(statement);
+    } else if (keyword === 'script' || shape.type === 'secret') fields[keyword] = rest.join(' ');
+    // keepalived ignores the words after a value.
+    else fields[keyword] = parseScalar(shape, unquote(rest[0] ?? ''));
   }
   return fields;
 }
@@ -121,6 +139,12 @@ function parseScalar({ type }: AnySchema, written: string): unknown {
   return type === 'number' && /^[-+]?[\d.]+$/.test(written) ? Number(written) : written;
 }
 
-function statementLines({ words, block }: Statement): readonly string[] {
+/** A word without the double quotes around it. */
+export function unquote(word: string): string {
+  return word.replace(/^"(.*)"$/, '$1');
+}
+
+/** A statement and its block, one line each. */
+export function statementLines({ words, block }: Statement): readonly string[] {
   return block === undefined ? [words.join(' ')] : [`${words.join(' ')} {`, ...block.flatMap(statementLines), '}'];
 }

@@ -4,6 +4,9 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
 import { BALANCER, HAPROXY, KEEPALIVED } from '../codes';
+import { configurationAdvice, servesApi } from '../haproxy/advice';
+import type { HaproxyProps } from '../haproxy/sections';
+import { validateConfiguration } from '../haproxy/validate';
 import { BALANCER_FILE } from './codes';
 
 // The models reject these, but haproxy and keepalived run with them.
@@ -22,6 +25,18 @@ const TOLERATED: readonly FindingType[] = [
 /** Adjusts a diagnostic for a configuration that is in use: it becomes a warning if the program still runs. */
 export function asInUse(found: Diagnostic): Diagnostic {
   return TOLERATED.includes(found.type) ? { ...found, type: { ...found.type, level: 'warning' } } : found;
+}
+
+/** The problems and the advice for an haproxy configuration that is in use, without what is only a matter of style. */
+export function validateInUse(props: HaproxyProps): readonly Diagnostic[] {
+  const { defaults = {}, backends = [] } = props;
+  return [...validateConfiguration(props), ...configurationAdvice(props)].filter(({ type, details }) => {
+    const { property = '' } = details;
+    // haproxy accepts this option silently in TCP mode.
+    if (type === HAPROXY.httpOptionInTcp) return !property.endsWith('.http-server-close');
+    if (type !== HAPROXY.shortTunnel) return true;
+    return servesApi(backends[Number(/\d+/.exec(property)![0])]!, defaults);
+  });
 }
 
 /** Returns the problems that stop a configuration from working. */

@@ -1,13 +1,17 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
+import { show } from '../../core/errors/format';
+import { isIpAddress } from '../../core/values/host';
 import { KEEPALIVED } from '../codes';
 import { EVERYBODYS_ID } from '../keepalived/vrrp-instance';
 import { BALANCER_FILE } from './codes';
-import type { ExistingKeepalivedProps, ExistingVrrpInstance, ExistingVrrpScript } from './keepalived-props';
-import { asInUse } from './tolerated';
+import type { ExistingKeepalivedProps, ExistingVrrpInstance } from './keepalived-props';
+import type { VrrpRouter } from './vrrp-router';
+import { firstWord, routerOf, scriptOf, valueOf } from './vrrp-router';
 
-const USUAL_PRIORITY = 100;
+// The owner of an address always accepts packets for it.
+const OWNER_PRIORITY = 255;
 
 /** Validates the configuration of one host. */
 export function validateHost(props: ExistingKeepalivedProps): readonly Diagnostic[] {
@@ -29,6 +33,7 @@ function validateInstance(props: ExistingKeepalivedProps, index: number): readon
     track_script: tracked = [],
     extra = [],
   } = vrrp;
+  const router = routerOf(props, vrrp);
   const problems: Diagnostic[] = [];
   const add = (type: FindingType, key: string, message: string, fix?: string): void =>
     void problems.push(problem(type, `vrrp_instance[${index}].${key}`, message, fix === undefined ? {} : { fix }));
@@ -66,70 +71,40 @@ function validateInstance(props: ExistingKeepalivedProps, index: number): readon
         'add the vrrp_script, or correct the name',
       );
   });
-  if (vrrp.nopreempt === true && vrrp.state !== 'MASTER' && Number.isFinite(lossOnFailure(props, vrrp)))
+  if (vrrp.nopreempt === true && vrrp.state !== 'MASTER' && Number.isFinite(router.loss))
     add(BALANCER_FILE.neverMoves, 'nopreempt', 'with nopreempt, a weight never moves the address');
+  const addAddress = (key: string, line: string): void => {
+    const message = addressProblem(line, key.startsWith('unicast_peer'));
+    if (message !== undefined) add(BALANCER_FILE.invalidAddress, key, message);
+  };
+  vrrp.virtual_ipaddress.forEach((line, i) => addAddress(`virtual_ipaddress[${i}]`, line));
+  peers.forEach((line, i) => addAddress(`unicast_peer[${i}]`, line));
+  if (own !== '') addAddress('unicast_src_ip', own);
+  if (dropsPackets(props, vrrp, router))
+    add(
+      BALANCER_FILE.strictMode,
+      'virtual_ipaddress',
+      'in strict mode, keepalived drops all packets to the virtual address',
+    );
   return problems;
 }
 
-/** Checks that the configurations of two hosts that share a virtual address match. Reports on the first host's properties. */
-export function validatePeer(
-  own: ExistingKeepalivedProps,
-  other: ExistingKeepalivedProps,
-  otherName: string,
-): readonly Diagnostic[] {
-  return own.vrrp_instance.flatMap((vrrp, i) => {
-    const peer = other.vrrp_instance.find((one) =>
-      addressesOf(one).some((address) => addressesOf(vrrp).includes(address)),
-    );
-    if (peer === undefined) return [];
-    const gap = (vrrp.priority ?? USUAL_PRIORITY) - (peer.priority ?? USUAL_PRIORITY);
-    const loss = gap > 0 ? lossOnFailure(own, vrrp) : lossOnFailure(other, peer);
-    const checks = [
-      [
-        vrrp.virtual_router_id !== peer.virtual_router_id,
-        BALANCER_FILE.deafPeers,
-        'virtual_router_id',
-        `${otherName} has the id ${peer.virtual_router_id}, which differs from this one, so both hosts would hold the address`,
-      ],
-      [
-        passwordOf(vrrp) !== passwordOf(peer),
-        BALANCER_FILE.deafPeers,
-        'authentication',
-        `${otherName} has another password, so both hosts would hold the address`,
-      ],
-      [gap === 0, KEEPALIVED.equalPriorities, 'priority', `${otherName} has the same priority`],
-      [
-        loss <= Math.abs(gap),
-        BALANCER_FILE.neverMoves,
-        'priority',
-        `the priority is ${Math.abs(gap)} away from that of ${otherName}, and a failure costs only ${loss}, so the address never moves`,
-      ],
-    ] as const;
-    return checks.flatMap(([isWrong, type, key, message]) =>
-      isWrong ? [asInUse(problem(type, `vrrp_instance[${i}].${key}`, message))] : [],
-    );
-  });
+function addressProblem(line: string, isPeer: boolean): string | undefined {
+  const [first = '', second = ''] = line.replaceAll('"', '').split(' ');
+  const [address = '', prefix = '0'] = first.split('/');
+  // An IPv6 address may have a zone.
+  if (!isIpAddress(address.split('%', 1)[0]!)) return `${show(address)} is not an IP address, so keepalived skips it`;
+  const longest = address.includes(':') ? 128 : 32;
+  if (!/^\d+$/.test(prefix) || Number(prefix) > longest)
+    return `the prefix length ${show(prefix)} is not a number from 0 to ${longest}`;
+  return isPeer && isIpAddress(second) ? `${second} is ignored, because each peer needs its own line` : undefined;
 }
 
-/** The priority that an instance loses when all its scripts fail; infinite if it gives up the address, or tracks no scripts. */
-function lossOnFailure(props: ExistingKeepalivedProps, { track_script: tracked = [] }: ExistingVrrpInstance): number {
-  const weights = tracked.map((line) =>
-    Number(/ weight (-?\d+)/.exec(line)?.[1] ?? scriptOf(props, line)?.weight ?? 0),
-  );
-  return weights.length === 0 || weights.includes(0)
-    ? Infinity
-    : weights.reduce((sum, weight) => sum + Math.abs(weight), 0);
-}
-
-function scriptOf(
-  { vrrp_script: scripts = [] }: ExistingKeepalivedProps,
-  line: string,
-): ExistingVrrpScript | undefined {
-  return scripts.find(({ name }) => name === firstWord(line));
-}
-
-function passwordOf({ authentication }: ExistingVrrpInstance): string | undefined {
-  return authentication?.auth_pass.toString().slice(0, 8);
+function dropsPackets(props: ExistingKeepalivedProps, { extra }: ExistingVrrpInstance, router: VrrpRouter): boolean {
+  // Strict mode resets `accept` in VRRP 2. `vrrp_iptables` without a chain turns the firewall rules off.
+  const accepts = router.version === 3 && valueOf(extra, 'accept') !== undefined;
+  const hasFirewall = valueOf(props.global_defs, 'vrrp_iptables') !== '';
+  return router.isStrict && router.priority !== OWNER_PRIORITY && !accepts && hasFirewall;
 }
 
 function addressesOf(vrrp: ExistingVrrpInstance): readonly string[] {
@@ -138,8 +113,4 @@ function addressesOf(vrrp: ExistingVrrpInstance): readonly string[] {
 
 function hasIpv6Address(vrrp: ExistingVrrpInstance): boolean {
   return addressesOf(vrrp).some((address) => address.includes(':'));
-}
-
-function firstWord(line: string): string {
-  return line.split(/[ /]/, 1)[0]!;
 }

@@ -1,7 +1,8 @@
 import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { HAPROXY } from '../codes';
-import { keywordOf } from '../extra-lines';
+import { CHECK_OPTIONS, keywordOf } from '../extra-lines';
+import { isApiBackend, TLS_PORTS } from './api-backend';
 import { STATS_BIND, STATS_NAME } from './lines';
 import type { HaproxyBackend, HaproxyDefaults, HaproxyProps } from './sections';
 import { effectiveOptions } from './validate-server';
@@ -20,10 +21,32 @@ export function configurationAdvice(props: HaproxyProps): readonly BalancerAdvic
   const { defaults = {}, backends = [] } = props;
   return [
     ...nameAdvice(props),
-    ...backends.flatMap((backend, i) => checkAdvice(backend, `backends[${i}]`, defaults)),
-    ...backends.flatMap((backend, i) => plainCheckAdvice(backend, `backends[${i}]`, defaults)),
+    ...[checkAdvice, plainCheckAdvice].flatMap((advise) =>
+      backends.flatMap((backend, i) =>
+        servesApi(backend, defaults) ? advise(backend, `backends[${i}]`, defaults) : [],
+      ),
+    ),
     ...statsAdvice(props),
   ];
+}
+
+/** Whether the servers of a backend are Kubernetes API servers. */
+export function servesApi(backend: HaproxyBackend, defaults: HaproxyDefaults): boolean {
+  const checks = [...(requestsOf(backend, defaults) ?? []).map(({ uri }) => uri), ...(backend.extra ?? [])];
+  return isApiBackend(
+    backend.name,
+    backend.server.map(({ port }) => port),
+    checks,
+  );
+}
+
+/** The requests in force. A check of the backend replaces the one in `defaults`. */
+function requestsOf(backend: HaproxyBackend, defaults: HaproxyDefaults): HaproxyBackend['httpchk'] {
+  return backend.httpchk ?? (hasOtherCheck(backend) ? undefined : defaults.httpchk);
+}
+
+function hasOtherCheck({ option, extra = [] }: HaproxyBackend): boolean {
+  return option?.['ssl-hello-chk'] === true || extra.some((line) => CHECK_OPTIONS.includes(keywordOf(line)));
 }
 
 function nameAdvice({ frontends, backends = [], stats }: HaproxyProps): readonly BalancerAdvice[] {
@@ -40,7 +63,7 @@ function nameAdvice({ frontends, backends = [], stats }: HaproxyProps): readonly
 }
 
 function checkAdvice(backend: HaproxyBackend, property: string, defaults: HaproxyDefaults): readonly BalancerAdvice[] {
-  const requests = backend.httpchk ?? defaults.httpchk;
+  const requests = requestsOf(backend, defaults);
   const servers = backend.server.map((server) => effectiveOptions(server, backend, defaults));
   const extra = [...(backend.extra ?? []), ...(defaults.extra ?? [])].map(keywordOf);
   const isBlind = requests === undefined && !extra.some((keyword) => HTTP_CHECKS.includes(keyword));
@@ -56,18 +79,15 @@ function checkAdvice(backend: HaproxyBackend, property: string, defaults: Haprox
   return [{ type: HAPROXY.unverifiedChecks, details: { message, property } }];
 }
 
-/** The ports on which API servers, and the balancers in front of them, usually listen. */
-const TLS_PORTS = [443, 6443, 8443];
-
 function plainCheckAdvice(
   backend: HaproxyBackend,
   property: string,
   defaults: HaproxyDefaults,
 ): readonly BalancerAdvice[] {
-  const requests = backend.httpchk ?? defaults.httpchk;
+  const requests = requestsOf(backend, defaults);
   const plain =
     requests === undefined
-      ? plainExtraCheck([...(backend.extra ?? []), ...(defaults.extra ?? [])])
+      ? plainExtraCheck([...(hasOtherCheck(backend) ? [] : (defaults.extra ?? [])), ...(backend.extra ?? [])])
       : requests.find(({ ssl, status }) => ssl !== true && ![status].flat().includes(400))?.uri;
   const server = backend.server.find(
     (one) => TLS_PORTS.includes(one.port) && effectiveOptions(one, backend, defaults).check === true,
@@ -84,7 +104,8 @@ function plainCheckAdvice(
 function plainExtraCheck(lines: readonly string[]): string | undefined {
   if (lines.some((line) => /^\s*http-check\s+(?:connect\s.*\b(?:ssl|port)|expect\s.*\b400)\b/.test(line)))
     return undefined;
-  return lines.find((line) => /^\s*option\s+httpchk\b/.test(line));
+  const last = lines.findLast((line) => CHECK_OPTIONS.includes(keywordOf(line)));
+  return last !== undefined && keywordOf(last) === 'option httpchk' ? last : undefined;
 }
 
 function statsAdvice({ stats }: HaproxyProps): readonly BalancerAdvice[] {

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { BALANCER, HAPROXY } from '../codes';
-import { keywordOf, validateExtraLine } from '../extra-lines';
+import { CHECK_OPTIONS, keywordOf, validateExtraLine } from '../extra-lines';
 import { toMilliseconds } from '../patterns';
 import { STATS_BIND, STATS_NAME } from './lines';
 import type { HaproxyOptions, HaproxyTimeouts } from './options';
@@ -16,9 +16,6 @@ type Section = HaproxyProxy & { readonly option?: HaproxyOptions; readonly timeo
 
 const SHORTEST_TUNNEL_MINUTES = 10;
 const HTTP_OPTIONS = ['forwardfor', 'httplog', 'http-server-close'] as const;
-const CHECKS = ['httpchk', 'ssl-hello-chk', 'tcp-check', 'smtpchk', 'ldap-check', 'mysql-check', 'pgsql-check'];
-const OTHER_CHECKS = ['redis-check', 'spop-check', 'external-check'];
-const CHECK_OPTIONS = [...CHECKS, ...OTHER_CHECKS].map((name) => `option ${name}`);
 
 /** Runs the checks of a configuration that a schema cannot express. */
 export function validateConfiguration(props: HaproxyProps): readonly Diagnostic[] {

@@ -1,41 +1,101 @@
+import type { ConfigNotes } from '../../balancer/existing/config-notes';
+import type { Proxy } from '../../balancer/existing/haproxy-proxies';
+import { readProxies, splitSections } from '../../balancer/existing/haproxy-proxies';
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
+import type { KeepalivedReading } from '../../balancer/existing/read-keepalived';
 import { readKeepalived } from '../../balancer/existing/read-keepalived';
-import { validatePeer } from '../../balancer/existing/validate-keepalived';
+import { backendNames } from '../../balancer/existing/validate-proxies';
+import { routerOf } from '../../balancer/existing/vrrp-router';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { EXISTING } from '../codes';
 import type { Inventory } from '../inventory';
 import { secretsInText } from '../secret-text';
 import type { FilePlace, SourceText } from '../source-text';
+import type { ApiBackend, Balancers, VrrpHost } from './cluster-model';
+import { proxyAddress } from './cluster-model';
 import type { Unchecked } from './unchecked';
+import { validateRouters } from './vrrp-rules';
 
-/** The problems in the haproxy and keepalived configurations, and the lines that the library cannot check. */
+interface HaproxyFile {
+  readonly file: SourceText;
+  readonly notes: ConfigNotes;
+  readonly proxies: readonly Proxy[];
+  /** The files that the same haproxy may read, itself included. */
+  readonly together: readonly SourceText[];
+}
+
+/** The problems in the haproxy and keepalived configurations, what was not checked, and their part of the cluster model. */
 export function balancerVerdict(inventory: Inventory): {
   readonly problems: readonly Diagnostic<FilePlace>[];
   readonly unchecked: readonly Unchecked[];
+  readonly balancers: Balancers;
 } {
-  const haproxy = inventory.filesOf('haproxy').map((file) => ({ file, read: readHaproxy(file.text) }));
-  const keepalived = inventory.filesOf('keepalived').map((file) => ({ file, read: readKeepalived(file.text) }));
-  const hosts = keepalived.filter(({ read }) => read.isSound);
-  const between = hosts.flatMap(({ file, read }, i) =>
-    hosts
-      .slice(0, i)
-      .flatMap((other) => validatePeer(read.props, other.read.props, other.file.name))
-      .map((one) => ({ ...read.notes.placed(one), file })),
-  );
+  const haproxy = readHaproxyFiles(inventory.filesOf('haproxy'));
+  const keepalived = inventory.filesOf('keepalived').map((file) => ({ file, ...readKeepalived(file.text) }));
+  const balancers = {
+    backends: haproxy.flatMap((one) => apiBackendsOf(one, haproxy)),
+    routers: keepalived.flatMap((one) => (one.isSound ? vrrpHostsOf(one.file, one) : [])),
+  };
   const all = [...haproxy, ...keepalived];
   return {
     problems: [
-      ...all.flatMap(({ file, read }) => [
-        ...read.notes.problems.map((one) => ({ ...one, file })),
+      ...all.flatMap(({ file, notes }) => [
+        ...notes.problems.map((one) => ({ ...one, file })),
         ...validatePassword(file),
       ]),
-      ...between,
+      ...validateRouters(balancers),
     ],
-    unchecked: all.map(({ file, read: { notes } }) => {
-      const lines = [...notes.unknown, ...notes.unfit].map(({ start }) => file.lineOf(start));
-      return { what: `lines of ${file.name}`, names: lines.sort((a, b) => a - b).map(String) };
-    }),
+    unchecked: [
+      {
+        what: 'lines of haproxy and keepalived',
+        names: all.flatMap(({ file, notes }) =>
+          notes.unknown.toSorted((a, b) => a.start - b.start).map((line) => file.placeOf(line)),
+        ),
+      },
+      { what: 'scripts that keepalived runs', names: keepalived.flatMap(({ scripts }) => scripts) },
+    ],
+    balancers,
   };
+}
+
+/** A file without `global` and `defaults` may be a part of another one. Two complete files belong to different hosts. */
+function readHaproxyFiles(files: readonly SourceText[]): readonly HaproxyFile[] {
+  const outlines = files.map((file) => {
+    const { sections } = splitSections(file.text);
+    const isPart = !sections.some(({ header }) => ['global', 'defaults'].includes(header.words[0]!));
+    return { file, isPart, backends: backendNames(readProxies(sections)) };
+  });
+  return outlines.map(({ file, isPart }) => {
+    const related = outlines.filter((other) => other.file !== file && (isPart || other.isPart));
+    const others = { backends: related.flatMap(({ backends }) => backends), hasDefaults: isPart && related.length > 0 };
+    return { file, ...readHaproxy(file.text, others), together: [file, ...related.map((other) => other.file)] };
+  });
+}
+
+function apiBackendsOf({ file, proxies, together }: HaproxyFile, all: readonly HaproxyFile[]): readonly ApiBackend[] {
+  const related = all.filter((other) => together.includes(other.file));
+  return proxies
+    .filter(({ isApi }) => isApi)
+    .map((backend) => ({
+      name: backend.name,
+      place: { file, span: backend.header },
+      binds: related.flatMap((other) =>
+        other.proxies
+          // A computed name may be that of any backend.
+          .filter(
+            (one) => one === backend || one.targets.some(({ name }) => name === backend.name || name.includes('%')),
+          )
+          .flatMap(({ binds }) => binds.map((bind) => proxyAddress(other.file, bind))),
+      ),
+      servers: backend.servers.map((server) => proxyAddress(file, server)),
+    }));
+}
+
+function vrrpHostsOf(file: SourceText, { props, notes }: KeepalivedReading): readonly VrrpHost[] {
+  return props.vrrp_instance.map((vrrp, i) => ({
+    ...routerOf(props, vrrp),
+    placeOf: (keyword) => ({ file, span: notes.lineOf(`vrrp_instance[${i}].${keyword}`) }),
+  }));
 }
 
 function validatePassword(file: SourceText): readonly Diagnostic<FilePlace>[] {

@@ -13,6 +13,8 @@ import type { ObjectPlace, SourceObject } from '../source-object';
 import type { SourceText } from '../source-text';
 import { policyFileOf, validatePolicy } from './audit';
 import type * as Balancers from './balancers';
+import { buildClusterModel } from './cluster-model';
+import { validateCluster } from './cluster-rules';
 import { assumedObjects, validateObject, validateTree } from './deckhouse';
 import type * as MachineConfigs from './machine-configs';
 import { isAboutPlaceholder } from './placeholders';
@@ -73,7 +75,7 @@ const CHECKERS: readonly ((input: CheckInput) => CheckResult)[] = [
   checkAuditPolicies,
   checkKubeadm,
   checkMachineConfigs,
-  checkBalancers,
+  checkBalancersAndCluster,
 ];
 
 /** Runs all of the library's checks on the files of one cluster. */
@@ -182,9 +184,15 @@ function checkMachineConfigs({ inventory }: CheckInput): CheckResult {
   };
 }
 
-function checkBalancers({ inventory }: CheckInput): CheckResult {
+function checkBalancersAndCluster({ inventory }: CheckInput): CheckResult {
   const checked = [...inventory.filesOf('haproxy'), ...inventory.filesOf('keepalived')];
-  return checked.length === 0 ? { problems: [] } : { ...balancers().balancerVerdict(inventory), checked };
+  const verdict = checked.length === 0 ? undefined : balancers().balancerVerdict(inventory);
+  const model = buildClusterModel(inventory.objects, verdict?.balancers ?? { backends: [], routers: [] });
+  return {
+    problems: [...(verdict?.problems ?? []), ...validateCluster(model)],
+    checked,
+    unchecked: verdict?.unchecked ?? [],
+  };
 }
 
 function checkUnknownKinds(objects: readonly SourceObject[]): CheckResult {

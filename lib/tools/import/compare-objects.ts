@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import { diffBehavior, withoutDefaultUnit } from '../../balancer/existing/behavior';
 import { splitConfigLines } from '../../balancer/existing/config-notes';
 import { propertyPath, show } from '../../core/errors/format';
 import type { Difference as ValueDifference, DiffPolicy } from '../../core/schema/diff';
@@ -109,19 +110,22 @@ export function describeDifference({ path, read, written, reason = 'cdk8s writes
   return `${path.reduce(propertyPath, '')}: ${change} (${reason})`;
 }
 
-/** The lines that only one of two configurations has, ignoring comments, spacing and order. */
+/**
+ * The lines that only one of two configurations has, and what behaves differently. Comments and spacing are ignored,
+ * and so is an order that has no meaning.
+ */
 export function lineDifferences(read: string, written: string): readonly string[] {
+  if (read === written) return [];
   const linesOf = (text: string): readonly string[] =>
-    splitConfigLines(text, /[{}]|[^\s{}]{1,4096}/g, '#!')
+    splitConfigLines(text, /[{}#]|[^\s{}#]{1,4096}/g, '#!')
       .flatMap(({ words }) => words.join(' ').split(/[{}]/))
       .map((line) => line.trim())
       .filter(Boolean);
-  const keyOf = (line: string): string =>
-    line
-      .replace(/(\d)ms\b/g, '$1')
-      .split(' ')
-      .sort()
-      .join(' ');
+  const keyOf = (line: string): string => {
+    const words = withoutDefaultUnit(line).split(' ');
+    // The model writes the options of a server in its own order.
+    return (/^(?:default-)?server /.test(line) ? words.sort() : words).join(' ');
+  };
   const only = (own: string, other: string): readonly string[] => {
     const left = new Map<string, number>();
     for (const key of linesOf(other).map(keyOf)) left.set(key, (left.get(key) ?? 0) + 1);
@@ -131,5 +135,9 @@ export function lineDifferences(read: string, written: string): readonly string[
       return count <= 0;
     });
   };
-  return [...only(read, written).map((line) => `- ${line}`), ...only(written, read).map((line) => `+ ${line}`)];
+  return [
+    ...only(read, written).map((line) => `- ${line}`),
+    ...only(written, read).map((line) => `+ ${line}`),
+    ...diffBehavior(read, written).map((subject) => `! this changes ${subject}`),
+  ];
 }

@@ -5,13 +5,13 @@ import { CLOUD_KINDS } from '../../deckhouse/kinds/dhctl/cloud-configuration';
 import type { DeckhouseRelease, TypedModule } from '../../deckhouse/release';
 import { MODULES } from '../../deckhouse/settings/modules';
 import { toRelease } from '../../deckhouse/settings/to-release';
+import { MASTER_LABELS } from '../../existing/check/cluster-model';
 import type { SourceObject } from '../../existing/source-object';
 import { takePolicy } from './audit-policy';
 import { cloudMachines, importStaticMachines, traitsOf, withoutDefaultTraits } from './deckhouse-hosts';
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
-import { MASTER_LABELS } from './hosts';
 
 // The cluster always writes these objects, so they cannot also be written as layer 1 objects.
 const OF_EVERY_CLUSTER = ['ModuleConfig/global', 'ModuleConfig/control-plane-manager', 'NodeGroup/master'];

@@ -2,6 +2,7 @@ import { API_SERVER_PORT } from '../../balancer/api-server-balancer';
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
 import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { Ipv4 } from '../../core/values/ip';
+import { MASTER_LABELS } from '../../existing/check/cluster-model';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import type { Draft } from './draft';
 import { IncompleteClusterError } from './draft';
@@ -13,9 +14,6 @@ export interface KnownNode {
   /** Its NodeGroup in Deckhouse. */
   readonly group: string | undefined;
 }
-
-/** The labels of masters; the first is also the key of their taint. */
-export const MASTER_LABELS = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
 
 /** The Nodes of the input that have an internal IPv4 address. */
 export function nodesOf({ input }: Draft): readonly KnownNode[] {

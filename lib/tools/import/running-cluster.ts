@@ -1,5 +1,6 @@
 import { fieldAt, fieldsAt, stringAt } from '../../core/schema/fields-at';
 import { KINDS } from '../../deckhouse/kinds';
+import { MASTER_LABELS } from '../../existing/check/cluster-model';
 import { AUDIT_IDENTITY } from '../../existing/deckhouse-object';
 import type { InputFile } from '../../existing/input-files';
 import { EMBEDDED } from '../../existing/inventory';
@@ -7,7 +8,6 @@ import { COMPONENT_OF } from '../../kubeadm/existing/documents';
 import { CommandError } from '../system/errors';
 import type { ClusterObject, ObjectQuery } from '../system/kubectl';
 import { Kubectl } from '../system/kubectl';
-import { MASTER_LABELS } from './hosts';
 
 // Deckhouse kinds that users write and that have no class.
 const OTHER_KINDS = [

@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path';
 
 import { ClusterApp } from '../../../lib/app/cluster-app';
 import { ExistingKeepalived } from '../../../lib/balancer/existing/existing-keepalived';
+import * as KEYWORDS from '../../../lib/balancer/existing/haproxy-keywords';
 import { readHaproxy } from '../../../lib/balancer/existing/read-haproxy';
 import { readKeepalived } from '../../../lib/balancer/existing/read-keepalived';
 import { configurationText } from '../../../lib/balancer/haproxy/lines';
@@ -13,6 +14,7 @@ import {
   FORMS,
   GROUP,
   HAPROXY,
+  KEEPALIVED,
   INSTALL,
   KUBEADM,
   MASTER_NODES,
@@ -28,6 +30,7 @@ import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import { freshFolder, textsBelow } from '../../support/folders';
+import { sampleOf } from '../../support/seed';
 import { crdsOf, schemaNeeds } from '../deckhouse/settings';
 
 const folder = freshFolder();
@@ -180,9 +183,51 @@ describeConformance('existing balancers', { judges: ['haproxy', 'keepalived'] },
     [' 10.7.0.12:6443', ''],
     ['defaults\n', ''],
     [' verify none', ''],
+    [':8443', '8443'],
+    [':8443', '10.7.0.300:8443'],
+    ['10.7.0.12', '10.7.0.300'],
+    ['mode tcp', 'balance round-robin'],
+    ['mode tcp', 'chroot /var/lib/haproxy'],
+    ['mode tcp', 'bind :8444'],
+    ['default_backend api', 'server a 10.7.0.10:6443'],
+    ['default_backend api', 'use_backend api if a\n  acl a src 10.0.0.0/8'],
+    ['default_backend api', 'use_backend web if TRUE'],
+    ['verify none', 'verify none inter 2sec'],
+    ['verify none', 'verify none fall'],
   ])('haproxy rejects %j as %j, too', async (from, to) => {
     expect(await haproxyFaults(folder(), plain.replace(from, to))).toContain('ALERT');
     expect(kvorum('check', folder())).toMatchObject({ code: 1, err: expect.stringContaining('error KV60') });
+  });
+
+  it('haproxy knows the keywords that the library knows', async () => {
+    const lines = (start: string, words: readonly string[]): string[] => words.map((word) => `${start}${word}\n`);
+    const [server, bind] = ['listen a\nserver a 127.0.0.1:1 ', 'listen a\nbind 127.0.0.1:1 '];
+    const texts = [
+      ...lines('global\n', ['no-such-keyword', ...KEYWORDS.GLOBAL_KEYWORDS]),
+      ...lines('listen a\n', KEYWORDS.PROXY_KEYWORDS),
+      ...lines('listen a\noption ', KEYWORDS.SECOND_WORDS.get('option')!),
+      ...lines(server, [...KEYWORDS.SERVER_FLAGS, ...KEYWORDS.SERVER_SETTINGS]),
+      ...lines(bind, [...KEYWORDS.BIND_FLAGS, ...KEYWORDS.BIND_SETTINGS]),
+    ];
+    const unknown = [];
+    for (const text of sampleOf(texts))
+      if (/unknown (?:keyword|option) '\w/.test(await haproxyFaults(folder(), text))) unknown.push(text);
+    expect(unknown).toEqual([texts[0]]);
+  });
+
+  it.each([
+    ['weight -20', 'weight -20 reverse', undefined],
+    ['priority 110', 'priority 110# the higher one wins', undefined],
+    ['interface eth0', 'interface "eth0"', undefined],
+    ['priority 110', 'authentication {\n auth_pass a\n}', undefined],
+    ['10.7.0.5/24', '10.7.0.300/24', 'KV6117'],
+    ['10.7.0.5/24', '10.7.0.5/42', 'KV6117'],
+    ['priority 110', 'unicast_peer {\n10.7.0.2, 10.7.0.3\n}', 'KV6117'],
+    ['priority 110', 'strict_mode\naccept', 'KV6118'],
+  ])('keepalived agrees about %j as %j', async (from, to, code) => {
+    const text = KEEPALIVED.replace(from, to);
+    expect(readKeepalived(text).notes.problems.map(({ type }) => type.code)).toEqual(code ? [code] : []);
+    expect((await keepalivedFaults(folder(), text, ['eth0'])) === '').toBe(code === undefined);
   });
 
   it('keepalived accepts the model of a file', async () => {
