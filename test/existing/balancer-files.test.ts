@@ -193,6 +193,16 @@ describe('import', () => {
       frontend('option tcpka; no option clitcpka'),
       frontend('no option clitcpka; option tcpka'),
     ],
+    [
+      'what reaches backend page',
+      lines(`${frontend('use_backend page if FALSE')}listen page; bind :8404`),
+      lines(`${frontend('use_backend page if FALSE')}listen page; bind :8404; server a 10.7.0.1:80`),
+    ],
+    [
+      '`default_backend` of frontend web-clients',
+      backend(`${SERVER}; listen web; bind :80; server a 10.7.0.1:80`, 'default_backend api'),
+      backend(`${SERVER}; listen web; bind :80; server a 10.7.0.1:80`),
+    ],
     ['`preempt` of vrrp_instance api', instance('preempt; nopreempt'), instance('nopreempt; preempt')],
     [
       '`weight` of vrrp_script alive',

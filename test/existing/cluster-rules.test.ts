@@ -282,6 +282,18 @@ it.each<readonly [string, Texts]>([
   ['a DNS name as the endpoint', { ...BALANCED, 'k.yaml': cluster('api.example.com:443') }],
   ['DNS names as servers', { 'n.yaml': NODES, 'haproxy.cfg': HAPROXY.replace('10.7.0.12', 'cp-2.example.com') }],
   ['servers in another network', { 'n.yaml': NODES, 'haproxy.cfg': HAPROXY.replaceAll('10.7.', '10.8.') }],
+  [
+    'an endpoint that takes its port from bindPort',
+    { 'k.yaml': cluster('10.7.0.5'), 'i.yaml': init('0.0.0.0', 8443), ...BALANCED },
+  ],
+  [
+    'a second backend on the masters',
+    {
+      'i.yaml': init('10.7.0.10'),
+      'a.cfg':
+        HAPROXY + HAPROXY.slice(HAPROXY.lastIndexOf('backend')).replace('api', 'masters').replaceAll('6443', '443'),
+    },
+  ],
   ['two kubeadm clusters', { ...BALANCED, 'a.yaml': cluster('10.7.0.10'), 'b.yaml': cluster('10.7.0.5:8443') }],
   [
     'an haproxy for two clusters',

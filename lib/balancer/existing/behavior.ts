@@ -7,6 +7,7 @@ import { checkRequests, schemaAt } from './haproxy-section';
 import { splitListen } from './read-haproxy';
 import type { Statement } from './read-keepalived';
 import { parseStatements, statementLines, unquote } from './read-keepalived';
+import { backendNames } from './validate-proxies';
 
 /** What a configuration does, by subject. Equal values mean equal behavior, however the lines are arranged. */
 type Behavior = Map<string, string>;
@@ -32,23 +33,33 @@ const HAPROXY_RIVALS: readonly (readonly [RegExp, string])[] = [
   [/^(?:user|uid)$/, 'the user'],
   [/^(?:group|gid)$/, 'the group'],
 ];
+// With these, a `listen` section forwards connections although it has no servers.
+const WITHOUT_SERVERS = /^(?:dispatch|option (?:transparent|http_proxy))\b/;
 const REPEATABLE = ['bind', 'log', 'monitor fail'];
 
 function haproxyBehavior(text: string): Behavior {
   const behavior: Behavior = new Map();
   const { sections } = splitSections(text);
   for (const { header, lines } of sections) if (header.words[0] === 'global') addSettings(behavior, 'global', lines);
-  for (const proxy of readProxies(sections)) {
+  const proxies = readProxies(sections);
+  const backends = new Set(backendNames(proxies));
+  for (const proxy of proxies) {
     const { type, name, inherited, lines, servers } = proxy;
-    if (type === 'listen' && servers.length > 0) {
+    const isSplit =
+      type === 'listen' && (servers.length > 0 || lines.some((line) => WITHOUT_SERVERS.test(textOf(line))));
+    const targets = proxy.targets.map((target) => target.name);
+    if (isSplit) {
       const { front, back } = splitListen(lines);
-      // It uses its own servers unless it has or inherits a default backend.
-      const own = { ...proxy.header, words: ['default_backend', name] };
       const client = [...inherited, ...front];
-      const hasDefault = client.some(({ words }) => words[0] === 'default_backend');
-      addSettings(behavior, `frontend ${name}-clients`, hasDefault ? client : [...client, own]);
+      // It uses its own servers unless it has or inherits a default backend.
+      if (!client.some(({ words }) => words[0] === 'default_backend')) {
+        client.push({ ...proxy.header, words: ['default_backend', name] });
+        targets.push(name);
+      }
+      addSettings(behavior, `frontend ${name}-clients`, client);
       addSettings(behavior, `backend ${name}`, [...inherited, ...back]);
     } else addSettings(behavior, `${type === 'backend' ? type : 'frontend'} ${name}`, [...inherited, ...lines]);
+    for (const target of targets) behavior.set(`what reaches backend ${target}`, String(backends.has(target)));
     for (const server of servers) {
       const options = [...server.options].filter(([key]) => key !== 'check-ssl').map((pair) => pair.join(' '));
       const words = [server.name, server.host, server.port, ...options.sort()];

@@ -7,11 +7,11 @@ const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 /** Keywords that only the `global` section accepts. */
 export const PROCESS_KEYWORDS = words(`
   ca-base chroot cpu-map crt-base daemon gid group hard-stop-after insecure-fork-wanted log-send-hostname lua-load
-  master-worker maxconnrate maxsessrate maxsslconn nbthread node pidfile quiet server-state-base server-state-file
-  spread-checks ssl-default-bind-ciphers ssl-default-bind-ciphersuites ssl-default-bind-curves ssl-default-bind-options
-  ssl-default-server-ciphers ssl-default-server-ciphersuites ssl-default-server-options ssl-dh-param-file
-  ssl-server-verify tune.bufsize tune.maxaccept tune.maxrewrite tune.ssl.cachesize tune.ssl.default-dh-param uid
-  ulimit-n user`);
+  master-worker maxcomprate maxconnrate maxsessrate maxsslconn maxsslrate nbthread node pidfile quiet server-state-base
+  server-state-file spread-checks ssl-default-bind-ciphers ssl-default-bind-ciphersuites ssl-default-bind-curves
+  ssl-default-bind-options ssl-default-server-ciphers ssl-default-server-ciphersuites ssl-default-server-options
+  ssl-dh-param-file ssl-server-verify tune.bufsize tune.maxaccept tune.maxrewrite tune.ssl.cachesize
+  tune.ssl.default-dh-param uid ulimit-n user`);
 
 /** Keywords of the `global` section. */
 export const GLOBAL_KEYWORDS = [...PROCESS_KEYWORDS, ...words('description external-check log log-tag maxconn stats')];
@@ -20,9 +20,9 @@ export const GLOBAL_KEYWORDS = [...PROCESS_KEYWORDS, ...words('description exter
 export const PROXY_KEYWORDS = words(`
   acl backlog balance bind capture clitcpka-cnt clitcpka-idle clitcpka-intvl compression cookie default-server
   default_backend description disabled enabled errorfile errorfiles errorloc external-check fullconn hash-type
-  http-after-response http-check http-request http-response http-reuse id load-server-state-from-file log log-format
-  log-tag maxconn mode monitor monitor-uri option rate-limit redirect retries retry-on server server-template source
-  srvtcpka-cnt srvtcpka-idle srvtcpka-intvl stats stick stick-table tcp-check tcp-request tcp-response timeout
+  http-after-response http-check http-error http-request http-response http-reuse id load-server-state-from-file log
+  log-format log-tag maxconn mode monitor monitor-uri option rate-limit redirect retries retry-on server server-template
+  source srvtcpka-cnt srvtcpka-idle srvtcpka-intvl stats stick stick-table tcp-check tcp-request tcp-response timeout
   unique-id-format unique-id-header use-server use_backend`);
 
 /** The words that may follow a keyword. */
@@ -65,13 +65,14 @@ export const SERVER_TIMES = words('agent-inter downinter fastinter inter slowsta
 export const SERVER_SETTINGS = [
   ...SERVER_TIMES,
   ...words(`
-    addr agent-port alpn ca-file check-alpn check-sni cookie crt error-limit fall id init-addr maxconn maxqueue minconn
-    observe on-error on-marked-down on-marked-up port proto resolve-prefer resolvers rise sni source track verify
-    verifyhost weight`),
+    addr agent-port alpn ca-file check-alpn check-sni cookie crl-file crt error-limit fall id init-addr maxconn maxqueue
+    minconn observe on-error on-marked-down on-marked-up port proto resolve-prefer resolvers rise sni source track
+    verify verifyhost weight`),
 ];
 
 /** Options of `bind` without a value. */
 export const BIND_FLAGS = words('accept-proxy defer-accept ssl strict-sni tfo transparent v4v6 v6only');
 
 /** Options of `bind` with one value. */
-export const BIND_SETTINGS = words('alpn ca-file ciphers crt crt-list interface maxconn name ssl-min-ver verify');
+export const BIND_SETTINGS = words(`
+  alpn ca-file ciphers crl-file crt crt-list interface maxconn name ssl-max-ver ssl-min-ver verify`);

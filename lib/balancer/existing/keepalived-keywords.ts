@@ -4,6 +4,6 @@ export const PASSED_KEYWORDS: readonly string[] = `
   garp_master_refresh garp_master_refresh_repeat garp_master_repeat init_fail mcast_src_ip no_accept notify
   notify_backup notify_fault notify_master notify_stop preempt preempt_delay promote_secondaries smtp_alert strict_mode
   track_file track_interface track_process unicast_ttl use_vmac user version virtual_ipaddress_excluded virtual_routes
-  vmac_xmit_base`
+  virtual_rules vmac_xmit_base`
   .trim()
   .split(/\s+/);

@@ -99,6 +99,7 @@ function readFields(
 ): Fields {
   const fields: Record<string, unknown> = {};
   const keywords = Object.keys(table).filter((key) => key !== 'name' && key !== 'extra');
+  const passed = 'extra' in table ? PASSED_KEYWORDS : [];
   for (const statement of statements) {
     const {
       words: [keyword = '', ...rest],
@@ -109,8 +110,8 @@ function readFields(
     notes.places.set(property, statement);
     // The model has no field for the `reverse` after a weight.
     if (shape === undefined || (keyword === 'weight' && rest.length > 1)) {
-      if (shape === undefined && !PASSED_KEYWORDS.includes(keyword))
-        notes.addUnknown(statement, keyword, [...keywords, ...PASSED_KEYWORDS]);
+      if (shape === undefined && !passed.includes(keyword))
+        notes.addUnknown(statement, keyword, [...keywords, ...passed]);
       if ('extra' in table) fields.extra = [...itemsAt(fields, 'extra'), ...statementLines(statement)];
       else notes.unfit.push(statement);
     } else if (shape.type === 'list') {

@@ -79,7 +79,7 @@ function validateCheckOptions({ lines }: Section): readonly LineProblem[] {
   if (replaced.size === 0) return [];
   const names = [...replaced].map((type) => `\`option ${type}\``).join(' and ');
   const message = `\`option ${checkTypeOf(last)}\` replaces ${names}`;
-  return [at(last, HAPROXY.replacedCheck, { message, fix: `remove ${names}: that does not change the checks` })];
+  return [at(last, HAPROXY.replacedCheck, { message, fix: `keep one check; removing ${names} changes nothing` })];
 }
 
 /** An ACL has to be defined above the line that uses it. */

@@ -12,7 +12,7 @@ import type { Inventory } from '../inventory';
 import { secretsInText } from '../secret-text';
 import type { FilePlace, SourceText } from '../source-text';
 import type { ApiBackend, Balancers, VrrpHost } from './cluster-model';
-import { proxyAddress } from './cluster-model';
+import { API_PORT, proxyAddress } from './cluster-model';
 import type { Unchecked } from './unchecked';
 import { validateRouters } from './vrrp-rules';
 
@@ -74,26 +74,26 @@ function readHaproxyFiles(files: readonly SourceText[]): readonly HaproxyFile[] 
 
 function apiBackendsOf({ file, proxies, together }: HaproxyFile, all: readonly HaproxyFile[]): readonly ApiBackend[] {
   const related = all.filter((other) => together.includes(other.file));
-  return proxies
-    .filter(({ isApi }) => isApi)
-    .map((backend) => ({
-      name: backend.name,
-      place: { file, span: backend.header },
-      binds: related.flatMap((other) =>
-        other.proxies
-          // A computed name may be that of any backend.
-          .filter(
-            (one) => one === backend || one.targets.some(({ name }) => name === backend.name || name.includes('%')),
-          )
-          .flatMap(({ binds }) => binds.map((bind) => proxyAddress(other.file, bind))),
-      ),
-      servers: backend.servers.map((server) => proxyAddress(file, server)),
-    }));
+  const likely = proxies.filter(({ isApi }) => isApi);
+  // Next to a backend on the usual port, one that only has a telling name may be an ingress controller on the masters.
+  const usual = likely.filter(({ servers }) => servers.some(({ port }) => port === API_PORT));
+  return (usual.length > 0 ? usual : likely).map((backend) => ({
+    name: backend.name,
+    place: { file, span: backend.header },
+    binds: related.flatMap((other) =>
+      other.proxies
+        // A computed name may be that of any backend.
+        .filter((one) => one === backend || one.targets.some(({ name }) => name === backend.name || name.includes('%')))
+        .flatMap(({ binds }) => binds.map((bind) => proxyAddress(other.file, bind))),
+    ),
+    servers: backend.servers.map((server) => proxyAddress(file, server)),
+  }));
 }
 
 function vrrpHostsOf(file: SourceText, { props, notes }: KeepalivedReading): readonly VrrpHost[] {
   return props.vrrp_instance.map((vrrp, i) => ({
     ...routerOf(props, vrrp),
+    fileName: file.name,
     placeOf: (keyword) => ({ file, span: notes.lineOf(`vrrp_instance[${i}].${keyword}`) }),
   }));
 }

@@ -23,6 +23,8 @@ export interface ApiBackend {
 
 /** A `vrrp_instance` of one host. */
 export interface VrrpHost extends VrrpRouter {
+  /** The name of the host's file. */
+  readonly fileName: string;
   /** The line of one of its keywords, or else of the instance. */
   readonly placeOf: (keyword: string) => FilePlace;
 }
@@ -64,7 +66,8 @@ export interface ClusterModel extends Balancers {
   readonly networks: readonly Network[];
 }
 
-const API_PORT = 6443;
+/** The usual port of API servers. */
+export const API_PORT = 6443;
 const KUBEADM_SERVICES = '10.96.0.0/12';
 /** The labels of masters; the first is also the key of their taint. */
 export const MASTER_LABELS = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
@@ -79,6 +82,7 @@ export function buildClusterModel(objects: readonly SourceObject[], balancers: B
   ];
   const kubeadm = configurations.find(({ group }) => group === 'kubeadm.k8s.io');
   const pods = ofKind('', 'Pod').filter(({ namespace }) => namespace === 'kube-system');
+  const [init] = ofKind('kubeadm.k8s.io', 'InitConfiguration');
   const ofKeepalived = balancers.routers.flatMap(({ addresses, placeOf }) =>
     addresses.map((host) => ({ host, place: placeOf('virtual_ipaddress') })),
   );
@@ -86,7 +90,7 @@ export function buildClusterModel(objects: readonly SourceObject[], balancers: B
     ...balancers,
     hasSeveralClusters: new Set(configurations.map(clusterKey)).size > 1 || areDisjoint(balancers.backends),
     kubeadm: kubeadm && placeOf(kubeadm, 'kind'),
-    endpoint: kubeadm && endpointOf(kubeadm),
+    endpoint: kubeadm && endpointOf(kubeadm, portOf(fieldAt(init?.value, 'localAPIEndpoint', 'bindPort'))),
     virtualAddresses: [...ofKeepalived, ...[...pods, ...ofKind('apps', 'DaemonSet')].flatMap(kubeVipAddresses)],
     hosts: [
       ...ofKind('kubeadm.k8s.io', 'InitConfiguration', 'JoinConfiguration').flatMap(localApiServer),
@@ -94,7 +98,7 @@ export function buildClusterModel(objects: readonly SourceObject[], balancers: B
       ...ofKind('', 'Node').flatMap(nodeAddresses),
       ...staticInstances(ofKind('deckhouse.io', 'StaticInstance'), ofKind('deckhouse.io', 'NodeGroup')),
     ],
-    hasHaproxyPod: pods.some(({ name }) => /^(?:kube-)?haproxy\b/.test(name)),
+    hasHaproxyPod: pods.some(({ name }) => /^(?:kube-)?haproxy\b(?!-ingress)/.test(name)),
     networks: configurations.slice(0, 1).flatMap(networksOf),
   };
 }
@@ -119,11 +123,16 @@ function areDisjoint([first, ...others]: readonly ApiBackend[]): boolean {
   return others.some(({ servers }) => !servers.some(({ host }) => hosts.has(host)));
 }
 
-function endpointOf(configuration: SourceObject): Address | undefined {
+function portOf(written: unknown): number {
+  return Number(scalarText(written)) || API_PORT;
+}
+
+/** @param localPort The port of the first API server, which kubeadm uses for an endpoint without a port. */
+function endpointOf(configuration: SourceObject, localPort: number): Address | undefined {
   const written = scalarText(configuration.value.controlPlaneEndpoint);
   if (written === '') return undefined;
   const [, host = written, port] = /^\[?(.*?)\]?(?::(\d+))?$/.exec(written.slice(0, 300)) ?? [];
-  return { host, port: Number(port ?? API_PORT), place: placeOf(configuration, 'controlPlaneEndpoint') };
+  return { host, port: Number(port ?? localPort), place: placeOf(configuration, 'controlPlaneEndpoint') };
 }
 
 function networksOf(configuration: SourceObject): readonly Network[] {
@@ -144,7 +153,7 @@ function apiServer(object: SourceObject, property: string, host: string | undefi
   // With these, kubeadm takes the address of the default route.
   if (host === undefined || ['', '0.0.0.0', '::'].includes(host)) return [];
   const place = placeOf(object, property);
-  return [{ host, port: Number(scalarText(port)) || API_PORT, place, kind: object.kind, isMaster: true }];
+  return [{ host, port: portOf(port), place, kind: object.kind, isMaster: true }];
 }
 
 function localApiServer(object: SourceObject): readonly Host[] {

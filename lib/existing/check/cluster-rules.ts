@@ -53,10 +53,10 @@ function declaredMasters({ hosts, virtualAddresses }: ClusterModel): readonly Ad
 /** The addresses of the masters by any source, and how many masters there are at least. A master may have several addresses. */
 function allMasters(model: ClusterModel): { readonly addresses: ReadonlySet<string>; readonly count: number } {
   const virtual = hostsOf(model.virtualAddresses);
+  const masters = model.hosts.filter(({ isMaster }) => isMaster);
   const sources = [
-    ...[...new Set(model.hosts.map(({ kind }) => kind === 'Node'))].map((isNode) =>
-      model.hosts.filter(({ kind, isMaster }) => isMaster && (kind === 'Node') === isNode),
-    ),
+    masters.filter(({ kind }) => kind === 'Node'),
+    masters.filter(({ kind }) => kind !== 'Node'),
     ...model.backends.map(({ servers }) => servers),
   ].map((addresses) => addresses.filter(({ host }) => !virtual.has(host)));
   const count = sources.reduce((most, addresses) => Math.max(most, new Set(addresses.map(({ host }) => host)).size), 0);

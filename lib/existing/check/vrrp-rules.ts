@@ -13,19 +13,15 @@ const BOTH_HOLD = 'so both hosts would hold the address';
 /** Checks that the hosts of each virtual address receive each other's VRRP advertisements, and that the address can move. */
 export function validateRouters({ routers }: Balancers): readonly Diagnostic<FilePlace>[] {
   return routers.flatMap((own, i) => {
-    const others = routers.filter((other) => fileOf(other) !== fileOf(own));
-    const partners = others.filter((other) => sharesAddress(own, other));
-    const earlier = new Set(routers.slice(0, i));
+    const isOfOtherHost = ({ fileName }: VrrpHost): boolean => fileName !== own.fileName;
+    const earlier = routers.slice(0, i).filter(isOfOtherHost);
+    const partners = routers.filter((other) => isOfOtherHost(other) && sharesAddress(own, other));
     return [
-      ...others.filter((other) => earlier.has(other)).flatMap((other) => validateAddresses(own, other)),
-      ...partners.filter((other) => earlier.has(other)).flatMap((other) => validatePair(own, other)),
+      ...earlier.flatMap((other) => validateAddresses(own, other)),
+      ...earlier.flatMap((other) => (sharesAddress(own, other) ? validatePair(own, other) : [])),
       ...partners.flatMap((other) => validatePeers(own, other, partners)),
     ];
   });
-}
-
-function fileOf({ placeOf }: VrrpHost): string {
-  return placeOf('name').file.name;
 }
 
 function sharesAddress(own: VrrpHost, other: VrrpHost): boolean {
@@ -41,7 +37,7 @@ function at(own: VrrpHost, keyword: string, type: FindingType, message: string, 
 }
 
 function validatePair(own: VrrpHost, other: VrrpHost): readonly Diagnostic<FilePlace>[] {
-  const name = fileOf(other);
+  const name = other.fileName;
   const deaf = (keyword: string, difference: string, fix?: string): Diagnostic<FilePlace> =>
     at(own, keyword, BALANCER_FILE.deafPeers, `${name} ${difference}, ${BOTH_HOLD}`, fix);
   const gap = Math.abs(own.priority - other.priority);
@@ -91,7 +87,7 @@ function validatePeers(
   if (source === own.source || includes(own.peers, source)) return [];
   // A backup sends nothing, so its list matters only after a failover. If neither host lists the other, NAT may be between them.
   const isCertain = partners.every(({ priority }) => priority <= own.priority) && includes(other.peers, own.source);
-  const message = `the peers lack ${source}, the address of ${fileOf(other)}, ${BOTH_HOLD}`;
+  const message = `the peers lack ${source}, the address of ${other.fileName}, ${BOTH_HOLD}`;
   const type = isCertain ? BALANCER_FILE.deafPeers : KEEPALIVED.badPeers;
   return [at(own, 'unicast_peer', type, message, `add ${source} to \`unicast_peer\``)];
 }
@@ -105,6 +101,6 @@ function validateAddresses(own: VrrpHost, other: VrrpHost): readonly Diagnostic<
   const areEqual =
     own.addresses.length === other.addresses.length && own.addresses.every((one) => includes(other.addresses, one));
   if (areEqual || !isSameFamily || !(arePeers || sharesAddress(own, other))) return [];
-  const message = `${fileOf(other)} has the same router id, but the virtual addresses ${other.addresses.join(', ')}`;
+  const message = `${other.fileName} has the same router id, but the virtual addresses ${other.addresses.join(', ')}`;
   return [at(own, 'virtual_ipaddress', BALANCER_FILE.differentAddresses, message)];
 }
