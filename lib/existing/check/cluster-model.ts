@@ -2,6 +2,7 @@ import type { ProxyAddress } from '../../balancer/existing/haproxy-proxies';
 import type { VrrpRouter } from '../../balancer/existing/vrrp-router';
 import { fieldAt, fieldsAt, itemsAt, scalarText, stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
+import { CONTROL_PLANE, MASTER } from '../../deckhouse/kinds/master-traits';
 import type { SourceObject } from '../source-object';
 import type { FilePlace } from '../source-text';
 
@@ -70,7 +71,7 @@ export interface ClusterModel extends Balancers {
 export const API_PORT = 6443;
 const KUBEADM_SERVICES = '10.96.0.0/12';
 /** The labels of masters; the first is also the key of their taint. */
-export const MASTER_LABELS = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
+export const MASTER_LABELS = [CONTROL_PLANE, MASTER];
 
 /** Builds the model from all objects, also repeated ones: each master has its own InitConfiguration or static Pod. */
 export function buildClusterModel(objects: readonly SourceObject[], balancers: Balancers): ClusterModel {

@@ -6,7 +6,6 @@ import { MASTER_TRAITS } from '../../deckhouse/kinds/master-traits';
 import type { DeckhouseRelease, TypedModule } from '../../deckhouse/release';
 import { MODULES } from '../../deckhouse/settings/modules';
 import { toRelease } from '../../deckhouse/settings/to-release';
-import { MASTER_LABELS } from '../../existing/check/cluster-model';
 import type { SourceObject } from '../../existing/source-object';
 import { takePolicy } from './audit-policy';
 import { cloudMachines, importStaticMachines, traitsOf, withoutDefaultTraits } from './deckhouse-hosts';
