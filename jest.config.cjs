@@ -21,6 +21,7 @@ const SLOW = [
   'runbooks/scripts/(?:status/)?(?!tools|objects|typed-blocks|status-language)[^/]+',
   'terraform/apply-script',
   // Random or exhaustive.
+  'existing/kubeadm',
   'app/(writer/killed|leak|synth/same-as-cdk8s)',
   'audit/earlier-rules',
   'changes/(plan-laws|example-laws)',

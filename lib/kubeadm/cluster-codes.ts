@@ -133,14 +133,24 @@ export const CLUSTER = {
     fix: 'set the label with kubectl when the node exists, or use your own prefix',
     source: 'kubelet, NodeRestriction',
   }),
+  addressOfOneHost: defineFinding('kubeadm', {
+    code: 'KV6636',
+    level: 'warning',
+    title: 'a flag for all masters has the address of one host',
+    explanation:
+      'All masters share the ClusterConfiguration. On the other masters the component cannot listen on that ' +
+      'address, or advertises the wrong host, as soon as they join or are upgraded.',
+    fix: 'use 0.0.0.0, or set the address of each master with a kubeadm patch',
+    source: 'kubeadm issues 3186 and 1468',
+  }),
   otherFolders: defineFinding('kubeadm', {
     code: 'KV6690',
     level: 'warning',
-    title: 'no runbooks are generated, because the cluster does not use the default kubeadm directories',
+    title: 'no runbooks are generated, because they do not support a directory of the cluster',
     explanation:
-      'Runbooks expect etcd data in /var/lib/etcd, and certificates in /etc/kubernetes/pki. With other ' +
-      'folders, they could mistake a master with data for an empty one.',
-    fix: 'move the folder on each master and leave the setting out, or acknowledge that there are no runbooks',
+      'Runbooks back up /etc/kubernetes, so the certificates must be below it. The paths of the certificates and ' +
+      'of the etcd data must not need quotes in a shell.',
+    fix: 'move the directory on each master, or acknowledge that there are no runbooks',
     source: 'kvorum',
   }),
   policyNotMounted: defineFinding('kubeadm', {

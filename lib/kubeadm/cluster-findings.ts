@@ -10,6 +10,7 @@ import { CLUSTER } from './cluster-codes';
 import type { ClusterPlan } from './cluster-plan';
 import { findUnmountedFiles } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
+import { findAddressesOfOneHost } from './configuration/host-flags';
 import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from './hosts/host-software';
 import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
@@ -29,6 +30,7 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
       given: 'bootstrap',
     });
   }
+  const { extraArgs } = plan.props;
   for (const { type, details } of [
     ...podSubnetAdvice(plan),
     ...podAddressAdvice(plan),
@@ -38,6 +40,12 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
     ...versionAdvice(plan.props),
     ...findPossiblyNewNames(plan),
     ...findUnmountedFiles(plan.props, apiServer),
+    ...findAddressesOfOneHost(plan, {
+      'distribution.extraArgs.apiServer': extraArgs?.apiServer,
+      'distribution.extraArgs.controllerManager': extraArgs?.controllerManager,
+      'distribution.extraArgs.scheduler': extraArgs?.scheduler,
+      'distribution.extraArgs.etcd': extraArgs?.etcd,
+    }),
   ]) {
     Findings.of(chart).report(type, details);
   }

@@ -20,6 +20,7 @@ import { clusterConfiguration, controlPlaneOf } from './configuration/cluster-co
 import type { ExistingPlan } from './existing/configuration';
 import { auditFile, existingConfiguration } from './existing/configuration';
 import { describeExisting } from './existing/describe';
+import { deployedFolders } from './existing/folders';
 import { isUpdatedByRunbook } from './hosts/master-reboots';
 import { PATCHES } from './hosts/paths';
 import { applyScriptPath } from './installer/apply-script';
@@ -256,5 +257,6 @@ function runbooksOf(
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOf(plan),
+    ...('secrets' in props ? {} : deployedFolders(props, deployed)),
   });
 }

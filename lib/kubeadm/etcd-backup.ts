@@ -2,6 +2,7 @@ import type { Construct } from 'constructs';
 
 import { EtcdBackup } from '../etcd/backup/backup';
 import type { ClusterOptions } from '../roles/cluster-options';
+import { CERTIFICATES } from './existing/configuration';
 import type { KubeadmProps } from './kubeadm-props';
 
 const BACKUP_FOLDER = '/var/backups/etcd';
@@ -15,10 +16,12 @@ export function addEtcdBackup(
     kubernetesVersion,
     imageRepository,
   }: Pick<KubeadmProps, 'toolImage' | 'kubernetesVersion' | 'imageRepository'>,
+  certificatesDir = CERTIFICATES,
 ): void {
   const { backup, external } = etcd ?? {};
   if (backup === undefined || external !== undefined || toolImage === undefined) return;
   const image = kubernetesVersion.images(imageRepository).find((one) => one.includes('/etcd:')) ?? '';
   const version = kubernetesVersion.etcd;
-  new EtcdBackup(chart, 'etcd-backup', { version, image, toolImage, hostPath: BACKUP_FOLDER, ...backup });
+  const pkiPath = `${certificatesDir}/etcd`;
+  new EtcdBackup(chart, 'etcd-backup', { version, image, toolImage, hostPath: BACKUP_FOLDER, pkiPath, ...backup });
 }

@@ -19,17 +19,25 @@ export interface EtcdPlaces {
   readonly peerPort: number;
 }
 
-const PKI = '/etc/kubernetes/pki/etcd';
+/** The paths and ports of an etcd that runs as a static Pod, with the given folders. */
+export function staticPodPlaces(certificatesDir = '/etc/kubernetes/pki', dataDir = '/var/lib/etcd'): EtcdPlaces {
+  return {
+    dataDir,
+    ca: `${certificatesDir}/etcd/ca.crt`,
+    certificate: `${certificatesDir}/etcd/healthcheck-client.crt`,
+    key: `${certificatesDir}/etcd/healthcheck-client.key`,
+    clientPort: 2379,
+    peerPort: 2380,
+  };
+}
 
-/** The paths and ports of an etcd that runs as a static Pod. */
-export const STATIC_POD: EtcdPlaces = {
-  dataDir: '/var/lib/etcd',
-  ca: `${PKI}/ca.crt`,
-  certificate: `${PKI}/healthcheck-client.crt`,
-  key: `${PKI}/healthcheck-client.key`,
-  clientPort: 2379,
-  peerPort: 2380,
-};
+/** The paths and ports of an etcd that runs as a static Pod, with the default folders. */
+export const STATIC_POD: EtcdPlaces = staticPodPlaces();
+
+/** The certificate folder of a Kubernetes control plane. It holds the folder of the etcd certificates. */
+export function certificatesOf({ places }: Pick<RunbookCluster, 'places'>): string {
+  return places.ca.split('/').slice(0, -2).join('/');
+}
 
 /** The platform-specific checks of `status.sh`, as bash code. */
 export interface StatusParts {

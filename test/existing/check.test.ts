@@ -50,7 +50,7 @@ const WEBHOOK = `${POD}    - --authorization-mode=Webhook
 `;
 const AUTHENTICATION = `${KUBEADM}---\napiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\n`;
 const MASK = `${KUBEADM}controllerManager:\n  extraArgs:\n    node-cidr-mask-size: '25'\n`;
-const JOIN = `${KUBEADM}---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: JoinConfiguration\nnodeRegistration:\n  kubeletExtraArgs: { max-pods: '90' }\n`;
+const JOIN = `${KUBEADM}---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: JoinConfiguration\nnodeRegistration:\n  kubeletExtraArgs: { max-pods: '90' }\ndiscovery: { file: { kubeConfigPath: /a.conf } }\n`;
 const MANAGER = `${POD.replaceAll('apiserver', 'controller-manager').replace('event-ttl=1h', 'cluster-cidr=10.244.0.0/16')}    - --node-cidr-mask-size=26
     - --allocate-node-cidrs=false
 `;

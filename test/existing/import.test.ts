@@ -130,7 +130,7 @@ it('imports the flags common to all static Pods, and reports the others', () => 
     'pods.yaml': stream(pod('a', '--v=5'), pod('b')),
   });
   expect(program).toContain("scheduler: { extraArgs: { 'bind-address': '0.0.0.0' } }");
-  expect(notes).toContain('kube-scheduler-a differs from the other masters in --v');
+  expect(notes).toMatch(/kube-scheduler-a .* not in the program: added --v;/);
   expect(subjects('equal')).toEqual(['Policy']);
 });
 

@@ -1,4 +1,4 @@
-/** The configuration files of two invented teams, in varied styles and with objects that the library has no class for. */
+/** The configuration files of invented teams, in varied styles and with objects that the library has no class for. */
 import { basename, join } from 'node:path';
 
 import { kvorum } from '../cli/kvorum';
@@ -14,6 +14,8 @@ const folder = freshFolder();
 it.each([
   ['deckhouse', ['--deckhouse=1.73'], ['control-plane-manager', 'global', 'haproxy.cfg']],
   ['kubeadm', [1, 2, 3].map((i) => `--master=cp${i}=10.40.0.1${i}`), ['ClusterConfiguration']],
+  ['kubeadm-guide', [], []],
+  ['kubespray', [1, 2, 3].map((i) => `--master=node${i}=10.60.0.1${i}`), []],
 ])('checks and imports the files of a %s cluster', (team, args, expectedChanges) => {
   const files = join(__dirname, 'teams', team);
   expect(kvorum('check', files).code).toBe(0);

@@ -16,6 +16,7 @@ const folder = freshFolder();
 silentStderr();
 const audit = AuditPolicy.recommended();
 const CONFIG = 'prod/kubeadm/kubeadm-config.yaml';
+const FOLDERS = { certificatesDir: '/etc/kubernetes/ssl', localEtcd: { dataDir: '/data/etcd' } };
 
 function filesOf(program: Program, app = ClusterApp.forTesting()): Readonly<Record<string, string>> {
   program(app);
@@ -72,12 +73,35 @@ describe('a kubeadm cluster on hosts without Ignition', () => {
   });
 
   it.each([
-    ['/data/etcd', false],
-    ['/var/lib/etcd/', true],
-  ])('with the etcd data in %s has runbooks: %s', (dataDir, hasRunbooks) => {
+    [{ localEtcd: { dataDir: '/var/lib/etcd/' } }, true],
+    [{ localEtcd: { dataDir: '/data/my etcd' } }, false],
+    [{ certificatesDir: '/srv/pki' }, false],
+  ])('with %j has runbooks: %s', (props, hasRunbooks) => {
     const app = ClusterApp.forTesting();
-    expect('prod/runbooks/status.sh' in filesOf(byHand({ localEtcd: { dataDir } }), app)).toBe(hasRunbooks);
+    expect('prod/runbooks/status.sh' in filesOf(byHand(props), app)).toBe(hasRunbooks);
     expect(foundOf(app, 'KV6690')).toHaveLength(hasRunbooks ? 0 : 1);
+  });
+
+  it('has runbooks that use its own folders', () => {
+    const files = filesOf(byHand(FOLDERS));
+    const runbooks = Object.keys(files).filter((path) => path.includes('/runbooks/'));
+    // These look for the files of hosts that kvorum has installed, for failed disks, and for Deckhouse's backups.
+    const others = /kvorum\/pki|for place in|find \/var\/lib|symbolic link/;
+    const lines = runbooks.flatMap((path) => files[path]!.split('\n')).filter((line) => !others.test(line));
+    expect(lines.filter((line) => /kubernetes[/-]pki|[( ]pki\/|var[/-]lib[/-]etcd/.test(line))).toEqual([]);
+    expect(files['prod/runbooks/replace-master.sh']).toContain('mv /data/etcd/member "/data/etcd-old/');
+    expect(files['prod/runbooks/replace-master.sh']).toContain('caCertPath: /etc/kubernetes/ssl/ca.crt');
+    expect(files['prod/runbooks/renew-certificates.sh']).toContain('renew all --cert-dir=/etc/kubernetes/ssl');
+  });
+
+  it.each([
+    ['10.0.0.10', 3, 1],
+    ['0.0.0.0', 3, 0],
+    ['10.0.0.10', 1, 0],
+  ] as const)('with --bind-address=%s and %d masters has %d warnings', (address, replicas, count) => {
+    const app = ClusterApp.forTesting();
+    filesOf(byHand({ scheduler: { extraArgs: { 'bind-address': address } } }, { replicas }), app);
+    expect(foundOf(app, 'KV6636')).toHaveLength(count);
   });
 });
 
@@ -97,6 +121,11 @@ describe('its plan', () => {
     const { text, app } = planOf(program);
     expect(text).toContain(`needs a runbook: ${runbook}`);
     expect(outputOf(app, `prod/runbooks/${runbook}.sh`)).not.toContain('/etc/kvorum/patches');
+  });
+
+  it('has runbooks for the deployed folders until their change is accepted', () => {
+    const { app } = changed(byHand(), adopted(byHand(FOLDERS), folder()));
+    expect(outputOf(app, 'prod/runbooks/replace-master.sh')).toContain('/data/etcd/member');
   });
 
   it('reissues the certificate when its names change', () => {

@@ -14,6 +14,7 @@ import type { SourceText } from '../source-text';
 import { policyFileOf, validatePolicy } from './audit';
 import type * as Balancers from './balancers';
 import { assumedObjects, validateObject, validateTree } from './deckhouse';
+import { checkKubeadmFiles } from './kubeadm-files';
 import type * as MachineConfigs from './machine-configs';
 import { isAboutPlaceholder } from './placeholders';
 import type { Unchecked } from './unchecked';
@@ -159,16 +160,21 @@ function checkKubeadm({ inventory: { objects }, kubernetes: { version } }: Check
   const serverFiles = objects.filter(({ group }) => group === 'apiserver.config.k8s.io');
   if (documents.length + serverFiles.length === 0) return { problems: [] };
   const { knownVersion, validateDocument, validatePodAddress, validateServerFile } = kubeadm();
+  const ofFiles = checkKubeadmFiles(objects, version, kubeadm());
   const byValue = new Map(documents.map((object) => [object.value, object]));
   const isUnknownVersion = documents.length > 0 && knownVersion(version) === undefined;
   return {
     problems: [
       ...documents.flatMap((object) => validateDocument(object.value, version).map((one) => object.placed(one))),
+      ...ofFiles.problems,
       ...validatePodAddress([...byValue.keys()]).map(([document, found]) => byValue.get(document)!.placed(found)),
       ...serverFiles.flatMap((object) => validateServerFile(object.value, version).map((one) => object.placed(one))),
     ],
     checked: documents,
-    unchecked: [{ what: 'flags and feature gates', names: isUnknownVersion ? [`Kubernetes ${version}`] : [] }],
+    unchecked: [
+      { what: 'flags and feature gates', names: isUnknownVersion ? [`Kubernetes ${version}`] : [] },
+      ...ofFiles.unchecked,
+    ],
   };
 }
 

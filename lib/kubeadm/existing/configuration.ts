@@ -13,6 +13,9 @@ export interface ExistingPlan extends ClusterLayout {
 /** The default certificate folder. */
 export const CERTIFICATES = '/etc/kubernetes/pki';
 
+/** The default folder of the etcd data. */
+export const ETCD_DATA = '/var/lib/etcd';
+
 const POLICY_FLAG = 'audit-policy-file';
 
 /** The ClusterConfiguration. It gets none of the library's defaults: they would change a working cluster. */

@@ -1,9 +1,11 @@
 import { propertyPath } from '../../core/errors/format';
+import { groupBy } from '../../core/group-by';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, omitKeys, scalarText, stringAt } from '../../core/schema/fields-at';
 import { ANYTHING } from '../../core/schema/props';
 import type { AnyField, AnySchema, ObjectSchema } from '../../core/schema/schema';
-import { list, map, object, optional, required, text } from '../../core/schema/schema';
+import { flag, integer, jsonObject, list, map, object, optional, required, text } from '../../core/schema/schema';
+import { GO_DURATION_FORM } from '../../core/values/duration';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
 import { KUBELET_FIELDS } from '../configuration/kubelet-fields';
@@ -74,11 +76,24 @@ export function lastValues(flags: readonly WrittenFlag[]): Readonly<Record<strin
   return Object.fromEntries(flags.map(({ name, value }) => [name, value]));
 }
 
+/** Flags as `ExistingKubeadm` takes them: a repeated one has a list of values. */
+export function flagMap(flags: readonly Flag[]): Readonly<Record<string, string | readonly string[]>> {
+  const groups = [...groupBy(flags, ({ name }) => name)];
+  return Object.fromEntries(
+    groups.map(([name, all]) => [name, all.length === 1 ? all[0]!.value : all.map(({ value }) => value)]),
+  );
+}
+
 type Table = ObjectSchema['fields'];
 
 const nested = (fields: Table): AnyField => ({ required: false, shape: { type: 'object', fields } });
 const unchecked = (...names: readonly string[]): Table => Object.fromEntries(names.map((name) => [name, ANYTHING]));
 const extended = ({ shape }: AnyField, more: Table): AnyField => nested({ ...(shape as ObjectSchema).fields, ...more });
+
+const TIMEOUTS = [
+  ...['controlPlaneComponentHealthCheck', 'kubeletHealthCheck', 'kubernetesAPICall', 'etcdAPICall'],
+  ...['tlsBootstrap', 'discovery', 'upgradeManifests'],
+];
 
 /** The schema of a kubeadm document; undefined for other kinds, and for versions before v1beta3. */
 export function documentSchema({ apiVersion, kind }: Fields): AnySchema | undefined {
@@ -87,21 +102,42 @@ export function documentSchema({ apiVersion, kind }: Fields): AnySchema | undefi
   const isCurrent = apiVersion === KUBEADM_API;
   if (!isCurrent && apiVersion !== 'kubeadm.k8s.io/v1beta3') return undefined;
   const extraArgs = isCurrent
-    ? optional(list(object<Flag>({ name: required(text()), value: required(text()) })))
+    ? optional(
+        list(
+          object<{ readonly name: string; readonly value?: string }>({
+            name: required(text()),
+            value: optional(text()),
+          }),
+        ),
+      )
     : optional(map(text()));
   const { localEtcd, patches: _patches, toolImage: _toolImage, ...fields } = EXISTING_FIELDS;
   const ofNode = {
-    ...unchecked('apiVersion', 'kind', 'skipPhases', 'patches', ...(isCurrent ? ['dryRun', 'timeouts'] : [])),
+    ...unchecked('apiVersion', 'kind'),
+    ...(isCurrent && { dryRun: optional(flag()), timeouts: nested(unchecked(...TIMEOUTS)) }),
+    skipPhases: optional(list(text())),
+    patches: nested({ directory: optional(text()) }),
     nodeRegistration: nested({
-      ...unchecked('name', 'criSocket', 'taints', 'ignorePreflightErrors', 'imagePullPolicy', 'imagePullSerial'),
+      ...unchecked('criSocket', 'imagePullPolicy', 'imagePullSerial'),
+      name: optional(text()),
+      taints: optional(list(jsonObject())),
+      ignorePreflightErrors: optional(list(text())),
       kubeletExtraArgs: extraArgs,
     }),
   };
+  const localAPIEndpoint = nested({ advertiseAddress: optional(text()), bindPort: optional(integer()) });
   if (kind === 'InitConfiguration')
-    return nested({ ...ofNode, ...unchecked('bootstrapTokens', 'localAPIEndpoint', 'certificateKey') }).shape;
+    return nested({ ...ofNode, ...unchecked('bootstrapTokens', 'certificateKey'), localAPIEndpoint }).shape;
+  const controlPlane = nested({ ...unchecked('certificateKey'), localAPIEndpoint });
+  const discovery = nested({
+    ...unchecked('tlsBootstrapToken', ...(isCurrent ? [] : ['timeout'])),
+    bootstrapToken: nested(unchecked('token', 'apiServerEndpoint', 'caCertHashes', 'unsafeSkipCAVerification')),
+    file: nested(unchecked('kubeConfigPath')),
+  });
   if (kind === 'JoinConfiguration')
-    return nested({ ...ofNode, ...unchecked('caCertPath', 'discovery', 'controlPlane') }).shape;
+    return nested({ ...ofNode, ...unchecked('caCertPath'), discovery, controlPlane }).shape;
   if (kind !== 'ClusterConfiguration') return undefined;
+  const period = optional(text(GO_DURATION_FORM));
   return nested({
     ...(omitKeys(
       fields,
@@ -110,6 +146,9 @@ export function documentSchema({ apiVersion, kind }: Fields): AnySchema | undefi
         : ['proxy', 'encryptionAlgorithm', 'certificateValidityPeriod', 'caCertificateValidityPeriod']),
     ) as Table),
     ...unchecked('apiVersion', 'kind'),
+    ...(isCurrent && { certificateValidityPeriod: period, caCertificateValidityPeriod: period }),
+    // `validateValue` checks these by the rules of kubeadm.
+    networking: extended(fields.networking, { podSubnet: optional(text()), serviceSubnet: optional(text()) }),
     clusterName: optional(text()),
     kubernetesVersion: optional(text()),
     controlPlaneEndpoint: optional(text()),
@@ -118,7 +157,10 @@ export function documentSchema({ apiVersion, kind }: Fields): AnySchema | undefi
     scheduler: extended(fields.scheduler, { extraArgs }),
     etcd: nested({
       local: extended(localEtcd, { extraArgs }),
-      external: nested(unchecked('endpoints', 'httpEndpoints', 'caFile', 'certFile', 'keyFile')),
+      external: nested({
+        ...unchecked('httpEndpoints', 'caFile', 'certFile', 'keyFile'),
+        endpoints: optional(list(text())),
+      }),
     }),
   }).shape;
 }

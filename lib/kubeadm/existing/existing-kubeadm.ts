@@ -1,5 +1,3 @@
-import { posix } from 'node:path';
-
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
@@ -20,13 +18,15 @@ import { CLUSTER } from '../cluster-codes';
 import { layoutOf } from '../cluster-layout';
 import { API_SERVER_PORT } from '../cluster-plan';
 import { validateEtcdFlag } from '../configuration/etcd-flags';
+import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { addEtcdBackup } from '../etcd-backup';
 import { loadRunbooks } from '../runbooks-module';
 import { validateBackup, validateGate } from '../validate-cluster';
 import type { ExistingPlan } from './configuration';
-import { auditFile, CERTIFICATES, existingConfiguration } from './configuration';
+import { auditFile, existingConfiguration } from './configuration';
 import { describeExisting } from './describe';
+import { deployedFolders, findUnsupportedFolders, foldersOf } from './folders';
 import type { ExistingKubeadmProps } from './props';
 import { EXISTING_FIELDS } from './props';
 
@@ -70,8 +70,10 @@ export class ExistingKubeadm implements IDistribution {
     const { chart, folder } = context;
     const plan = this.planOf(context, input);
     throwIfProblems(chart, collectProblems(plan));
-    for (const details of otherFolders(this.props)) Findings.of(chart).report(CLUSTER.otherFolders, details);
-    addEtcdBackup(chart, input, this.props);
+    for (const details of findUnsupportedFolders(deployedFolders(this.props, context.deployed)))
+      Findings.of(chart).report(CLUSTER.otherFolders, details);
+    for (const { type, details } of sharedFlagAdvice(plan)) Findings.of(chart).report(type, details);
+    addEtcdBackup(chart, input, this.props, foldersOf(this.props).certificatesDir);
     const content = toYaml(existingConfiguration(plan));
     new OutputFile(chart, 'kubeadm-config', { path: `${folder}/kubeadm/kubeadm-config.yaml`, content });
     const policy = auditFile(plan);
@@ -86,13 +88,13 @@ export class ExistingKubeadm implements IDistribution {
 
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
-    if (otherFolders(this.props).length > 0) return [];
+    if (findUnsupportedFolders(deployedFolders(this.props, context.deployed)).length > 0) return [];
     return loadRunbooks().existingRunbooks(this.planOf(context, input), context.deployed);
   }
 
   /** The runbooks for a change of the hosts, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
-    if (otherFolders(this.props).length > 0) return [];
+    if (findUnsupportedFolders(deployedFolders(this.props, context.deployed)).length > 0) return [];
     return loadRunbooks().existingChangePlans(this.planOf(context, input), context.deployed!);
   }
 
@@ -140,14 +142,8 @@ function collectProblems(plan: ExistingPlan): readonly Diagnostic[] {
   ];
 }
 
-function otherFolders({ certificatesDir, localEtcd }: ExistingKubeadmProps): readonly FindingDetails[] {
-  const folders = [
-    { property: 'distribution.certificatesDir', given: certificatesDir, allowed: CERTIFICATES },
-    { property: 'distribution.localEtcd.dataDir', given: localEtcd?.dataDir, allowed: '/var/lib/etcd' },
-  ];
-  return folders.flatMap(({ property, allowed, given = allowed }) =>
-    posix.resolve(given) === allowed
-      ? []
-      : [{ message: 'no runbooks are written, because this is not the default folder', property, given, allowed }],
-  );
+function sharedFlagAdvice(plan: ExistingPlan): readonly Diagnostic[] {
+  const sections = ['apiServer', 'controllerManager', 'scheduler', 'localEtcd'] as const;
+  const flags = sections.map((name) => [`distribution.${name}.extraArgs`, plan.props[name]?.extraArgs] as const);
+  return findAddressesOfOneHost(plan, Object.fromEntries(flags));
 }

@@ -83,7 +83,7 @@ export interface KubeadmImage {
 /** etcd on the masters: `etcd.local` of kubeadm. */
 export interface KubeadmLocalEtcd extends KubeadmProcess, KubeadmImage {
   /**
-   * The data folder. Runbooks require the default.
+   * The data folder.
    *
    * @default /var/lib/etcd
    */
@@ -216,7 +216,7 @@ export interface ExistingKubeadmProps {
    */
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /**
-   * The folder of certificates. Runbooks require the default.
+   * The folder of certificates. Runbooks require one below /etc/kubernetes.
    *
    * @default /etc/kubernetes/pki
    */

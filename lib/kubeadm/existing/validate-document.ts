@@ -3,11 +3,12 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
+import { fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
 import { CLUSTER } from '../cluster-codes';
 import { SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import { findFlagsUnknownTo, findUnknownEtcdFlags, validateEtcdFlag } from '../configuration/etcd-flags';
+import { validateSharedFlag } from '../configuration/host-flags';
 import { findKubeletConflicts } from '../configuration/kubelet-settings';
 import { validateLateFormat } from '../configuration/late-formats';
 import { validateMissingFlag } from '../configuration/missing-flags';
@@ -29,8 +30,12 @@ import {
   lastValues,
   programOfPod,
 } from './documents';
+import { CA_FOLDERS } from './planned-pod';
+import { validateValue } from './rejected-values';
 
 export { validatePodAddress } from './pod-addresses';
+export { validatePodEdit } from './pod-edits';
+export { validateStream } from './rejected-values';
 
 /** Whether a document is a kubeadm configuration or a static Pod that the library can check. */
 export function isKnownDocument(document: Fields): boolean {
@@ -62,18 +67,22 @@ export function validateDocument(document: Fields, kubernetes: string): readonly
   if (document.kind === 'KubeletConfiguration') {
     // Flags of the kubelet, which are not in this document, may resolve a conflict.
     const type = { ...CLUSTER.kubeletSettings, level: 'warning' } as const;
-    return ofFields.length > 0
-      ? ofFields
-      : findKubeletConflicts(document).flatMap((message) =>
-          message === false ? [] : [{ type, details: { message } }],
-        );
+    const invalid = ofFields.map(({ details }) => /^[^.[]*/.exec(details.property ?? '')![0]);
+    // The default that takes the place of an invalid field may cause a conflict that the file does not have.
+    const conflicts = findKubeletConflicts(omitKeys(document, ...invalid)).flatMap((message) =>
+      message === false || invalid.some((key) => message.includes(key)) ? [] : [{ type, details: { message } }],
+    );
+    return [...ofFields, ...conflicts];
   }
   const usualMounts = [stringAt(document, 'certificatesDir') ?? CERTIFICATES, ...CA_FOLDERS].map((mountPath) => ({
     mountPath,
   }));
+  const invalid = new Set(ofFields.map(({ details }) => details.property));
   const featureGates = fieldsAt(document, 'featureGates') as Readonly<Record<string, boolean>>;
   return [
     ...ofFields,
+    ...validateValue(document).filter(({ details }) => !invalid.has(details.property)),
+    ...validateHostFlag(document),
     ...wrongFlags('kubelet', flagsAt(document, 'nodeRegistration.kubeletExtraArgs'), version),
     ...Object.values(COMPONENT_OF).flatMap((component) => {
       const flags = flagsAt(document, `${component}.extraArgs`);
@@ -105,15 +114,6 @@ export function validateServerFile({ kind, apiVersion }: Fields, kubernetes: str
   return validateLateFormat(FLAG_OF_KIND.get(kind) ?? '', apiVersion, 'apiVersion', Number(kubernetes.split('.')[1]));
 }
 
-// kubeadm mounts these folders automatically.
-const CA_FOLDERS = [
-  '/etc/ssl/certs',
-  '/etc/pki',
-  '/etc/ca-certificates',
-  '/usr/share/ca-certificates',
-  '/usr/local/share/ca-certificates',
-];
-
 function withProperty(property: string, { type, details }: Diagnostic): Diagnostic {
   return { type, details: { ...details, property } };
 }
@@ -131,6 +131,9 @@ function wrongFlags(
           { ...CLUSTER.anonymous, level: 'warning' },
           property,
           'the probes of the kubelet are rejected, unless a patch replaces them',
+          {
+            fix: 'remove the flag, and limit anonymous requests to the health endpoints in an AuthenticationConfiguration',
+          },
         ),
       ];
     }
@@ -176,6 +179,15 @@ function validateMount(flags: readonly WrittenFlag[], mounts: readonly unknown[]
     .map(({ name, value, property }) =>
       problem(KUBEADM_FILE.notMounted, property, `no volume holds the file of --${name}`, { given: value }),
     );
+}
+
+/** A cluster without an endpoint has a single master. */
+function validateHostFlag(document: Fields): readonly Diagnostic[] {
+  const endpoint = stringAt(document, 'controlPlaneEndpoint')?.replace(/^\[|\]?(?::\d+)?$/g, '') ?? '';
+  if (endpoint === '') return [];
+  return [...Object.values(COMPONENT_OF), 'etcd.local']
+    .flatMap((section) => flagsAt(document, `${section}.extraArgs`))
+    .flatMap((flag) => validateSharedFlag(flag, flag.property, endpoint));
 }
 
 function validateNetwork(document: Fields): readonly Diagnostic[] {

@@ -1,3 +1,4 @@
+import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { checkProps } from '../../core/schema/props';
 import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
@@ -6,10 +7,12 @@ import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
 import { BashFile } from '../../runbooks/bash-file';
 import type { ScriptParts } from '../../runbooks/cluster';
-import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
+import { newerReleaseNotice, RunbookCluster, staticPodPlaces } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
+import { CERTIFICATES } from '../existing/configuration';
+import { CERTIFICATES_FORM } from '../existing/folders';
 import source from './status.sh';
 
 /** Props of `KubeadmRunbooks`. */
@@ -83,6 +86,18 @@ export interface KubeadmRunbooksProps {
    * @default false
    */
   readonly updatesByRunbook?: boolean;
+  /**
+   * `certificatesDir` of the ClusterConfiguration. It must be below /etc/kubernetes.
+   *
+   * @default /etc/kubernetes/pki
+   */
+  readonly certificatesDir?: string;
+  /**
+   * The data folder of the etcd on the masters.
+   *
+   * @default /var/lib/etcd
+   */
+  readonly etcdDataDir?: string;
 }
 
 /** The URLs by which API servers reach an etcd on separate machines. */
@@ -108,6 +123,8 @@ const PROPS = object<KubeadmRunbooksProps>({
   virtualIp: optional(text(IPV4_FORM)),
   encryptionKeyNumber: optional(integer({ min: 1 })),
   updatesByRunbook: optional(flag()),
+  certificatesDir: optional(text(CERTIFICATES_FORM)),
+  etcdDataDir: optional(text(PLAIN_PATH_PATTERN)),
 });
 
 const BASH = new BashFile(source);
@@ -118,6 +135,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly kubernetes: string;
   /** Host and port of its API. */
   public readonly endpoint: string;
+  /** The folder of its certificates. */
+  public readonly pki: string;
   /** How a new host becomes a member. */
   public readonly joins: 'kubeadm' | 'boot';
   /** The script that installs hosts over SSH. Undefined if there is none. */
@@ -135,7 +154,9 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     ]);
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
     const parts = buildScriptParts(given);
-    super({ name, etcd, masters, workers, places: STATIC_POD, etcdServers, parts });
+    const { certificatesDir = CERTIFICATES, etcdDataDir } = given;
+    super({ name, etcd, masters, workers, places: staticPodPlaces(certificatesDir, etcdDataDir), etcdServers, parts });
+    this.pki = certificatesDir;
     this.kubernetes = kubernetes;
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
@@ -148,6 +169,11 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     const { kubernetes, endpoint, joins } = this;
     return { kubernetes, endpoint, joins };
   }
+}
+
+/** The flag for the kubeadm commands that work without the cluster's configuration; empty for the default folder. */
+export function certificatesFlag(pki = CERTIFICATES): string {
+  return pki === CERTIFICATES ? '' : ` --cert-dir=${pki}`;
 }
 
 /** The script lines that report a missing node, by join method. */
@@ -187,7 +213,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
         ...(virtualIp === undefined ? [] : [BASH.lines('check_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('check_token')] : []),
       ].join('\n'),
-      renewal: BASH.lines('renewal'),
+      renewal: BASH.lines('renewal', { cert_dir: certificatesFlag(props.certificatesDir) }),
     },
   };
 }

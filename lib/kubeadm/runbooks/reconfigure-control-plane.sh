@@ -1,3 +1,53 @@
+# The settings that an interrupted run has replaced.
+read_replaced() {
+  replaced=$(cat ~/.kvorum/"$cluster"-ClusterConfiguration.yaml 2> /dev/null || true)
+}
+
+# No manual edit of the manifests is lost without confirmation
+is_confirm_edits() {
+  on "$1" << 'HOST'
+# @find_edits@
+unconfirmed=$(grep -vxF -f <(cat /var/lib/kvorum/confirmed-edits 2> /dev/null) <<< "$edits" || true)
+if [ -z "$unconfirmed" ]; then echo yes && return; fi
+echo "no: these lines of the manifests on $host would be removed:"
+sed -E 's/^/        /; s/( value: |(password|secret|token)=).*/\1***/I; s|://[^/@ ]*@|://***@|' <<< "$unconfirmed"
+HOST
+}
+do_confirm_edits() {
+  on "$1" << 'HOST'
+# @find_edits@
+mkdir -p /var/lib/kvorum
+(umask 077 && echo "$edits" > /var/lib/kvorum/confirmed-edits)
+HOST
+}
+
+# Sets edits to the lines of the manifests that kubeadm writes neither from the old settings nor from the new ones. What the program
+# itself removes was in the plan.
+find_edits() {
+  aside=$(mktemp -d /run/kvorum-edits.XXXXXX)
+  trap 'rm -rf "$aside"' EXIT
+  current=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
+  version=$(sed -n "s/^kubernetesVersion: //p" <<< "$current")
+  wanted=$(awk -v version="$version" '/^kubernetesVersion: / { $2 = version } 1' <<< "$configuration")
+  if [ "$current" = "$wanted" ] && grep -qxF "kubernetesVersion: $version" <<< "$replaced"; then current=$replaced; fi
+  for settings in "$current" "$wanted"; do
+    new=$(mktemp -d "$aside/XXXXXX")
+    {
+      echo "$settings"
+# @this_host@
+# @patches@
+    } > "$new/kubeadm.conf"
+    KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
+  done
+  # Indentation, quotes, comments and the order of keys do not count.
+  plain() { sed -E "s/^[ -]* //; s/^- //; s/[\"']//g; s/ +$//; /^(#|---$|$|creationTimestamp: null)/d"; }
+  edits=$(for pod in kube-scheduler kube-controller-manager kube-apiserver; do
+    if [ ! -e "/etc/kubernetes/manifests/$pod.yaml" ]; then continue; fi
+    find "$aside" -name "$pod.yaml" -exec cat {} + | plain > "$aside/known"
+    plain < "/etc/kubernetes/manifests/$pod.yaml" | { grep -vxF -f "$aside/known" || true; } | sed "s/^/$pod: /"
+  done)
+}
+
 # The cluster has the new kubeadm settings
 is_keep_configuration() {
   current=$(kube -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
@@ -43,6 +93,7 @@ for pod in kube-scheduler kube-controller-manager kube-apiserver; do
   mv "/etc/kubernetes/$pod.new" "$manifest"
   until pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
 done
+rm -f /var/lib/kvorum/confirmed-edits
 HOST
 }
 
@@ -68,6 +119,8 @@ new_manifests() {
 # @patches@
   } > "$new/kubeadm.conf"
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
+  # kubeadm 1.31 writes them to a subfolder.
+  find "$new" -mindepth 2 -name 'kube-*.yaml' -exec mv {} "$new" ';'
   # has_settings POD: whether it was started with the new manifest, and after each file that this one names.
   has_settings() {
     local file pid running
@@ -99,7 +152,7 @@ is_certificate_names() {
 # @new_certificate@
 names() { openssl x509 -noout -ext subjectAltName | tr -d ' ' | tr , '\n' | sort -u; }
 wanted=$(names < "$new/apiserver.crt")
-if [ "$(names < /etc/kubernetes/pki/apiserver.crt)" != "$wanted" ]; then echo "no: the API server certificate has different names" && return; fi
+if [ "$(names < @pki@/apiserver.crt)" != "$wanted" ]; then echo "no: the API server certificate has different names" && return; fi
 shown=$(openssl s_client -connect "$address:6443" < /dev/null 2> /dev/null || true)
 if [ "$(names <<< "$shown")" = "$wanted" ]; then echo yes; else echo "no: the API server has not loaded the new certificate yet"; fi
 HOST
@@ -109,7 +162,7 @@ do_certificate_names() {
 # @new_certificate@
 umask 077
 tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
-cd /etc/kubernetes/pki
+cd @pki@
 install -m 600 "$new/apiserver.key" apiserver.key.new
 install -m 644 "$new/apiserver.crt" apiserver.crt.new
 sync apiserver.key.new apiserver.crt.new
@@ -123,7 +176,7 @@ HOST
 new_certificate() {
   new=$(mktemp -d /run/kvorum-certificate.XXXXXX)
   trap 'rm -rf "$new"' EXIT
-  ln -s /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key "$new"
+  ln -s @pki@/ca.crt @pki@/ca.key "$new"
   {
     kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}' | grep -v '^certificatesDir:'
     echo "certificatesDir: $new"

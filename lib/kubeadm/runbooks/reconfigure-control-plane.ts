@@ -71,23 +71,50 @@ export function reconfigureControlPlane(
     notFor: text('To change the version, use `upgrade-kubernetes`. If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(ONLY_ACCESS),
     opening: [
+      BASH.lines('read_replaced'),
       `configuration=${quoteBashWord(configuration.trimEnd())}`,
       ...(auditPolicy === undefined ? [] : [`policy=${quoteBashWord(auditPolicy.content.trimEnd())}`]),
     ].join('\n'),
-    variables: auditPolicy === undefined ? [] : ['policy'],
+    variables: ['configuration', 'replaced', ...(auditPolicy === undefined ? [] : ['policy'])],
     steps: [
       checkMembers(cluster),
       findTools(['serving']),
       backUp(cluster, 24),
       checkKubectlTarget(),
+      ...cluster.masters.map((host) => confirmEdits(host, patches)),
       keepConfiguration(),
       ...cluster.masters.flatMap((host) => [
         checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
         applySettings(cluster, host, auditPolicy?.path, patches),
-        ...(newCertificates ? [certificateNames(host)] : []),
+        ...(newCertificates ? [certificateNames(cluster, host)] : []),
         checkMasterHealth(cluster, host),
       ]),
     ],
+  };
+}
+
+function patchLines(folder: string | undefined): string {
+  return folder === undefined ? '' : BASH.lines('with_patches', { folder });
+}
+
+/** Shows the manual edits that new manifests would remove, and asks. It runs for all masters before anything changes. */
+function confirmEdits({ name }: RunbookHost, patches: string | undefined): Step {
+  return {
+    ...BASH.step('confirm_edits', {
+      find_edits: BASH.lines('find_edits', { this_host: BASH.lines('this_host'), patches: patchLines(patches) }),
+    }),
+    id: `edits-${name}`,
+    title: text('No manual edit of the manifests is lost without confirmation'),
+    hosts: [name],
+    expect: text(
+      'If manual edits would be removed, the script lists their lines and asks. To keep them, stop and add them to the program or to a kubeadm patch.',
+    ),
+    look: 'cat /var/lib/kvorum/confirmed-edits 2> /dev/null || true',
+    seconds: 60,
+    back: text('remove /var/lib/kvorum/confirmed-edits to be asked again; no manifest was changed by this step'),
+    confirm: name,
+    effects: [],
+    isHarmless: true,
   };
 }
 
@@ -129,7 +156,7 @@ function applySettings(
       new_manifests: BASH.lines('new_manifests', {
         this_host: BASH.lines('this_host'),
         after_policy: policy === undefined ? '' : BASH.lines('after_policy', { path: policy }),
-        patches: patches === undefined ? '' : BASH.lines('with_patches', { folder: patches }),
+        patches: patchLines(patches),
       }),
       hand_over: handOver(cluster),
     }),
@@ -150,10 +177,11 @@ function applySettings(
 }
 
 /** The API server reads a new certificate without a restart. */
-function certificateNames({ name }: RunbookHost): Step {
+function certificateNames({ pki }: KubeadmRunbookCluster, { name }: RunbookHost): Step {
   return {
     ...BASH.step('certificate_names', {
-      new_certificate: BASH.lines('new_certificate', { this_host: BASH.lines('this_host') }),
+      pki,
+      new_certificate: BASH.lines('new_certificate', { pki, this_host: BASH.lines('this_host') }),
     }),
     id: `certificate-${name}`,
     title: text('The API server presents a certificate with the new names'),

@@ -19,7 +19,7 @@ do_renew_ended() {
 umask 077
 mkdir -p /var/lib/kvorum
 tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
-kubeadm certs renew all
+kubeadm certs renew all@cert_dir@
 # The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
 systemctl restart kubelet
 HOST
@@ -27,7 +27,8 @@ HOST
 
 # Only the CA of an external etcd signs for its clients.
 of_etcd_elsewhere() {
-  client=/etc/kubernetes/pki/apiserver-etcd-client.crt
+  client=$(sed -n 's/^ *- --etcd-certfile=//p' /etc/kubernetes/manifests/kube-apiserver.yaml 2> /dev/null || true)
+  client=${client:-@pki@/apiserver-etcd-client.crt}
   if [ -e "$client" ] && ! openssl x509 -noout -checkend 0 -in "$client" > /dev/null; then
     echo "no: $client has expired. Install a new certificate and key, signed by the external etcd CA" && return
   fi
@@ -36,7 +37,7 @@ of_etcd_elsewhere() {
 # The certificates on the host are renewed
 is_renew_certificates() {
   on "$1" << 'HOST'
-for file in /etc/kubernetes/*.conf /etc/kubernetes/pki/apiserver*.crt /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/etcd/*.crt; do
+for file in /etc/kubernetes/*.conf @pki@/apiserver*.crt @pki@/front-proxy-client.crt @pki@/etcd/*.crt; do
   case $file in */ca.crt | */kubelet.conf | */bootstrap-kubelet.conf@others@) continue ;; esac
   if [ "$(stat -c %Y "$file")" -lt "$since" ]; then echo "no: $file is old and has not been renewed" && return; fi
 done
@@ -48,14 +49,14 @@ do_renew_certificates() {
 umask 077
 mkdir -p /var/lib/kvorum
 tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
-kubeadm certs renew all
+kubeadm certs renew all@cert_dir@
 HOST
 }
 
 # Everything on the host works with the new certificates
 is_restart_pods() {
   on "$1" << 'HOST'
-renewed=$(($(date +%s) - $(stat -c %Y /etc/kubernetes/pki/apiserver.crt)))
+renewed=$(($(date +%s) - $(stat -c %Y @pki@/apiserver.crt)))
 for pod in @pods@; do
   pid=$(pgrep -o -f "^$pod ") || { echo "no: $pod does not run" && return; }
   running=$(ps -o etimes= -p "$pid")

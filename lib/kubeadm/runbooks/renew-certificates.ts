@@ -14,6 +14,7 @@ import { MOVE_COPIES } from '../../runbooks/steps/processes';
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { certificatesFlag } from './cluster';
 import source from './renew-certificates.sh';
 import { signKubelet } from './steps/renew-kubelets';
 
@@ -58,18 +59,21 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
  * Renews expired certificates on all masters at once: with an expired certificate, etcd members cannot connect and
  * nothing can be queried. etcd reloads its certificates automatically.
  */
-function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
-  const pki = '/etc/kubernetes/pki';
+function renewEnded({ hasEtcd, masterNames, pki }: KubeadmRunbookCluster): Step {
   const files = hasEtcd
     ? `${pki}/*.crt ${pki}/etcd/*.crt`
     : `${pki}/apiserver.crt ${pki}/apiserver-kubelet-client.crt ${pki}/front-proxy-client.crt`;
   return {
-    ...BASH.step('renew_ended', { files, of_etcd_elsewhere: hasEtcd ? '' : BASH.lines('of_etcd_elsewhere') }),
+    ...BASH.step('renew_ended', {
+      files,
+      cert_dir: certificatesFlag(pki),
+      of_etcd_elsewhere: hasEtcd ? '' : BASH.lines('of_etcd_elsewhere', { pki }),
+    }),
     id: 'ended',
     title: text('No certificate has expired'),
     hosts: masterNames,
     expect: text('No line shows `<invalid>`.'),
-    look: 'kubeadm certs check-expiration',
+    look: `kubeadm certs check-expiration${certificatesFlag(pki)}`,
     seconds: 60,
     takes: '15 s',
     back: UNPACK,
@@ -78,11 +82,11 @@ function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
 }
 
 /** Renews a master's certificates. The kubelet renews its own, and no CA is renewed here. */
-function renewOnMaster({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
+function renewOnMaster({ hasEtcd, pki }: KubeadmRunbookCluster, machine: Machine): Step {
   // Certificates for an external etcd come from its own CA.
   const others = hasEtcd ? '' : ' | */apiserver-etcd-client.crt | */etcd/*.crt';
   return {
-    ...BASH.step('renew_certificates', { others }),
+    ...BASH.step('renew_certificates', { others, pki, cert_dir: certificatesFlag(pki) }),
     id: stepId('renew', machine),
     title: text('The certificates on the host are renewed'),
     hosts: [machine.name],
@@ -91,7 +95,7 @@ function renewOnMaster({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): St
       : text(
           'Each is valid for a year, except the etcd client certificate of the API server, which the etcd CA signs.',
         ),
-    look: 'kubeadm certs check-expiration',
+    look: `kubeadm certs check-expiration${certificatesFlag(pki)}`,
     seconds: 60,
     takes: '2 s',
     back: UNPACK,
@@ -109,6 +113,7 @@ function restartPods(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('restart_pods', {
       pods,
+      pki: cluster.pki,
       move_copies: MOVE_COPIES,
       stop_etcd: hasEtcd ? 'stop etcd' : '',
       hand_over: handOver(cluster),

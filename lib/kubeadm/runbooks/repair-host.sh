@@ -136,7 +136,7 @@ unless_needed() {
 }
 # An etcd without data would begin a cluster of its own.
 only_with_data() {
-  if [ -z "$(ls /var/lib/etcd/member/wal 2> /dev/null)" ]; then echo 'there is no etcd data: use replace-master' >&2 && exit 1; fi
+  if [ -z "$(ls @data_dir@/member/wal 2> /dev/null)" ]; then echo 'there is no etcd data: use replace-master' >&2 && exit 1; fi
 }
 
 # The program of a balancer runs with its planned configuration.

@@ -61,12 +61,13 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
   };
 }
 
-type Lines = Readonly<Record<'works' | 'planned_manifests' | 'pods', string>>;
+type Lines = Readonly<Record<'works' | 'planned_manifests' | 'pods' | 'only_with_data', string>>;
 
 function linesOf(cluster: KubeadmRunbookCluster): Lines {
   const { hasEtcd } = cluster;
   return {
     works: BASH.lines('works'),
+    only_with_data: BASH.lines('only_with_data', { data_dir: cluster.places.dataDir }),
     planned_manifests: BASH.lines('planned_manifests', {
       api: kubeadmApi(cluster),
       etcd_too: hasEtcd ? BASH.lines('etcd_too') : '',
@@ -104,7 +105,7 @@ function restoreManifests(lines: Lines, id: string, pods: readonly string[], nee
     ...lines,
     pods: pods.join(' '),
     unless_needed: needs === undefined ? '' : BASH.lines('unless_needed', { needs }),
-    only_with_data: isEtcd ? BASH.lines('only_with_data') : '',
+    only_with_data: isEtcd ? lines.only_with_data : '',
   };
   return {
     ...BASH.step('put_manifests_back', values),

@@ -67,7 +67,7 @@ lost_worker() {
 
 renewal() {
   renewal() {
-    runbook renew-certificates '' "$(tell 'Renew them: %s' "$(at "$host" 'kubeadm certs renew all')")"
+    runbook renew-certificates '' "$(tell 'Renew them: %s' "$(at "$host" 'kubeadm certs renew all@cert_dir@')")"
   }
   put_back() {
     repair "cat /etc/kubernetes/manifests/$1.yaml"

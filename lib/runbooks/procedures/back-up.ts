@@ -11,7 +11,7 @@ export function backUpNow(cluster: RunbookCluster): Procedure {
     notFor: text('For scheduled backups, use `EtcdBackup`.'),
     needs: text('Private storage for the snapshot: it contains every Secret.'),
     opening: 'touch "$work/begun"',
-    steps: [findTools(['serving']), backUp(cluster, 0), ...(cluster.hasKubernetes ? [checkBackupKeys()] : [])],
+    steps: [findTools(['serving']), backUp(cluster, 0), ...(cluster.hasKubernetes ? [checkBackupKeys(cluster)] : [])],
     isForAnyLoss: true,
   };
 }

@@ -34,7 +34,7 @@ done < "/proc/$(pgrep -o -x kube-apiserver)/cmdline"
 # Both end by themselves where nobody ends them.
 systemd-run --quiet --collect --unit=kvorum-objects-etcd timeout 900 "$(command -v etcd)" --data-dir="$PWD/data" \
   --listen-client-urls=https://127.0.0.1:23790 --advertise-client-urls=https://127.0.0.1:23790 --listen-peer-urls=http://127.0.0.1:23800 \
-  --client-cert-auth --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt --cert-file=/etc/kubernetes/pki/etcd/server.crt --key-file=/etc/kubernetes/pki/etcd/server.key
+  --client-cert-auth --trusted-ca-file=@pki@/etcd/ca.crt --cert-file=@pki@/etcd/server.crt --key-file=@pki@/etcd/server.key
 # An API server gives up when its etcd takes long to start, as on a busy master.
 echo 'until "$@"; do sleep 2; done' > again
 systemd-run --quiet --collect --unit=kvorum-objects-api timeout 900 sh "$PWD/again" "$PWD/apiserver" "${flags[@]}" --etcd-servers=https://127.0.0.1:23790 \

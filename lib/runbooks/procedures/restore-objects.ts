@@ -1,5 +1,6 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
+import { certificatesOf } from '../cluster';
 import type { Procedure } from '../procedure';
 import type { Step } from '../step';
 import { findTools } from '../steps/backup';
@@ -60,7 +61,11 @@ export function restoreObjects(cluster: RunbookCluster): Procedure {
 }
 
 function serveSnapshot(cluster: RunbookCluster): Step {
-  const values = { tool: cluster.etcd.snapshotTool, to_snapshot: toSnapshot(cluster, 'snapshot.db') };
+  const values = {
+    pki: certificatesOf(cluster),
+    tool: cluster.etcd.snapshotTool,
+    to_snapshot: toSnapshot(cluster, 'snapshot.db'),
+  };
   return {
     ...BASH.step('serve_snapshot', values),
     id: 'serve',

@@ -1,6 +1,7 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
-import { MISSING_KEYS } from '../steps/backup';
+import { certificatesOf } from '../cluster';
+import { missingKeys } from '../steps/backup';
 import { HAS_ENDED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
 import { COPIES } from '../steps/processes';
@@ -30,7 +31,7 @@ function questionsFor(cluster: RunbookCluster): string {
   const { ca, certificate, key, clientPort: port, dataDir } = places;
   const pki = pkiOf(cluster);
   const filledBy = hasEtcd ? BASH.lines('filled_by', { data_dir: dataDir }) : '';
-  const files = hasKubernetes ? `/etc/kubernetes/pki/*.crt ${pki}/*.crt` : `${pki}/*.crt`;
+  const files = hasKubernetes ? `${certificatesOf(cluster)}/*.crt ${pki}/*.crt` : `${pki}/*.crt`;
   return [
     BASH.lines('first'),
     BASH.lines('programs', { unit }),
@@ -80,7 +81,7 @@ export function statusScript(cluster: RunbookCluster): string {
       renewal,
       pki: pkiOf(cluster),
       data_dir: cluster.places.dataDir,
-      missing_keys: MISSING_KEYS,
+      missing_keys: missingKeys(cluster),
       may_lose_more: canLoseMore(cluster) ? 'yes' : '',
     }),
     part(status, {

@@ -69,14 +69,14 @@ archive() {
 missing_keys() {
   # missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
   missing_keys() {
-    local archive=$1/kubernetes.tar files file absent=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+    local archive=$1/kubernetes.tar files file absent=() needed=(@pki@/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
     files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
     flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
     # With an external CA, the controller manager has no key to sign with, and the masters have none.
-    if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
+    if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(@pki@/{ca,front-proxy-ca,etcd/ca}.key); fi
     file=$(flag kube-apiserver encryption-provider-config)
     if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
-    for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || absent+=("${file#=}"); done
+    for file in @pki@/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || absent+=("${file#=}"); done
     echo "${absent[*]}"
   }
 }

@@ -1,5 +1,6 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
+import { certificatesOf } from '../cluster';
 import type { Step } from '../step';
 import type { RunbookText } from '../text';
 import { text } from '../text';
@@ -8,8 +9,13 @@ import source from './backup.sh';
 const BASH = new BashFile(source);
 
 /** Lines that define `missing_keys FOLDER`. */
-export const MISSING_KEYS = BASH.lines('missing_keys');
-const FIND_MISSING = BASH.lines('find_missing', { missing_keys: MISSING_KEYS });
+export function missingKeys(cluster: Pick<RunbookCluster, 'places'>): string {
+  return BASH.lines('missing_keys', { pki: certificatesOf(cluster).replace('/etc/kubernetes/', '') });
+}
+
+function findMissing(cluster: RunbookCluster): string {
+  return BASH.lines('find_missing', { missing_keys: missingKeys(cluster) });
+}
 
 /** Lines for a master that save /etc/kubernetes in a tar file. */
 export function archiveTo(file: string): string {
@@ -55,7 +61,7 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
       own,
       tool,
       archive: archiveTo('kubernetes.tar'),
-      find_missing: hasKubernetes ? FIND_MISSING : "missing=''",
+      find_missing: hasKubernetes ? findMissing(cluster) : "missing=''",
     }),
     ...(hasKubernetes ? {} : { commands: BASH.commandsOf('do_back_up_etcd', { tool }) }),
     id: 'backup',
@@ -76,9 +82,9 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
  * Checks that the newest backup has the keys needed to restore on new masters. In other runbooks, missing keys are only
  * a warning.
  */
-export function checkBackupKeys(): Step {
+export function checkBackupKeys(cluster: RunbookCluster): Step {
   return {
-    ...BASH.step('backup_has_keys', { find_missing: FIND_MISSING }),
+    ...BASH.step('backup_has_keys', { find_missing: findMissing(cluster) }),
     id: 'keys',
     title: text('The backup has the keys of the cluster'),
     hosts: ['workstation'],

@@ -55,7 +55,7 @@ const OF_KUBEADM: readonly (readonly [RegExp, string])[] = [
   [/ kubernetesVersion$/, 'the exact version that the cluster runs'],
   [/ apiServer\.timeoutForControlPlane$/, 'v1beta4 has moved it out of this document'],
   [
-    / (?:apiServer|controllerManager|scheduler)\.extra(?:Args\.|Volumes)/,
+    / (?:apiServer|controllerManager|scheduler|etcd\.local)\.(?:extra(?:Args\.|Volumes|Envs)|dataDir$)/,
     'the static Pods run with it, and an upgrade would have dropped it',
   ],
 ];

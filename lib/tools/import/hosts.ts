@@ -2,6 +2,10 @@ import { API_SERVER_PORT } from '../../balancer/api-server-balancer';
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
 import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { Ipv4 } from '../../core/values/ip';
+import { isControlPlanePod } from '../../existing/repeated-objects';
+import type { SourceObject } from '../../existing/source-object';
+import { flagsOfPod, lastValues } from '../../kubeadm/existing/documents';
+import { endpointOfPod } from '../../kubeadm/existing/planned-pod';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import type { Draft } from './draft';
 import { IncompleteClusterError } from './draft';
@@ -69,4 +73,28 @@ export function importedMasters(draft: Draft): readonly ExistingHost[] {
   throw new IncompleteClusterError(
     'the input does not list the masters: import again with --context, or with --master NAME=ADDRESS for each',
   );
+}
+
+/** The name of a static Pod's host, as far as the Pod or the path of its file shows it; otherwise its address. */
+export function hostOfPod({ value, file }: SourceObject, hosts: readonly ExistingHost[]): string | undefined {
+  const address = endpointOfPod(value)?.address;
+  const folders = file.name.split(/[/\\]/).slice(0, -1);
+  return (
+    stringAt(value, 'spec', 'nodeName') ??
+    hosts.find((host) => host.address === address)?.name ??
+    lastValues(flagsOfPod(value)).name ??
+    hosts.find(({ name }) => folders.includes(name))?.name ??
+    address
+  );
+}
+
+/** What tells a Pod from the Pods with the same name on other hosts; undefined if there are none. */
+export function hostSuffixOf(draft: Draft, pod: SourceObject): string | undefined {
+  if (!isControlPlanePod(pod) || !draft.input.objects.some((one) => one !== pod && one.identity === pod.identity))
+    return undefined;
+  const folder = pod.file.name
+    .split(/[/\\]/)
+    .slice(0, -1)
+    .findLast((name) => !['etc', 'kubernetes', 'manifests', '.', '..'].includes(name));
+  return hostOfPod(pod, draft.input.masters) ?? folder;
 }

@@ -1,18 +1,17 @@
-import { isDeepStrictEqual } from 'node:util';
-
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
-import { isControlPlanePod } from '../../existing/repeated-objects';
 import type { SourceObject } from '../../existing/source-object';
-import { COMPONENT_OF, componentOfPod, flagsAt } from '../../kubeadm/existing/documents';
-import { findManualEdits, flagMap } from '../../kubeadm/existing/edited-flags';
+import { flagMap, flagsAt } from '../../kubeadm/existing/documents';
+import { findUnsupportedFolders, foldersOf } from '../../kubeadm/existing/folders';
 import { knownVersion } from '../../kubeadm/existing/validate-document';
+import type { ExistingHost } from '../../roles/existing-hosts-props';
 import { takePolicy } from './audit-policy';
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
 import { importedMasters, nodesOf } from './hosts';
+import { withPodEdits } from './static-pods';
 
 /** Normalizes a ClusterConfiguration of any version: flags become maps, and empty fields are removed. */
 export function normalConfiguration(document: Fields): Fields {
@@ -36,7 +35,8 @@ export function normalConfiguration(document: Fields): Fields {
  */
 export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
   const { version } = draft.input.verdict.kubernetes;
-  if (knownVersion(version) === undefined)
+  const known = knownVersion(version);
+  if (known === undefined)
     throw new IncompleteClusterError(
       `the library does not know Kubernetes ${version}; if the cluster has another version by now, pass it with --kubernetes`,
     );
@@ -48,15 +48,18 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
   const workers = nodesOf(draft)
     .filter(({ isMaster }) => !isMaster)
     .map(({ host }) => host);
-  const { etcd, kubernetesVersion: _version, ...fields } = normalConfiguration(draft.take(source));
-  const components = Object.fromEntries(
-    Object.values(COMPONENT_OF).map((name) => [
-      name,
-      withEdits(draft, source.value, name, omitKeys(fieldsAt(fields, name), 'timeoutForControlPlane')),
-    ]),
-  );
+  requireLayout(source.value, masters);
+  const configuration = normalConfiguration(withPodEdits(draft, draft.take(source), known, masters));
+  const { etcd, kubernetesVersion: _version, ...fields } = configuration;
+  const apiServer = unlessEmpty(omitKeys(fieldsAt(fields, 'apiServer'), 'timeoutForControlPlane'));
+  const folders = {
+    certificatesDir: stringAt(fields, 'certificatesDir'),
+    localEtcd: { dataDir: stringAt(etcd, 'local', 'dataDir') },
+  };
+  for (const { given, allowed } of findUnsupportedFolders(foldersOf(folders)))
+    draft.notes.push(`There will be no runbooks: the cluster uses ${given}, and they need ${allowed}.`);
   const { endpoints, ...clientFiles } = fieldsAt(etcd, 'external');
-  const policyPath = stringAt(components, 'apiServer', 'extraArgs', 'audit-policy-file');
+  const policyPath = stringAt(apiServer, 'extraArgs', 'audit-policy-file');
   const audit = policyPath === undefined ? undefined : takePolicy(draft);
   if (policyPath !== undefined && audit === undefined)
     draft.notes.push(`The audit policy is not in the program: copy ${policyPath} from a master, and import it, too.`);
@@ -72,7 +75,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
     distribution: newOf('ExistingKubeadm', {
       kubernetesVersion: staticCall('KubernetesVersion', 'of', version),
       ...fields,
-      ...components,
+      apiServer,
       localEtcd: fieldAt(etcd, 'local'),
       patches,
     }),
@@ -80,34 +83,15 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
   };
 }
 
-/** Adds to a component the settings that all its static Pods have but the configuration lacks. */
-function withEdits(draft: Draft, configuration: Fields, name: string, component: Fields): Fields | undefined {
-  const pods = draft.open.filter(
-    (object) => isControlPlanePod(object) && componentOfPod(object.value)?.component === name,
-  );
-  const edits = pods.map((pod) => findManualEdits(draft.redacted(pod), configuration));
-  const flags = Object.entries(edits[0]?.extraArgs ?? {}).filter(([flag, value]) =>
-    edits.every(({ extraArgs }) => isDeepStrictEqual(extraArgs[flag], value)),
-  );
-  const volumes = (edits[0]?.extraVolumes ?? []).filter((volume) =>
-    edits.every(({ extraVolumes }) => extraVolumes.some((one) => isDeepStrictEqual(one, volume))),
-  );
-  const extraArgs = { ...fieldsAt(component, 'extraArgs'), ...Object.fromEntries(flags) };
-  pods.forEach((pod, i) => {
-    draft.leaveOut(pod, 'kubeadm writes it from the configuration; its flags and volumes were read');
-    const own = Object.keys(edits[i]!.extraArgs).filter((flag) => !flags.some(([common]) => common === flag));
-    const running = flagMap(componentOfPod(pod.value)!.flags);
-    const absent = Object.keys(extraArgs).filter((flag) => !Object.hasOwn(running, flag));
-    if (own.length > 0)
-      draft.notes.push(
-        `${pod.identity} differs from the other masters in --${own.join(', --')}. The program does not have its values.`,
-      );
-    if (absent.length > 0)
-      draft.notes.push(`${pod.identity} runs without --${absent.join(', --')}, which the configuration has.`);
-  });
-  return unlessEmpty({
-    ...component,
-    extraArgs: unlessEmpty(extraArgs),
-    extraVolumes: unlessEmpty([...itemsAt(component, 'extraVolumes'), ...volumes]),
-  });
+/** The synth rejects the same, but in the terms of a program that does not exist yet. */
+function requireLayout(configuration: Fields, masters: readonly ExistingHost[]): void {
+  const names = masters.map(({ name }) => name).join(', ');
+  if (![1, 3, 5, 7].includes(masters.length))
+    throw new IncompleteClusterError(
+      `the input has ${masters.length} masters (${names}), and kvorum supports 1, 3, 5 or 7: if the list is incomplete, name each master with --master; otherwise add or remove a master first`,
+    );
+  if (masters.length > 1 && !stringAt(configuration, 'controlPlaneEndpoint'))
+    throw new IncompleteClusterError(
+      `the ClusterConfiguration has no controlPlaneEndpoint, but there are ${masters.length} masters (${names}): import the ConfigMap kubeadm-config of the cluster, or add the address of the load balancer to the file`,
+    );
 }

@@ -6,6 +6,7 @@ import type { SourceObject } from '../../existing/source-object';
 import type { Draft } from './draft';
 import { SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
+import { hostSuffixOf } from './hosts';
 
 /**
  * Adds the objects that the cluster does not write: as layer 1 if they fit, otherwise to `Manifests`, or as files if
@@ -13,7 +14,8 @@ import { Expression, newOf, staticCall } from './expression';
  */
 export function addOtherObjects(draft: Draft): void {
   const [classes, files, unchecked]: [Expression[], Expression[], string[]] = [[], [], []];
-  const fileNameOf = (object: SourceObject): string => draft.fileName(`${object.identity}.yaml`);
+  const fileNameOf = (object: SourceObject): string =>
+    draft.fileName(`${[object.identity, hostSuffixOf(draft, object)].filter(Boolean).join('-')}.yaml`);
   for (const object of draft.open) {
     const refusal = draft.refusalOf(object);
     const why = refusal && `${refusal.type.code}, ${refusal.details.message}`;

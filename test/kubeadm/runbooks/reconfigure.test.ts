@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { ClusterApp } from 'kvorum';
 import { AuditPolicy, AuditRule } from 'kvorum/audit';
 import { KubernetesVersion } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
@@ -12,6 +13,7 @@ import type { ChangeResult, Program } from '../../cluster/changed-programs';
 import { adopted, changed, outputOf } from '../../cluster/changed-programs';
 import { deckhouseShape, kubeadmShape, mastersAlone } from '../../runbooks/shapes';
 import { refusals } from '../../support/errors';
+import { foundOf } from '../../support/findings';
 import { freshFolder } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
 import { kubeadm, lab } from '../clusters';
@@ -54,6 +56,16 @@ test.each([
   const { code, app } = change(program(props));
   expect(code).toBe(3);
   expect(outputOf(app, RUNBOOK)).toContain(expected);
+});
+
+test.each([
+  ['10.0.0.11', 1],
+  ['0.0.0.0', 0],
+])('--bind-address=%s for all masters gives %d warnings', (address, count) => {
+  const app = ClusterApp.forTesting();
+  program({ extraArgs: { scheduler: { 'bind-address': address } } })(app);
+  app.synth();
+  expect(foundOf(app, 'KV6636')).toHaveLength(count);
 });
 
 test('old manifests are not kept in the folder that a recovery uses for stopped ones', () => {

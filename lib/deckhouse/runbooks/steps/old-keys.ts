@@ -1,6 +1,7 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
-import { archiveTo, MISSING_KEYS } from '../../../runbooks/steps/backup';
+import { STATIC_POD } from '../../../runbooks/cluster';
+import { archiveTo, missingKeys } from '../../../runbooks/steps/backup';
 import { ensureOwnKubeconfig } from '../../../runbooks/steps/kubeconfig';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
@@ -13,7 +14,7 @@ const BASH = new BashFile(source);
 const SURVIVOR = ['$survivor'];
 
 /** Lines that set `old_archive`. */
-export const FIND_ARCHIVE = BASH.lines('find_archive', { missing_keys: MISSING_KEYS });
+export const FIND_ARCHIVE = BASH.lines('find_archive', { missing_keys: missingKeys({ places: STATIC_POD }) });
 
 /** Compares the master's CA with the snapshot's, and fetches the old keys if they differ. Fails if they cannot be found. */
 export function findOldKeys({ etcd }: DeckhouseRunbookCluster): Step {

@@ -164,9 +164,15 @@ export const KUBEADM: RunbookCatalogue = {
     'Установите машину так же, как остальные master-узлы, но не выполняйте `kubeadm join`.',
   'write the old list into /etc/kubernetes/manifests/kube-apiserver.yaml: the old members are still running':
     'верните старый список в /etc/kubernetes/manifests/kube-apiserver.yaml: старые участники ещё работают',
-  '/var/lib/etcd/member no longer exists. The old data stays in /var/lib/etcd-old until you remove it.':
-    'Нет /var/lib/etcd/member. Старые данные лежат в /var/lib/etcd-old, пока вы их не удалите.',
-  'the old data is in /var/lib/etcd-old': 'старые данные лежат в /var/lib/etcd-old',
+  '{dataDir}/member no longer exists. The old data stays in {dataDir}-old until you remove it.':
+    'Нет {dataDir}/member. Старые данные лежат в {dataDir}-old, пока вы их не удалите.',
+  'the old data is in {dataDir}-old': 'старые данные лежат в {dataDir}-old',
+  'No manual edit of the manifests is lost without confirmation':
+    'Ручные правки манифестов не пропадут без подтверждения',
+  'If manual edits would be removed, the script lists their lines and asks. To keep them, stop and add them to the program or to a kubeadm patch.':
+    'Если ручные правки будут удалены, скрипт покажет их строки и запросит подтверждение. Чтобы сохранить их, остановитесь и добавьте их в программу или в патч kubeadm.',
+  'remove /var/lib/kvorum/confirmed-edits to be asked again; no manifest was changed by this step':
+    'удалите /var/lib/kvorum/confirmed-edits, чтобы скрипт спросил снова; этот шаг не менял манифесты',
   'move the old manifests from /var/lib/kvorum/manifests-before back to /etc/kubernetes/manifests; the other masters work meanwhile':
     'верните старые манифесты из /var/lib/kvorum/manifests-before в /etc/kubernetes/manifests; остальные master-узлы тем временем работают',
   'No line shows `<invalid>`.': 'Нигде нет `<invalid>`.',

@@ -1,7 +1,7 @@
 # The host has no leftovers from a previous installation
 is_clear_host() {
   left=$(on "$1" << 'HOST'
-if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
+if [ -e @data_dir@/member ]; then echo "the host has etcd data" && return; fi
 for file in @marks@; do
   if [ -e "$file" ]; then echo "the host was previously a master" && return; fi
 done
@@ -18,9 +18,9 @@ do_clear_host() {
   on "$1" << 'HOST'
 # @stop_joining@
 # Without this phase kubeadm leaves the data of etcd alone: it would delete the last copy, too.
-if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member; fi
-mkdir -p /var/lib/etcd-old
-if [ -e /var/lib/etcd/member ]; then mv /var/lib/etcd/member "/var/lib/etcd-old/$(date +%s)"; fi
+if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member@cert_dir@; fi
+mkdir -p @data_dir@-old
+if [ -e @data_dir@/member ]; then mv @data_dir@/member "@data_dir@-old/$(date +%s)"; fi
 rm -rf /etc/kubernetes/stopped /var/lib/kvorum/member /var/lib/kvorum/begun-*
 # Hosts that join when they boot have their CAs here.
 if [ -e /etc/kvorum/pki ]; then mkdir -p /etc/kubernetes/pki && cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/; fi
@@ -37,10 +37,26 @@ stop_joining() {
 print_discovery() {
   token=$(kubeadm token create --ttl=1h)
   server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
-  ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
+  ca=$(base64 -w 0 @pki@/ca.crt)
   clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
   users="[{name: u, user: {token: $token}}]"
   echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
+}
+
+upload_certificates() {
+  kubeadm init phase upload-certs --upload-certs --certificate-key="$key" > /dev/null
+}
+# Only a configuration file can tell this phase that the certificates are in another folder.
+upload_from_folder() {
+  settings=$(mktemp /run/kvorum-upload.XXXXXX)
+  trap 'rm -f "$settings"' EXIT
+  {
+    kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
+    printf '\n---\napiVersion: kubeadm.k8s.io/@api@\nkind: InitConfiguration\ncertificateKey: "%s"\n' "$key"
+    echo "localAPIEndpoint: {advertiseAddress: $address}"
+    echo "nodeRegistration: {name: $host, criSocket: unix:///run/containerd/containerd.sock}"
+  } > "$settings"
+  kubeadm init phase upload-certs --upload-certs --config="$settings" > /dev/null
 }
 
 # Token and key are in files of root, and in no list of processes.
@@ -51,7 +67,7 @@ HOST
   )
   certificate_key=$(on serving << 'HOST'
 key=$(kubeadm certs certificate-key)
-kubeadm init phase upload-certs --upload-certs --certificate-key="$key" > /dev/null
+# @upload_certificates@
 echo "$key"
 HOST
   )
@@ -62,6 +78,7 @@ echo "$discovery" > /run/kvorum-join/discovery.conf
 cat > /run/kvorum-join/join.yaml << END
 apiVersion: kubeadm.k8s.io/@api@
 kind: JoinConfiguration
+# @ca_path@
 discovery: {file: {kubeConfigPath: /run/kvorum-join/discovery.conf}}
 nodeRegistration: {name: "$host", ignorePreflightErrors: [@leftovers@]}
 controlPlane: {certificateKey: "$certificate_key", localAPIEndpoint: {advertiseAddress: "$address"}}
@@ -114,6 +131,7 @@ echo "$discovery" > /run/kvorum-join/discovery.conf
 cat > /run/kvorum-join/join.yaml << END
 apiVersion: kubeadm.k8s.io/@api@
 kind: JoinConfiguration
+# @ca_path@
 discovery: {file: {kubeConfigPath: /run/kvorum-join/discovery.conf}}
 nodeRegistration: {name: "$host", ignorePreflightErrors: [@leftovers@]}
 END

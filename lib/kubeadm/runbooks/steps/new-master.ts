@@ -4,7 +4,9 @@ import { stepId } from '../../../runbooks/step';
 import { addHostKeyHint, provideMachine } from '../../../runbooks/steps/machines';
 import { checkMembersBeforeJoin, IS_MASTER } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
+import { CERTIFICATES } from '../../existing/configuration';
 import type { KubeadmRunbookCluster } from '../cluster';
+import { certificatesFlag } from '../cluster';
 import { INSTALL_AND_JOIN } from './installer-steps';
 import source from './new-master.sh';
 
@@ -42,10 +44,12 @@ export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine:
 }
 
 /** Sets aside what is left from the host's earlier membership. etcd data is moved, never deleted. */
-export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
+export function clearHost({ joins, hasEtcd, pki, places: { dataDir } }: KubeadmRunbookCluster, machine: Machine): Step {
   const isBoot = joins === 'boot';
   const step: Step = {
     ...BASH.step('clear_host', {
+      data_dir: dataDir,
+      cert_dir: certificatesFlag(pki),
       stop_joining: isBoot ? BASH.lines('stop_joining') : '',
       // A host that joins at boot gets the marker file once it is a member. The manifests exist from its first attempt.
       marks: isBoot ? '/var/lib/kvorum/member' : '/etc/kubernetes/{manifests,stopped}/kube-apiserver.yaml',
@@ -53,11 +57,13 @@ export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Ma
     id: stepId('clear', machine),
     title: text('The host has no leftovers from a previous installation'),
     hosts: [machine.name],
-    expect: text('/var/lib/etcd/member no longer exists. The old data stays in /var/lib/etcd-old until you remove it.'),
-    look: 'ls /var/lib/etcd /var/lib/etcd-old',
+    expect: text('{dataDir}/member no longer exists. The old data stays in {dataDir}-old until you remove it.', {
+      dataDir,
+    }),
+    look: `ls ${dataDir} ${dataDir}-old`,
     seconds: 180,
     takes: '3 s',
-    back: text('the old data is in /var/lib/etcd-old'),
+    back: text('the old data is in {dataDir}-old', { dataDir }),
     effects: [{ type: 'clear', host: machine.name }],
   };
   if (hasEtcd) return step;
@@ -73,14 +79,21 @@ export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Ma
  * The preflight checks that fail on a retry, because kubeadm's own files exist and its components still run. With these
  * checks ignored, kubeadm reuses the files and components.
  */
-const LEFTOVERS = [
-  ...['6443', '10257', '10259', '2379', '2380', '10250'].map((port) => `Port-${port}`),
-  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(
-    (name) => `FileAvailable--etc-kubernetes-manifests-${name}.yaml`,
-  ),
-  ...['pki-ca.crt', 'kubelet.conf', 'bootstrap-kubelet.conf'].map((name) => `FileAvailable--etc-kubernetes-${name}`),
-  'DirAvailable--var-lib-etcd',
-].join(', ');
+function leftoversOf({ pki, places }: KubeadmRunbookCluster): string {
+  const files = [
+    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(
+      (name) => `/etc/kubernetes/manifests/${name}.yaml`,
+    ),
+    ...[`${pki}/ca.crt`, '/etc/kubernetes/kubelet.conf', '/etc/kubernetes/bootstrap-kubelet.conf'],
+  ];
+  return [
+    ...['6443', '10257', '10259', '2379', '2380', '10250'].map((port) => `Port-${port}`),
+    ...files.map((file) => `FileAvailable-${file}`),
+    `DirAvailable-${places.dataDir}`,
+  ]
+    .join(', ')
+    .replaceAll('/', '-');
+}
 
 /** The first Kubernetes minor version whose kubeadm supports v1beta4. */
 const FIRST_WITH_V1BETA4 = 31;
@@ -91,7 +104,15 @@ export function kubeadmApi({ kubernetes }: KubeadmRunbookCluster): string {
 }
 
 function joinValues(cluster: KubeadmRunbookCluster): Readonly<Record<string, string>> {
-  return { api: kubeadmApi(cluster), leftovers: LEFTOVERS, print_discovery: BASH.lines('print_discovery') };
+  const [api, pki] = [kubeadmApi(cluster), cluster.pki];
+  const isDefault = pki === CERTIFICATES;
+  return {
+    api,
+    leftovers: leftoversOf(cluster),
+    print_discovery: BASH.lines('print_discovery', { pki }),
+    ca_path: isDefault ? '' : `caCertPath: ${pki}/ca.crt`,
+    upload_certificates: BASH.lines(isDefault ? 'upload_certificates' : 'upload_from_folder', { api }),
+  };
 }
 
 /** The commands that let a host join with its own unit. */

@@ -6,6 +6,7 @@ sign_kubelet() {
 apiVersion: kubeadm.k8s.io/@api@
 kind: ClusterConfiguration
 kubernetesVersion: $(kubeadm version -o short)
+certificatesDir: @pki@
 END
   credentials=$(kubeadm kubeconfig user --config=/run/kvorum-kubelet/kubeadm.yaml --org=system:nodes --client-name="$user" |
     sed -n 's/^ *client-\(certificate\|key\)-data: //p' | while read -r part; do base64 -d <<< "$part"; done)

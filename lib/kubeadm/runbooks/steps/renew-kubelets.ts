@@ -9,7 +9,7 @@ const BASH = new BashFile(source);
 
 /** Script lines for a master that use kubeadm to sign a kubelet certificate. */
 export function signKubelet(cluster: KubeadmRunbookCluster): string {
-  return BASH.lines('sign_kubelet', { api: kubeadmApi(cluster) });
+  return BASH.lines('sign_kubelet', { api: kubeadmApi(cluster), pki: cluster.pki });
 }
 
 /** Issues new certificates to kubelets that were off when their certificates were due for renewal. */

@@ -1,0 +1,145 @@
+/** `check` and `import` on the files of kubeadm clusters. The conformance tests compare the rules with kubeadm. */
+import { join } from 'node:path';
+
+import { plannedPod } from '../../lib/kubeadm/existing/planned-pod';
+import { KubernetesVersion } from '../../lib/kubeadm/kubernetes/kubernetes-version';
+import { kvorum } from '../cli/kvorum';
+import type { Variant } from '../kubeadm/configuration-variants';
+import { FAULTS, fileWith, VALID } from '../kubeadm/configuration-variants';
+import { freshFolder, textsBelow } from '../support/folders';
+import type { Files } from './samples';
+import { put, stream } from './samples';
+
+const folder = freshFolder();
+const MASTERS = [1, 2, 3].map((i) => `--master=m${i}=10.0.0.1${i}`);
+const CLUSTER = {
+  ...{ apiVersion: 'kubeadm.k8s.io/v1beta4', kind: 'ClusterConfiguration' },
+  ...{ kubernetesVersion: 'v1.34.3', controlPlaneEndpoint: '10.0.0.5:8443' },
+};
+
+function findings(files: Files): readonly { level: string; code: string; message: string }[] {
+  return JSON.parse(kvorum('check', '--json', put(join(folder(), 'old'), files)).out);
+}
+const codes = (files: Files): readonly string[] => findings(files).map(({ level, code }) => `${level} ${code}`);
+const codesWith = (...variants: readonly Variant[]): readonly string[] => codes({ 'a.yaml': fileWith(variants) });
+
+function imported(files: Files, args = MASTERS) {
+  const into = join(folder(), 'prod');
+  const { out } = kvorum('import', '--json', '--into', into, put(join(folder(), 'old'), files), ...args);
+  const { obstacle, notes } = JSON.parse(out);
+  const project = textsBelow(into);
+  return { obstacle, notes: notes.join('\n'), project, program: project['cluster.ts'] };
+}
+
+/** An unedited static Pod on the master with this number. */
+function podOf(program: string, master: number, ...more: readonly string[]): any {
+  const address = `10.0.0.1${master}`;
+  const command = [program, `--name=m${master}`, `--advertise-client-urls=https://${address}:2379`];
+  const pod: any = plannedPod({ spec: { containers: [{ command }] } }, CLUSTER, KubernetesVersion.of('1.34.3'));
+  pod.spec.containers[0].command.push(...more);
+  const metadata = { ...pod.metadata, name: program, namespace: 'kube-system' };
+  return JSON.parse(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...pod, metadata }));
+}
+
+describe('a kubeadm file', () => {
+  it.each(FAULTS.map((one) => [one]))('has a finding with %j', (fault) => {
+    expect(codesWith(fault).join()).toMatch(/error|KV6950/);
+  });
+
+  it.each(VALID.map((one) => [one]))('has no error with %j', (variant) => {
+    expect(codesWith(variant).join()).not.toMatch(/error|KV6950/);
+  });
+
+  it('has all its problems reported, even if a field has the wrong type', () => {
+    const found = codesWith(
+      ['cluster.dns', 7],
+      ['cluster.controlPlaneEndpoint', 'https://a'],
+      ['kubelet.maxPods', 'many'],
+      ['kubelet.imageGCLowThresholdPercent', 90],
+    );
+    expect(found.filter((one) => !one.includes('KV9006')).sort()).toEqual([
+      ...['error KV1203', 'error KV1203', 'error KV6634', 'warning KV6625'],
+    ]);
+  });
+
+  it('does not have an invalid token repeated in a message', () => {
+    const found = findings({ 'a.yaml': fileWith([['init.bootstrapTokens', [{ token: 'hunter22' }]]]) });
+    expect(found.map(({ code }) => code)).toContain('KV6634');
+    expect(JSON.stringify(found)).not.toContain('hunter22');
+  });
+
+  it.each([
+    ['listen-client-urls', 'https://127.0.0.1:2379,https://10.0.0.11:2379', '10.0.0.5', ['warning KV6636']],
+    ['listen-metrics-urls', 'http://[fd00::11]:2381', '10.0.0.5', ['warning KV6636']],
+    ['listen-metrics-urls', 'http://0.0.0.0:2381,http://[::1]:2381', '10.0.0.5', []],
+    ['listen-client-urls', 'https://10.0.0.11:2379', '', []],
+  ])('with --%s=%s and the endpoint "%s" has %j', (name, value, controlPlaneEndpoint, expected) => {
+    const etcd = { local: { extraArgs: [{ name, value }] } };
+    expect(codes({ 'a.yaml': stream({ ...CLUSTER, controlPlaneEndpoint, etcd }) })).toEqual(expected);
+  });
+});
+
+describe('static Pods', () => {
+  const etcdPods = (more: (master: number) => readonly string[]): Files =>
+    Object.fromEntries([1, 2, 3].map((i) => [`${i}/etcd.yaml`, stream(podOf('etcd', i, ...more(i)))]));
+
+  it('have no edits because of what the API adds to their mirrors', () => {
+    const pod = podOf('etcd', 1);
+    Object.assign(pod.metadata.annotations, { 'kubernetes.io/config.source': 'file' });
+    Object.assign(pod.spec, { nodeName: 'm1', dnsPolicy: 'ClusterFirst', restartPolicy: 'Always' });
+    pod.spec.tolerations = [{ effect: 'NoExecute', operator: 'Exists' }];
+    pod.spec.containers[0].ports[0].hostPort = 2381;
+    pod.spec.containers[0].livenessProbe.successThreshold = 1;
+    expect(codes({ 'a.yaml': stream(CLUSTER), 'b.yaml': stream(pod) })).toEqual([]);
+    pod.spec.dnsPolicy = 'Default';
+    expect(codes({ 'a.yaml': stream(CLUSTER), 'b.yaml': stream(pod) })).toEqual(['warning KV6635']);
+  });
+
+  it('give their shared edits to the program, and those of one master to the report', () => {
+    const pods = etcdPods((i) => ['--quota-backend-bytes=4294967296', ...(i === 2 ? ['--log-level=debug'] : [])]);
+    const { program, notes } = imported({ 'a.yaml': stream(CLUSTER), ...pods });
+    expect(program).toContain("'quota-backend-bytes': '4294967296'");
+    expect(program).not.toContain('log-level');
+    expect(notes).toMatch(
+      /^Pod\/kube-system\/etcd of m2 \(.*\) has edits that are not in the program: added --log-level\. .*$/,
+    );
+  });
+
+  it('do not give a secret to the program', () => {
+    const pod = podOf('kube-scheduler', 1);
+    pod.spec.containers[0].env = [{ name: 'HTTPS_PROXY', value: 'http://me:hunter22@proxy.example.org' }];
+    const { project, notes } = imported({ 'a.yaml': stream(CLUSTER), 'b.yaml': stream(pod) });
+    expect(notes).toContain('added env HTTPS_PROXY');
+    expect(JSON.stringify([project, notes])).not.toContain('hunter22');
+  });
+
+  it('that are copied have the names of their hosts', () => {
+    const { project } = imported(
+      etcdPods(() => []),
+      [],
+    );
+    expect(
+      Object.keys(project)
+        .filter((path) => path.startsWith('files/'))
+        .sort(),
+    ).toEqual([1, 2, 3].map((i) => `files/pod-kube-system-etcd-m${i}.yaml`));
+  });
+});
+
+describe('the report of an import', () => {
+  it.each([
+    ['two masters', CLUSTER, MASTERS.slice(1), 'name each master with --master'],
+    ['no endpoint', { ...CLUSTER, controlPlaneEndpoint: '' }, MASTERS, 'has no controlPlaneEndpoint'],
+  ])('gives advice about the input if it has %s', (_, cluster, args, advice) => {
+    const { obstacle } = imported({ 'a.yaml': stream(cluster) }, args);
+    expect(obstacle).toContain(advice);
+    expect(obstacle).not.toMatch(/arbiter|replicas|new \w+\(/);
+  });
+
+  it.each([
+    ['/etc/kubernetes/ssl', false],
+    ['/srv/pki', true],
+  ])('with certificates in %s says that there are no runbooks: %s', (certificatesDir, isSaid) => {
+    expect(imported({ 'a.yaml': stream({ ...CLUSTER, certificatesDir }) }).notes.includes('no runbooks')).toBe(isSaid);
+  });
+});
