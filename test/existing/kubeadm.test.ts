@@ -105,6 +105,13 @@ describe('static Pods', () => {
     );
   });
 
+  it('give a repeated flag to the program, and the report says that kubeadm changes its order', () => {
+    const pod = podOf('kube-apiserver', 1, '--service-account-key-file=/etc/kubernetes/pki/former.pub');
+    const { program, notes } = imported({ 'a.yaml': stream(CLUSTER), 'b.yaml': stream(pod) });
+    expect(program).toContain('former.pub');
+    expect(notes).toContain('not in the program: reordered --service-account-key-file.');
+  });
+
   it('do not give a secret to the program', () => {
     const pod = podOf('kube-scheduler', 1);
     pod.spec.containers[0].env = [{ name: 'HTTPS_PROXY', value: 'http://me:hunter22@proxy.example.org' }];
@@ -129,11 +136,17 @@ describe('static Pods', () => {
 describe('the report of an import', () => {
   it.each([
     ['two masters', CLUSTER, MASTERS.slice(1), 'name each master with --master'],
+    [
+      'an unknown flag',
+      { ...CLUSTER, scheduler: { extraArgs: [{ name: 'nope' }] } },
+      MASTERS,
+      'a.yaml:7: kube-scheduler',
+    ],
     ['no endpoint', { ...CLUSTER, controlPlaneEndpoint: '' }, MASTERS, 'has no controlPlaneEndpoint'],
   ])('gives advice about the input if it has %s', (_, cluster, args, advice) => {
     const { obstacle } = imported({ 'a.yaml': stream(cluster) }, args);
     expect(obstacle).toContain(advice);
-    expect(obstacle).not.toMatch(/arbiter|replicas|new \w+\(/);
+    expect(obstacle).not.toMatch(/arbiter|replicas|distribution|new \w+\(/);
   });
 
   it.each([

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { propertyPath } from '../../core/errors/format';
@@ -24,7 +26,7 @@ export type PodSetting = {
 );
 
 /** A difference between a static Pod and the one that kubeadm writes. A removed setting has kubeadm's value. */
-export type PodEdit = PodSetting & { readonly change: 'added' | 'changed' | 'removed' };
+export type PodEdit = PodSetting & { readonly change: 'added' | 'changed' | 'reordered' | 'removed' };
 
 const CONTAINER = 'spec.containers[0]';
 
@@ -44,7 +46,8 @@ export function findPodEdits(pod: Fields, configuration: Fields, version: Kubern
   const edits = [...found.values()].flatMap((setting): readonly PodEdit[] => {
     const other = planned.get(setting.label);
     if (other === undefined) return isCaMount(setting) ? [] : [{ ...setting, change: 'added' }];
-    return fingerprintOf(other) === fingerprintOf(setting) ? [] : [{ ...setting, change: 'changed' }];
+    if (fingerprintOf(other) === fingerprintOf(setting)) return [];
+    return [{ ...setting, change: differsOnlyInOrder(setting, other) ? 'reordered' : 'changed' }];
   });
   const removed = [...planned.values()].filter(({ label }) => !found.has(label));
   return [...edits, ...removed.map((setting): PodEdit => ({ ...setting, change: 'removed' }))];
@@ -60,7 +63,10 @@ export function validatePodEdit(pod: Fields, configuration: Fields, version: Kub
   const fix = 'restore it, or remove it with a kubeadm patch';
   return [
     ...edits.flatMap(({ change, label, property }) => {
-      const how = change === 'added' ? 'is not in the manifest' : 'differs from the manifest';
+      const how =
+        change === 'added'
+          ? 'is not in the manifest'
+          : `differs${change === 'reordered' ? ' in its order' : ''} from the manifest`;
       const message = `${label} of ${program} ${how} that kubeadm ${version.version} writes for this configuration`;
       return change === 'removed' ? [] : [problem(KUBEADM_FILE.editedPod, property, message)];
     }),
@@ -71,6 +77,11 @@ export function validatePodEdit(pod: Fields, configuration: Fields, version: Kub
 /** A string that is equal for settings with the same meaning. */
 export function fingerprintOf({ label, kind, value }: PodSetting): string {
   return JSON.stringify([label, kind === 'flag' ? value : withoutDefaults(value)]);
+}
+
+/** The order of a repeated flag can matter: the first `--service-account-issuer` signs new tokens. */
+function differsOnlyInOrder(a: PodSetting, b: PodSetting): boolean {
+  return a.kind === 'flag' && b.kind === 'flag' && isDeepStrictEqual(a.value.toSorted(), b.value.toSorted());
 }
 
 function isCaMount(setting: PodSetting): boolean {

@@ -2,6 +2,7 @@ import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import type { SourceObject } from '../../existing/source-object';
+import { CLUSTER } from '../../kubeadm/cluster-codes';
 import { flagMap, flagsAt } from '../../kubeadm/existing/documents';
 import { findUnsupportedFolders, foldersOf } from '../../kubeadm/existing/folders';
 import { knownVersion } from '../../kubeadm/existing/validate-document';
@@ -49,6 +50,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
     .filter(({ isMaster }) => !isMaster)
     .map(({ host }) => host);
   requireLayout(source.value, masters);
+  requireKnownNames(draft, source);
   const configuration = normalConfiguration(withPodEdits(draft, draft.take(source), known, masters));
   const { etcd, kubernetesVersion: _version, ...fields } = configuration;
   const apiServer = unlessEmpty(omitKeys(fieldsAt(fields, 'apiServer'), 'timeoutForControlPlane'));
@@ -94,4 +96,18 @@ function requireLayout(configuration: Fields, masters: readonly ExistingHost[]):
     throw new IncompleteClusterError(
       `the ClusterConfiguration has no controlPlaneEndpoint, but there are ${masters.length} masters (${names}): import the ConfigMap kubeadm-config of the cluster, or add the address of the load balancer to the file`,
     );
+}
+
+/** Names the line of a flag or a feature gate that `ExistingKubeadm` would reject. */
+function requireKnownNames({ input }: Draft, source: SourceObject): void {
+  const unknown = input.verdict.problems.find(
+    ({ object, type, details }) =>
+      object === source &&
+      (type === CLUSTER.badGate || (type === CLUSTER.unknownFlag && !details.property?.startsWith('etcd.'))),
+  );
+  if (unknown === undefined) return;
+  const { file, span, details } = unknown;
+  throw new IncompleteClusterError(
+    `${file.placeOf(span)}: ${details.message}. Correct the file, or pass the version of the cluster with --kubernetes`,
+  );
 }
