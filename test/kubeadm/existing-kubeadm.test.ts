@@ -82,6 +82,12 @@ describe('a kubeadm cluster on hosts without Ignition', () => {
     expect(foundOf(app, 'KV6690')).toHaveLength(hasRunbooks ? 0 : 1);
   });
 
+  it('has a backup that reads the etcd certificates from its own folder', () => {
+    const app = ClusterApp.forTesting();
+    byHand({ ...FOLDERS, toolImage: 'registry.example.org/tools:1.0' }, { etcd: { backup: {} } })(app);
+    expect(app.synthYaml()).toContain('path: /etc/kubernetes/ssl/etcd');
+  });
+
   it('has runbooks that use its own folders', () => {
     const files = filesOf(byHand(FOLDERS));
     const runbooks = Object.keys(files).filter((path) => path.includes('/runbooks/'));

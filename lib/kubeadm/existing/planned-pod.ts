@@ -63,11 +63,11 @@ export function plannedPod(pod: Fields, configuration: Fields, version: Kubernet
   const program = programOfPod(pod);
   const section = fieldsAt(configuration, ...sectionOf(program).split('.'));
   const extra = flagsAt(section, 'extraArgs');
-  const repository = stringAt(section, 'imageRepository') || stringAt(configuration, 'imageRepository') || undefined;
+  const repository = settingAt(section, 'imageRepository') ?? settingAt(configuration, 'imageRepository');
   const usualImage = version.images(repository).find((one) => one.includes(`/${program}:`))!;
-  const tag = stringAt(section, 'imageTag');
-  const image = tag ? usualImage.replace(/[^:]+$/, () => tag) : usualImage;
-  const pki = stringAt(configuration, 'certificatesDir') || CERTIFICATES;
+  const tag = settingAt(section, 'imageTag');
+  const image = tag === undefined ? usualImage : `${usualImage.slice(0, usualImage.lastIndexOf(':'))}:${tag}`;
+  const pki = settingAt(configuration, 'certificatesDir') ?? CERTIFICATES;
   const parts = PARTS[program]!({ configuration, version, pki, image, given: lastValues(extra), pod });
   const extraVolumes = itemsAt(section, 'extraVolumes').map((one) => fieldsAt(one) as unknown as KubeadmVolume);
   const volumes = [...new Map([...parts.volumes, ...extraVolumes].map((one) => [one.name, one])).values()];
@@ -92,6 +92,12 @@ export function plannedPod(pod: Fields, configuration: Fields, version: Kubernet
       volumes: volumes.map(({ name, hostPath, pathType }) => ({ name, hostPath: { path: hostPath, type: pathType } })),
     },
   };
+}
+
+/** To kubeadm, an empty string means unset. */
+function settingAt(value: Fields, ...path: readonly string[]): string | undefined {
+  const text = stringAt(value, ...path);
+  return text === '' ? undefined : text;
 }
 
 function mergeFlags(own: PodParts['flags'], extra: readonly Flag[], version: KubernetesVersion): readonly Flag[] {
@@ -130,12 +136,12 @@ function apiServerParts({ configuration, pki, given, pod }: PodInput): PodParts 
   const isExternal = fieldAt(configuration, 'etcd', 'external') !== undefined;
   const external = fieldsAt(configuration, 'etcd', 'external');
   const etcdFiles = isExternal
-    ? ['caFile', 'certFile', 'keyFile'].map((key) => stringAt(external, key) || undefined)
+    ? ['caFile', 'certFile', 'keyFile'].map((key) => settingAt(external, key))
     : ['etcd/ca.crt', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'].map(file);
   const localEtcd =
     lastValues(flagsAt(configuration, 'etcd.local.extraArgs'))['advertise-client-urls'] ??
     `https://${address.includes(':') ? '[::1]' : '127.0.0.1'}:2379`;
-  const domain = stringAt(configuration, 'networking', 'dnsDomain') || DNS_DOMAIN;
+  const domain = settingAt(configuration, 'networking', 'dnsDomain') ?? DNS_DOMAIN;
   return {
     flags: {
       'advertise-address': address,
@@ -197,7 +203,7 @@ export const CA_FOLDERS = [
 ];
 
 function serviceSubnetOf(configuration: Fields): string {
-  return stringAt(configuration, 'networking', 'serviceSubnet') || SERVICE_SUBNET;
+  return settingAt(configuration, 'networking', 'serviceSubnet') ?? SERVICE_SUBNET;
 }
 
 /** What the scheduler and the controller manager have in common. */
@@ -221,7 +227,7 @@ function controllerManagerParts(input: PodInput): PodParts {
   const { configuration, version, pki, given } = input;
   const { flags, volumes, probe } = clientParts('controller-manager', 10257, input);
   const file = (name: string): string => posix.join(pki, name);
-  const pods = stringAt(configuration, 'networking', 'podSubnet') || undefined;
+  const pods = settingAt(configuration, 'networking', 'podSubnet');
   const { 'flex-volume-plugin-dir': plugins = '/usr/libexec/kubernetes/kubelet-plugins/volume/exec' } = given;
   const hasPlugins = KUBERNETES[version.knownMinor]!.mountsFlexVolumes;
   return {
@@ -230,7 +236,7 @@ function controllerManagerParts(input: PodInput): PodParts {
       'allocate-node-cidrs': pods && 'true',
       'client-ca-file': file('ca.crt'),
       'cluster-cidr': pods,
-      'cluster-name': stringAt(configuration, 'clusterName') || 'kubernetes',
+      'cluster-name': settingAt(configuration, 'clusterName') ?? 'kubernetes',
       'cluster-signing-cert-file': file('ca.crt'),
       'cluster-signing-key-file': file('ca.key'),
       controllers: '*,bootstrapsigner,tokencleaner',
@@ -262,7 +268,7 @@ function etcdParts({ configuration, version, pki, image, given, pod }: PodInput)
   const { address = '' } = endpointOfPod(pod) ?? {};
   const [host, loopback] = [formatUrlHost(address), address.includes(':') ? '[::1]' : '127.0.0.1'];
   const file = (name: string): string => posix.join(pki, 'etcd', name);
-  const dataDir = stringAt(configuration, 'etcd', 'local', 'dataDir') || ETCD_DATA;
+  const dataDir = settingAt(configuration, 'etcd', 'local', 'dataDir') ?? ETCD_DATA;
   const running = lastValues(flagsOfPod(pod));
   const { 'listen-metrics-urls': metrics = `http://${loopback}:2381` } = given;
   const [, scheme = 'http', probeHost = '', port = 2381] =

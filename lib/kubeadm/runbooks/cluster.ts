@@ -7,7 +7,7 @@ import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
 import { BashFile } from '../../runbooks/bash-file';
 import type { ScriptParts } from '../../runbooks/cluster';
-import { newerReleaseNotice, RunbookCluster, staticPodPlaces } from '../../runbooks/cluster';
+import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
@@ -135,8 +135,6 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly kubernetes: string;
   /** Host and port of its API. */
   public readonly endpoint: string;
-  /** The folder of its certificates. */
-  public readonly pki: string;
   /** How a new host becomes a member. */
   public readonly joins: 'kubeadm' | 'boot';
   /** The script that installs hosts over SSH. Undefined if there is none. */
@@ -154,15 +152,19 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     ]);
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
     const parts = buildScriptParts(given);
-    const { certificatesDir = CERTIFICATES, etcdDataDir } = given;
+    const { certificatesDir, etcdDataDir } = given;
     super({ name, etcd, masters, workers, places: staticPodPlaces(certificatesDir, etcdDataDir), etcdServers, parts });
-    this.pki = certificatesDir;
     this.kubernetes = kubernetes;
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
     this.installer = given.installer;
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;
     this.updatesByRunbook = given.updatesByRunbook ?? false;
+  }
+
+  /** The folder of its certificates. */
+  public get pki(): string {
+    return certificatesOf(this);
   }
 
   protected override platform(): Readonly<Record<string, unknown>> {

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 
 import { groupBy } from '../../core/group-by';
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldAt, fieldsAt, itemsAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { variablesIn } from '../../existing/secret-text';
 import type { SourceObject } from '../../existing/source-object';
 import { ETCD_DATA } from '../../kubeadm/existing/configuration';
@@ -80,7 +80,7 @@ function extendedSettings(section: Fields, edits: readonly PodEdit[]): Fields {
 /** Runbooks must know where the data really is. After a restore, the volume often points to another folder. */
 function withDataFolder(configuration: Fields, pods: readonly Fields[]): Fields {
   const [dataDir, ...others] = new Set(pods.map(dataFolderOf));
-  const configured = posix.resolve(String(fieldAt(configuration, 'etcd', 'local', 'dataDir') ?? ETCD_DATA));
+  const configured = posix.resolve('/', stringAt(configuration, 'etcd', 'local', 'dataDir') ?? ETCD_DATA);
   if (dataDir === undefined || others.length > 0 || dataDir === configured) return configuration;
   return withFields(configuration, ['etcd', 'local'], { dataDir });
 }
