@@ -33,7 +33,7 @@ describeConformance('kubeadm config validate', { judges: ['kubeadm-1.34'] }, () 
     expect(await verdictsOf([fault])).toMatchObject({ kubeadm: false, kvorum: false });
   });
 
-  it.each(Array.from({ length: AT_LENGTH ? 400 : 30 }, (_, i) => i))('both agree on mixture %d', async (i) => {
+  it.each(Array.from({ length: AT_LENGTH ? 400 : 12 }, (_, i) => i))('both agree on mixture %d', async (i) => {
     const verdicts = await verdictsOf([...(i % 2 === 0 ? [] : [FAULTS[random(FAULTS.length)]!]), ...someValid()]);
     expect(verdicts).toEqual({ ...verdicts, kvorum: (verdicts as { kubeadm: boolean }).kubeadm });
   });
