@@ -9,6 +9,7 @@ import type { SourceObject } from '../../existing/source-object';
 import type { Draft } from './draft';
 import { SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
+import { hostSuffixOf } from './hosts';
 
 const FEWEST_SWITCHES = 2;
 /** In lines. */
@@ -23,7 +24,8 @@ export function addOtherObjects(draft: Draft): void {
   const files: Expression[] = [];
   const unchecked: string[] = [];
   const switches = takeModuleSwitches(draft);
-  const fileNameOf = (object: SourceObject): string => draft.fileName(`${object.identity}.yaml`);
+  const fileNameOf = (object: SourceObject): string =>
+    draft.fileName(`${[object.identity, hostSuffixOf(draft, object)].filter(Boolean).join('-')}.yaml`);
   for (const object of draft.open) {
     const refusal = draft.refusalOf(object);
     const why = refusal && `${refusal.type.code}, ${refusal.details.message}`;
