@@ -37,7 +37,7 @@ const SLOW = [
   'cluster/(many-hosts|mistakes|changes|held-changes|foreign-strategies)',
   'deckhouse/nodes/host-groups',
   'docs/(snippets|ci|docstrings|advice)',
-  'existing/import',
+  'existing/(import|secrets/no-leak)',
   'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
   'layers/layers',
   'libvirt/changes',

@@ -259,7 +259,7 @@ export function embeddedFile(object: SourceObject, key: string): SourceText | un
 }
 
 /** The format of a file. Undefined for a file that is read as documents. */
-function formatOf({ name, text, input }: SourceText): FileFormat | undefined {
+export function formatOf({ name, text, input }: SourceText): FileFormat | undefined {
   if (/\.(?:bu|fcc)$/.test(name)) return 'butane';
   if (name.endsWith('.ign')) return 'ignition';
   if (/^(?:apiVersion|kind):/m.test(text)) return undefined;

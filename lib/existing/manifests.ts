@@ -1,4 +1,4 @@
-import { ApiObject, Chart, Lazy } from 'cdk8s';
+import { ApiObject, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
@@ -12,8 +12,7 @@ import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, copyProps, TEXT } from '../core/schema/props';
-import { list, object, optional, text } from '../core/schema/schema';
-import { SecretValue } from '../core/secrets/secret-value';
+import { flag, list, object, optional, text } from '../core/schema/schema';
 import { DECKHOUSE } from '../deckhouse/codes';
 import type { DeckhouseRelease } from '../deckhouse/release';
 import { targetOf } from '../deckhouse/release';
@@ -26,10 +25,9 @@ import { findObject } from './find-object';
 import type { InputFile } from './input-files';
 import { readFiles } from './input-files';
 import { Inventory } from './inventory';
-import type { ObjectSecret } from './object-secrets';
-import { isFromPreview, mapSecrets, secretsOfObject, validatePlainSecret } from './object-secrets';
+import { isFromPreview, secretsOfObject } from './object-secrets';
 import { withoutRepeats } from './repeated-objects';
-import { withReferences } from './secret-text';
+import { withSecretValues } from './secrets/manifest-secrets';
 import type { SourceObject } from './source-object';
 import type { FilePlace } from './source-text';
 
@@ -47,9 +45,20 @@ export interface ManifestsOptions {
    * @default - every object of a known kind is checked
    */
   readonly unchecked?: readonly string[];
+  /**
+   * Whether exactly the objects in which `kvorum check` finds a secret are written to the secret file. An object may
+   * then move between the two files when an update recognizes more secrets.
+   *
+   * @default false - a fixed rule decides, and a secret that it leaves in an ordinary manifest gets the warning KV9040
+   */
+  readonly strictSecrets?: boolean;
 }
 
-const OPTIONS = object<ManifestsOptions>({ release: ANYTHING, unchecked: optional(list(text())) });
+const OPTIONS = object<ManifestsOptions>({
+  release: ANYTHING,
+  unchecked: optional(list(text())),
+  strictSecrets: optional(flag()),
+});
 
 type PlatformClass = new (scope: Construct, id: string, props: never) => ApiObject;
 const CLASSES: Readonly<Record<string, PlatformClass>> = { ...accessAndTraffic, ...clusterObjects };
@@ -166,21 +175,15 @@ export class Manifests extends Construct {
     );
     const release = target && describingRelease(source, target);
     const id = [source.kind, source.group, source.namespace, source.name].filter(Boolean).join('_');
-    const props = { ...mapSecrets(source, secretValueOf), apiVersion: source.apiVersion, kind: source.kind };
+    const { fields, warnings } = withSecretValues(source, options.strictSecrets === true);
+    const props = { ...fields, apiVersion: source.apiVersion, kind: source.kind };
     const made =
       release === undefined
         ? new ApiObject(this, id, props)
         : new CLASSES[source.kind]!(this, id, { ...props, release } as never);
-    report(made, validatePlainSecret(source));
+    report(made, warnings);
     return made;
   }
-}
-
-function secretValueOf({ text: given, isDeclared }: ObjectSecret): unknown {
-  const value = withReferences(given);
-  const secret = typeof value === 'string' ? SecretValue.unsafePlainText(value) : value;
-  // An ordinary string field accepts a lazy value, but not a secret.
-  return isDeclared ? secret : Lazy.any({ produce: () => secret });
 }
 
 /** Throws the problems that are errors, and leaves the warnings to the synth. */

@@ -1,10 +1,12 @@
 import { sortByUrgency } from '../change';
+import { kindOf } from '../lock/object-keys';
 import type { Row } from '../target';
 import { startRow } from '../target';
 import { diffHeldValues, isCoveredByHold } from './held-changes';
 import { diffGuardedHosts, diffWorkers } from './host-changes';
 import { diffObjectContents } from './object-changes';
 import type { Comparison } from './platform-rules';
+import { withoutSecretValues } from './secret-values';
 import { diffTrackedFields, listUncomparedFields } from './tracked-field-changes';
 import { diffZones } from './zone-changes';
 
@@ -36,5 +38,5 @@ export function compareRecords(comparison: Comparison): readonly Row[] {
     ...objects,
     ...diffZones(comparison, specific),
     ...listUncomparedFields(comparison),
-  ]);
+  ]).map((row) => (row.target.type === 'object' ? withoutSecretValues(kindOf(row.target.name), row) : row));
 }

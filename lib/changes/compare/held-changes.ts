@@ -2,10 +2,11 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import { describeChange } from '../change-report';
 import { listHeldValues } from '../hold-back/held-values';
 import { contentsOf, diffContents, isWithin } from '../lock/contents';
-import { splitFieldKey } from '../lock/object-keys';
+import { kindOf, splitFieldKey } from '../lock/object-keys';
 import type { Row } from '../target';
 import { presence, startObjectRow, targetId } from '../target';
 import type { Comparison } from './platform-rules';
+import { withoutSecretValues } from './secret-values';
 
 /**
  * One row for each value that is held back until a runbook is done.
@@ -22,7 +23,7 @@ export function diffHeldValues(comparison: Comparison, causes: readonly Row[]): 
     }
     if (deployed === undefined || wanted === undefined) return { ...start, ...presence(deployed, wanted), ...verdict };
     const fields = causes.filter(({ target }) => targetId(target) === targetId(start.target));
-    return { ...start, ...verdict, note: describeHeldEdits(deployed, wanted, fields) };
+    return { ...start, ...verdict, note: describeHeldEdits(kindOf(object), deployed, wanted, fields) };
   });
 }
 
@@ -35,10 +36,10 @@ export function isCoveredByHold({ target, property = '', effect }: Row, held: re
 }
 
 /** A whole object is held back, including edits that are unrelated to the runbook. No later plan would show those. */
-function describeHeldEdits(deployed: unknown, wanted: unknown, fields: readonly Row[]): string {
+function describeHeldEdits(kind: string, deployed: unknown, wanted: unknown, fields: readonly Row[]): string {
   const sentences = diffContents(contentsOf(deployed), contentsOf(wanted)).map((changed) => {
     const effect = fields.find((field) => isWithin(changed.property, field.property ?? ''))?.effect ?? 'in place';
-    const sentence = describeChange({ subject: '', ...changed, effect }).trim();
+    const sentence = describeChange({ subject: '', ...withoutSecretValues(kind, changed), effect }).trim();
     return effect === 'in place' ? sentence : `${sentence} (${effect})`;
   });
   return `then ${sentences.join(', ')}`;

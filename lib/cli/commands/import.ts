@@ -79,6 +79,7 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
       obstacle: program.obstacle,
       notes: draft.notes,
       variables: Object.fromEntries(draft.variables),
+      kept: draft.keptValues(),
     };
     out.write(`${JSON.stringify(result, undefined, 2)}\n`);
     return EXIT.ok;

@@ -52,16 +52,6 @@ export function collectSecrets(shape: AnySchema, value: unknown): readonly Secre
   return found;
 }
 
-/** The strings in the secret fields of a value. */
-export function literalSecrets(shape: AnySchema, value: unknown): readonly string[] {
-  const found: string[] = [];
-  walk(shape, value, '', (_secret, given) => {
-    if (typeof given === 'string') found.push(given);
-    return given;
-  });
-  return found;
-}
-
 /**
  * Replaces every secret in a value. Only objects that contain secrets are copied.
  *

@@ -1,18 +1,31 @@
-// Heuristics for detecting secrets without a schema. A list is narrow where a false match would change a user's file,
-// and broad where it would only hide a value.
+// The names that secrets go by. A list is narrow where a false match would change a user's file, and broad where it
+// would only hide a value.
 
-const COMMON_NAMES = 'password|passwd|(?<!cluster-)token|key-data';
+/** The endings of the names of fields, variables and flags that hold a secret, as a regular expression. */
+export const SECRET_NAMES = [
+  'password(?:[_-]?(?:hash|encoded))?|passwd|passphrase|(?:_|key)pass|bindpw',
+  '(?<!cluster-)token|key-data|dockercfg|dockerconfigjson|serviceaccountjson|kubeconfigdata(?:base64)?',
+  '(?:client|app|api|jwt|cookie|session|shared|signing|hmac)[_-]?secret|registry[_-]?auth|userkey',
+  '(?:private(?:ssh)?|secret|api|auth|license|certificate|encryption|secret[_-]?access)[_-]?key',
+].join('|');
 
-/** The endings of field names that hold a secret, as a regular expression. */
-export const SECRET_NAMES =
-  `${COMMON_NAMES}|passphrase|bindpw|client_?secret|userkey|dockercfg|serviceaccountjson|` +
-  '(?:private|secret|api|license|certificate|secret_?access)_?key';
+const SECRET_KEY = new RegExp(`(?:${SECRET_NAMES})$`, 'i');
+// Helm charts and operators name the key of a Secret this way.
+const NAMES_A_KEY = /^existing|(?:password|token)Secret_?Key$/i;
 
-/** Matches a field name whose value is a secret. */
-export const SECRET_KEY = new RegExp(`(?:${SECRET_NAMES})$`, 'i');
+/** Whether the value of a field with this name is a secret. */
+export function isSecretKey(key: string): boolean {
+  return SECRET_KEY.test(key) && !NAMES_A_KEY.test(key);
+}
 
-/** The names that a script assigns a secret to. `private-key` is not one of them, because there it usually gets a path. */
-export const SECRET_VARIABLES = `${COMMON_NAMES}|secret[_-]?(?:access[_-]?)?key|client[_-]?secret|api[_-]?key|\\bauth`;
+/** Words after which a line is not shown, as a regular expression that `sed -E` accepts, too. */
+export const SECRET_WORDS = 'pass|secret|token|bearer|bindpw|dockercfg|key-data|api-?key|stats +auth';
+
+/** Matches every string that contains a secret, the name of one, or a reference to one. It only saves time. */
+export const SECRET_HINT = new RegExp(
+  `${SECRET_WORDS}|key|auth|accountjson|config(?:data|json)|@|hook|telegram|curl|gh[a-z]_|glpat|xox|[a-z\\d+/]{16}`,
+  'i',
+);
 
 const SECRET_HINTS =
   'passw|secret|token|credential|private|licen[cs]e|(?:access|api)[_-]?key|accountjson|\\benv\\b|://[^/@]{1,200}@';

@@ -41,7 +41,7 @@ export function balancerVerdict(inventory: Inventory): {
 function validatePassword(file: SourceText): readonly Diagnostic<FilePlace>[] {
   const details = {
     message: 'the file holds a password in plain text',
-    fix: 'keep it out of Git: `kvorum import` writes a program that reads it from the environment',
+    fix: 'rotate it, and keep it out of Git: encrypt the file, or fill in the value when the file is deployed',
   };
   return secretsInText(file.text).map((span) => ({ type: EXISTING.plainSecret, details, file, span }));
 }

@@ -6,6 +6,12 @@ import { checkInput, verdictOn } from '../../machine/ignition/checked-input';
 import { EXISTING } from '../codes';
 import type { FilePlace, SourceText } from '../source-text';
 
+// Password hashes, and the contents of files and disk keys.
+const CONTENTS = [
+  /(?:"data:|password_?hash"?: ?"?)([^"\n]+)/dgi,
+  /\b(?:inline: |key_file: (?![ {])|source: '?data:)([^\n]+)/dg,
+];
+
 /** Runs the Butane and Ignition checks on a config. Butane's local files are looked up next to it. */
 export function validateMachineConfig(
   file: SourceText,
@@ -16,7 +22,7 @@ export function validateMachineConfig(
     format === 'butane'
       ? transpile(content, { filesDir: dirname(file.name), compress: 'never' })
       : verdictOn(checkInput(content));
-  for (const { indices } of file.text.matchAll(/(?:"data:|password_?hash"?: ?"?)([^"\n]+)/dgi)) {
+  for (const { indices } of CONTENTS.flatMap((pattern) => [...file.text.matchAll(pattern)])) {
     const [start, end] = indices![1]!;
     file.hide({ start, end });
   }

@@ -21,7 +21,7 @@ HOST
   } > "$work/differences"
   if [ -s "$work/differences" ]; then
     # Somebody may look over a shoulder.
-    sed -E 's/((pass|secret|token)[a-z_-]*[ =:]+).*/\1.../I' "$work/differences"
+    sed -E 's/((@secret_words@)[a-z_-]*[\ =:]+).*/\1.../I' "$work/differences"
   else
     say "$node has all files as planned."
   fi

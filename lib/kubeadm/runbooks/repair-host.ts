@@ -1,3 +1,4 @@
+import { SECRET_WORDS } from '../../core/secrets/secret-names';
 import { BashFile } from '../../runbooks/bash-file';
 import type { Procedure } from '../../runbooks/procedure';
 import type { Step } from '../../runbooks/step';
@@ -48,7 +49,13 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
         help: text('the host to repair, one at a time'),
       },
     ],
-    opening: BASH.lines('show_differences', { copies: COPIES, works, planned_manifests, pods: lines.pods }),
+    opening: BASH.lines('show_differences', {
+      copies: COPIES,
+      works,
+      planned_manifests,
+      pods: lines.pods,
+      secret_words: SECRET_WORDS,
+    }),
     steps: [
       moveDuplicatesAway(),
       // Load balancers come first: the other components reach the API through them.

@@ -8,9 +8,9 @@ import { fieldAt, withoutAbsent } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { listGuardedFields } from '../../core/schema/guarded-fields';
 import type { ObjectSchema } from '../../core/schema/schema';
-import { literalSecrets } from '../../core/secrets/secret-fields';
 import { mayHoldSecret } from '../../core/secrets/secret-names';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
+import { mapLeaves, secretsInLeaf } from '../../core/secrets/secrets-in-object';
 import { DECKHOUSE_EFFECTS } from '../../deckhouse/changes/field-effects';
 import { objectVerdict } from '../../deckhouse/changes/object-effects';
 import { KINDS } from '../../deckhouse/kinds';
@@ -30,7 +30,7 @@ export function driftedFields(
   const shape = schemaOf(manifest);
   const liveFields = listGuardedFields(shape, live);
   const appliedFields = listGuardedFields(shape, applied);
-  const secrets = literalSecrets(shape, live).map((secret) => JSON.stringify(secret));
+  const secrets = [live, applied, manifest].map((object) => secretPlaces(object, shape));
   const whole = objectVerdict(key, false);
   const ofProgram = valuesIn(manifest);
   const changed = diffContents(valuesIn(declaredPart(live, manifest)), valuesIn(declaredPart(applied, manifest)));
@@ -41,11 +41,18 @@ export function driftedFields(
       manifest.kind === 'Secret' ||
       hasPlaceholder(text) ||
       mayHoldSecret(text) ||
-      secrets.some((secret) => text.includes(secret));
+      secrets.some((places) => places.has(property));
     const verdict =
       (isWithin(property, 'metadata') ? undefined : whole) ?? effectAt(property, liveFields, appliedFields);
     return { ...startObjectRow(key), property, ...(isSecret ? {} : values), ...verdict };
   });
+}
+
+/** The paths, as rows have them, whose values contain a secret. */
+function secretPlaces(object: ClusterObject, shape: ObjectSchema): ReadonlySet<string> {
+  const values = valuesIn(object);
+  const hidden = valuesIn(mapLeaves(object, shape, (leaf) => (secretsInLeaf(leaf).spans.length > 0 ? '' : leaf.value)));
+  return new Set(Object.keys(values).filter((property) => !isSame(values[property], hidden[property])));
 }
 
 function schemaOf(manifest: ClusterObject): ObjectSchema {

@@ -72,7 +72,9 @@ export function diffImportedObject(
     return { path, read, written, reason };
   };
   const policy: DiffPolicy = {
-    isEqual: isDeepStrictEqual,
+    // A class treats a public value in a secret field, such as an empty login, as a secret.
+    isEqual: (read, written) =>
+      isDeepStrictEqual(read, written) || (written === '<secret:plain-text>' && typeof read === 'string'),
     // An object that exists on only one side counts as a single difference, unless one of its fields has a known reason
     // to differ.
     shouldSplit: (difference) => {

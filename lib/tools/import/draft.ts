@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { isAcknowledgeable } from '../../core/errors/finding-type';
+import { onceFor } from '../../core/once-for';
 import type { Fields } from '../../core/schema/fields-at';
 import { omitKeys } from '../../core/schema/fields-at';
 import { apiVersionOf } from '../../deckhouse/kinds/kind';
@@ -16,6 +17,7 @@ import type { ExistingHost } from '../../roles/existing-hosts-props';
 import type { Span } from '../../yaml/node';
 import type { Paragraph } from './expression';
 import { Expression, newOf } from './expression';
+import { keptInFile, keptInObject } from './kept-values';
 
 /** What `kvorum import` has read. */
 export interface ImportInput {
@@ -62,6 +64,8 @@ export class Draft {
   public readonly notes: string[] = [];
   private readonly values = new Map<SourceObject, Fields>();
   private readonly paths = new Set<string>();
+  private readonly copiedFiles = new Set<SourceText>();
+  private readonly lastNumbers = new Map<string, number>();
 
   public constructor(public readonly input: ImportInput) {}
 
@@ -72,7 +76,7 @@ export class Draft {
 
   /** The first error for which a synth would reject an object. */
   public refusalOf(object: SourceObject): Diagnostic<ObjectPlace> | undefined {
-    return this.input.verdict.problems.find((one) => one.object === object && !isAcknowledgeable(one.type));
+    return firstErrors(this.input).get(object);
   }
 
   /** Whether an object can be written as the props of its class. */
@@ -105,15 +109,13 @@ export class Draft {
   public redacted(object: SourceObject): Fields {
     const value =
       this.values.get(object) ??
-      mapSecrets(object, ({ text, plain, key, property, isDeclared }) => {
-        const spans = isDeclared && plain.length > 0 ? [{ start: 0, end: text.length }] : plain;
+      mapSecrets(object, ({ text, plain, key, property, isDeclared, isNumber }) => {
+        // A class takes a whole secret, and may reject a placeholder of another tool.
+        const spans = isDeclared && variablesIn(text).length === 0 ? [{ start: 0, end: text.length }] : plain;
         const isPart = spans.some(({ start, end }) => end - start < text.length);
-        return this.replaced(
-          text,
-          spans,
-          [object.kind, object.name, key],
-          () => `${isPart ? 'the password or key within ' : ''}${property} of ${object.identity}`,
-        );
+        const place = `${isPart ? 'the password or key within ' : ''}${property} of ${object.identity}`;
+        if (isNumber) this.notes.push(`${place} is a number. As a secret, it is written as a string.`);
+        return this.replaced(text, spans, [object.kind, this.distinctName(object), key], () => place);
       });
     this.values.set(object, value);
     return value;
@@ -121,12 +123,21 @@ export class Draft {
 
   /** Replaces the secrets in a file's text with references to environment variables. */
   public redactedText(file: SourceText): string {
+    this.copiedFiles.add(file);
     return this.replaced(
       file.text,
       secretsInText(file.text),
       [basename(file.name), 'password'],
       ({ start }) => `${file.name}, line ${file.lineOf(start)}`,
     );
+  }
+
+  /** The places of the values that stay in the project although they may be secrets. */
+  public keptValues(): readonly string[] {
+    return [
+      ...[...this.values].flatMap(([object, value]) => keptInObject(object, value)),
+      ...[...this.copiedFiles].flatMap(keptInFile),
+    ];
   }
 
   /** A file name that is safe, and unique in the project. */
@@ -137,8 +148,7 @@ export class Draft {
         .replace(/[^a-z\d.]+/g, '-')
         .slice(-120)
         .replace(/^[.-]+/, '') || 'file';
-    let name = plain;
-    for (let n = 2; this.paths.has(name); n++) name = `${n}-${plain}`;
+    const name = this.unusedName(plain, this.paths, (n) => `${n}-${plain}`);
     this.paths.add(name);
     return name;
   }
@@ -154,6 +164,20 @@ export class Draft {
     return `${this.input.name}/files/${name}`;
   }
 
+  /** The name of an object, with its namespace if another namespace has an object of that kind and name. */
+  private distinctName({ kind, name, namespace = '' }: SourceObject): string {
+    return repeatedNames(this.input).has(`${kind}/${name}`) ? `${namespace} ${name}` : name;
+  }
+
+  /** The wanted name, or the first numbered one that is free. No number is tried twice. */
+  private unusedName(wanted: string, used: { has(name: string): boolean }, numbered: (n: number) => string): string {
+    let name = wanted;
+    let n = this.lastNumbers.get(wanted) ?? 1;
+    while (used.has(name)) name = numbered(++n);
+    this.lastNumbers.set(wanted, n);
+    return name;
+  }
+
   private replaced(
     text: string,
     spans: readonly Span[],
@@ -164,8 +188,8 @@ export class Draft {
     let result = '';
     let done = 0;
     for (const span of spans) {
-      let name = variableName(...words);
-      for (let n = 2; this.variables.has(name); n++) name = `${variableName(...words)}_${n}`;
+      const wanted = variableName(...words);
+      const name = this.unusedName(wanted, this.variables, (n) => `${wanted}_${n}`);
       this.variables.set(name, where(span));
       result += text.slice(done, span.start) + referenceTo(name);
       done = span.end;
@@ -173,6 +197,20 @@ export class Draft {
     return result + text.slice(done);
   }
 }
+
+/** The `Kind/name` of the objects that several namespaces have. */
+const repeatedNames = onceFor(({ objects }: ImportInput): ReadonlySet<string> => {
+  const seen = new Set<string>();
+  const repeated = new Set<string>();
+  for (const { kind, name } of objects) (seen.has(`${kind}/${name}`) ? repeated : seen).add(`${kind}/${name}`);
+  return repeated;
+});
+
+const firstErrors = onceFor(({ verdict }: ImportInput): ReadonlyMap<unknown, Diagnostic<ObjectPlace>> => {
+  const errors = verdict.problems.filter(({ type }) => !isAcknowledgeable(type));
+  // Of two entries with one key, a map keeps the last.
+  return new Map(errors.reverse().map((error) => [error.object, error]));
+});
 
 /** Undefined for an empty object or list, which a program leaves out. */
 export function unlessEmpty<T extends object>(value: T): T | undefined {

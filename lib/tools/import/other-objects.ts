@@ -50,14 +50,10 @@ export function addOtherObjects(draft: Draft): void {
       draft.notes.push(`${object.identity} is passed on unchecked: ${why}.`);
     }
   }
-  const manifests = staticCall(
-    'Manifests',
-    'fromFiles',
-    SCOPE,
-    'Manifests',
-    [Expression.path('manifests')],
-    ...(unchecked.length > 0 ? [{ unchecked }] : []),
-  );
+  const manifests = staticCall('Manifests', 'fromFiles', SCOPE, 'Manifests', [Expression.path('manifests')], {
+    strictSecrets: true,
+    ...(unchecked.length > 0 && { unchecked }),
+  });
   draft.paragraphs.push(
     {
       comment: 'These are in the cluster, but not in this program.',

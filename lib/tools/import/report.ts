@@ -75,6 +75,7 @@ export function reportText(program: ImportedProgram): string {
       'To look at',
       draft.notes.flatMap((note) => wrapText(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),
     ),
+    renderSection('Kept in the project, but may be secrets; check them before you commit', draft.keptValues()),
     renderSection(
       'Environment variables for `npm run synth`; set each to exactly its current value',
       [...draft.variables].map(([name, place]) => `${name}: ${place}`),
