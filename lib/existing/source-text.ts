@@ -11,6 +11,7 @@ import type { InputFile } from './input-files';
 // Messages quote only the start of a value.
 const LONGEST_QUOTE = 2000;
 const WORD = /[\p{L}\d]{3,}/gu;
+const WORD_START = 6;
 const COMMENT = /["']?[ \t]{1,200}#[^\r\n]*/y;
 const ASTERISK = 0x2a;
 const SPACES = new Set([0x09, 0x0a, 0x0d, 0x20, 0x85, 0x2028, 0x2029]);
@@ -28,6 +29,7 @@ export class SourceText {
   private readonly hidden: Span[] = [];
   private shown: SourceFile | undefined;
   private maskedText: string | undefined;
+  private wordStarts: ReadonlySet<string> | undefined;
   private lines: LineMap | undefined;
 
   /** @param outer The value of a Secret or ConfigMap that holds the file. */
@@ -114,10 +116,14 @@ export class SourceText {
     const words = [...this.masked().slice(start, last).matchAll(/\*+/g)]
       .flatMap(({ 0: { length }, index }) => source.slice(index, index + length).match(WORD) ?? [])
       .slice(0, 100);
-    const clean = (text: string): string =>
-      words.length === 0
+    const clean = (text: string): string => {
+      // A message may also quote another line.
+      const quoted = secretsInText(text).flatMap((span) => text.slice(span.start, span.end).match(WORD) ?? []);
+      const all = [...words, ...quoted.filter((word) => this.secretWords().has(word.slice(0, WORD_START)))];
+      return all.length === 0
         ? text
-        : text.replace(WORD, (word) => (words.some((one) => isCutFrom(one, word)) ? '***' : word));
+        : text.replace(WORD, (word) => (all.some((one) => isCutFrom(one, word)) ? '***' : word));
+    };
     const { given, fix, message, ...others } = details;
     const showsGiven =
       given !== undefined &&
@@ -130,6 +136,15 @@ export class SourceText {
       ...(showsGiven && { given }),
       ...(fix !== undefined && { fix: clean(fix) }),
     };
+  }
+
+  /** The starts of the words in the secrets that have a known form. */
+  private secretWords(): ReadonlySet<string> {
+    return (this.wordStarts ??= new Set(
+      secretsInText(this.text)
+        .flatMap(({ start, end }) => this.text.slice(start, Math.min(end, start + LONGEST_QUOTE)).match(WORD) ?? [])
+        .map((word) => word.slice(0, WORD_START)),
+    ));
   }
 
   /** The text with an asterisk for each character of a secret, so that all positions stay the same. */

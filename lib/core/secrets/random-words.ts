@@ -1,4 +1,4 @@
-import { decodeBase64Text, PUBLIC_KEYS } from './public-values';
+import { decodeBase64Text, isPublicValue, PUBLIC_KEYS } from './public-values';
 
 const WORD = /[\w+/-]{16}[\w+/-]*/g;
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
@@ -11,7 +11,8 @@ export function looksRandom(word: string): boolean {
   const sample = word.slice(0, 400);
   const pieces = sample.split(/[^A-Za-z\d]/);
   const changesOften = (text: string): boolean =>
-    (text.match(/[a-z](?=[A-Z\d])|[A-Z](?=\d)|\d(?=[A-Za-z])/g)?.length ?? 0) >= text.length * 0.27;
+    (text.match(/[a-z](?=[A-Z\d])|[A-Z](?=\d)|\d(?=[A-Za-z])/g)?.length ?? 0) >=
+    text.length * (/[A-Z]/.test(text) ? 0.27 : 0.15);
   return (
     pieces.some((piece) => piece.length >= 16 && changesOften(piece)) ||
     (sample.length >= 16 && /[A-Z]/.test(sample) && pieces.some(({ length }) => length >= 10) && changesOften(sample))
@@ -30,6 +31,7 @@ export function findRandomWords(text: string, key = ''): readonly number[] {
   for (const { 0: word, index } of rest.matchAll(WORD)) {
     const name = index === 0 ? key : rest.slice(Math.max(0, index - 80), index);
     if (NAMES_DIGEST.test(name) || /[a-z]I[Dd]s?$/.test(name) || /^sha\d{3}-/.test(word)) continue;
+    if (isPublicValue(word)) continue;
     const decoded = decodeBase64Text(word);
     if (decoded?.includes('\n') === true ? findRandomWords(decoded).length > 0 : looksRandom(word)) offsets.push(index);
   }

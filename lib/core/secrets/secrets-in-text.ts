@@ -54,7 +54,7 @@ const FORMS: readonly Form[] = [
   },
   { ...NEXT_WORD, pattern: /\bcurl [^\n]{0,200}?(?<= )(?:-u|--user) (?=["']?[\w.@-]{1,99}:)/g },
   {
-    pattern: /(?:Authorization\W{1,6}(?:Bearer|Basic|Token)|^Bearer)\\? ([\w+/=.~-]{4}[\w+/=.~-]*)/dgi,
+    pattern: /(?:Authorization\W{1,6}(?:Bearer|Basic|Token)|^Bearer)\\{0,2} ([\w+/=.~-]{4}[\w+/=.~-]*)/dgi,
     isByName: true,
   },
   { pattern: /\bBearer\\? ([\w+/=.~-]+)/dg, isSecret: looksRandom },

@@ -32,7 +32,8 @@ export const fillInYaml: FillIn = (text, values) => {
 
 // A value that is already one word of haproxy, as `kvorum import` found it in the file: `admin:"a b"`, `a\ b`.
 const HAPROXY_WORD = /^(?:[^\s"'\\#]|\\.)*(?:"(?:[^"\\\r\n]|\\.)*"|'[^'\r\n]*')?$/;
-const IN_QUOTES: Readonly<Record<string, RegExp>> = { '"': /^(?:[^"\\\r\n]|\\.)*$/, "'": /^[^'\r\n]*$/ };
+// In double quotes, haproxy expands variables.
+const IN_QUOTES: Readonly<Record<string, RegExp>> = { '"': /^(?:[^"$\\\r\n]|\\.)*$/, "'": /^[^'\r\n]*$/ };
 const HAPROXY_ESCAPES: Readonly<Record<string, string>> = { "'": "\\'", '\n': '\\n', '\r': '\\r' };
 
 /** Quotes each value that haproxy would not read as one word. */

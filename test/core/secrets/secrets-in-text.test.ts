@@ -112,7 +112,7 @@ it.each([
 });
 
 describe('random words', () => {
-  it.each(['q7Zk2Lw9x4M1c8V5b3', 'run 9f86d081884c7d659a2feaa0c55ad015', 'wJalr+UtnFE3I/K7MDeNG/bPx4fiCY'])(
+  it.each(['q7Zk2Lw9x4M1c8V5b3', 'run 9f86d081884c7d659a2feaa0c55ad015', 'r4Tn+x8KqP2vLm9Zc/bW3hY7uD'])(
     'are found in %s',
     (text) => expect(findRandomWords(text)).toHaveLength(1),
   );

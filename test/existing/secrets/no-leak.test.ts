@@ -148,7 +148,7 @@ describe.each(Array.from({ length: cases(12) }, (_, i) => i + 1))('round %d', ()
       };
     const { text, app } = changed(program(others), adopted(program(objects), folder()));
     const json = kvorum('plan', '--json', '--lock', join(folder(), 'kvorum.lock.json'), '--output', app.kvorumOutdir);
-    expect(text).toContain('settings.madisonAuthKey');
+    expect(text).toContain('madisonAuthKey');
     expect(leaksIn([text, json], [...objects, ...others])).toEqual([]);
   });
 });

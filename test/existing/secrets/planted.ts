@@ -94,7 +94,7 @@ export const PLACES: readonly Place[] = [
   inFile(
     'cfg',
     (a) => `${HAPROXY}  stats auth ${a}\n`,
-    (value) => `'admin:${oneLine(value).replaceAll("'", '')}'`,
+    (value) => `'admin:${oneLine(value).replace(/'|\{\{/g, '')}'`,
   ),
   inFile(
     'cfg',
