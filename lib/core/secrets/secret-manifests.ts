@@ -2,6 +2,12 @@ import type { TextSpan } from './assigned-value';
 import { assignedValue, lineBefore } from './assigned-value';
 import { isPublicValue } from './public-values';
 
+/** The values of a map, and the offset up to which it was read. */
+interface Data {
+  readonly values: readonly TextSpan[];
+  readonly last: number;
+}
+
 /** The data of the Secrets whose manifests are in a text, such as a script that applies them. */
 export function secretManifestData(text: string): readonly TextSpan[] {
   if (!/\bkind["']?: ?["']?Secret\b/.test(text)) return [];
@@ -12,11 +18,11 @@ export function secretManifestData(text: string): readonly TextSpan[] {
     let done = 0;
     for (const match of isSecret ? document.matchAll(/\b(?:data|stringData)["']?: ?(?:\{[^{}]*|\r?\n)/g) : []) {
       if (match.index < done) continue;
-      const values = match[0].includes('{') ? flowData(match) : blockData(document, match);
+      const { values, last } = match[0].includes('{') ? flowData(match) : blockData(document, match);
       for (const { start, end } of values) {
         if (!isPublicValue(document.slice(start, end))) spans.push({ start: offset + start, end: offset + end });
-        done = end;
       }
+      done = last;
     }
     offset += document.length;
   }
@@ -24,9 +30,10 @@ export function secretManifestData(text: string): readonly TextSpan[] {
 }
 
 /** Everything between the braces counts as one value. */
-function flowData(match: RegExpExecArray): readonly TextSpan[] {
+function flowData(match: RegExpExecArray): Data {
   const start = match.index + match[0].indexOf('{') + 1;
-  if (match[0].endsWith('$')) return [];
+  // `{a: ${B}}` is a template.
+  if (match[0].endsWith('$')) return { values: [], last: start };
   let end = match.index + match[0].length;
   // A brace in a quoted value does not close the map.
   for (let at = start; at < end; at = Math.max(at + 1, endOfQuoted(match.input, at))) {
@@ -34,7 +41,7 @@ function flowData(match: RegExpExecArray): readonly TextSpan[] {
     const brace = match.input.indexOf('}', endOfQuoted(match.input, at));
     end = brace < 0 ? match.input.length : brace;
   }
-  return [{ start, end }];
+  return { values: [{ start, end }], last: end };
 }
 
 function endOfQuoted(text: string, at: number): number {
@@ -44,10 +51,11 @@ function endOfQuoted(text: string, at: number): number {
   return end + 1;
 }
 
-function blockData(text: string, match: RegExpExecArray): readonly TextSpan[] {
+function blockData(text: string, match: RegExpExecArray): Data {
   const indent = lineBefore(text, match.index).length;
   const values: TextSpan[] = [];
-  for (let at = match.index + match[0].length; at < text.length;) {
+  let at = match.index + match[0].length;
+  while (at < text.length) {
     const head = text.slice(at, at + 400);
     const [entry, spaces = '', key = ''] = /^( *)(["']?[\w.-]+)["']?: +/.exec(head) ?? [];
     if (entry === undefined ? !/^[ \r]*[#\n]/.test(head) : spaces.length <= indent) break;
@@ -55,5 +63,5 @@ function blockData(text: string, match: RegExpExecArray): readonly TextSpan[] {
     if (value) values.push(value);
     at = text.indexOf('\n', value ? value.end : at) + 1 || text.length;
   }
-  return values;
+  return { values, last: at };
 }
