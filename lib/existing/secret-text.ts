@@ -5,7 +5,7 @@ export { secretsInText } from '../core/secrets/secrets-in-text';
 /** Matches a reference to an environment variable. The group is its name. */
 export const REFERENCE = /<secret:env:([A-Za-z_]\w{0,200})>/;
 
-/** Replaces the references in a text with the values of their variables, or rejects the values. */
+/** Replaces the references in a string with the values of their variables, or rejects the values. */
 export type FillIn = (text: string, values: ReadonlyMap<string, string>) => string | { readonly expected: string };
 
 /** The reference that stands for an environment variable in a file. */
@@ -18,7 +18,7 @@ export function variablesIn(text: string): readonly string[] {
   return text.includes('<secret:') ? text.split(REFERENCE).filter((_, i) => i % 2 === 1) : [];
 }
 
-/** Replaces the references in a text with the values of their variables, as they are. */
+/** Replaces the references in a string with the values of their variables, as they are. */
 export function fillIn(text: string, values: ReadonlyMap<string, string>): string {
   return text
     .split(REFERENCE)

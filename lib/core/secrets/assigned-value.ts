@@ -1,6 +1,6 @@
-// Finds where a value ends in a text whose syntax is unknown: a script, YAML, JSON, TOML, or a balancer's configuration.
+// Finds where a value ends in a string whose syntax is unknown: a script, YAML, JSON, TOML, or a balancer's configuration.
 
-/** A part of a text. */
+/** A part of a string. */
 export interface TextSpan {
   readonly start: number;
   readonly end: number;

@@ -52,7 +52,7 @@ export function decodeBase64Text(value: string): string | undefined {
   return /[^\P{Cc}\t\r\n]/u.test(text) ? undefined : text;
 }
 
-/** Whether a text is a Docker config without credentials, like that of Deckhouse's Community Edition. */
+/** Whether a string is a Docker config without credentials, like that of Deckhouse's Community Edition. */
 function isEmptyLogin(text: string): boolean {
   if (!text.includes('"auths"')) return false;
   const isEmpty = (value: unknown): boolean =>

@@ -20,7 +20,7 @@ export function looksRandom(word: string): boolean {
 }
 
 /**
- * The offsets of the words in a text that look random, other than digests, identifiers, certificates and public keys.
+ * The offsets of the words in a string that look random, other than digests, identifiers, certificates and public keys.
  *
  * @param key The name of the field that holds the text.
  */

@@ -8,7 +8,7 @@ interface Data {
   readonly last: number;
 }
 
-/** The data of the Secrets whose manifests are in a text, such as a script that applies them. */
+/** The data of the Secrets whose manifests are in a string, such as a script that applies them. */
 export function secretManifestData(text: string): readonly TextSpan[] {
   if (!/\bkind["']?: ?["']?Secret\b/.test(text)) return [];
   const spans: TextSpan[] = [];

@@ -5,7 +5,7 @@ import { looksRandom } from './random-words';
 import { secretManifestData } from './secret-manifests';
 import { SECRET_HINT, SECRET_NAMES } from './secret-names';
 
-/** One way in which a secret appears in a text. */
+/** One way in which a secret appears in a string. */
 interface Form {
   /** Matches the secret, or what comes before it. */
   readonly pattern: RegExp;

@@ -39,7 +39,7 @@ function plant(): readonly Secret[] {
   });
 }
 
-/** The names of the secrets of which a text has six characters, or the base64 at any alignment. */
+/** The names of the secrets of which a string has six characters, or the base64 at any alignment. */
 function leaksIn(output: unknown, secrets: readonly Secret[]): readonly string[] {
   const text = JSON.stringify(output);
   const partsOf = (mark: string): readonly string[] => [
