@@ -117,7 +117,7 @@ function isListed({ value, path, key, shape, owner }: Leaf, publicFields: readon
 }
 
 function isUnknownField(top: unknown, inner: unknown, publicFields: readonly string[] | undefined): boolean {
-  if (top === 'provider') return inner !== undefined && !PUBLIC_PROVIDER_FIELD.test(String(inner));
+  if (top === 'provider') return typeof inner === 'string' && !PUBLIC_PROVIDER_FIELD.test(inner);
   return publicFields?.includes(String(top)) === false && !PUBLIC_CONFIGURATION_FIELD.test(String(top));
 }
 

@@ -66,7 +66,7 @@ const FORMS: readonly Form[] = [
   { pattern: /(https?:\/\/[\w.:-]{1,200}\/(?:[\w-]{1,40}\/){0,4}(?:web)?hooks?\/[\w/-]+)/dg, isSecret: looksRandom },
   // The tokens of GitHub, GitLab and Slack, the keys of age, and JSON web tokens.
   { pattern: /(?<![\w.-])((?:gh[opsu]_|glpat-|xox[abp]-|AGE-SECRET-KEY-|eyJ[\w-]{10,200}\.eyJ)[\w.-]{16}[\w.-]*)/dg },
-  { pattern: /[A-Za-z\d+/]{24}[A-Za-z\d+/]*={0,2}/g, read: base64At, isSecret: encodesSecret },
+  { pattern: /(?<![A-Za-z\d+/])[A-Za-z\d+/]{24}[A-Za-z\d+/]*={0,2}/g, read: base64At, isSecret: encodesSecret },
 ];
 const PLACEHOLDER = /<secret:(?:env:|file:|command:|plain-text)[^<>\n]{0,300}>/g;
 
