@@ -72,7 +72,6 @@ function synthesize(project: string, variables: Record<string, string>): Record<
   );
   const program: { cluster?: Program } = {};
   const { outputText } = transpileModule(source, { compilerOptions: { module: ModuleKind.CommonJS } });
-  // eslint-disable-next-line @typescript-eslint/no-implied-eval -- the program under test
   new Function('exports', 'require', outputText)(program, require);
   const out = join(folder(), 'out');
   const environment = jest.replaceProperty(process, 'env', { ...process.env, ...variables });
