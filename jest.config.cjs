@@ -38,7 +38,7 @@ const SLOW = [
   'cluster/(many-hosts|mistakes|changes|held-changes|foreign-strategies)',
   'deckhouse/nodes/host-groups',
   'docs/(snippets|ci|docstrings|advice)',
-  'existing/(import|deckhouse-files)',
+  'existing/(import|deckhouse-files|secrets/no-leak)',
   'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
   'layers/layers',
   'libvirt/changes',
