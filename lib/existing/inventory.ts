@@ -109,7 +109,9 @@ export class Inventory {
       if (!(e instanceof YamlError)) throw e;
       // The secrets in a broken document cannot be located.
       if (mayHoldSecret(file.text.slice(document.start, document.end))) file.hide(document);
-      this.report(file, document.start, { start: e.offset, end: e.end }, EXISTING.syntax, { message: e.message });
+      const isSeparator = /^---[ \r]*(?:\n|$)/.test(file.text.slice(document.start + e.offset));
+      const details = { message: e.message, ...(isSeparator && { fix: 'remove the indentation before ---' }) };
+      this.report(file, document.start, { start: e.offset, end: e.end }, EXISTING.syntax, details);
     }
   }
 

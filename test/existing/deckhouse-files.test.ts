@@ -162,3 +162,12 @@ it('no rule advises a construct or a prop to people who check files', () => {
   expect(fixes.length).toBeGreaterThan(100);
   expect(fixes.filter((fix) => /SecretValue|new [A-Z]|\.of\(|Dhctl[A-Z]|the program|\bprops?\b/.test(fix))).toEqual([]);
 });
+
+it('reports an indented separator, and not the objects that it hides as missing', () => {
+  const text = CLOUD_SETS.Azure!['config.yml'] as string;
+  const found = findings({
+    'config.yml': text.replace(/(subnetCIDR: 10.50.*\n)---/, '$1labels:\n  a: b\n  c: "d"\n  ---'),
+  });
+  const errors = found.filter(({ level }) => level === 'error');
+  expect(errors).toMatchObject([{ code: 'KV9002', fix: 'remove the indentation before ---' }]);
+});

@@ -3,6 +3,7 @@ import { fieldAt } from '../../core/schema/fields-at';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { typedModule } from '../../deckhouse/settings/raw';
 import type * as Kubeadm from '../../kubeadm/existing/validate-document';
+import { EXISTING } from '../codes';
 import { describingRelease } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
 import { EMBEDDED } from '../inventory';
@@ -16,7 +17,7 @@ import type * as Balancers from './balancers';
 import { buildClusterModel } from './cluster-model';
 import { validateCluster } from './cluster-rules';
 import { assumedObjects, validateObject, validateTree } from './deckhouse';
-import { withFileAdvice } from './file-advice';
+import { isAboutMissingObject, withFileAdvice } from './file-advice';
 import { checkKubeadmFiles } from './kubeadm-files';
 import type * as MachineConfigs from './machine-configs';
 import { isAboutPlaceholder } from './placeholders';
@@ -118,11 +119,15 @@ function checkDeckhouse({ inventory, options, deckhouse, unique }: CheckInput): 
   if (deckhouse === undefined) return { problems: [] };
   const { objects } = inventory;
   const release = DeckhouseRelease.of(deckhouse.version);
+  // An object that seems to be missing may be in a document that cannot be read.
+  const isComplete = !inventory.problems.some(({ type }) => type === EXISTING.syntax);
   return {
     problems: [
       ...objects.flatMap((object) => validateObject(object, release).problems.map((one) => object.placed(one))),
       ...validateTree(unique, release, [...assumedObjects(objects), ...(options.exists ?? [])]),
-    ].map(withFileAdvice),
+    ]
+      .filter((found) => isComplete || !isAboutMissingObject(found))
+      .map(withFileAdvice),
     checked: ownObjects(inventory).filter((object) => describingRelease(object, release) !== undefined),
     unchecked: [
       {

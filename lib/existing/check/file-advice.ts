@@ -9,7 +9,9 @@ import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances'
 import { CONTROLLERS_OWN_THEIR_OBJECTS } from '../../deckhouse/rules/ownership';
 import { KEY_IS_NOT_IN_THE_PROGRAM } from '../../deckhouse/rules/yandex/configuration';
 
-const ADVICE: readonly (readonly [rules: readonly Rule[], fix: string])[] = [
+type Advice = readonly [rules: readonly Rule[], fix: string];
+
+const ON_MISSING_OBJECTS: readonly Advice[] = [
   [
     [
       ENABLED_POLICY_EXISTS,
@@ -29,12 +31,24 @@ const ADVICE: readonly (readonly [rules: readonly Rule[], fix: string])[] = [
     [PROVIDER_IS_CONFIGURED, PROVIDER_IS_IN_THE_FILE],
     "add the provider's cluster configuration, or also check the file that has it",
   ],
+];
+const ADVICE: readonly Advice[] = [
+  ...ON_MISSING_OBJECTS,
   [[CONTROLLERS_OWN_THEIR_OBJECTS], 'remove the object from the files'],
   [[KEY_IS_NOT_IN_THE_PROGRAM], 'keep the key out of Git, and fill it in when you run dhctl'],
 ];
 
 /** Replaces a fix that names constructs or props with one for people who have only files. */
 export function withFileAdvice<T extends Diagnostic>(found: T): T {
-  const fix = ADVICE.find(([rules]) => rules.some(({ finding }) => finding.code === found.type.code))?.[1];
+  const fix = findFix(ADVICE, found);
   return fix === undefined ? found : { ...found, details: { ...found.details, fix } };
+}
+
+/** Whether a problem is that the files lack an object. */
+export function isAboutMissingObject(found: Diagnostic): boolean {
+  return findFix(ON_MISSING_OBJECTS, found) !== undefined;
+}
+
+function findFix(advice: readonly Advice[], { type }: Diagnostic): string | undefined {
+  return advice.find(([rules]) => rules.some(({ finding }) => finding.code === type.code))?.[1];
 }

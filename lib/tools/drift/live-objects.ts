@@ -1,3 +1,4 @@
+import { groupBy } from '../../core/group-by';
 import { stringAt } from '../../core/schema/fields-at';
 import type { ClusterObject, Kubectl, KubectlAnswer } from '../system/kubectl';
 import type { Progress } from '../system/progress';
@@ -23,7 +24,7 @@ export function readLiveObjects(
   progress: Progress,
 ): ReadonlyMap<ClusterObject, LiveObject> {
   // Objects without a namespace are in that of the context, or of a kind that has none: only kubectl knows.
-  const kinds = groupBy(manifests, (manifest) => `${resourceOf(manifest)} ${namespaceOf(manifest) === undefined}`);
+  const kinds = [...groupBy(manifests, (one) => `${resourceOf(one)} ${namespaceOf(one) === undefined}`).values()];
   return new Map(
     kinds.flatMap((ofKind, i) => {
       progress.show(`Reading kind ${i + 1} of ${kinds.length}: ${String(ofKind[0]!.kind)}`);
@@ -36,7 +37,7 @@ export function readLiveObjects(
 function readKind(manifests: readonly ClusterObject[], kubectl: Kubectl): readonly LiveEntry[] {
   if (manifests.length === 1) return readByName(manifests, kubectl);
   const first = manifests[0]!;
-  const namespaces = groupBy(manifests, (manifest) => namespaceOf(manifest) ?? '');
+  const namespaces = [...groupBy(manifests, namespaceOf).values()];
   const place = namespaces.length > 1 ? { allNamespaces: true } : { namespace: namespaceOf(first) };
   const answer = kubectl.get({ resource: resourceOf(first), ...place });
   if (answer.refusal !== 'forbidden') return match(manifests, answer);
@@ -53,7 +54,7 @@ function readByName(manifests: readonly ClusterObject[], kubectl: Kubectl): read
 
 function match(manifests: readonly ClusterObject[], answer: KubectlAnswer): readonly LiveEntry[] {
   const { objects, forbiddenNames, ...refusal } = answer;
-  const byName = new Map(groupBy(objects, nameOf).map((same) => [nameOf(same[0]!), indexByNamespace(same)]));
+  const byName = new Map([...groupBy(objects, nameOf)].map(([name, same]) => [name, indexByNamespace(same)]));
   return manifests.map((manifest) => {
     const name = nameOf(manifest);
     // A role may allow only some of the names.
@@ -68,12 +69,6 @@ function match(manifests: readonly ClusterObject[], answer: KubectlAnswer): read
 
 function indexByNamespace(objects: readonly ClusterObject[]): ReadonlyMap<string, ClusterObject> {
   return new Map(objects.map((object) => [namespaceOf(object) ?? '', object]));
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] {
-  const groups = new Map<string, T[]>(items.map((item) => [keyOf(item), []]));
-  for (const item of items) groups.get(keyOf(item))!.push(item);
-  return [...groups.values()];
 }
 
 /** Includes the API version, so that the server converts the object to the form that the program writes. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../core/group-by';
 import type { InputFile } from '../../existing/input-files';
 import type { Inventory } from '../../existing/inventory';
 import { withoutRepeats } from '../../existing/repeated-objects';
@@ -16,9 +17,8 @@ export interface Rival {
  * which `kubectl apply` leaves in the cluster.
  */
 export function keepOneDefinition(inventory: Inventory): readonly Rival[] {
-  const byFile = new Map<InputFile, SourceObject[]>(inventory.objects.map((object) => [inputOf(object), []]));
-  for (const object of inventory.objects) byFile.get(inputOf(object))!.push(object);
-  const { unique, problems } = withoutRepeats([...byFile.values()].flatMap((objects) => objects.reverse()));
+  const byFile = groupBy(inventory.objects, inputOf);
+  const { unique, problems } = withoutRepeats([...byFile.values()].flatMap((objects) => [...objects].reverse()));
   inventory.keepOnly(unique);
   return problems.map(({ object, first: taken }) => {
     const advice =

@@ -1,3 +1,4 @@
+import { groupBy } from '../../core/group-by';
 import { versionLines } from '../../existing/check/check-files';
 import { AUDIT_IDENTITY } from '../../existing/deckhouse-object';
 import { describeDifference, lineDifferences } from './compare-objects';
@@ -50,16 +51,16 @@ export function reportText(program: ImportedProgram): string {
   const outcomes = collectOutcomes(program);
   const results = Object.entries(HEADINGS).map(([result, heading]) => {
     const own = outcomes.filter((one) => one.result === result);
-    const groups = new Map<string, string[]>();
-    for (const { subject, reasons } of own) {
-      const key = reasons.join('\n');
-      if (!groups.has(key)) groups.set(key, []);
-      groups.get(key)!.push(subject);
-    }
+    const groups = groupBy(own, ({ reasons }) => reasons.join('\n'));
     return renderSection(
       `${heading} (${own.length})`,
-      [...groups].flatMap(([reasons, subjects]) => [
-        ...wrapText(subjects.sort().join(', ')),
+      [...groups].flatMap(([reasons, same]) => [
+        ...wrapText(
+          same
+            .map(({ subject }) => subject)
+            .sort()
+            .join(', '),
+        ),
         ...reasons
           .split('\n')
           .flatMap(wrapText)
