@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-certificates
-plan=4eff210f51937314
+plan=93aeb6b7e8ccf575
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -496,6 +496,8 @@ step() {
     fi
     if [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
       if [ -n "${7-}" ] && [ "$confirmed" != "$id" ]; then
+        # A reason of several lines lists what would be lost.
+        case $reason in *$'\n'*) say "      $reason" ;; esac
         confirm "$7"
         # That may have taken hours. What was true before is asked again, from the first step on.
         confirmed=$id again=yes
@@ -562,6 +564,7 @@ cat > /run/kvorum-kubelet/kubeadm.yaml << END
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: $(kubeadm version -o short)
+certificatesDir: /etc/kubernetes/pki
 END
 credentials=$(kubeadm kubeconfig user --config=/run/kvorum-kubelet/kubeadm.yaml --org=system:nodes --client-name="$user" |
   sed -n 's/^ *client-\(certificate\|key\)-data: //p' | while read -r part; do base64 -d <<< "$part"; done)

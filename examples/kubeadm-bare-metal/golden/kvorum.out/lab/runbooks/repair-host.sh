@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-host
-plan=96270c2847247a86
+plan=82f918d709813fcf
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -488,6 +488,8 @@ step() {
     fi
     if [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
       if [ -n "${7-}" ] && [ "$confirmed" != "$id" ]; then
+        # A reason of several lines lists what would be lost.
+        case $reason in *$'\n'*) say "      $reason" ;; esac
         confirm "$7"
         # That may have taken hours. What was true before is asked again, from the first step on.
         confirmed=$id again=yes
@@ -1093,7 +1095,7 @@ HOST
 } > "$work/differences"
 if [ -s "$work/differences" ]; then
   # Somebody may look over a shoulder.
-  sed -E 's/((pass|secret|token)[a-z_-]*[ =:]+).*/\1.../I' "$work/differences"
+  sed -E 's/((pass|secret|token|bearer|bindpw|dockercfg|key-data|api-?key|stats +auth)[a-z_-]*[\ =:]+).*/\1.../I' "$work/differences"
 else
   say "$node has all files as planned."
 fi

@@ -488,6 +488,8 @@ step() {
     fi
     if [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
       if [ -n "${7-}" ] && [ "$confirmed" != "$id" ]; then
+        # A reason of several lines lists what would be lost.
+        case $reason in *$'\n'*) say "      $reason" ;; esac
         confirm "$7"
         # That may have taken hours. What was true before is asked again, from the first step on.
         confirmed=$id again=yes
