@@ -31,6 +31,13 @@ it.each([
   expect(stderr.length).toBeLessThan(2000);
 });
 
+it.each([
+  [90, 0],
+  [91, 1],
+])('allows 90 levels of nesting: %d', (levels, code) => {
+  expect(kvorum(`${HEAD}a: ${'['.repeat(levels)}${']'.repeat(levels)}\n`, 'check').status).toBe(code);
+});
+
 it('imports nothing from such a file', () => {
   const { status, stderr } = kvorum(aliases(200_000, 3000), 'import', '.');
   expect([status, stderr]).toEqual([1, expect.stringContaining('KV9011')]);
