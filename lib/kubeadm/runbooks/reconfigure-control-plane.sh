@@ -10,7 +10,9 @@ is_confirm_edits() {
 unconfirmed=$(grep -vxF -f <(cat /var/lib/kvorum/confirmed-edits 2> /dev/null) <<< "$edits" || true)
 if [ -z "$unconfirmed" ]; then echo yes && return; fi
 echo "no: these lines of the manifests on $host would be removed:"
-sed -E 's/^/        /; s/( value: |(password|secret|token)=).*/\1***/I; s|://[^/@ ]*@|://***@|' <<< "$unconfirmed"
+# A line that is neither a flag nor a field is the value of the line before it, which may name a secret.
+sed -E -e '/^[a-z-]+: (--?[a-z]|[[:alnum:]_./-]+:( |$))/!s/: .*/: ***/' \
+  -e 's/( value: |(@secret_words@)[a-z_-]*[ =:]+).*/\1***/I; s|://[^ ]*@|://***@|; s/^/        /' <<< "$unconfirmed"
 HOST
 }
 do_confirm_edits() {

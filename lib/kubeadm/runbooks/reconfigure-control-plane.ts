@@ -1,6 +1,7 @@
 import { quoteBashWord } from '../../core/output/bash-word';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { flag, object, optional, required, text as textField } from '../../core/schema/schema';
+import { SECRET_WORDS } from '../../core/secrets/secret-names';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
@@ -101,6 +102,7 @@ function patchLines(folder: string | undefined): string {
 function confirmEdits({ name }: RunbookHost, patches: string | undefined): Step {
   return {
     ...BASH.step('confirm_edits', {
+      secret_words: SECRET_WORDS,
       find_edits: BASH.lines('find_edits', { this_host: BASH.lines('this_host'), patches: patchLines(patches) }),
     }),
     id: `edits-${name}`,

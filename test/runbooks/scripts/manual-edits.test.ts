@@ -56,3 +56,14 @@ test('a confirmation holds for the edits that were shown', async () => {
   const { code, stdout } = await world.run(script, UNTIL);
   expect([code, stdout]).toEqual([30, expect.stringMatching(/removed:\n +kube-scheduler: hostPID: true\n/)]);
 });
+
+test('the list has no secret', async () => {
+  const edits = [
+    ...['- --api-key=hunter21', '- --client-secret', '- hunter22', '- --url=https://a:b/c@hunter23@host'],
+    ...['db-password: hunter24', 'value: |', '  user:hunter25'],
+  ];
+  world.write('10.0.0.2', SCHEDULER, `${manifest(2)}${edits.join('\n')}\n`);
+  const { stdout } = await world.run(script);
+  expect(stdout).toContain('kube-scheduler: --api-key=***\n');
+  expect(stdout).not.toContain('hunter');
+});
