@@ -1,5 +1,6 @@
 import type { Construct } from 'constructs';
 
+import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { EtcdBackup } from '../etcd/backup/backup';
 import type { ClusterOptions } from '../roles/cluster-options';
 import { CERTIFICATES } from './existing/configuration';
@@ -22,6 +23,8 @@ export function addEtcdBackup(
   if (backup === undefined || external !== undefined || toolImage === undefined) return;
   const image = kubernetesVersion.images(imageRepository).find((one) => one.includes('/etcd:')) ?? '';
   const version = kubernetesVersion.etcd;
-  const pkiPath = `${certificatesDir}/etcd`;
+  const folder = `${certificatesDir}/etcd`;
+  // `EtcdBackup` rejects other paths. The default may be a link to the folder.
+  const pkiPath = PLAIN_PATH_PATTERN.pattern.test(folder) ? folder : `${CERTIFICATES}/etcd`;
   new EtcdBackup(chart, 'etcd-backup', { version, image, toolImage, hostPath: BACKUP_FOLDER, pkiPath, ...backup });
 }

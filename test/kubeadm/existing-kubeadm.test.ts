@@ -88,6 +88,13 @@ describe('a kubeadm cluster on hosts without Ignition', () => {
     expect(app.synthYaml()).toContain('path: /etc/kubernetes/ssl/etcd');
   });
 
+  it('keeps its backup if the certificates are in a folder that a backup cannot name', () => {
+    const app = ClusterApp.forTesting();
+    const props = { certificatesDir: '/data/my pki', toolImage: 'registry.example.org/tools:1.0' };
+    byHand(props, { etcd: { backup: {} } })(app);
+    expect(app.synthYaml()).toContain('path: /etc/kubernetes/pki/etcd');
+  });
+
   it('has runbooks that use its own folders', () => {
     const files = filesOf(byHand(FOLDERS));
     const runbooks = Object.keys(files).filter((path) => path.includes('/runbooks/'));
