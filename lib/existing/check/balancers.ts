@@ -7,6 +7,8 @@ import { readKeepalived } from '../../balancer/existing/read-keepalived';
 import { backendNames } from '../../balancer/existing/validate-proxies';
 import { routerOf } from '../../balancer/existing/vrrp-router';
 import type { Diagnostic } from '../../core/errors/diagnostic';
+import { groupBy } from '../../core/group-by';
+import { onceFor } from '../../core/once-for';
 import { EXISTING } from '../codes';
 import type { Inventory } from '../inventory';
 import { secretsInText } from '../secret-text';
@@ -80,15 +82,26 @@ function apiBackendsOf({ file, proxies, together }: HaproxyFile, all: readonly H
   return (usual.length > 0 ? usual : likely).map((backend) => ({
     name: backend.name,
     place: { file, span: backend.header },
-    binds: related.flatMap((other) =>
-      other.proxies
-        // A computed name may be that of any backend.
-        .filter((one) => one === backend || one.targets.some(({ name }) => name === backend.name || name.includes('%')))
-        .flatMap(({ binds }) => binds.map((bind) => proxyAddress(other.file, bind))),
-    ),
+    binds: related.flatMap((other) => {
+      const byTarget = frontendsByTarget(other);
+      const frontends = [...(byTarget.get(backend.name) ?? []), ...(byTarget.get(ANY_BACKEND) ?? [])];
+      return [...new Set([...(other.file === file ? [backend] : []), ...frontends.map(({ proxy }) => proxy)])]
+        .sort((a, b) => a.header.start - b.header.start)
+        .flatMap(({ binds }) => binds.map((bind) => proxyAddress(other.file, bind)));
+    }),
     servers: backend.servers.map((server) => proxyAddress(file, server)),
   }));
 }
+
+/** A computed name may be that of any backend. */
+const ANY_BACKEND = '%';
+
+const frontendsByTarget = onceFor(({ proxies }: HaproxyFile) =>
+  groupBy(
+    proxies.flatMap((proxy) => proxy.targets.map(({ name }) => ({ proxy, name }))),
+    ({ name }) => (name.includes('%') ? ANY_BACKEND : name),
+  ),
+);
 
 function vrrpHostsOf(file: SourceText, { props, notes }: KeepalivedReading): readonly VrrpHost[] {
   return props.vrrp_instance.map((vrrp, i) => ({
