@@ -156,3 +156,25 @@ describe('the report of an import', () => {
     expect(imported({ 'a.yaml': stream({ ...CLUSTER, certificatesDir }) }).notes.includes('no runbooks')).toBe(isSaid);
   });
 });
+
+it('the import names the line of an IPv6 endpoint', () => {
+  const { obstacle } = imported({ 'a.yaml': stream({ ...CLUSTER, controlPlaneEndpoint: '[fd00::10]:6443' }) });
+  expect(obstacle).toMatch(/a\.yaml:\d+: kvorum does not support IPv6 in controlPlaneEndpoint: "\[fd00::10\]:6443"/);
+});
+
+describe('a proxy with a password', () => {
+  const env = [{ name: 'HTTPS_PROXY', value: 'http://user:made-up-1@proxy:3128' }];
+
+  it('in the configuration is named as the obstacle', () => {
+    const { obstacle } = imported({ 'a.yaml': stream({ ...CLUSTER, scheduler: { extraEnvs: env } }) });
+    expect(obstacle).toMatch(/a\.yaml:\d+: scheduler\.extraEnvs\[0\]\.value holds a secret/);
+  });
+
+  it('in a static Pod is reported, and needs no variable', () => {
+    const pod = podOf('kube-scheduler', 1);
+    pod.spec.containers[0].env = env;
+    const { notes, project } = imported({ 'a.yaml': stream(CLUSTER, pod) });
+    expect(notes).toContain('env HTTPS_PROXY');
+    expect(JSON.stringify(project)).not.toMatch(/made-up|POD_KUBE_SCHEDULER/);
+  });
+});

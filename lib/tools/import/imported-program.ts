@@ -10,7 +10,7 @@ import { deckhouseCluster } from './deckhouse-cluster';
 import type { ImportInput } from './draft';
 import { Draft, IncompleteClusterError, SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
-import { kubeadmCluster } from './kubeadm-cluster';
+import { describeRejectedValue, kubeadmCluster } from './kubeadm-cluster';
 import { addOtherObjects } from './other-objects';
 import { Trial } from './trial';
 
@@ -42,7 +42,10 @@ export function generateProgram(input: ImportInput): ImportedProgram {
     return {
       draft,
       trial: acknowledgedTrial(draft),
-      obstacle: e instanceof IncompleteClusterError ? e.message : e.all.map(({ message }) => message).join('\n'),
+      obstacle:
+        e instanceof IncompleteClusterError
+          ? e.message
+          : e.all.map((one) => describeRejectedValue(input, one) ?? one.message).join('\n'),
     };
   }
 }

@@ -1,6 +1,8 @@
+import type { KvorumError } from '../../core/errors/error';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
+import { secretsOfObject } from '../../existing/object-secrets';
 import type { SourceObject } from '../../existing/source-object';
 import { CLUSTER } from '../../kubeadm/cluster-codes';
 import { flagMap, flagsAt } from '../../kubeadm/existing/documents';
@@ -8,7 +10,7 @@ import { findUnsupportedFolders, foldersOf } from '../../kubeadm/existing/folder
 import { knownVersion } from '../../kubeadm/existing/validate-document';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import { takePolicy } from './audit-policy';
-import type { Draft } from './draft';
+import type { Draft, ImportInput } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
 import { importedMasters, nodesOf } from './hosts';
@@ -51,6 +53,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
     .map(({ host }) => host);
   requireLayout(source.value, masters);
   requireKnownNames(draft, source);
+  requireNoSecret(source);
   const configuration = normalConfiguration(withPodEdits(draft, draft.take(source), known, masters));
   const { etcd, kubernetesVersion: _version, ...fields } = configuration;
   const apiServer = unlessEmpty(omitKeys(fieldsAt(fields, 'apiServer'), 'timeoutForControlPlane'));
@@ -85,6 +88,17 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
   };
 }
 
+/** Describes a value that `ExistingKubeadm` rejects by its place in the file; undefined if the error is about no such value. */
+export function describeRejectedValue({ inventory }: ImportInput, error: KvorumError): string | undefined {
+  const source = inventory.find('kubeadm.k8s.io', 'ClusterConfiguration');
+  const property = error.property.replace(/^distribution\./, '').replace(/^localEtcd/, 'etcd.local');
+  const [field = ''] = property.split(/[.[ ]/);
+  if (source?.value[field] === undefined || error.given === '' || error.allowed === '') return undefined;
+  const place = source.file.placeOf(source.spanOf(property));
+  const hint = /[\da-f]::|::[\da-f]|(?::[\da-f]{1,4}){7}/i.test(error.given) ? 'IPv6 in' : 'this value of';
+  return `${place}: kvorum does not support ${hint} ${property}: ${error.given}. It supports ${error.allowed}`;
+}
+
 /** The synth rejects the same, but in the terms of a program that does not exist yet. */
 function requireLayout(configuration: Fields, masters: readonly ExistingHost[]): void {
   const names = masters.map(({ name }) => name).join(', ');
@@ -96,6 +110,15 @@ function requireLayout(configuration: Fields, masters: readonly ExistingHost[]):
     throw new IncompleteClusterError(
       `the ClusterConfiguration has no controlPlaneEndpoint, but there are ${masters.length} masters (${names}): import the ConfigMap kubeadm-config of the cluster, or add the address of the load balancer to the file`,
     );
+}
+
+/** The lock and the runbooks hold the whole configuration, and are committed. */
+function requireNoSecret(source: SourceObject): void {
+  const [secret] = secretsOfObject(source);
+  if (secret === undefined) return;
+  throw new IncompleteClusterError(
+    `${source.file.placeOf(source.spanOf(secret.property))}: ${secret.property} holds a secret, which the lock would record in plain text: move it to a kubeadm patch on the masters, and import again`,
+  );
 }
 
 /** Names the line of a flag or a feature gate that `ExistingKubeadm` would reject. */

@@ -28,6 +28,7 @@ export function withPodEdits(
   version: KubernetesVersion,
   masters: readonly ExistingHost[],
 ): Fields {
+  const needed = new Set(draft.variables.keys());
   const all = draft.open.filter(({ value }) => isWrittenByKubeadm(value, original));
   let configuration = original;
   for (const program of PROGRAMS) {
@@ -47,13 +48,15 @@ export function withPodEdits(
       );
   }
   for (const pod of all) reportPod(draft, pod, findPodEdits(draft.redacted(pod), configuration, version), masters);
+  // The Pods are left out, so the program does not need their secrets.
+  for (const name of draft.variables.keys()) if (!needed.has(name)) draft.variables.delete(name);
   return configuration;
 }
 
 /** Whether the configuration, which all masters share and the lock records, can hold an edit. */
 function fitsConfiguration(edit: PodEdit, pod: Fields, masters: readonly ExistingHost[]): boolean {
   const text = JSON.stringify(edit.value);
-  if (edit.change === 'removed' || edit.kind === 'field' || variablesIn(text).length > 0) return false;
+  if (edit.change === 'removed' || edit.kind === 'field' || variablesIn(edit.label + text).length > 0) return false;
   if (programOfPod(pod) === 'etcd' && (edit.kind === 'volume' || edit.label === '--data-dir' || text.includes('$(')))
     return false;
   const words = new Set(text.split(/[^\d.]+/));
