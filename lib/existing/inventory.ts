@@ -5,6 +5,7 @@ import { propertyPath, show } from '../core/errors/format';
 import { fieldAt, fieldsAt, itemsAt, stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
 import { mayHoldSecret } from '../core/secrets/secret-names';
+import { secretsInText } from '../core/secrets/secrets-in-text';
 import { decodeBase64 } from '../deckhouse/nodes/private-key';
 import { decodeText } from '../yaml/bytes';
 import { throwYamlError, YamlError } from '../yaml/error';
@@ -33,6 +34,8 @@ export const EMBEDDED: Readonly<Record<string, string>> = {
   'ConfigMap/kube-system/kube-proxy': 'config.conf',
 };
 
+const TEMPLATE_MARK = /\{[{%]/;
+const TEMPLATE_EXPRESSION = /\{\{(?:-? .{1,200} -?|[a-z_.]{1,99})\}\}/;
 // The depth limit for the library's copies of props.
 const DEEPEST = 90;
 // In these maps, a key without a value is easily mistaken for an empty value.
@@ -276,8 +279,19 @@ export function formatOf({ name, text, input }: SourceText): FileFormat | undefi
     !/;$/m.test(text);
   if (text.startsWith('#!') || name.endsWith('.md')) return 'unknown';
   if (!isKeepalived && !isHaproxy) return /\bapiVersion\b/.test(text) ? undefined : 'unknown';
-  if (/\{\{|\{%/.test(text)) return 'template';
+  if (hasTemplateMark(text)) return 'template';
   return isKeepalived ? 'keepalived' : 'haproxy';
+}
+
+/** A password may contain braces too, so there only a whole expression with spaces or a plain name counts. */
+function hasTemplateMark(text: string): boolean {
+  if (!TEMPLATE_MARK.test(text)) return false;
+  let done = 0;
+  for (const { start, end } of secretsInText(text)) {
+    if (TEMPLATE_MARK.test(text.slice(done, start)) || TEMPLATE_EXPRESSION.test(text.slice(start, end))) return true;
+    done = end;
+  }
+  return TEMPLATE_MARK.test(text.slice(done));
 }
 
 /** Whether a document is a template. Scripts in manifests also contain braces, so braces count only if parsing failed. */

@@ -135,6 +135,10 @@ export class Manifests extends Construct {
         ),
       );
     errors.attempt(() => report(this, [...inventory.problems, ...leftOut]));
+    for (const { name } of inventory.filesOf('large')) {
+      const message = `${name} is left out, because it is too large and does not start like a manifest`;
+      Findings.of(this).report(EXISTING.notManifest, { message, fix: 'move it out of the folder, or split it' });
+    }
     errors.attempt(() => throwIfProblems(this, repeated.map(withPlace)));
     for (const { name } of [...inventory.filesOf('template'), ...inventory.filesOf('encrypted')]) {
       errors.add(

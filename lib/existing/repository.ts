@@ -3,8 +3,10 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'nod
 import type { IgnoreRules } from '../core/ignore-rules';
 import { parseIgnoreRules, readIgnoreRules } from '../core/ignore-rules';
 import { quoteBashWord } from '../core/output/bash-word';
+import { mergeSpans } from '../core/secrets/secrets-in-text';
 import { readDocuments } from '../yaml/kubernetes/documents';
 import type { SourceNode } from '../yaml/kubernetes/node';
+import { stringsIn } from '../yaml/kubernetes/node';
 import type { FolderEntry, InputFile, SkipReason } from './input-files';
 import { readFiles } from './input-files';
 import { SourceText } from './source-text';
@@ -81,11 +83,25 @@ function foldersAbove(path: string): readonly string[] {
 function isTemplate(file: InputFile, charts: ReadonlySet<string>): boolean {
   if (file.skipped !== undefined) return false;
   const content = Buffer.isBuffer(file.content) ? file.content : Buffer.from(file.content);
-  if (content.includes('#@') && /\.ya?ml$/.test(file.name) && YTT_DIRECTIVE.test(content.toString())) return true;
+  if (content.includes('#@') && /\.ya?ml$/.test(file.name) && hasYttDirective(new SourceText(file).text)) return true;
   const isInChart = foldersAbove(file.name).some(
     (folder) => basename(folder) === 'templates' && charts.has(dirname(folder)),
   );
   return (isInChart || TEMPLATE_NAME.test(file.name)) && content.includes('{{');
+}
+
+/** A directive inside a string does not count: Secrets and ConfigMaps often carry files for ytt. */
+function hasYttDirective(text: string): boolean {
+  if (!YTT_DIRECTIVE.test(text)) return false;
+  let outside = '';
+  let done = 0;
+  for (const { root, start: offset } of readDocuments(text)) {
+    for (const { start, end } of mergeSpans(stringsIn(root))) {
+      outside += `${text.slice(done, offset + start)}\n`;
+      done = offset + end;
+    }
+  }
+  return YTT_DIRECTIVE.test(outside + text.slice(done));
 }
 
 /** The paths that a kustomization names as patches. Many kustomizations have no apiVersion, and so are not objects. */

@@ -235,3 +235,14 @@ describe('import', () => {
     expect(lineDifferences(before!, after!)).toEqual(Array(count).fill(expect.stringMatching(/^! this changes /)));
   });
 });
+
+it.each([
+  ['k{{9x', 'keepalived'],
+  ['{%7a{{Z}}', 'keepalived'],
+  ['{{ password }}', 'template'],
+  ['k8s{{suffix}}', 'template'],
+  ['k{{9x; priority {{ priority }}', 'template'],
+])('a file with the password %s has the format %s', (password, format) => {
+  const { others } = inventoryOf([instance(`authentication {; auth_type PASS; auth_pass ${password}; }`)]);
+  expect([...others.values()]).toEqual([format]);
+});

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { Chart } from 'cdk8s';
@@ -6,6 +6,7 @@ import { ClusterApp } from 'kvorum';
 import { Manifests } from 'kvorum/existing';
 
 import { kvorum } from '../cli/kvorum';
+import { foundOf } from '../support/findings';
 import { freshFolder } from '../support/folders';
 import type { Files } from './samples';
 import { d8, GROUP, put, stream } from './samples';
@@ -67,6 +68,27 @@ describe('templates', () => {
     expect(check({ 'Chart.yaml': 'apiVersion: v2\nname: a\n', 'templates/db.yaml': BROKEN }).code).toBe(1);
   });
 
+  it.each(['data:\n  values.yaml: |\n    #@data/values\n    ---\n    a: 1\n', 'data: { a: "b #@ c" }\n'])(
+    'do not include a manifest that carries a file for ytt: %j',
+    (data) => {
+      const file = `${BROKEN}---\napiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n${data}`;
+      expect(check({ 'db.yaml': file }).code).toBe(1);
+      expect(check({ 'db.yaml': `${file}#@ end\n` }).code).toBe(0);
+    },
+  );
+
+  it('do not hide an expression that is never closed', () => {
+    const spec = { bundles: ['*'], nodeGroups: ['*'], content: 'echo {{ .nodeGroup.name' };
+    const { err } = check({ 'a.yaml': stream(d8('v1alpha1', 'NodeGroupConfiguration', 'a.sh', spec)) });
+    expect(err).toMatch(/^a\.yaml:\d+:\d+: /m);
+  });
+
+  it('do not stop the import if a checked field has a placeholder', () => {
+    const input = put(join(folder(), 'in'), { 'db.yaml': BROKEN.replace('Bare', '${TYPE}') });
+    const { code, out } = kvorum('import', input, '--into', join(folder(), 'prod'));
+    expect([code, out]).toEqual([0, expect.stringContaining('NodeGroup/db is passed on unchecked: KV1204')]);
+  });
+
   it('do not stop Manifests if it never read their file type', () => {
     put(folder(), { 'a.yaml': stream(d8('v1', 'Widget', 'a', {})), 'a.yaml.j2': '{{ a }}' });
     const chart = new Chart(ClusterApp.forTesting(), 'prod');
@@ -113,6 +135,14 @@ it('shortens long lists, unless --verbose is given', () => {
   const files = Object.fromEntries([...'abcdefghij'].map((name) => [`${name}.tpl`, '']));
   expect(check(files).err).toContain('f.tpl, and 4 more (--verbose lists all)\n');
   expect(check(files, '--verbose').err).toContain('i.tpl, j.tpl\n');
+});
+
+it('Manifests warns about a large file that it leaves out', () => {
+  put(folder(), { 'a.yaml': stream(d8('v1', 'Widget', 'a', {})), 'dump.json': '' });
+  truncateSync(join(folder(), 'dump.json'), 33 * 1024 * 1024);
+  const app = ClusterApp.forTesting();
+  Manifests.fromFiles(new Chart(app, 'prod'), 'old', [folder()]);
+  expect(foundOf(app, 'KV9010')).toHaveLength(1);
 });
 
 (process.platform === 'linux' ? it : it.skip)('reads a folder whose name is not UTF-8', () => {

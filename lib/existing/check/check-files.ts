@@ -39,6 +39,8 @@ export interface FilesVerdict {
   readonly deckhouse: KnownVersion | undefined;
   readonly kubernetes: KnownVersion;
   readonly problems: readonly Diagnostic<ObjectPlace>[];
+  /** The problems of values that some tool has yet to replace. They are not among `problems`. */
+  readonly ofPlaceholders: readonly Diagnostic<ObjectPlace>[];
   /** The number of objects and configurations that were checked. */
   readonly checked: number;
   /** The objects that the files refer to, and that are assumed to exist. */
@@ -91,16 +93,17 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
   results.push(checkUnknownKinds(ownObjects(inventory).filter((object) => !checked.has(object))));
 
   const problems = [...inventory.problems, ...repeated, ...results.flatMap((result) => result.problems)];
-  const placeholders = problems.filter(isAboutPlaceholder).map(({ file, span }) => file.placeOf(span));
+  const ofPlaceholders = problems.filter(isAboutPlaceholder);
   return {
     deckhouse,
     kubernetes,
     problems: problems.filter((problem) => !isAboutPlaceholder(problem)),
+    ofPlaceholders,
     checked: checked.size,
     assumed: assumedObjects(inventory.objects),
     unchecked: [
       ...results.flatMap((result) => result.unchecked ?? []),
-      { what: 'values with placeholders', names: placeholders },
+      { what: 'values with placeholders', names: ofPlaceholders.map(({ file, span }) => file.placeOf(span)) },
       ...uncheckedFiles(inventory),
     ],
   };

@@ -3,7 +3,7 @@ import { EXISTING } from '../codes';
 import type { FilePlace } from '../source-text';
 
 // What envsubst, Flux, Helm and Jinja replace. `$(VAR)` is not among them: Kubernetes expands it.
-const PLACEHOLDER = /\$\{[A-Za-z_]|\$[A-Z_][A-Z\d_]{2}|\{\{/;
+const PLACEHOLDER = /\$\{[A-Za-z_]|\$[A-Z_][A-Z\d_]{2}|\{\{.{0,500}?\}\}/;
 
 /** Whether a problem is about a one-line value that some tool replaces before the file is used. */
 export function isAboutPlaceholder({ type, file, span }: Diagnostic<FilePlace>): boolean {

@@ -1,7 +1,7 @@
 // Writes the values of references into a file so that the program that reads the file gets exactly these values.
 import { escapeChar } from '../../core/errors/printable';
 import { readDocuments } from '../../yaml/kubernetes/documents';
-import type { ScalarNode, SourceNode } from '../../yaml/kubernetes/node';
+import { stringsIn } from '../../yaml/kubernetes/node';
 import type { FillIn } from '../secret-text';
 import { fillIn, REFERENCE } from '../secret-text';
 
@@ -12,7 +12,7 @@ export const fillInYaml: FillIn = (text, values) => {
   let result = '';
   let done = 0;
   for (const document of readDocuments(text)) {
-    for (const { start, end, value } of scalarsOf(document.root).sort((a, b) => a.start - b.start)) {
+    for (const { start, end, value } of stringsIn(document.root).sort((a, b) => a.start - b.start)) {
       const [from, to] = [document.start + start, document.start + end];
       const source = text.slice(from, to).trimEnd();
       // An alias gets the value of its anchor.
@@ -87,10 +87,4 @@ function openQuote(text: string, atStart: string): string {
     else if (quote === '' && (char === '"' || char === "'")) quote = char;
   }
   return quote;
-}
-
-function scalarsOf(node: SourceNode | undefined): ScalarNode[] {
-  if (node === undefined) return [];
-  if (node.type === 'scalar') return typeof node.value === 'string' ? [node] : [];
-  return node.type === 'list' ? node.items.flatMap(scalarsOf) : node.entries.flatMap(({ value }) => scalarsOf(value));
 }

@@ -207,7 +207,7 @@ const repeatedNames = onceFor(({ objects }: ImportInput): ReadonlySet<string> =>
 });
 
 const firstErrors = onceFor(({ verdict }: ImportInput): ReadonlyMap<unknown, Diagnostic<ObjectPlace>> => {
-  const errors = verdict.problems.filter(({ type }) => !isAcknowledgeable(type));
+  const errors = [...verdict.problems, ...verdict.ofPlaceholders].filter(({ type }) => !isAcknowledgeable(type));
   // Of two entries with one key, a map keeps the last.
   return new Map(errors.reverse().map((error) => [error.object, error]));
 });

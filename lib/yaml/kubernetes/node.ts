@@ -37,3 +37,10 @@ export interface MapNode extends Span {
 
 /** The content of a file as the API server's parser understands it. */
 export type SourceNode = ScalarNode | ListNode | MapNode;
+
+/** The values in a node that are strings. */
+export function stringsIn(node: SourceNode | undefined): ScalarNode[] {
+  if (node === undefined) return [];
+  if (node.type === 'scalar') return typeof node.value === 'string' ? [node] : [];
+  return node.type === 'list' ? node.items.flatMap(stringsIn) : node.entries.flatMap(({ value }) => stringsIn(value));
+}
