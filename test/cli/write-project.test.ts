@@ -53,6 +53,12 @@ it('removes what a killed run has left', () => {
   expect(entriesOf(folder())).toEqual(TOP);
 });
 
+it('removes nothing else next to a new project', () => {
+  put(folder(), { '.prod.kvorum-unfinished-1/a': '', '.prod.kvorum-unfinished-notes/a': '' });
+  createProject(join(folder(), 'prod'), () => FILES);
+  expect(entriesOf(folder())).toEqual(['.prod.kvorum-unfinished-notes', 'prod']);
+});
+
 it('keeps a file that has appeared since the folder was checked', () => {
   put(folder(), { 'cluster.ts': 'mine' });
   expect(() => createProject(folder(), () => FILES)).toThrow('is not empty');

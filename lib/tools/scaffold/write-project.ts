@@ -67,7 +67,8 @@ function writeAllOrNothing(folder: string, files: ProjectFiles): void {
   }
   // These include the folders of runs that were killed.
   for (const name of readdirSync(parent)) {
-    if (name.startsWith(prefix)) rmSync(join(parent, name), { recursive: true, force: true });
+    const isStaging = name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length));
+    if (isStaging) rmSync(join(parent, name), { recursive: true, force: true });
   }
 }
 
