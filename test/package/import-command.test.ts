@@ -38,6 +38,18 @@ it('check reads standard input, and reports wrong usage like other commands', ()
   expect([repo.node(MAIN, 'check', '--deckhouse', '9').status, repo.node(MAIN, 'import').status]).toEqual([64, 64]);
 });
 
+// The bundled command loads the balancer and kubeadm checks separately, which the tests of the source do not show.
+it.each(['password', 'a$BCD12'])('check reports the keepalived password %s in the usual words', (password) => {
+  put(at('vrrp'), { 'keepalived.conf': withPassword(password) });
+  expect(repo.node(MAIN, 'check', 'vrrp').stderr).toContain('KV9006: the file holds a password in plain text');
+});
+
+it('import names the line of a flag that prevents a whole cluster', () => {
+  put(at('flag'), { 'a.yaml': KUBEADM.replace('event-ttl', 'x') });
+  const { stdout } = repo.node(MAIN, 'import', 'flag', '--into', 'from-flag', '--master', 'a=10.7.0.10');
+  expect(stdout).toContain('flag/a.yaml:10: kube-apiserver');
+});
+
 it('the imported program contains no secret, reproduces every object, and has a plan', () => {
   const script = (name: string, content: string) =>
     d8('v1alpha1', 'NodeGroupConfiguration', name, { bundles: ['*'], nodeGroups: ['*'], content });
