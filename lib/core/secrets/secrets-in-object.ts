@@ -128,6 +128,8 @@ function isNamedSecret({ value, path, key, shape, owner }: Leaf): boolean {
   const parent = String(path.at(-2));
   const isNamed =
     isSecretKey(key) ||
+    // Such a variable often names a Secret, but names have no capitals.
+    (/(?:^|_)SECRET$/.test(key) && /[A-Z]/.test(value) && looksRandom(value)) ||
     parent === 'secureJsonData' ||
     (key === 'auth' && path.at(-3) === 'auths') ||
     ((/hook/i.test(key) || /hook/i.test(parent + String(path.at(-3)))) && isUrlWithToken(value));

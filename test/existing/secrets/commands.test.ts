@@ -175,3 +175,13 @@ describe('Manifests', () => {
     expect(load(app.synthYaml())).toEqual(LATER);
   });
 });
+
+it.each([
+  ['q7Zk2Lw9Xb4Tn8Rd3Vm6', true],
+  ['registry-token-7f9c4b2d8e1a6c3f', false],
+  ['RegistryLogin', false],
+])('takes %s in a variable that ends in _SECRET for a secret: %s', (value, isSecret) => {
+  const files = { 'a.yaml': stream(widget('a', { env: [{ name: 'UPLOAD_SECRET', value }] })) };
+  expect(check(files).err.includes('KV9006')).toBe(isSecret);
+  expect(imported(files).project.includes(value)).toBe(!isSecret);
+});
