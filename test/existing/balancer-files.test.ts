@@ -235,3 +235,13 @@ describe('import', () => {
     expect(lineDifferences(before!, after!)).toEqual(Array(count).fill(expect.stringMatching(/^! this changes /)));
   });
 });
+
+it.each([
+  ['one', 'the instance one is defined twice'],
+  ['two', 'an earlier instance on the same interface also has the virtual router id 77'],
+])('says what an instance named %s shares with an earlier one', (name, message) => {
+  const named = (own: string): string =>
+    KEEPALIVED.slice(KEEPALIVED.indexOf('vrrp_instance')).replace(/ \S+/, ` ${own}`);
+  const found = check(named('one') + named(name)).problems.filter(({ type }) => type.code === 'KV6112');
+  expect(found.map(({ details }) => details.message)).toEqual([message]);
+});

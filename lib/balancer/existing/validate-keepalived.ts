@@ -53,8 +53,20 @@ function validateInstance(props: ExistingKeepalivedProps, index: number): readon
     other.virtual_router_id === id &&
     other.interface === vrrp.interface &&
     hasIpv6Address(other) === hasIpv6Address(vrrp);
-  if (props.vrrp_instance.slice(0, index).some((other) => other.name === vrrp.name || isSameRouter(other)))
-    add(KEEPALIVED.sharedIdInFile, 'name', 'an earlier instance has the same name or id');
+  const earlier = props.vrrp_instance.slice(0, index);
+  if (earlier.some(({ name }) => name === vrrp.name))
+    add(
+      KEEPALIVED.sharedIdInFile,
+      'name',
+      `the instance ${vrrp.name} is defined twice`,
+      'rename one; if they are for different hosts, give each host its own file',
+    );
+  else if (earlier.some(isSameRouter))
+    add(
+      KEEPALIVED.sharedIdInFile,
+      'name',
+      `an earlier instance on the same interface also has the virtual router id ${id}`,
+    );
   if (tracked.length === 0 && !extra.some((line) => /^track_(?:process|file)/.test(line)))
     add(
       KEEPALIVED.noTrack,
