@@ -73,6 +73,27 @@ it('warns about the objects that it adds, and does not enable auditing', () => {
   expect(project['kvorum.lock.json']).not.toContain('10.111.0.0');
 });
 
+it('names the dhctl documents that it adds', () => {
+  const { notes } = imported({ ...NODES, 'a.yaml': stream(...PLATFORM, INSTALL) });
+  expect(notes).toContain('The input has no InitConfiguration, and the program adds one to prod/dhctl/config.yml');
+  expect(notes).not.toContain('The input has no ClusterConfiguration');
+});
+
+it.each([
+  [true, { 'a.yaml': stream({ ...d8('v1', 'Widget', 'a', { size: null }), status: { ready: true } }) }],
+  [false, { 'a.cfg': HAPROXY }],
+])('says what the comparison of objects ignores: %s', (isSaid, files) => {
+  expect(start(files).out.includes('without null fields, status')).toBe(isSaid);
+});
+
+it('says how to get a whole cluster from balancer files alone', () => {
+  expect(imported({ 'a.cfg': HAPROXY }).obstacle).toMatch(/--context, or .* kubeadm-config/);
+});
+
+it('says how to get past a file that it cannot read', () => {
+  expect(start({ 'a.yaml': GROUP, 'b.yaml': 'apiVersion: v1\nkind: [' }).err).toContain('--exclude');
+});
+
 it('keeps settings of an older version', () => {
   const { obstacle, program } = imported({
     ...NODES,

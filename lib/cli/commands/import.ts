@@ -46,7 +46,7 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
   for (const finding of sortFindings(unreadable)) err.write(`${finding.toString()}\n\n`);
   if (unreadable.length > 0)
     throw new CommandError(
-      'nothing was written: the objects above cannot be read, and would be missing from the program',
+      'nothing was written: the objects above cannot be read, and would be missing from the program; correct the files, or leave them out with --exclude',
     );
   const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
   const program = generateProgram({ name: packageNameFor(folder), inventory, objects, verdict, masters });

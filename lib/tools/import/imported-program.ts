@@ -59,7 +59,9 @@ function wholeCluster(draft: Draft): ImportedProgram {
       ? ofKubeadm && kubeadmCluster(draft, ofKubeadm)
       : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.version));
   if (props === undefined)
-    throw new IncompleteClusterError('the input has neither Deckhouse objects nor a kubeadm ClusterConfiguration');
+    throw new IncompleteClusterError(
+      'the input has neither Deckhouse objects nor a kubeadm ClusterConfiguration: import again with --context, or add the output of `kubectl -n kube-system get configmap kubeadm-config -o yaml`',
+    );
   addParts(draft, [newOf('MultiMasterCluster', APP, name, props).declare('scope')]);
   let trial = acknowledgedTrial(draft);
   const patches = findUnexplainedDifferences(draft, trial)
@@ -70,9 +72,15 @@ function wholeCluster(draft: Draft): ImportedProgram {
     trial = acknowledgedTrial(draft);
   }
   const mismatch = findUnexplainedDifferences(draft, trial).at(0);
-  if (mismatch === undefined) return { draft, trial };
-  const [object, differences] = mismatch;
-  throw new IncompleteClusterError(`it would change ${differences[0]?.path.join('.')} of ${object.identity}`);
+  if (mismatch !== undefined) {
+    const [object, differences] = mismatch;
+    throw new IncompleteClusterError(`it would change ${differences[0]?.path.join('.')} of ${object.identity}`);
+  }
+  for (const { kind, file } of trial.addedConfigurations)
+    draft.notes.push(
+      `The input has no ${kind}, and the program adds one to ${file.name}: review it before you use that file.`,
+    );
+  return { draft, trial };
 }
 
 function addParts(draft: Draft, first: readonly Expression[]): void {

@@ -43,6 +43,7 @@ const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
   added: 'Added',
   'left out': 'Left out',
 };
+const NOT_COMPARED = 'Objects are written and compared without null fields, status, and metadata that a server sets.\n';
 const WIDTH = 116;
 
 /** The human-readable report. Subjects with the same reasons are grouped. */
@@ -75,6 +76,7 @@ export function reportText(program: ImportedProgram): string {
     ),
     `${versionLines(draft.input.verdict).join('\n')}\n`,
     ...results,
+    draft.taken.size === 0 ? '' : NOT_COMPARED,
     renderSection(
       'To look at',
       draft.notes.flatMap((note) => wrapText(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),

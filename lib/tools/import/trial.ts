@@ -19,6 +19,8 @@ export class Trial {
   public readonly differences = new Map<SourceObject, readonly Difference[] | undefined>();
   /** The objects that only the output has. */
   public readonly added: readonly SourceObject[];
+  /** The documents for dhctl or kubeadm that only the output has. */
+  public readonly addedConfigurations: readonly SourceObject[];
 
   /**
    * Synthesizes a program in memory, with placeholders for its secrets.
@@ -44,7 +46,12 @@ export class Trial {
       this.differences.set(source, candidates.sort((a, b) => a.length - b.length)[0]);
     }
     for (const source of draft.taken.keys()) written.delete(sourceObjectKey(source));
-    this.added = [...written.values()].map(([first]) => first!).filter(({ isConfiguration }) => !isConfiguration);
+    const added = [...written.values()].map(([first]) => first!);
+    this.added = added.filter(({ isConfiguration }) => !isConfiguration);
+    // An audit policy is reported as the Secret that holds it.
+    this.addedConfigurations = added.filter(
+      ({ isConfiguration, group }) => isConfiguration && group !== 'audit.k8s.io',
+    );
   }
 
   /** The text of an output file. */
