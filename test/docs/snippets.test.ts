@@ -12,14 +12,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-import { findingType } from 'kvorum';
-import 'kvorum/balancer';
-import 'kvorum/deckhouse';
-import 'kvorum/etcd';
-import 'kvorum/kubeadm';
-import 'kvorum/machine';
-import 'kvorum/libvirt';
-import 'kvorum/yandex';
+import { allCodes } from '../../lib/cli/all-codes';
 
 import { typeFaults } from './compile';
 import { GUIDES } from './guides';
@@ -60,8 +53,9 @@ describe('the construct pages', () => {
 
   it('mention only codes that exist', () => {
     const named = pages.flatMap((page) => [...read(page).matchAll(/\bKV\d{4}\b/g)].map(([code]) => `${page}: ${code}`));
+    const known = new Set(allCodes().map(({ code }) => code));
     expect(named.length).toBeGreaterThan(50);
-    expect(named.filter((place) => findingType(place.slice(-6)) === undefined)).toEqual([]);
+    expect(named.filter((place) => !known.has(place.slice(-6)))).toEqual([]);
   });
 
   it('link to files that exist', () => {
