@@ -12,7 +12,7 @@ import { validateMetadata } from '../deckhouse/resources/object-metadata';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import { EXISTING } from './codes';
 import { meantKind } from './misspelled-kinds';
-import { secretsOfObject } from './object-secrets';
+import { secretsOfObject } from './secrets/object-secrets';
 import type { SourceObject } from './source-object';
 
 /**

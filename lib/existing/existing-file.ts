@@ -6,9 +6,9 @@ import type { SecretValue } from '../core/secrets/secret-value';
 import { EXISTING } from './codes';
 import { readFiles } from './input-files';
 import { formatOf } from './inventory';
-import type { FillIn } from './secret-text';
-import { withReferences } from './secret-text';
 import { fillInHaproxy, fillInKeepalived, fillInYaml } from './secrets/file-syntax';
+import type { FillIn } from './secrets/secret-text';
+import { withReferences } from './secrets/secret-text';
 import { SourceText } from './source-text';
 
 /**

@@ -16,7 +16,7 @@ import type { Span } from '../yaml/node';
 import { LimitError } from '../yaml/read-limits';
 import { EXISTING } from './codes';
 import type { InputFile, SkipReason } from './input-files';
-import { secretsOfObject } from './object-secrets';
+import { secretsOfObject } from './secrets/object-secrets';
 import type { ObjectPlace } from './source-object';
 import { LAST_APPLIED, SourceObject } from './source-object';
 import { SourceText } from './source-text';

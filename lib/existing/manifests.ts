@@ -25,9 +25,9 @@ import { findObject } from './find-object';
 import type { InputFile } from './input-files';
 import { readFiles } from './input-files';
 import { Inventory } from './inventory';
-import { isFromPreview, secretsOfObject } from './object-secrets';
 import { withoutRepeats } from './repeated-objects';
 import { withSecretValues } from './secrets/manifest-secrets';
+import { isFromPreview, secretsOfObject } from './secrets/object-secrets';
 import type { SourceObject } from './source-object';
 import type { FilePlace } from './source-text';
 

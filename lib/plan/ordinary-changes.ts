@@ -1,9 +1,9 @@
 import type { ChangeEffect } from '../changes/change';
 import { hostOfTarget } from '../changes/compare/platform-rules';
-import { withZones } from '../changes/compare/zone-changes';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { sortKeys } from '../changes/lock/lock-text';
 import { splitFieldKey } from '../changes/lock/object-keys';
+import { withZones } from '../changes/rows/zones';
 import type { Row } from '../changes/target';
 import { ADOPT_NODES } from '../deckhouse/changes/host-rows';
 import { reportedProperty } from '../deckhouse/changes/revise-fields';

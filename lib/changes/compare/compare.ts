@@ -1,14 +1,14 @@
 import { sortByUrgency } from '../change';
 import { kindOf } from '../lock/object-keys';
+import { diffHeldValues, isCoveredByHold } from '../rows/held-values';
+import { diffGuardedHosts, diffWorkers } from '../rows/hosts';
+import { diffTrackedFields, listUncomparedFields } from '../rows/object-settings';
+import { diffObjectContents } from '../rows/remaining-differences';
+import { diffZones } from '../rows/zones';
 import type { Row } from '../target';
 import { startRow } from '../target';
-import { diffHeldValues, isCoveredByHold } from './held-changes';
-import { diffGuardedHosts, diffWorkers } from './host-changes';
-import { diffObjectContents } from './object-changes';
 import type { Comparison } from './platform-rules';
 import { withoutSecretValues } from './secret-values';
-import { diffTrackedFields, listUncomparedFields } from './tracked-field-changes';
-import { diffZones } from './zone-changes';
 
 /**
  * Lists the changes between two records of a cluster, the blocking ones first.

@@ -1,8 +1,8 @@
 import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import { needsRunbook } from '../../changes/compare/field-effects';
-import { listLeavingWorkers } from '../../changes/compare/host-changes';
 import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { listLeavingWorkers } from '../../changes/rows/hosts';
 import type { Row } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 

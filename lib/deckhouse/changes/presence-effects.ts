@@ -5,7 +5,7 @@ import type { Records } from '../../changes/compare/platform-rules';
 import type { RecordedField } from '../../changes/lock/cluster-record';
 import { kindOf, nameOf, splitFieldKey } from '../../changes/lock/object-keys';
 import { onceFor } from '../../core/once-for';
-import { DECKHOUSE_EFFECTS } from './field-effects';
+import { DECKHOUSE_EFFECTS } from './extra-field-effects';
 import { objectVerdict } from './object-effects';
 
 const CHANGES_NODES = 'adds or removes nodes';

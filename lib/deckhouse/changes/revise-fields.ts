@@ -7,7 +7,7 @@ import { keysOfBoth, splitFieldKey } from '../../changes/lock/object-keys';
 import { isTracked } from '../../changes/lock/tracked-fields';
 import type { Row } from '../../changes/target';
 import { startRow } from '../../changes/target';
-import { REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './field-effects';
+import { REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './extra-field-effects';
 
 /** The dhctl documents that define machines. */
 const MACHINE_DOCUMENT = /^\w+ClusterConfiguration$/;

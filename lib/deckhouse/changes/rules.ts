@@ -1,7 +1,7 @@
 import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import type { PlatformRules } from '../../changes/compare/platform-rules';
 import { isWithin } from '../../changes/lock/contents';
-import { DECKHOUSE_EFFECTS } from './field-effects';
+import { DECKHOUSE_EFFECTS } from './extra-field-effects';
 import { ADOPT_NODES, diffHosts, REMOVE_NODES } from './host-rows';
 import { objectVerdict } from './object-effects';
 import { presenceEffect } from './presence-effects';

@@ -11,7 +11,7 @@ import { groupBy } from '../../core/group-by';
 import { onceFor } from '../../core/once-for';
 import { EXISTING } from '../codes';
 import type { Inventory } from '../inventory';
-import { secretsInText } from '../secret-text';
+import { secretsInText } from '../secrets/secret-text';
 import type { FilePlace, SourceText } from '../source-text';
 import type { ApiBackend, Balancers, VrrpHost } from './cluster-model';
 import { API_PORT, proxyAddress } from './cluster-model';

@@ -2,8 +2,8 @@
 import { escapeChar } from '../../core/errors/printable';
 import { readDocuments } from '../../yaml/kubernetes/documents';
 import { stringsIn } from '../../yaml/kubernetes/node';
-import type { FillIn } from '../secret-text';
-import { fillIn, REFERENCE } from '../secret-text';
+import type { FillIn } from './secret-text';
+import { fillIn, REFERENCE } from './secret-text';
 
 const REFERENCES = new RegExp(REFERENCE.source, 'g');
 

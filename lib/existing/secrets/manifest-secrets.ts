@@ -7,10 +7,10 @@ import type { Fields } from '../../core/schema/fields-at';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { Leaf } from '../../core/secrets/secrets-in-object';
 import { EXISTING } from '../codes';
-import { mapObjectLeaves, plainSecretWarning } from '../object-secrets';
-import { referenceTo, variableName, variablesIn, withReferences } from '../secret-text';
 import type { ObjectPlace, SourceObject } from '../source-object';
 import { isExemptByDefault, isSecretByDefault } from './default-secret-fields';
+import { mapObjectLeaves, plainSecretWarning } from './object-secrets';
+import { referenceTo, variableName, variablesIn, withReferences } from './secret-text';
 
 /**
  * The fields of an object with its secrets as `SecretValue`s, and a warning for each secret in plain text.

@@ -1,8 +1,8 @@
 import { needsRunbook } from '../../changes/compare/field-effects';
-import { listLeavingWorkers } from '../../changes/compare/host-changes';
 import type { PlatformRules, Records } from '../../changes/compare/platform-rules';
 import { kindOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
+import { listLeavingWorkers } from '../../changes/rows/hosts';
 import type { Row } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 import { machineConfigEffect } from './machine-config-effects';

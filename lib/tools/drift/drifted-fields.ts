@@ -11,7 +11,7 @@ import type { ObjectSchema } from '../../core/schema/schema';
 import { mayHoldSecret } from '../../core/secrets/secret-names';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import { mapLeaves, secretsInLeaf } from '../../core/secrets/secrets-in-object';
-import { DECKHOUSE_EFFECTS } from '../../deckhouse/changes/field-effects';
+import { DECKHOUSE_EFFECTS } from '../../deckhouse/changes/extra-field-effects';
 import { objectVerdict } from '../../deckhouse/changes/object-effects';
 import { KINDS } from '../../deckhouse/kinds';
 import { secretSchema } from '../../deckhouse/kinds/kind';

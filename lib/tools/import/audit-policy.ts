@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { AuditPolicy } from '../../audit/policy';
 import { policyContent, policyFileOf } from '../../existing/check/audit';
-import { secretsOfObject } from '../../existing/object-secrets';
+import { secretsOfObject } from '../../existing/secrets/object-secrets';
 import type { SourceObject } from '../../existing/source-object';
 import type { Draft } from './draft';
 import { Expression, staticCall } from './expression';

@@ -7,7 +7,7 @@ import { readHaproxy } from '../../balancer/existing/read-haproxy';
 import { readKeepalived } from '../../balancer/existing/read-keepalived';
 import { configurationText } from '../../balancer/haproxy/lines';
 import { KvorumError } from '../../core/errors/error';
-import { variablesIn } from '../../existing/secret-text';
+import { variablesIn } from '../../existing/secrets/secret-text';
 import { SourceText } from '../../existing/source-text';
 import type { Draft } from './draft';
 import { SCOPE } from './draft';

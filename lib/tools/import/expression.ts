@@ -12,7 +12,7 @@ import { isPlain } from '../../core/schema/type-guards';
 import * as deckhouse from '../../deckhouse';
 import * as etcd from '../../etcd';
 import * as existing from '../../existing';
-import { referenceTo, variablesIn } from '../../existing/secret-text';
+import { referenceTo, variablesIn } from '../../existing/secrets/secret-text';
 import * as kubeadm from '../../kubeadm';
 import { importLine } from '../scaffold/cluster-programs';
 

@@ -5,7 +5,7 @@ import { isInComment } from '../../core/secrets/assigned-value';
 import { findRandomWords } from '../../core/secrets/random-words';
 import { mapLeaves } from '../../core/secrets/secrets-in-object';
 import { secretsInText, secretsInTextAndComments } from '../../core/secrets/secrets-in-text';
-import { REFERENCE } from '../../existing/secret-text';
+import { REFERENCE } from '../../existing/secrets/secret-text';
 import type { SourceObject } from '../../existing/source-object';
 import type { SourceText } from '../../existing/source-text';
 import { LineMap } from '../../yaml/line-map';

@@ -2,7 +2,7 @@ import type { KvorumError } from '../../core/errors/error';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
-import { secretsOfObject } from '../../existing/object-secrets';
+import { secretsOfObject } from '../../existing/secrets/object-secrets';
 import type { SourceObject } from '../../existing/source-object';
 import { CLUSTER } from '../../kubeadm/cluster-codes';
 import { flagMap, flagsAt } from '../../kubeadm/existing/documents';

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { groupBy } from '../../core/group-by';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
-import { variablesIn } from '../../existing/secret-text';
+import { variablesIn } from '../../existing/secrets/secret-text';
 import type { SourceObject } from '../../existing/source-object';
 import { ETCD_DATA } from '../../kubeadm/existing/configuration';
 import { flagMap, flagsAt, flagsOfPod, lastValues, programOfPod } from '../../kubeadm/existing/documents';

@@ -1,9 +1,9 @@
 import { withoutAbsent } from '../../core/schema/fields-at';
+import type { Comparison } from '../compare/platform-rules';
+import { hostOfTarget } from '../compare/platform-rules';
 import type { ClusterRecord } from '../lock/cluster-record';
 import type { Row, RowStart, Target } from '../target';
 import { startHostRow, targetId } from '../target';
-import type { Comparison } from './platform-rules';
-import { hostOfTarget } from './platform-rules';
 
 interface Location {
   readonly address?: string;

@@ -1,12 +1,12 @@
 import { tolerated } from '../../topology/quorum';
+import type { MastersOfCluster } from '../compare/changed-masters';
+import { hasOtherMasters, movedMasters, SCALE_MASTERS } from '../compare/changed-masters';
+import { needsRunbook } from '../compare/field-effects';
+import type { Comparison, Records } from '../compare/platform-rules';
+import { hostOfTarget } from '../compare/platform-rules';
 import type { ClusterRecord, RecordedHost } from '../lock/cluster-record';
 import type { Row } from '../target';
 import { startHostRow, startRow, targetId } from '../target';
-import type { MastersOfCluster } from './changed-masters';
-import { hasOtherMasters, movedMasters, SCALE_MASTERS } from './changed-masters';
-import { needsRunbook } from './field-effects';
-import type { Comparison, Records } from './platform-rules';
-import { hostOfTarget } from './platform-rules';
 
 /** The host changes that need a runbook or a review: changed masters, and whatever the platforms guard. */
 export function diffGuardedHosts(comparison: Comparison): readonly Row[] {

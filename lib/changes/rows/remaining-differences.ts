@@ -1,5 +1,8 @@
 import { withoutAbsent } from '../../core/schema/fields-at';
 import type { ChangeEffect } from '../change';
+import type { Verdict } from '../compare/field-effects';
+import type { Comparison, Records } from '../compare/platform-rules';
+import { firstResult } from '../compare/platform-rules';
 import type { ClusterRecord } from '../lock/cluster-record';
 import type { Contents } from '../lock/contents';
 import {
@@ -14,10 +17,7 @@ import { keysOfBoth, kindOf, nameOf } from '../lock/object-keys';
 import { FILE, isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
 import type { Row } from '../target';
 import { presence, startObjectRow } from '../target';
-import type { Verdict } from './field-effects';
-import { addedOrRemovedMachineEffect, editedMachineConfigEffect } from './machine-config-changes';
-import type { Comparison, Records } from './platform-rules';
-import { firstResult } from './platform-rules';
+import { addedOrRemovedMachineEffect, editedMachineConfigRow } from './machine-configs';
 
 /** Kinds that earlier releases did not record. */
 const LATER_KINDS = [STACK, SETTINGS, RESOURCE, FILE];
@@ -86,8 +86,8 @@ function diffEditedObject(comparison: Comparison, key: string, reported: readonl
     .map((changed) => ({ ...startObjectRow(key), ...changed, ...verdictAt(changed.property) }));
   // If a stack differs only in its resources, the rows of those resources are enough.
   if (rows.length > 0 || reported.length > 0 || (kindOf(key) === STACK && properties !== undefined)) return rows;
-  const machineVerdict = kindOf(key) === MACHINE ? editedMachineConfigEffect(comparison, nameOf(key)) : undefined;
-  return [{ ...startObjectRow(key), ...verdictAt(), ...machineVerdict }];
+  if (kindOf(key) === MACHINE) return [editedMachineConfigRow(comparison, key, verdictAt())];
+  return [{ ...startObjectRow(key), ...verdictAt() }];
 }
 
 type ChangedProperty = Required<Pick<Row, 'property'>> & Pick<Row, 'before' | 'after'>;

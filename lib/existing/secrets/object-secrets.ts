@@ -1,21 +1,21 @@
-import { pathText } from '../audit/policy-place';
-import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem } from '../core/errors/diagnostic';
-import { onceFor } from '../core/once-for';
-import type { Fields } from '../core/schema/fields-at';
-import type { ObjectSchema } from '../core/schema/schema';
-import { canHoldSecret } from '../core/schema/schema';
-import { isStandIn } from '../core/secrets/public-values';
-import { SECRET_HINT } from '../core/secrets/secret-names';
-import { SECRET_FIELDS } from '../core/secrets/secret-tables';
-import { hasPlaceholder } from '../core/secrets/secret-value';
-import type { Leaf } from '../core/secrets/secrets-in-object';
-import { mapLeaves, secretsInLeaf } from '../core/secrets/secrets-in-object';
-import { secretSchema } from '../deckhouse/kinds/kind';
-import type { Span } from '../yaml/node';
-import { EXISTING } from './codes';
+import { pathText } from '../../audit/policy-place';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import { onceFor } from '../../core/once-for';
+import type { Fields } from '../../core/schema/fields-at';
+import type { ObjectSchema } from '../../core/schema/schema';
+import { canHoldSecret } from '../../core/schema/schema';
+import { isStandIn } from '../../core/secrets/public-values';
+import { SECRET_HINT } from '../../core/secrets/secret-names';
+import { SECRET_FIELDS } from '../../core/secrets/secret-tables';
+import { hasPlaceholder } from '../../core/secrets/secret-value';
+import type { Leaf } from '../../core/secrets/secrets-in-object';
+import { mapLeaves, secretsInLeaf } from '../../core/secrets/secrets-in-object';
+import { secretSchema } from '../../deckhouse/kinds/kind';
+import type { Span } from '../../yaml/node';
+import { EXISTING } from '../codes';
+import type { ObjectPlace, SourceObject } from '../source-object';
 import { variablesIn } from './secret-text';
-import type { ObjectPlace, SourceObject } from './source-object';
 
 /** A string in an object that is a secret, or contains secrets. */
 export interface ObjectSecret {

@@ -1,6 +1,6 @@
-import { SecretValue } from '../core/secrets/secret-value';
+import { SecretValue } from '../../core/secrets/secret-value';
 
-export { secretsInText } from '../core/secrets/secrets-in-text';
+export { secretsInText } from '../../core/secrets/secrets-in-text';
 
 /** Matches a reference to an environment variable. The group is its name. */
 export const REFERENCE = /<secret:env:([A-Za-z_]\w{0,200})>/;

@@ -1,13 +1,13 @@
 import { withoutAbsent } from '../../core/schema/fields-at';
+import { fieldEffect } from '../compare/field-effects';
+import type { Comparison, Records } from '../compare/platform-rules';
+import { changedFields, fieldValue, isCompared } from '../compare/recorded-fields';
 import type { ClusterRecord } from '../lock/cluster-record';
 import { isDigest, recordedContents } from '../lock/contents';
 import { kindOf, splitFieldKey } from '../lock/object-keys';
 import { isTracked, STACK } from '../lock/tracked-fields';
 import type { Row } from '../target';
 import { startObjectRow, startRow } from '../target';
-import { fieldEffect } from './field-effects';
-import type { Comparison, Records } from './platform-rules';
-import { changedFields, fieldValue, isCompared } from './recorded-fields';
 
 /** One row for each changed field that has an effect of its own, such as the `kubelet` of a NodeGroup. */
 export function diffTrackedFields(comparison: Comparison): readonly Row[] {

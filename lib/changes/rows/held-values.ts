@@ -1,12 +1,12 @@
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { describeChange } from '../change-report';
+import type { Comparison } from '../compare/platform-rules';
+import { withoutSecretValues } from '../compare/secret-values';
 import { listHeldValues } from '../hold-back/held-values';
 import { contentsOf, diffContents, isWithin } from '../lock/contents';
 import { kindOf, splitFieldKey } from '../lock/object-keys';
 import type { Row } from '../target';
 import { presence, startObjectRow, targetId } from '../target';
-import type { Comparison } from './platform-rules';
-import { withoutSecretValues } from './secret-values';
 
 /**
  * One row for each value that is held back until a runbook is done.

@@ -1,7 +1,9 @@
-import { keysOfBoth } from '../lock/object-keys';
-import type { Verdict } from './field-effects';
-import type { Comparison, Records } from './platform-rules';
-import { firstResult } from './platform-rules';
+import type { Verdict } from '../compare/field-effects';
+import type { Comparison, Records } from '../compare/platform-rules';
+import { firstResult } from '../compare/platform-rules';
+import { keysOfBoth, nameOf } from '../lock/object-keys';
+import type { Row } from '../target';
+import { startObjectRow } from '../target';
 
 /** A new master and any removed host also get a separate row for their runbook. */
 export function addedOrRemovedMachineEffect({ before, after }: Records, host: string): Verdict {
@@ -10,10 +12,16 @@ export function addedOrRemovedMachineEffect({ before, after }: Records, host: st
 }
 
 /**
- * The effect of anything that reaches a host through its machine config, such as the `kubelet` prop of kubeadm. The note
- * lists the paths and unit names that differ.
+ * The row for anything that reaches a host through its machine config, such as the `kubelet` prop of kubeadm.
+ *
+ * @param usual The effect if no platform knows a more specific one.
  */
-export function editedMachineConfigEffect(comparison: Comparison, host: string): Partial<Verdict> {
+export function editedMachineConfigRow(comparison: Comparison, key: string, usual: Verdict): Row {
+  return { ...startObjectRow(key), ...usual, ...effectOfEntries(comparison, nameOf(key)) };
+}
+
+/** The note lists the paths and unit names that differ. */
+function effectOfEntries(comparison: Comparison, host: string): Partial<Verdict> {
   const from = comparison.before.machines;
   const to = comparison.after.machines;
   if (from === undefined || to === undefined) return { note: 'the lock is too old to say which files differ' };
