@@ -50,7 +50,7 @@ describe('codes', () => {
 
   it('are explained in Russian on request', () => {
     expect(kvorum('explain', '2007', '--lang', 'ru').out).toMatch(
-      /^KV2007 \(предупреждение\): несколько мастеров.*Как исправить: разместите/s,
+      /^KV2007 \(предупреждение\): несколько master-узлов.*Как исправить: разместите/s,
     );
     expect(kvorum('explain', '2007').out).not.toMatch(/[а-я]/);
   });
