@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { EtcdBackup } from '../etcd/backup/backup';
 import type { ClusterOptions } from '../roles/cluster-options';
-import { CERTIFICATES } from './existing/configuration';
+import { CERTIFICATES } from '../runbooks/certificates-folder';
 import type { KubeadmProps } from './kubeadm-props';
 
 const BACKUP_FOLDER = '/var/backups/etcd';

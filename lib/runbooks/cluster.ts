@@ -1,4 +1,5 @@
 import type { EtcdVersion } from '../etcd/version';
+import { CERTIFICATES } from './certificates-folder';
 import type { RunbookHost } from './host';
 import type { RunbookText } from './text';
 import { text } from './text';
@@ -20,7 +21,7 @@ export interface EtcdPlaces {
 }
 
 /** The paths and ports of an etcd that runs as a static Pod, with the given folders. */
-export function staticPodPlaces(certificatesDir = '/etc/kubernetes/pki', dataDir = '/var/lib/etcd'): EtcdPlaces {
+export function staticPodPlaces(certificatesDir = CERTIFICATES, dataDir = '/var/lib/etcd'): EtcdPlaces {
   return {
     dataDir,
     ca: `${certificatesDir}/etcd/ca.crt`,

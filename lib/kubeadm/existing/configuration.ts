@@ -1,3 +1,4 @@
+import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { posix } from 'node:path';
 
 import type { ClusterLayout } from '../cluster-plan';
@@ -9,9 +10,6 @@ import type { ExistingKubeadmProps, KubeadmApiServer, KubeadmProcess } from './p
 export interface ExistingPlan extends ClusterLayout {
   readonly props: ExistingKubeadmProps;
 }
-
-/** The default certificate folder. */
-export const CERTIFICATES = '/etc/kubernetes/pki';
 
 /** The default folder of the etcd data. */
 export const ETCD_DATA = '/var/lib/etcd';

@@ -3,18 +3,12 @@ import { posix } from 'node:path';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import type { FindingDetails } from '../../core/errors/error';
 import { stringAt } from '../../core/schema/fields-at';
-import type { TextPattern } from '../../core/schema/patterns';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { CERTIFICATES, ETCD_DATA } from './configuration';
+import { CERTIFICATES, CERTIFICATES_FORM } from '../../runbooks/certificates-folder';
+import { ETCD_DATA } from './configuration';
 import type { ExistingKubeadmProps } from './props';
 
 type FolderProps = Pick<ExistingKubeadmProps, 'certificatesDir' | 'localEtcd'>;
-
-/** The certificate folders that runbooks support: their backups hold only /etc/kubernetes. */
-export const CERTIFICATES_FORM: TextPattern = {
-  pattern: /^\/etc\/kubernetes(?:\/\w[\w.-]*)+$/,
-  form: 'a folder below /etc/kubernetes, for example /etc/kubernetes/ssl',
-};
 
 /** The folders of the certificates and of the etcd data, without trailing slashes. */
 export interface ClusterFolders {

@@ -3,12 +3,13 @@ import { posix } from 'node:path';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, scalarText, stringAt } from '../../core/schema/fields-at';
 import { formatUrlHost } from '../../core/values/host';
+import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { API_SERVER_PORT } from '../cluster-plan';
 import { DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
 import { KUBERNETES } from '../kubernetes/kubernetes-facts';
 import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
-import { CERTIFICATES, ETCD_DATA } from './configuration';
+import { ETCD_DATA } from './configuration';
 import { COMPONENT_OF, flagsAt, flagsOfPod, lastValues, programOfPod } from './documents';
 import type { KubeadmVolume } from './props';
 

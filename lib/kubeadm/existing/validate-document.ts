@@ -5,6 +5,7 @@ import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
+import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { CLUSTER } from '../cluster-codes';
 import { SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import { findFlagsUnknownTo, findUnknownEtcdFlags, validateEtcdFlag } from '../configuration/etcd-flags';
@@ -19,7 +20,6 @@ import { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import { validateSubnetSize } from '../network/subnet-sizes';
 import { validateGate } from '../validate-cluster';
 import { KUBEADM_FILE } from './codes';
-import { CERTIFICATES } from './configuration';
 import type { WrittenFlag } from './documents';
 import {
   COMPONENT_OF,

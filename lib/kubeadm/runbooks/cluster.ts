@@ -6,13 +6,12 @@ import { NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
 import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
 import { BashFile } from '../../runbooks/bash-file';
+import { CERTIFICATES, CERTIFICATES_FORM } from '../../runbooks/certificates-folder';
 import type { ScriptParts } from '../../runbooks/cluster';
 import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
-import { CERTIFICATES } from '../existing/configuration';
-import { CERTIFICATES_FORM } from '../existing/folders';
 import source from './status.sh';
 
 /** Props of `KubeadmRunbooks`. */

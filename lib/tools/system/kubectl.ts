@@ -96,8 +96,8 @@ export class Kubectl {
     const { status, stdout, stderr, error } = spawnSync('kubectl', [...common, ...words], options);
     const problem = (reason: string): CommandError =>
       new CommandError(`kubectl cannot ${task} of ${context ?? 'the current context'}: ${reason}`);
-    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT')
-      throw problem(`there was no answer within ${seconds} s`);
+    const failure: NodeJS.ErrnoException | undefined = error;
+    if (failure?.code === 'ETIMEDOUT') throw problem(`there was no answer within ${seconds} s`);
     if (status === null) throw problem(error?.message ?? 'it was killed');
     if (status === 0) {
       const objects = objectsIn(stdout);

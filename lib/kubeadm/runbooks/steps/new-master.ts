@@ -1,10 +1,10 @@
 import { BashFile } from '../../../runbooks/bash-file';
+import { CERTIFICATES } from '../../../runbooks/certificates-folder';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { addHostKeyHint, provideMachine } from '../../../runbooks/steps/machines';
 import { checkMembersBeforeJoin, IS_MASTER } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
-import { CERTIFICATES } from '../../existing/configuration';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { certificatesFlag } from '../cluster';
 import { INSTALL_AND_JOIN } from './installer-steps';
