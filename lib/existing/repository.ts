@@ -1,4 +1,4 @@
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 
 import type { IgnoreRules } from '../core/ignore-rules';
 import { parseIgnoreRules, readIgnoreRules } from '../core/ignore-rules';
@@ -62,7 +62,7 @@ class Exclusions {
       const rules = [this.ignoreFileIn(folder), this.roots.has(folder) ? this.given : undefined];
       if (rules.every((one) => one === undefined)) return false;
       const below = relative(folder, path).replaceAll(sep, '/') + (isFolder ? '/' : '');
-      return !isAbsolute(below) && rules.some((one) => one?.ignores(below));
+      return rules.some((one) => one?.ignores(below));
     });
   }
 

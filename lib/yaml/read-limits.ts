@@ -1,9 +1,9 @@
 import { YamlError } from './error';
 
 /** The most keys and values in one file, with aliases expanded. Reading that many fits into a heap of 512 MB. */
-export const MAX_VALUES = 2_000_000;
+const MAX_VALUES = 2_000_000;
 /** The most text that the aliases of one file may repeat. */
-export const MAX_ALIAS_BYTES = 16 * 1024 * 1024;
+const MAX_ALIAS_BYTES = 16 * 1024 * 1024;
 
 /** A file exceeds one of the limits. */
 export class LimitError extends YamlError {}

@@ -85,7 +85,7 @@ export function isFromPreview({ text }: ObjectSecret): boolean {
 }
 
 /** The secrets that an object has in plain text. */
-export function plainSecretsOf(object: SourceObject): readonly ObjectSecret[] {
+function plainSecretsOf(object: SourceObject): readonly ObjectSecret[] {
   return secretsOfObject(object).filter((secret) => secret.plain.length > 0 && !isFromPreview(secret));
 }
 
