@@ -29,8 +29,16 @@ export interface StepCondition {
 }
 
 /**
+ * The changes that a step delivers to a running cluster.
+ * - `stack`: machines and other resources of the infrastructure.
+ * - `host update`: new hosts, and the software and settings of existing ones.
+ * - `manifest`: Kubernetes objects.
+ */
+export type StepDelivery = 'stack' | 'host update' | 'manifest';
+
+/**
  * Something to do with the output of a synth. Steps are data: arguments of commands, names of hosts and files. The
- * report contains them, and runbooks use them.
+ * report contains them, and `kvorum apply` runs them.
  */
 export interface ClusterStep {
   /** ID of the step, unique in the cluster: lower-case letters, digits and hyphens. */
@@ -75,6 +83,31 @@ export interface ClusterStep {
    * @default false
    */
   readonly once?: boolean;
+  /**
+   * Whether it creates the cluster. `kvorum apply` starts it only if every master answers and has no data of a cluster.
+   * It must be able to continue after an interruption.
+   *
+   * @default false
+   */
+  readonly creates?: boolean;
+  /**
+   * The changes for which `kvorum apply` runs it on an existing cluster.
+   *
+   * @default - it runs with every change, unless it is done only once or by a person
+   */
+  readonly delivers?: StepDelivery;
+  /**
+   * The programs that its command calls. Alternatives are separated by `|`: `docker|podman`.
+   *
+   * @default - only the command itself
+   */
+  readonly needs?: readonly string[];
+  /**
+   * A command that changes nothing, and fails if the step cannot succeed. It runs before the first change.
+   *
+   * @default - none
+   */
+  readonly check?: readonly StepWord[];
   /**
    * A condition that must be true before the next step.
    *

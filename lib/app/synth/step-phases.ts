@@ -5,7 +5,7 @@ import type { ClusterStep, StepWord } from '../../topology/cluster-step';
 import { stepsOf } from '../../topology/cluster-step';
 
 /** A step of a cluster in the report. */
-export interface StepPhase {
+export interface StepPhase extends Pick<ClusterStep, 'creates' | 'delivers' | 'needs' | 'check'> {
   /** The path of the cluster and the id of the step. */
   readonly path: string;
   readonly kind: 'step';
@@ -33,6 +33,7 @@ export function stepPhases(root: IConstruct): readonly StepPhase[] {
 
 function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
   const { id, title, where, hosts = [], once = false, run, files = [], applies = [], after = [], until } = step;
+  const { creates, delivers, needs, check } = step;
   const pathOf = (step: string): string => `${cluster.node.path}:${step}`;
   return {
     path: pathOf(id),
@@ -41,6 +42,10 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
     where,
     hosts,
     once,
+    creates,
+    delivers,
+    needs,
+    check,
     run,
     files: [...(run ?? []), ...files].flatMap((word) => (typeof word === 'string' ? [] : [word.file])),
     applies: applies.flatMap((path) => chartsAppliedWith(cluster, path)),
