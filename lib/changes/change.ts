@@ -1,6 +1,7 @@
 import type { FindingDetails } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
 import type { FieldChange } from '../core/schema/schema';
+import type { Delivery } from './delivery';
 
 /**
  * The effect of a change on a running cluster.
@@ -67,6 +68,18 @@ export interface Change {
   readonly after?: unknown;
   /** Its effect on the cluster. */
   readonly effect: ChangeEffect;
+  /**
+   * What makes it happen.
+   *
+   * @default - it is a difference from a running cluster, or an earlier library version wrote the plan
+   */
+  readonly delivery?: Delivery;
+  /**
+   * The program and arguments with which a person makes it.
+   *
+   * @default - there is no such command
+   */
+  readonly command?: readonly string[];
   /**
    * The runbook that applies it.
    *

@@ -1,4 +1,5 @@
 import type { Change } from './change';
+import type { Delivery } from './delivery';
 import { kindOf, nameOf } from './lock/object-keys';
 import { FILE, RESOURCE } from './lock/tracked-fields';
 
@@ -10,11 +11,16 @@ export interface Target {
   readonly name: string;
 }
 
-/** A row of a plan, before it is published as a `Change`. */
-export interface Row extends Change {
+/** A row of a plan, before it is known what delivers it. */
+export interface DraftRow extends Change {
   readonly target: Target;
   /** What to do instead of the runbook, if there is no script for this case. */
   readonly fix?: string;
+}
+
+/** A row of a plan, before it is published as a `Change`. */
+export interface Row extends DraftRow {
+  readonly delivery: Delivery;
 }
 
 /** The start of a row: its target, and how the target is displayed. */
@@ -52,6 +58,6 @@ export function presence(before: unknown, after: unknown): Pick<Change, 'before'
 }
 
 /** Drops the internal fields of a row. */
-export function toChange({ target: _target, fix: _fix, ...change }: Row): Change {
+export function toChange({ target: _target, fix: _fix, ...change }: DraftRow): Change {
   return change;
 }

@@ -6,7 +6,7 @@ import { NodeGroup } from 'kvorum/deckhouse';
 import { describeChange } from '../../lib/changes/change-report';
 import { targetId } from '../../lib/changes/target';
 import { compareClusters } from '../../lib/plan/compare-clusters';
-import { takeOrdinaryChanges } from '../../lib/plan/ordinary-changes';
+import { takeOrdinaryChanges } from '../../lib/plan/delivered-changes';
 import type { Program } from '../cluster/changed-programs';
 import { onHosts, workersOf } from '../cluster/deployed-programs';
 import { cases, runs } from '../support/seed';

@@ -8,8 +8,8 @@ import { describeChange } from '../../lib/changes/change-report';
 import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { Lock } from '../../lib/changes/lock/lock';
 import { compareClusters } from '../../lib/plan/compare-clusters';
-import type { OrdinaryPart } from '../../lib/plan/ordinary-changes';
-import { takeOrdinaryChanges } from '../../lib/plan/ordinary-changes';
+import type { TakenChanges } from '../../lib/plan/delivered-changes';
+import { takeOrdinaryChanges } from '../../lib/plan/delivered-changes';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed } from '../cluster/changed-programs';
@@ -29,7 +29,7 @@ function recordOf(program: Program): ClusterRecord {
   return lock.cluster(lock.clusters[0]!)!;
 }
 
-function partOf(before: Program, after: Program): OrdinaryPart & { readonly rest: readonly string[] } {
+function partOf(before: Program, after: Program): TakenChanges & { readonly rest: readonly string[] } {
   const [deployed, wanted] = [recordOf(before), recordOf(after)];
   const part = takeOrdinaryChanges(deployed, wanted);
   return { ...part, rest: compareClusters(part.record, wanted).map(describeChange) };

@@ -5,17 +5,19 @@ import { diffGuardedHosts, diffWorkers } from '../rows/hosts';
 import { diffTrackedFields, listUncomparedFields } from '../rows/object-settings';
 import { diffObjectContents } from '../rows/remaining-differences';
 import { diffZones } from '../rows/zones';
-import type { Row } from '../target';
+import type { DraftRow, Row } from '../target';
 import { startRow } from '../target';
+import { addDeliveries } from './deliveries';
 import type { Comparison } from './platform-rules';
 import { withoutSecretValues } from './secret-values';
 
-/**
- * Lists the changes between two records of a cluster, the blocking ones first.
- *
- * The specific steps run first. Each later step gets their rows, and adds only what they do not report.
- */
+/** Lists the changes between two records of a cluster, the blocking ones first. */
 export function compareRecords(comparison: Comparison): readonly Row[] {
+  return addDeliveries(comparison, listRows(comparison));
+}
+
+/** The specific steps run first. Each later step gets their rows, and adds only what they do not report. */
+function listRows(comparison: Comparison): readonly DraftRow[] {
   const { before, after, platforms } = comparison;
   if (before.platform !== after.platform) {
     const note = 'another distribution needs a cluster of its own';

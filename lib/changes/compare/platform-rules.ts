@@ -1,7 +1,7 @@
 import type { ClusterRecord } from '../lock/cluster-record';
 import { kindOf, nameOf } from '../lock/object-keys';
 import { MACHINE } from '../lock/tracked-fields';
-import type { Row, Target } from '../target';
+import type { DraftRow, Row, Target } from '../target';
 import type { FieldEffects, Verdict } from './field-effects';
 
 /** What a distribution or an infrastructure adds to the comparison of two cluster records. Every rule gets every cluster. */
@@ -15,11 +15,11 @@ export interface PlatformRules {
   /** The order in which kinds are applied when masters are added. It is reversed otherwise. */
   readonly applyOrder?: readonly string[];
   /** Lists the host changes that need a runbook or a review. */
-  readonly diffHosts?: (records: Records) => readonly Row[];
+  readonly diffHosts?: (records: Records) => readonly DraftRow[];
   /** Lists the object changes that no single field shows. */
-  readonly diffObjects?: (records: Records) => readonly Row[];
+  readonly diffObjects?: (records: Records) => readonly DraftRow[];
   /** Drops, annotates or adds rows of changed fields. */
-  readonly reviseFields?: (rows: readonly Row[], records: Records) => readonly Row[];
+  readonly reviseFields?: (rows: readonly DraftRow[], records: Records) => readonly DraftRow[];
   /** Whether a changed file gets no row. `hasOtherRows` is true if anything but files has changed. */
   readonly hidesFile?: (key: string, hasOtherRows: boolean, records: Records) => boolean;
   /** The effect of editing an object. `property` is undefined if the lock cannot tell which one differs. */
@@ -28,7 +28,12 @@ export interface PlatformRules {
   readonly presenceEffect?: (key: string, records: Records) => Partial<Verdict> | undefined;
   /** The effect of changing a machine config. `entries` are the paths and unit names that differ. */
   readonly machineConfigEffect?: (entries: readonly string[], records: Records) => Verdict | undefined;
+  /** What delivers a row, if the kind of its target does not tell. */
+  readonly delivery?: (row: DraftRow, records: Records) => RowDelivery | undefined;
 }
+
+/** What delivers a row. The note is used if the row has none. */
+export type RowDelivery = Pick<Row, 'delivery' | 'command' | 'note'>;
 
 /** A cluster as it is deployed, and as the program describes it. */
 export interface Records {

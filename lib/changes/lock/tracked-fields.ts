@@ -65,6 +65,11 @@ export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./
 /** The scripts that prepare hypervisors and create machines. Some locks record other files but not these. */
 export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
 
+/** Whether a record has a Kubernetes object with this key. */
+export function isKubernetesObject({ objects }: ClusterRecord, key: string): boolean {
+  return Object.hasOwn(objects, key) && ![STACK, SETTINGS, RESOURCE, FILE, MACHINE].includes(kindOf(key));
+}
+
 /**
  * Whether the writer of a record tracked a field, or a kind of object.
  *

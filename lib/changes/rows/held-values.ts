@@ -5,7 +5,7 @@ import { withoutSecretValues } from '../compare/secret-values';
 import { listHeldValues } from '../hold-back/held-values';
 import { contentsOf, diffContents, isWithin } from '../lock/contents';
 import { kindOf, splitFieldKey } from '../lock/object-keys';
-import type { Row } from '../target';
+import type { DraftRow } from '../target';
 import { presence, startObjectRow, targetId } from '../target';
 
 /**
@@ -13,8 +13,8 @@ import { presence, startObjectRow, targetId } from '../target';
  *
  * @param causes The rows that can need a runbook.
  */
-export function diffHeldValues(comparison: Comparison, causes: readonly Row[]): readonly Row[] {
-  return listHeldValues(causes, comparison).map(({ runbook, key, deployed, wanted }): Row => {
+export function diffHeldValues(comparison: Comparison, causes: readonly DraftRow[]): readonly DraftRow[] {
+  return listHeldValues(causes, comparison).map(({ runbook, key, deployed, wanted }): DraftRow => {
     const [object = '', property] = splitFieldKey(key);
     const start = startObjectRow(object);
     const verdict = { effect: 'held back', runbook } as const;
@@ -28,7 +28,7 @@ export function diffHeldValues(comparison: Comparison, causes: readonly Row[]): 
 }
 
 /** Whether a held value contains the field of a row. A rejected change keeps its own row. */
-export function isCoveredByHold({ target, property = '', effect }: Row, held: readonly Row[]): boolean {
+export function isCoveredByHold({ target, property = '', effect }: DraftRow, held: readonly DraftRow[]): boolean {
   if (effect === 'refused') return false;
   return held
     .filter((hold) => targetId(hold.target) === targetId(target))
@@ -36,7 +36,7 @@ export function isCoveredByHold({ target, property = '', effect }: Row, held: re
 }
 
 /** A whole object is held back, including edits that are unrelated to the runbook. No later plan would show those. */
-function describeHeldEdits(kind: string, deployed: unknown, wanted: unknown, fields: readonly Row[]): string {
+function describeHeldEdits(kind: string, deployed: unknown, wanted: unknown, fields: readonly DraftRow[]): string {
   const sentences = diffContents(contentsOf(deployed), contentsOf(wanted)).map((changed) => {
     const effect = fields.find((field) => isWithin(changed.property, field.property ?? ''))?.effect ?? 'in place';
     const sentence = describeChange({ subject: '', ...withoutSecretValues(kind, changed), effect }).trim();

@@ -5,11 +5,11 @@ import { needsRunbook } from '../compare/field-effects';
 import type { Comparison, Records } from '../compare/platform-rules';
 import { hostOfTarget } from '../compare/platform-rules';
 import type { ClusterRecord, RecordedHost } from '../lock/cluster-record';
-import type { Row } from '../target';
+import type { DraftRow } from '../target';
 import { startHostRow, startRow, targetId } from '../target';
 
 /** The host changes that need a runbook or a review: changed masters, and whatever the platforms guard. */
-export function diffGuardedHosts(comparison: Comparison): readonly Row[] {
+export function diffGuardedHosts(comparison: Comparison): readonly DraftRow[] {
   const platformRows = comparison.platforms.flatMap((platform) => platform.diffHosts?.(comparison) ?? []);
   // A master in another zone also has another address. The runbook for the move covers both.
   const moved = new Set(
@@ -19,7 +19,7 @@ export function diffGuardedHosts(comparison: Comparison): readonly Row[] {
 }
 
 /** Rows for the workers that the program no longer has, for a platform with a runbook that removes them. */
-export function listLeavingWorkers({ before, after }: Records, runbook: string): readonly Row[] {
+export function listLeavingWorkers({ before, after }: Records, runbook: string): readonly DraftRow[] {
   return Object.entries(before.hosts)
     .filter(
       ([name, { role, address }]) => role === 'worker' && address !== undefined && !Object.hasOwn(after.hosts, name),
@@ -32,7 +32,10 @@ export function listLeavingWorkers({ before, after }: Records, runbook: string):
  *
  * @param reported Earlier rows. A worker that already has one gets no second row.
  */
-export function diffWorkers({ before, after, platforms }: Comparison, reported: readonly Row[]): readonly Row[] {
+export function diffWorkers(
+  { before, after, platforms }: Comparison,
+  reported: readonly DraftRow[],
+): readonly DraftRow[] {
   const reportedHosts = new Set(reported.map(({ target }) => hostOfTarget(target, platforms)));
   const workersOf = (record: ClusterRecord): readonly string[] =>
     hostNamesWithRole(record, 'worker').filter((name) => !reportedHosts.has(name));
@@ -41,13 +44,13 @@ export function diffWorkers({ before, after, platforms }: Comparison, reported: 
 
   const added = workersOf(after)
     .filter((name) => !Object.hasOwn(before.hosts, name))
-    .map((name): Row => ({ ...startHostRow(name), after: addressIn(after, name), effect }));
+    .map((name): DraftRow => ({ ...startHostRow(name), after: addressIn(after, name), effect }));
   const removed = workersOf(before)
     .filter((name) => !Object.hasOwn(after.hosts, name))
-    .map((name): Row => ({ ...startHostRow(name), before: addressIn(before, name), effect }));
+    .map((name): DraftRow => ({ ...startHostRow(name), before: addressIn(before, name), effect }));
   const changed = workersOf(after)
     .filter((name) => Object.hasOwn(before.hosts, name))
-    .flatMap((name): readonly Row[] => {
+    .flatMap((name): readonly DraftRow[] => {
       const { role, address } = before.hosts[name]!;
       if (role !== 'worker') {
         const values = { property: 'role', before: role, after: 'worker' };
@@ -60,7 +63,7 @@ export function diffWorkers({ before, after, platforms }: Comparison, reported: 
   return [...added, ...removed, ...changed];
 }
 
-function diffMasters({ before, after }: Records): readonly Row[] {
+function diffMasters({ before, after }: Records): readonly DraftRow[] {
   const from = recordedMasters(before);
   const to = recordedMasters(after);
   if (!hasOtherMasters(from, to)) {

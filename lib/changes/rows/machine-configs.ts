@@ -2,7 +2,7 @@ import type { Verdict } from '../compare/field-effects';
 import type { Comparison, Records } from '../compare/platform-rules';
 import { firstResult } from '../compare/platform-rules';
 import { keysOfBoth, nameOf } from '../lock/object-keys';
-import type { Row } from '../target';
+import type { DraftRow } from '../target';
 import { startObjectRow } from '../target';
 
 /** A new master and any removed host also get a separate row for their runbook. */
@@ -16,7 +16,7 @@ export function addedOrRemovedMachineEffect({ before, after }: Records, host: st
  *
  * @param usual The effect if no platform knows a more specific one.
  */
-export function editedMachineConfigRow(comparison: Comparison, key: string, usual: Verdict): Row {
+export function editedMachineConfigRow(comparison: Comparison, key: string, usual: Verdict): DraftRow {
   return { ...startObjectRow(key), ...usual, ...effectOfEntries(comparison, nameOf(key)) };
 }
 
@@ -25,9 +25,15 @@ function effectOfEntries(comparison: Comparison, host: string): Partial<Verdict>
   const from = comparison.before.machines;
   const to = comparison.after.machines;
   if (from === undefined || to === undefined) return { note: 'the lock is too old to say which files differ' };
-  const digestOf = (entry: string | Readonly<Record<string, string>> | undefined): string | undefined =>
-    typeof entry === 'object' ? entry[host] : entry;
-  const entries = keysOfBoth(from, to).filter((name) => digestOf(from[name]) !== digestOf(to[name]));
+  const entries = keysOfBoth(from, to).filter((name) => entryDigest(from[name], host) !== entryDigest(to[name], host));
   const verdict = firstResult(comparison.platforms, (platform) => platform.machineConfigEffect?.(entries, comparison));
   return verdict ?? (entries.length === 0 ? {} : { note: entries.join(', ') });
+}
+
+/** A host's digest of a machine config entry, which is recorded either for all hosts or for each. */
+export function entryDigest(
+  entry: string | Readonly<Record<string, string>> | undefined,
+  host: string,
+): string | undefined {
+  return typeof entry === 'object' ? entry[host] : entry;
 }

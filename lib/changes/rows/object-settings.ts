@@ -6,13 +6,13 @@ import type { ClusterRecord } from '../lock/cluster-record';
 import { isDigest, recordedContents } from '../lock/contents';
 import { kindOf, splitFieldKey } from '../lock/object-keys';
 import { isTracked, STACK } from '../lock/tracked-fields';
-import type { Row } from '../target';
+import type { DraftRow } from '../target';
 import { startObjectRow, startRow } from '../target';
 
 /** One row for each changed field that has an effect of its own, such as the `kubelet` of a NodeGroup. */
-export function diffTrackedFields(comparison: Comparison): readonly Row[] {
+export function diffTrackedFields(comparison: Comparison): readonly DraftRow[] {
   const { before, after, platforms, fieldEffects } = comparison;
-  let rows: readonly Row[] = changedFields(before, after).flatMap((key) => {
+  let rows: readonly DraftRow[] = changedFields(before, after).flatMap((key) => {
     const [object = '', property = ''] = splitFieldKey(key);
     // An object that is added or removed gets a single row.
     if (Object.hasOwn(before.objects, object) !== Object.hasOwn(after.objects, object)) return [];
@@ -33,7 +33,7 @@ function displayedValue(record: ClusterRecord, key: string): unknown {
 }
 
 /** One row for each kind that has fields which were not tracked when the lock was written. */
-export function listUncomparedFields({ before, after }: Records): readonly Row[] {
+export function listUncomparedFields({ before, after }: Records): readonly DraftRow[] {
   const propertiesByKind = new Map<string, Set<string>>();
   for (const [key, { change }] of Object.entries(after.fields)) {
     const [object = '', property = ''] = splitFieldKey(key);
@@ -45,7 +45,7 @@ export function listUncomparedFields({ before, after }: Records): readonly Row[]
     const kind = kindOf(object);
     propertiesByKind.set(kind, (propertiesByKind.get(kind) ?? new Set()).add(property.replace(/^spec\./, '')));
   }
-  const rows = [...propertiesByKind].map(([kind, properties]): Row => {
+  const rows = [...propertiesByKind].map(([kind, properties]): DraftRow => {
     return { ...startRow('kind', kind), property: [...properties].sort().join(', '), effect: 'not compared' };
   });
   // Version 1 locks have no stacks. A row for each resource would report changes that nobody made.

@@ -15,7 +15,7 @@ import {
 } from '../lock/contents';
 import { keysOfBoth, kindOf, nameOf } from '../lock/object-keys';
 import { FILE, isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
-import type { Row } from '../target';
+import type { DraftRow } from '../target';
 import { presence, startObjectRow } from '../target';
 import { addedOrRemovedMachineEffect, editedMachineConfigRow } from './machine-configs';
 
@@ -36,9 +36,9 @@ const DEFAULT_EFFECTS: Readonly<Record<string, ChangeEffect>> = {
  *
  * @param reported Earlier rows. What they cover is left out.
  */
-export function diffObjectContents(comparison: Comparison, reported: readonly Row[]): readonly Row[] {
+export function diffObjectContents(comparison: Comparison, reported: readonly DraftRow[]): readonly DraftRow[] {
   const { before, after, platforms } = comparison;
-  const reportedByKey = new Map<string, Row[]>();
+  const reportedByKey = new Map<string, DraftRow[]>();
   for (const row of reported) {
     const { type, name } = row.target;
     // The fields of a machine describe its hardware, and its digest describes its config.
@@ -66,7 +66,7 @@ function defaultEffect(key: string): ChangeEffect {
   return DEFAULT_EFFECTS[kindOf(key)] ?? (IMPORTED_FILE.test(key) ? 'unknown' : 'in place');
 }
 
-function addedOrRemovedRow(comparison: Comparison, key: string): Row {
+function addedOrRemovedRow(comparison: Comparison, key: string): DraftRow {
   const { before, after, platforms } = comparison;
   const verdict =
     firstResult(platforms, (platform) => platform.presenceEffect?.(key, comparison)) ??
@@ -75,7 +75,7 @@ function addedOrRemovedRow(comparison: Comparison, key: string): Row {
   return { ...startObjectRow(key), ...values, effect: defaultEffect(key), ...verdict };
 }
 
-function diffEditedObject(comparison: Comparison, key: string, reported: readonly Row[]): readonly Row[] {
+function diffEditedObject(comparison: Comparison, key: string, reported: readonly DraftRow[]): readonly DraftRow[] {
   const verdictAt = (property?: string): Verdict => ({
     effect: defaultEffect(key),
     ...firstResult(comparison.platforms, (platform) => platform.editEffect?.(key, property, comparison)),
@@ -90,7 +90,7 @@ function diffEditedObject(comparison: Comparison, key: string, reported: readonl
   return [{ ...startObjectRow(key), ...verdictAt() }];
 }
 
-type ChangedProperty = Required<Pick<Row, 'property'>> & Pick<Row, 'before' | 'after'>;
+type ChangedProperty = Required<Pick<DraftRow, 'property'>> & Pick<DraftRow, 'before' | 'after'>;
 
 /** The properties of an object that differ. Undefined if one of the records does not have its contents. */
 function diffProperties({ before, after }: Records, key: string): readonly ChangedProperty[] | undefined {
@@ -109,7 +109,7 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
 }
 
 /** A row about a field of a list entry, such as `taints[0].effect`, does not cover the rest of the list. */
-function covers(row: Row, property: string): boolean {
+function covers(row: DraftRow, property: string): boolean {
   const { property: reported = '' } = row;
   return reported === '' || isWithin(property, reported) || reported.startsWith(`${property}.`);
 }

@@ -2,7 +2,7 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import type { Comparison } from '../compare/platform-rules';
 import { hostOfTarget } from '../compare/platform-rules';
 import type { ClusterRecord } from '../lock/cluster-record';
-import type { Row, RowStart, Target } from '../target';
+import type { DraftRow, RowStart, Target } from '../target';
 import { startHostRow, targetId } from '../target';
 
 interface Location {
@@ -19,13 +19,16 @@ const LOCATION_PROPERTIES: readonly (string | undefined)[] = ['zone', 'hyperviso
  *
  * @param reported Earlier rows. A machine that moves already has one.
  */
-export function diffZones({ before, after, platforms }: Comparison, reported: readonly Row[]): readonly Row[] {
+export function diffZones(
+  { before, after, platforms }: Comparison,
+  reported: readonly DraftRow[],
+): readonly DraftRow[] {
   // A lock without a route has no zones for these machines.
   if (before.route === undefined) return [];
   const moves = reported.filter(({ property }) => LOCATION_PROPERTIES.includes(property));
   const movedHosts = new Set(moves.map(({ target }) => hostOfTarget(target, platforms)));
   const oldLocations = new Map(listMachines(before).map(({ start, location }) => [targetId(start.target), location]));
-  return listMachines(after).flatMap(({ start, location: { address, zone } }): readonly Row[] => {
+  return listMachines(after).flatMap(({ start, location: { address, zone } }): readonly DraftRow[] => {
     const { target } = start;
     const old = oldLocations.get(targetId(target));
     if (address === undefined || old?.address !== address || old.zone === zone) return [];
@@ -38,7 +41,7 @@ export function diffZones({ before, after, platforms }: Comparison, reported: re
 }
 
 /** Copies the zones of these rows into a record. */
-export function withZones(record: ClusterRecord, rows: readonly Row[]): ClusterRecord {
+export function withZones(record: ClusterRecord, rows: readonly DraftRow[]): ClusterRecord {
   if (record.route === undefined) return record;
   const zones = new Map(
     rows.filter(({ property }) => property === 'zone').map((row) => [targetId(row.target), row.after]),

@@ -2,7 +2,7 @@ import { relative } from 'node:path';
 
 import { describeChange } from '../../changes/change-report';
 import type { Lock } from '../../changes/lock/lock';
-import { takeOrdinaryChanges } from '../../plan/ordinary-changes';
+import { takeOrdinaryChanges } from '../../plan/delivered-changes';
 import { changeLock } from '../../tools/accept/locked-file';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import {

@@ -6,7 +6,7 @@ import type { PlannedObjects } from '../../app/planned-app';
 import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
 import { describeChange, formatRows } from '../../changes/change-report';
 import { isWithin } from '../../changes/lock/contents';
-import type { Row } from '../../changes/target';
+import type { DraftRow } from '../../changes/target';
 import { toChange } from '../../changes/target';
 import { show } from '../../core/errors/format';
 import type { Differences } from '../../tools/drift/cluster-differences';
@@ -26,7 +26,7 @@ import { EXIT } from '../exit-codes';
 interface Report extends Differences {
   /** The number of objects in the program. */
   readonly objects: number;
-  readonly acknowledged: readonly (Row & { readonly reason: string })[];
+  readonly acknowledged: readonly (DraftRow & { readonly reason: string })[];
   /** Acknowledgements that match no difference. */
   readonly unused: readonly WantedDrift[];
 }
@@ -85,10 +85,10 @@ function selectPlannedObjects(
 }
 
 function withoutWanted(found: Differences, wanted: readonly WantedDrift[]): Omit<Report, 'objects'> {
-  const covers = ({ object, field }: WantedDrift, { target, property = '' }: Row): boolean =>
+  const covers = ({ object, field }: WantedDrift, { target, property = '' }: DraftRow): boolean =>
     object === target.name && (field === undefined || isWithin(property, field));
   // An apply that would fail does not count as drift.
-  const reasonOf = (change: Row): string | undefined =>
+  const reasonOf = (change: DraftRow): string | undefined =>
     change.effect === 'refused' ? undefined : wanted.find((drift) => covers(drift, change))?.reason;
   const isSeen = ({ object }: WantedDrift): boolean => !found.unseen.some(({ target }) => target.name === object);
   return {

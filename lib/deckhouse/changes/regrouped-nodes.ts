@@ -1,7 +1,7 @@
 import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { kindOf, nameOf } from '../../changes/lock/object-keys';
-import type { Row } from '../../changes/target';
+import type { DraftRow } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
 import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
@@ -21,14 +21,14 @@ const WAY =
 const IF_IN_USE = 'Deckhouse cannot move a node to another group: only apply it while the instance is Pending';
 
 /** Lists worker StaticInstances whose new labels move them to another group. */
-export function listRegroupedNodes({ before, after }: Records): readonly Row[] {
+export function listRegroupedNodes({ before, after }: Records): readonly DraftRow[] {
   const relabelled = Object.keys(before.objects).filter(
     (key) => kindOf(key) === 'StaticInstance' && before.objects[key] !== (after.objects[key] ?? before.objects[key]),
   );
   if (relabelled.length === 0) return [];
   const oldGroups = groupsOf(before);
   const newGroups = groupsOf(after);
-  return relabelled.flatMap((key): readonly Row[] => {
+  return relabelled.flatMap((key): readonly DraftRow[] => {
     const from = oldGroups.filter(({ instances }) => instances.has(key));
     const to = newGroups.filter(({ instances }) => instances.has(key));
     if (from.length === 0 || to.length === 0 || from.some(({ name }) => to.some((one) => one.name === name))) return [];

@@ -5,7 +5,7 @@ import type { Records } from '../../changes/compare/platform-rules';
 import { isWithin } from '../../changes/lock/contents';
 import { keysOfBoth, splitFieldKey } from '../../changes/lock/object-keys';
 import { isTracked } from '../../changes/lock/tracked-fields';
-import type { Row } from '../../changes/target';
+import type { DraftRow } from '../../changes/target';
 import { startRow } from '../../changes/target';
 import { REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './extra-field-effects';
 
@@ -21,7 +21,7 @@ const ONLY_MASTER =
 const ANY_MACHINE = 'Deckhouse chooses which machines to clean up';
 
 /** Adjusts the rows of changed fields to the way dhctl and Deckhouse manage machines and versions. */
-export function reviseFields(rows: readonly Row[], records: Records): readonly Row[] {
+export function reviseFields(rows: readonly DraftRow[], records: Records): readonly DraftRow[] {
   const groups = listAddedOrRemovedGroups(records);
   const revised = rows.flatMap((row) => {
     const key = row.property === '' ? row.target.name : `${row.target.name} ${row.property}`;
@@ -39,7 +39,7 @@ export function reportedProperty(key: string, { before, after }: Records): strin
   return Object.hasOwn(before.fields, replicasKey) === Object.hasOwn(after.fields, replicasKey) ? property : replicas;
 }
 
-function reviseRow(row: Row, key: string, { before, after }: Records): Row | undefined {
+function reviseRow(row: DraftRow, key: string, { before, after }: Records): DraftRow | undefined {
   const from = before.fields[key];
   const to = after.fields[key];
   const { change } = (to ?? from)!;
@@ -68,7 +68,7 @@ function reviseRow(row: Row, key: string, { before, after }: Records): Row | und
 }
 
 /** A release with a different default version also upgrades Kubernetes, unless the program sets the version. */
-function listImpliedUpgrade(rows: readonly Row[], { before, after }: Records): readonly Row[] {
+function listImpliedUpgrade(rows: readonly DraftRow[], { before, after }: Records): readonly DraftRow[] {
   const isPinned = Object.values(after.fields).some(
     ({ change, value }) => change === 'upgrades Kubernetes' && value === after.kubernetes,
   );

@@ -1,6 +1,7 @@
 import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import type { PlatformRules } from '../../changes/compare/platform-rules';
 import { isWithin } from '../../changes/lock/contents';
+import { delivery } from './delivery';
 import { DECKHOUSE_EFFECTS } from './extra-field-effects';
 import { ADOPT_NODES, diffHosts, REMOVE_NODES } from './host-rows';
 import { objectVerdict } from './object-effects';
@@ -25,4 +26,5 @@ export const DECKHOUSE_RULES = {
   editEffect: (key, property, { after }) =>
     after.platform === 'Deckhouse' && !isWithin(property ?? '', 'metadata') ? objectVerdict(key, false) : undefined,
   presenceEffect,
+  delivery,
 } satisfies PlatformRules;

@@ -3,7 +3,7 @@ import type { PlatformRules, Records } from '../../changes/compare/platform-rule
 import { kindOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
 import { listLeavingWorkers } from '../../changes/rows/hosts';
-import type { Row } from '../../changes/target';
+import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 import { machineConfigEffect } from './machine-config-effects';
 import { hostsInOtherZones } from './moved-hosts';
@@ -22,7 +22,7 @@ export const KUBEADM_RULES = {
 } satisfies PlatformRules;
 
 /** Lists hosts that move to another zone, where their disks cannot follow, and workers that are removed. */
-function diffHosts(records: Records): readonly Row[] {
+function diffHosts(records: Records): readonly DraftRow[] {
   const { before, after } = records;
   if (before.platform !== 'kubeadm') return [];
   const moved = hostsInOtherZones(before.hosts, after.hosts).map(({ name, role, from, to }) => ({

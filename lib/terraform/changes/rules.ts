@@ -1,7 +1,8 @@
 import { shrinks } from '../../changes/compare/field-effects';
-import type { PlatformRules } from '../../changes/compare/platform-rules';
+import type { PlatformRules, Records, RowDelivery } from '../../changes/compare/platform-rules';
 import { kindOf } from '../../changes/lock/object-keys';
-import { SETTINGS } from '../../changes/lock/tracked-fields';
+import { RESOURCE, SETTINGS, STACK } from '../../changes/lock/tracked-fields';
+import type { DraftRow } from '../../changes/target';
 
 const STATE_MOVES =
   'if the state moves, run `terraform init -migrate-state` first: otherwise all resources are created again';
@@ -21,4 +22,16 @@ export const TERRAFORM_RULES = {
   },
   editEffect: (key, property) =>
     kindOf(key) === SETTINGS && property?.startsWith('backend.') === true ? { note: STATE_MOVES } : undefined,
+  delivery,
 } satisfies PlatformRules;
+
+/** `apply.sh` does not move a state, and cannot destroy a stack that the program no longer has. */
+function delivery({ target, note }: DraftRow, { before, after }: Records): RowDelivery | undefined {
+  if (note === STATE_MOVES) return { delivery: 'person' };
+  const isRemoved = (key: string): boolean => !Object.hasOwn(after.objects, key);
+  if (target.type !== 'object' || ![STACK, RESOURCE].includes(kindOf(target.name)) || !isRemoved(target.name))
+    return undefined;
+  // A record does not tell which stack a resource was in.
+  const hasRemovedStack = Object.keys(before.objects).some((key) => kindOf(key) === STACK && isRemoved(key));
+  return hasRemovedStack ? { delivery: 'person' } : undefined;
+}

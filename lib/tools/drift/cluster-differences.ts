@@ -1,6 +1,6 @@
 import { sortByUrgency } from '../../changes/change';
 import { isWithin, valuesIn } from '../../changes/lock/contents';
-import type { Row, RowStart } from '../../changes/target';
+import type { DraftRow, RowStart } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
@@ -24,7 +24,7 @@ export interface AddedField extends RowStart {
 
 /** The result of comparing manifests with a running cluster. */
 export interface Differences {
-  readonly changes: readonly Row[];
+  readonly changes: readonly DraftRow[];
   readonly addedByHand: readonly AddedField[];
   /** Objects that the user is not allowed to read or dry-run. */
   readonly unseen: readonly Remark[];
@@ -55,7 +55,7 @@ export function findDifferences(
   manifests: readonly ClusterObject[],
   { kubectl, asksServer, progress }: CompareOptions,
 ): Differences {
-  const changes: Row[] = [];
+  const changes: DraftRow[] = [];
   const addedByHand: AddedField[] = [];
   const unseen: Remark[] = [];
   const withSecrets: string[] = [];

@@ -2,7 +2,7 @@ import type { Verdict } from '../../changes/compare/field-effects';
 import { fieldEffect } from '../../changes/compare/field-effects';
 import { diffContents, isWithin, keepInnermostPaths, valuesIn } from '../../changes/lock/contents';
 import { isSame } from '../../changes/lock/lock-text';
-import type { Row } from '../../changes/target';
+import type { DraftRow } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
 import { fieldAt, withoutAbsent } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
@@ -26,7 +26,7 @@ export function driftedFields(
   manifest: ClusterObject,
   live: ClusterObject,
   applied: ClusterObject,
-): readonly Row[] {
+): readonly DraftRow[] {
   const shape = schemaOf(manifest);
   const liveFields = listGuardedFields(shape, live);
   const appliedFields = listGuardedFields(shape, applied);
@@ -34,7 +34,7 @@ export function driftedFields(
   const whole = objectVerdict(key, false);
   const ofProgram = valuesIn(manifest);
   const changed = diffContents(valuesIn(declaredPart(live, manifest)), valuesIn(declaredPart(applied, manifest)));
-  return keepInnermostPaths(changed).map(({ property, before, after }): Row => {
+  return keepInnermostPaths(changed).map(({ property, before, after }): DraftRow => {
     const values = withoutAbsent({ before, after });
     const text = JSON.stringify([property, values, ofProgram[property]]);
     const isSecret =

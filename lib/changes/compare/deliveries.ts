@@ -1,0 +1,114 @@
+import type { ClusterRecord } from '../lock/cluster-record';
+import { kindOf, nameOf } from '../lock/object-keys';
+import { FILE, isKubernetesObject, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
+import type { DraftRow, Row } from '../target';
+import { SCALE_MASTERS } from './changed-masters';
+import type { Comparison, Records, RowDelivery } from './platform-rules';
+import { firstResult, hostOfTarget } from './platform-rules';
+
+/** Scripts and lists that are read again whenever they are used. What they deliver has its own rows. */
+const TOOL_FILE = /\/(?:apply\.sh|ca\.crt|images\.txt)$/;
+const BALANCER_FILE = /\/hosts\/([^/]+)\/(?:haproxy\.cfg|keepalived\.conf|install\.sh)$/;
+
+/** Adds to each row what delivers it. */
+export function addDeliveries(comparison: Comparison, rows: readonly DraftRow[]): readonly Row[] {
+  const runbooks = runbooksOfHosts(comparison, rows);
+  return rows.map((row) => {
+    const runbook = runbooks.get(hostOfTarget(row.target, comparison.platforms) ?? '');
+    if (runbook !== undefined && isMadeByRunbook(row, comparison)) return { runbook, ...row, delivery: 'runbook' };
+    const { note, ...delivery } = deliveryOf(row, comparison);
+    return { ...row, ...delivery, ...(note !== undefined && row.note === undefined && { note }) };
+  });
+}
+
+/** The hosts that a runbook adds, removes or replaces, with the name of that runbook. */
+export function runbooksOfHosts(
+  { before, after, platforms }: Omit<Comparison, 'fieldEffects'>,
+  rows: readonly DraftRow[],
+): ReadonlyMap<string, string> {
+  const roleIn = ({ hosts }: ClusterRecord, name: string): string =>
+    Object.hasOwn(hosts, name) ? hosts[name]!.role : 'worker';
+  const scaled = Object.keys({ ...before.hosts, ...after.hosts }).filter(
+    (name) => roleIn(before, name) !== roleIn(after, name),
+  );
+  const runbooks = new Map(scaled.map((name) => [name, SCALE_MASTERS]));
+  for (const { target, effect, runbook } of rows) {
+    const host = hostOfTarget(target, platforms);
+    if (host !== undefined && runbook !== undefined && effect === 'needs a runbook') runbooks.set(host, runbook);
+  }
+  return runbooks;
+}
+
+/** Whether the runbook of a host also makes this change to it: it creates and removes the host's machine and object. */
+function isMadeByRunbook({ target, property, effect }: DraftRow, { before, after }: Records): boolean {
+  if (effect === 'refused') return false;
+  if (target.type === 'host') return effect === 'held back';
+  const { name: key } = target;
+  const isAddedOrRemoved = Object.hasOwn(before.objects, key) !== Object.hasOwn(after.objects, key);
+  if (kindOf(key) !== MACHINE) return isAddedOrRemoved && effect === 'held back';
+  return property === undefined && (isAddedOrRemoved || isNewMachine({ before, after }, nameOf(key)));
+}
+
+function deliveryOf(row: DraftRow, comparison: Comparison): RowDelivery {
+  const { target, effect } = row;
+  if (effect === 'refused' || effect === 'refused by Terraform' || effect === 'by hand') return { delivery: 'person' };
+  const known = firstResult(comparison.platforms, (platform) => platform.delivery?.(row, comparison));
+  if (known !== undefined) return known;
+  if (effect === 'needs a runbook') return { delivery: 'runbook' };
+  if (target.type === 'object') return deliveryOfObject(row, comparison);
+  if (target.type === 'kind') return { delivery: deliveryOfKind(target.name, comparison.after) };
+  // Without a runbook, another zone is only another label.
+  if (row.property === 'zone') return { delivery: 'none' };
+  return { delivery: hasStacks(comparison.after) ? 'stack' : 'person' };
+}
+
+function deliveryOfObject(row: DraftRow, records: Records): RowDelivery {
+  const { before, after } = records;
+  const { name: key } = row.target;
+  const kind = kindOf(key);
+  if (kind === FILE) return deliveryOfFile(key);
+  if (kind === MACHINE && row.property === undefined) return { delivery: deliveryOfMachineConfig(row, records) };
+  if ([STACK, SETTINGS, RESOURCE].includes(kind)) return { delivery: 'stack' };
+  if (isKubernetesObject(after, key)) return { delivery: 'manifest' };
+  if (isKubernetesObject(before, key)) return { delivery: 'deletion', command: deleteCommand(key) };
+  return { delivery: row.effect === 'new machines only' ? 'none' : 'person' };
+}
+
+/** Fields that the lock did not track reach the cluster with their objects. Only a person can confirm the others. */
+function deliveryOfKind(kind: string, record: ClusterRecord): Row['delivery'] {
+  if (kind === STACK || kind === RESOURCE) return 'stack';
+  const isManifest = Object.keys(record.objects).some((key) => kindOf(key) === kind && isKubernetesObject(record, key));
+  return isManifest ? 'manifest' : 'person';
+}
+
+function deliveryOfFile(key: string): RowDelivery {
+  if (TOOL_FILE.test(key)) return { delivery: 'none' };
+  const host = BALANCER_FILE.exec(key)?.[1];
+  return { delivery: 'person', ...(host !== undefined && { note: `run its install.sh on ${host}` }) };
+}
+
+function deliveryOfMachineConfig({ target, effect }: DraftRow, records: Records): Row['delivery'] {
+  if (effect === 'needs apply.sh') return 'host update';
+  if (!Object.hasOwn(records.after.objects, target.name) || !isNewMachine(records, nameOf(target.name))) return 'none';
+  // A machine that the infrastructure creates from its config joins automatically.
+  return hasStacks(records.after) ? 'stack' : 'host update';
+}
+
+/** Whether a host is new, or gets another address, which takes another machine. */
+export function isNewMachine({ before, after }: Records, host: string): boolean {
+  if (!Object.hasOwn(after.hosts, host)) return false;
+  if (!Object.hasOwn(before.hosts, host)) return true;
+  const from = before.hosts[host]!.address;
+  const to = after.hosts[host]!.address;
+  return from !== undefined && to !== undefined && from !== to;
+}
+
+function hasStacks({ objects }: ClusterRecord): boolean {
+  return Object.keys(objects).some((key) => kindOf(key) === STACK);
+}
+
+function deleteCommand(key: string): readonly string[] {
+  const [name = '', namespace] = nameOf(key).split('/').reverse();
+  const options = namespace === undefined ? [] : ['--namespace', namespace];
+  return ['kubectl', 'delete', kindOf(key).toLowerCase(), name, ...options];
+}

@@ -1,0 +1,34 @@
+import type { Records, RowDelivery } from '../../changes/compare/platform-rules';
+import { kindOf } from '../../changes/lock/object-keys';
+import type { DraftRow } from '../../changes/target';
+
+const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config|connection)\.yml$/;
+
+/** What delivers the changes that are not in the manifests of a Deckhouse cluster. Undefined for all other changes. */
+export function delivery(row: DraftRow, { before, after }: Records): RowDelivery | undefined {
+  if (after.platform !== 'Deckhouse') return undefined;
+  const { target, property, effect, runbook } = row;
+  if (target.type === 'host') {
+    // A worker without a StaticInstance joins by a script.
+    const joins = runbook === undefined && property === undefined && Object.hasOwn(after.hosts, target.name);
+    return joins ? { delivery: 'host update' } : undefined;
+  }
+  if (target.type !== 'object') return undefined;
+  // The documents in these files have their own rows.
+  if (DHCTL_FILE.test(target.name)) return { delivery: 'none' };
+  const key = `${target.name} ${property}`;
+  const { change } = after.fields[key] ?? before.fields[key] ?? {};
+  if (change === 'new clusters only') return { delivery: 'none' };
+  const document = editedDocument(kindOf(target.name));
+  // No script upgrades Kubernetes: Deckhouse does that once the document has the new version.
+  if (document === undefined || (effect === 'needs a runbook' && change !== 'upgrades Kubernetes')) return undefined;
+  if (effect === 'new machines only') return { delivery: 'none' };
+  return { delivery: 'person', command: ['dhctl', 'config', 'edit', document] };
+}
+
+/** The name under which dhctl edits the document that a cluster keeps after its bootstrap. */
+function editedDocument(kind: string): string | undefined {
+  if (kind === 'ClusterConfiguration') return 'cluster-configuration';
+  if (kind === 'StaticClusterConfiguration') return 'static-cluster-configuration';
+  return kind === 'node' || kind.endsWith('ClusterConfiguration') ? 'provider-cluster-configuration' : undefined;
+}
