@@ -71,6 +71,19 @@ export function formatChangesMarkdown(clusters: readonly ChangedCluster[]): stri
   return parts.join('\n');
 }
 
+const COUNTED_SEPARATELY: readonly ChangeEffect[] = [
+  'refused',
+  'needs a runbook',
+  'held back',
+  'unknown',
+  'not compared',
+];
+
+/** Whether a person has to make a change. Nobody has asked for the changes of a library update. */
+export function isForPerson({ delivery, madeBy }: Change): boolean {
+  return delivery === 'person' && madeBy === undefined;
+}
+
 /** The summary line, with the number of changes of each kind. */
 export function summaryOf(clusters: readonly ChangedCluster[]): string {
   const changes = clusters.flatMap((cluster) => cluster.changes);
@@ -79,11 +92,14 @@ export function summaryOf(clusters: readonly ChangedCluster[]): string {
   const refused = count('refused');
   const unknown = count('unknown');
   const notCompared = count('not compared');
-  const ordinary = changes.length - refused - count('needs a runbook') - count('held back') - unknown - notCompared;
+  const others = changes.filter(({ effect }) => !COUNTED_SEPARATELY.includes(effect));
+  const byHand = others.filter(isForPerson).length;
+  const ordinary = others.length - byHand;
   const parts = [
     ...(refused === 0 ? [] : [`${refused} refused`]),
     ...(runbooks === 0 ? [] : [`${runbooks} ${runbooks === 1 ? 'runbook' : 'runbooks'}`]),
     ...(unknown === 0 ? [] : [`${unknown} with an unknown effect`]),
+    ...(byHand === 0 ? [] : [`${byHand} to make by hand`]),
     ...(ordinary === 0 ? [] : [`${ordinary} ordinary ${ordinary === 1 ? 'change' : 'changes'}`]),
     ...(notCompared === 0 ? [] : [`${notCompared} not compared`]),
   ];

@@ -1,3 +1,5 @@
+import { digestOf } from '../../core/digest';
+
 /**
  * The strings that the library stores in locks as values. They look like text, but they are identifiers: a lock is compared with
  * them, so they must never change. To change what users read, edit the labels below.
@@ -18,6 +20,11 @@ export const STORED = {
 /** The stored value for a libvirt storage pool. */
 export function storedPool(name: string, path: string): string {
   return `${name} in ${path}`;
+}
+
+/** The stored value for a secret that is not in the program. Its source may be a path, which a lock must not contain. */
+export function storedSecretSource(placeholder: string): string {
+  return `secret ${digestOf(placeholder, 8)}`;
 }
 
 /** The stored obstacle for a node group whose containerd gets files from a NodeGroupConfiguration. */

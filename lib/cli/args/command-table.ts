@@ -10,11 +10,19 @@ const IGNITION = 'FILE is an Ignition config, spec 3.0.0 to 3.7.0-experimental; 
 const SECRETS = 'DIR is the folder with the secrets of one kubeadm cluster, for ClusterSecrets.fromDirectory.';
 
 const clusterFiles = {
-  lock: { type: 'string', value: 'FILE', description: 'the lock file (default kvorum.lock.json)' },
-  output: { type: 'string', value: 'DIR', description: 'the output folder of the program (default kvorum.out)' },
+  lock: {
+    type: 'string',
+    value: 'FILE',
+    description: 'the lock file (default: that of the program, or kvorum.lock.json)',
+  },
+  output: {
+    type: 'string',
+    value: 'DIR',
+    description: 'the output folder (default: that of the program, or kvorum.out)',
+  },
 } as const;
 const CLUSTERS =
-  'CLUSTER is the name of a cluster in the program; the default is all. Run the program first: this command only reads its output.';
+  'CLUSTER is the name of a cluster in the program; the default is all. Run the program first: this command uses its last output, which it finds as plan does.';
 
 const kubernetes = {
   type: 'string',
@@ -229,7 +237,7 @@ export const COMMANDS = {
       ordinary: {
         type: 'boolean',
         description:
-          'after an apply: accept the changes that need no runbook, and skip the others; runs the program, as plan does',
+          'after an apply: accept the changes that need no runbook, host update or person, and list the others; runs the program, as plan does',
       },
       adopt: { type: 'boolean', description: 'add running clusters that are not in the lock yet' },
       context: {

@@ -12,8 +12,9 @@ import {
   selectClusters,
   synthesizedClusters,
 } from '../../tools/project/deployed-clusters';
+import { isProgramOfLock, updateOf } from '../../tools/project/library-updates';
+import { programOf } from '../../tools/project/output-places';
 import { appsOf, parseTimeout } from '../../tools/project/planned-apps';
-import { readProgram } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
@@ -31,7 +32,8 @@ interface LockedClusters {
 }
 
 /**
- * Records the ordinary changes of a program in its locks, after an apply. Changes that need a runbook stay pending.
+ * Records the ordinary changes of a program in its locks, after an apply. Changes that need a runbook, a host update or a
+ * person stay pending.
  *
  * It runs the program as `kvorum plan` does, so that a pipeline needs neither secrets nor the output.
  */
@@ -40,7 +42,7 @@ export function acceptOrdinary(
   out: TextSink,
   err: TextSink,
 ): number | Promise<number> {
-  const program = values.output === undefined ? readProgram('.') : undefined;
+  const program = programOf(values);
   if (program === undefined) {
     const clusters = synthesizedClusters({ output: outputPath(values) }, positionals);
     return acceptIn([{ path: lockPath(values), clusters, isOfLock: true }], digestOfProgram(outputPath(values)), out);
@@ -90,7 +92,7 @@ function acceptIn(locked: readonly LockedClusters[], program: string | undefined
 function withOrdinary(
   lock: Lock,
   before: Lock,
-  { clusters, isOfLock }: LockedClusters,
+  { path, clusters, isOfLock }: LockedClusters,
   program: string | undefined,
   out: TextSink,
 ): Lock {
@@ -101,11 +103,11 @@ function withOrdinary(
       out.write(`${name}: not in the lock yet\n`);
       return next;
     }
-    const { record, taken, left } = takeOrdinaryChanges(compared.deployed, { ...compared.wanted, program });
+    const { deployed, wanted } = compared;
+    const isUpdate = updateOf(deployed, wanted) !== undefined && isProgramOfLock(compared, path, program);
+    const { record, taken, left } = takeOrdinaryChanges(deployed, { ...wanted, program }, isUpdate);
     if (taken.length > 0) out.write(`${name}: accepted ${taken.map(describeChange).join('; ')}\n`);
     if (left.length > 0) out.write(`${name}: left ${left.map(describeChange).join('; ')}\n`);
-    return taken.length === 0
-      ? next
-      : next.without(compared.formerly).with(name, { keys: compared.deployed.keys, ...record });
+    return taken.length === 0 ? next : next.without(compared.formerly).with(name, { keys: deployed.keys, ...record });
   }, lock);
 }

@@ -1,14 +1,18 @@
 import { isOutdated } from '../../app/last-synth';
 import { Lock } from '../../changes/lock/lock';
+import { groupBy } from '../../core/group-by';
 import { acceptChanges, archiveJournal, forgetClusters, rejectOutdatedSynth } from '../../tools/accept/accept-changes';
 import { applyCorrections } from '../../tools/accept/corrections';
 import { changeLock } from '../../tools/accept/locked-file';
-import { lockPath, outputPath } from '../../tools/project/deployed-clusters';
+import type { ClusterPlaces } from '../../tools/project/output-places';
+import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import { UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { acceptOrdinary } from './accept-ordinary';
+
+type Values = Args<'accept'>['values'];
 
 /** Updates the lock to record the clusters as the program describes them. */
 export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): number | Promise<number> {
@@ -20,18 +24,42 @@ export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): num
   if (values['by-hand']?.trim() === '') throw new UsageError('--by-hand requires a reason');
   if (values.ordinary === true) return acceptOrdinary(given, out, err);
   if (values.context !== undefined && values.adopt !== true) throw new UsageError('--context requires --adopt');
-  const isOld = values.forget !== true && values.correct === undefined && isOutdated(outputPath(values));
-  if (isOld) {
+  if (values.forget === true && positionals.length === 0) throw new UsageError('--forget requires names of clusters');
+  if (!readsOutput(values) && values.lock !== undefined) {
+    return acceptAt([{ lock: values.lock, output: '', names: positionals }], values, out, err);
+  }
+  return withClusterPlaces(values, positionals, err, (places) => acceptAt(places, values, out, err));
+}
+
+function readsOutput({ forget, correct }: Values): boolean {
+  return forget !== true && correct === undefined;
+}
+
+function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSink, err: TextSink): number {
+  if (places.length > 1 && (values.context !== undefined || values.correct !== undefined)) {
+    const option = values.context === undefined ? '--correct' : '--context';
+    const names = places.flatMap((one) => one.names).join(' or ');
+    throw new UsageError(`${option} applies to a single cluster: name ${names}`);
+  }
+  // A wrong name must not be noticed only after the first lock has changed.
+  if (places.length > 1 && readsOutput(values)) clustersAt(places);
+  const outdated = new Set(places.filter(({ output }) => readsOutput(values) && isOutdated(output)));
+  if (outdated.size > 0) {
     err.write('The program has changed since its last successful synth. The lock records the output of that synth.\n');
   }
-  const journals: string[] = [];
-  const isChanged = changeLock(lockPath(values), (lock) => {
-    if (values.forget === true) return forgetClusters(lock, positionals);
-    if (values.correct !== undefined) return applyCorrections(lock ?? Lock.EMPTY, positionals, values.correct);
-    if (isOld && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, positionals, values);
-    return acceptChanges(lock, positionals, values, journals, out);
-  });
-  journals.forEach(archiveJournal);
-  out.write(`${lockPath(values)} ${isChanged ? 'is up to date. Commit it.' : 'stays as it is.'}\n`);
+  for (const [path, ofLock] of groupBy(places, ({ lock }) => lock)) {
+    const journals: string[] = [];
+    const change = (lock: Lock | undefined, place: ClusterPlaces): Lock => {
+      const { names, output } = place;
+      const options = { ...values, output, lock: path };
+      if (values.forget === true) return forgetClusters(lock, names);
+      if (values.correct !== undefined) return applyCorrections(lock ?? Lock.EMPTY, names, values.correct);
+      if (outdated.has(place) && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, names, options);
+      return acceptChanges(lock, names, options, journals, out);
+    };
+    const isChanged = changeLock(path, (lock) => ofLock.reduce(change, lock)!);
+    journals.forEach(archiveJournal);
+    out.write(`${path} ${isChanged ? 'is up to date. Commit it.' : 'stays as it is.'}\n`);
+  }
   return EXIT.ok;
 }

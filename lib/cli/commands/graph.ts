@@ -5,8 +5,8 @@ import { computeLosses, unplacedHosts } from '../../picture/losses';
 import { renderTopologySvg } from '../../picture/topology-svg';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import { clustersBelow, selectClusters, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import { programOf } from '../../tools/project/output-places';
 import { parseTimeout } from '../../tools/project/planned-apps';
-import { readProgram } from '../../tools/project/program';
 import { planProgram } from '../../tools/project/run-program';
 import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
@@ -31,7 +31,7 @@ export function printGraph(
     return EXIT.ok;
   };
   const seconds = parseTimeout(values.timeout);
-  const program = values.output === undefined ? readProgram('.') : undefined;
+  const program = programOf(values);
   if (program === undefined) return show(synthesizedClusters(values, positionals));
   return planProgram(program, { folder: '.', seconds }, err, (apps) =>
     show(

@@ -14,10 +14,10 @@ import {
 import type { EarlierClusters } from '../../tools/project/earlier-program';
 import { clustersOfOutput, clustersSince } from '../../tools/project/earlier-program';
 import { isProgramOfLock, markAsUpdate, updateOf } from '../../tools/project/library-updates';
+import { programOf } from '../../tools/project/output-places';
 import type { PlannedApp, ProgramPlaces } from '../../tools/project/planned-apps';
 import { appsOf, parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
-import { readProgram } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
@@ -44,7 +44,7 @@ interface Compared {
 /** Prints what the program changes in the running clusters. */
 export function plan({ positionals, values }: Args<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
   const seconds = parseTimeout(values.timeout);
-  const program = values.output === undefined ? readProgram('.') : undefined;
+  const program = programOf(values);
   if (program !== undefined) return planOfProgram(program, seconds, positionals, values, out, err);
   const earlier = values.since === undefined ? undefined : clustersOfOutput(values.since);
   if (values.since !== undefined && earlier === undefined) {
@@ -112,7 +112,10 @@ function compareApps(apps: readonly PlannedApp[], names: readonly string[], outp
     const changed = compareWithLock(app.lock ?? Lock.EMPTY, cluster, app.isOfLock);
     if (changed === undefined) unknown.push({ name, places: app.places });
     else {
-      known.push(attributeToUpdate(changed, app.places, program));
+      known.push({
+        ...attributeToUpdate(changed, app.places, program),
+        canApply: output === undefined && app.isOfLock,
+      });
       claimed.add(changed.formerly);
     }
   }
@@ -130,7 +133,7 @@ function attributeToUpdate(
   cluster: ComparedCluster,
   places: ProgramPlaces,
   program: () => string | undefined,
-): PlacedCluster {
+): Omit<PlacedCluster, 'canApply'> {
   const update = updateOf(cluster.deployed, cluster.wanted);
   if (update === undefined || cluster.changes.length === 0 || !isProgramOfLock(cluster, places.lock, program())) {
     return { ...cluster, places, hasNewFields: false };

@@ -2,14 +2,23 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { synthesizedClusters } from '../../tools/project/deployed-clusters';
+import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
+import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Checks whether the running clusters match the lock. */
-export function verify({ positionals, values }: Args<'verify'>, out: TextSink, err: TextSink): number {
-  const codes = synthesizedClusters(values, positionals).map(({ name, folder }) => {
+export function verify(
+  { positionals, values }: Args<'verify'>,
+  out: TextSink,
+  err: TextSink,
+): number | Promise<number> {
+  return withClusterPlaces(values, positionals, err, (places) => runStatus(clustersAt(places), out, err));
+}
+
+function runStatus(clusters: readonly SynthesizedCluster[], out: TextSink, err: TextSink): number {
+  const codes = clusters.map(({ name, folder }) => {
     const script = join(folder, 'runbooks/status.sh');
     if (!existsSync(script)) {
       err.write(`${name} has no ${script}, so it cannot be checked\n`);

@@ -1,4 +1,6 @@
-import { runbooksIn } from '../../changes/change-report';
+import { describeChange, isForPerson, runbooksIn } from '../../changes/change-report';
+import { quoteBashWord } from '../../core/output/bash-word';
+import { groupBy } from '../../core/group-by';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
 import type { ProgramPlaces } from '../../tools/project/planned-apps';
 
@@ -7,6 +9,8 @@ export interface PlacedCluster extends ComparedCluster {
   readonly places: ProgramPlaces;
   /** Whether the program is unchanged, and the library tracks fields that the lock does not have yet. */
   readonly hasNewFields: boolean;
+  /** Whether the plan comes from running the program with its own lock, as `kvorum apply` does. */
+  readonly canApply: boolean;
 }
 
 /** The command that records something in the lock. */
@@ -25,17 +29,47 @@ export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[]
   const changed = clusters.filter(({ changes }) => changes.length > 0);
   const refusing = changed.filter(({ changes }) => changes.some(({ effect }) => effect === 'refused'));
   if (refusing.length > 0) return [`Revert the refused changes to ${refusing.map(({ name }) => name).join(' and ')}.`];
+  const isUnchecked = changed.some(({ changes }) => changes.some(({ effect }) => effect === 'not compared'));
+  return [
+    ...(isUnchecked ? [ON_TRUST] : []),
+    ...changed.flatMap(commandSteps),
+    ...changed.filter(({ canApply }) => canApply).flatMap(applySteps),
+    ...manualSteps(changed.filter(({ canApply }) => !canApply)),
+  ];
+}
+
+/** The commands for changes that nothing delivers. */
+function commandSteps({ name, changes }: PlacedCluster): readonly string[] {
+  const byCommand = groupBy(
+    changes.filter((change) => isForPerson(change) && change.command !== undefined),
+    ({ command }) => command!.map(quoteBashWord).join(' '),
+  );
+  return [...byCommand].map(
+    ([command, rows]) =>
+      `No apply makes this change to ${name}: ${rows.map(describeChange).join('; ')}. Use \`${command}\`.`,
+  );
+}
+
+function applySteps(cluster: PlacedCluster): readonly string[] {
+  const { name, changes, plan } = cluster;
+  const [runbook, ...others] = runbooksIn(changes);
+  if (others.length > 0) return runbookSteps(cluster);
+  const step = `Merge, and run \`npx kvorum apply ${quoteBashWord(name)}\``;
+  if (runbook === undefined) return [`${step}.`];
+  if (typeof plan?.runbooks[runbook] === 'string') return [`${step}: it runs the runbook ${runbook}.`];
+  return [...runbookSteps(cluster), `${step}.`];
+}
+
+/** The steps of `kvorum apply`, for an output folder without its program. */
+function manualSteps(changed: readonly PlacedCluster[]): readonly string[] {
   const waiting = changed.flatMap(runbookSteps);
-  const ordinary = changed.filter(({ changes }) => runbooksIn(changes).length === 0);
-  const commands = [...new Set(ordinary.map(({ places }) => acceptCommand(places)))];
-  const effects = new Set(changed.flatMap(({ changes }) => changes.map(({ effect }) => effect)));
-  const first = effects.has('not compared') ? [ON_TRUST] : [];
-  if (waiting.length > 0) {
-    return [...first, 'Merge, run the program, and apply its output: what needs a runbook is held back.', ...waiting];
-  }
+  if (waiting.length > 0)
+    return ['Merge, run the program, and apply its output: what needs a runbook is held back.', ...waiting];
+  const commands = [...new Set(changed.map(({ places }) => acceptCommand(places)))];
   if (commands.length === 0) return [];
-  const hosts = effects.has('needs apply.sh') ? ' run apply.sh as BOOT.md describes,' : '';
-  return [...first, `Merge, run the program, apply its output,${hosts} and record it: ${commands.join(', ')}.`];
+  const hasHostUpdate = changed.some(({ changes }) => changes.some(({ effect }) => effect === 'needs apply.sh'));
+  const hosts = hasHostUpdate ? ' run apply.sh as BOOT.md describes,' : '';
+  return [`Merge, run the program, apply its output,${hosts} and record it: ${commands.join(', ')}.`];
 }
 
 function runbookSteps({ name, changes, plan, places }: PlacedCluster): readonly string[] {

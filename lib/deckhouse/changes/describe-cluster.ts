@@ -23,6 +23,7 @@ import { ARBITER } from '../nodes/arbiter';
 import type { DeckhouseRelease } from '../release';
 import { PlatformObject } from '../resources/platform-object';
 import { RAW_SETTINGS } from '../settings/raw';
+import { PROXY_URLS, proxyFields } from './proxy-fields';
 
 /** A field that Deckhouse acts on immediately, so only a runbook may change it. */
 interface HeldField {
@@ -68,6 +69,9 @@ export function describeCluster(
     for (const { property, value, change } of object._guardedFields()) {
       const obstacle = property === 'spec.cri.type' ? runtimeObstacle(identity, documents) : undefined;
       fields[`${identity} ${property}`] = { value, change, ...(obstacle === undefined ? {} : { obstacle }) };
+    }
+    if (identity === 'ClusterConfiguration' && DhctlDocument.isDhctlDocument(object)) {
+      Object.assign(fields, proxyFields(object));
     }
   }
   const cluster = documents.get('ClusterConfiguration');
@@ -122,7 +126,9 @@ export function describeCluster(
   };
 }
 
-const pathsOfKind = onceFor((table: KindTable) => guardedPaths(rootShape(table), table.change));
+const pathsOfKind = onceFor((table: KindTable) =>
+  guardedPaths(rootShape(table), table.change).filter((path) => !PROXY_URLS.some((url) => path === `!${url}`)),
+);
 const pathsOfModule = onceFor((shape: ObjectSchema) => guardedPaths(shape));
 
 /**

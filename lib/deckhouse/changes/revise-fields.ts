@@ -54,6 +54,8 @@ function reviseRow(row: DraftRow, key: string, { before, after }: Records): Draf
     const { runbook: _runbook, ...unchanged } = row;
     return { ...unchanged, effect: 'in place', note: `Kubernetes stays at ${after.kubernetes}` };
   }
+  if (change === 'upgrades Kubernetes' && row.effect === 'disrupts nodes')
+    return reviseAutomaticVersion(row, { before, after });
   const definesMachines = MACHINE_DOCUMENT.test(row.target.name);
   if (definesMachines && row.runbook === REBUILD_MASTERS && before.masters === 1) {
     return { ...row, note: ONLY_MASTER, fix: ONLY_MASTER };
@@ -65,6 +67,17 @@ function reviseRow(row: DraftRow, key: string, { before, after }: Records): Draf
   if (!definesMachines) return row;
   if (row.runbook === SCALE_MASTERS || row.runbook === REBUILD_MASTERS) return { ...row, note: PAUSES };
   return AUTOMATIC_EFFECTS.includes(row.effect) ? { ...row, note: CONVERGES } : row;
+}
+
+/** `Automatic` stands for the release's default version, which the records have if the release is known. */
+function reviseAutomaticVersion(row: DraftRow, { before, after }: Records): DraftRow {
+  const from = before.kubernetes;
+  const to = after.kubernetes;
+  if (from === undefined || to === undefined) return row;
+  const minorOf = (version: string): number => Number(version.split('.')[1]);
+  const versions = `Kubernetes ${from} -> ${to}`;
+  if (minorOf(to) >= minorOf(from) - 1) return { ...row, note: versions };
+  return { ...row, effect: 'refused', note: `${versions}: Deckhouse goes back one minor version at most` };
 }
 
 /** A release with a different default version also upgrades Kubernetes, unless the program sets the version. */

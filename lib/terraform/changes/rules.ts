@@ -7,6 +7,8 @@ import type { DraftRow } from '../../changes/target';
 const STATE_MOVES =
   'if the state moves, run `terraform init -migrate-state` first: otherwise all resources are created again';
 
+const STACK_REMAINS = 'nothing destroys the resources of a stack that is no longer written';
+
 /** How Terraform reacts to changes. */
 export const TERRAFORM_RULES = {
   fieldEffects: {
@@ -33,5 +35,7 @@ function delivery({ target, note }: DraftRow, { before, after }: Records): RowDe
     return undefined;
   // A record does not tell which stack a resource was in.
   const hasRemovedStack = Object.keys(before.objects).some((key) => kindOf(key) === STACK && isRemoved(key));
-  return hasRemovedStack ? { delivery: 'person' } : undefined;
+  return hasRemovedStack
+    ? { delivery: 'person', ...(kindOf(target.name) === STACK && { note: STACK_REMAINS }) }
+    : undefined;
 }

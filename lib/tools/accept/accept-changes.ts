@@ -46,7 +46,6 @@ export function archiveJournal(journal: string): void {
 }
 
 export function forgetClusters(lock: Lock | undefined, names: readonly string[]): Lock {
-  if (names.length === 0) throw new UsageError('--forget requires names of clusters');
   const unknown = names.find((name) => lock?.cluster(name) === undefined);
   if (unknown !== undefined) throw new CommandError(`the lock has no cluster ${JSON.stringify(unknown)}`);
   return names.reduce((next, name) => next.without(name), lock!);
