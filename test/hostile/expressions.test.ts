@@ -1,66 +1,71 @@
+import { Backtracking } from './backtracking';
 import { expressionsOfLibrary } from './expressions';
 import type { PumpedText } from './pumped';
 import { pumpedTexts } from './pumped';
 
 // The linter proves it of the expressions that it can read. Here all of them run, on the texts that are the worst for them.
 
-const LENGTH = 5_000;
-// What grows with the square takes a quarter of a second for the longest text, what grows as the text does less than one of these.
-const FEW_MS = 50;
+const REPEATS = 60;
+const MOST_STEPS = 4_000_000;
+// For twice the text, linear work doubles, and quadratic work becomes four times as much.
+const MOST_GROWTH = 3;
 
-/** The time of this process alone, whatever else the machine does. */
-function timeOf(expression: RegExp, { before, pump, after }: PumpedText, length: number): number {
-  const text = `${before}${pump.repeat(Math.ceil(length / pump.length))}${after}`;
-  const begun = process.cpuUsage();
-  if (expression.global) text.replace(expression, '');
-  else text.search(expression);
-  const { user, system } = process.cpuUsage(begun);
-  return (user + system) / 1000;
+function textOf({ before, pump, after }: PumpedText, repeats: number): string {
+  return `${before}${pump.repeat(repeats)}${after}`;
 }
 
-/** Why an expression takes longer than a text allows; undefined when its time grows as the text does. */
+/** Why an expression does more work than a text allows; undefined when its work grows as the text does. */
 function slowness(expression: RegExp): string | undefined {
+  const engine = new Backtracking(expression);
+  // Up to its bound, a repeat such as `{0,500}` looks like one without an end.
+  const bound = Math.max(0, ...[...expression.source.matchAll(/(\d{1,4})\}/g)].map(([, digits]) => Number(digits)));
   for (const text of pumpedTexts(expression)) {
-    // What doubles with each repeat would not end on a long text.
-    const isExponential = [16, 20, 24].some((count) => longTime(expression, text, count * text.pump.length) > 0);
-    const long = isExponential ? 0 : longTime(expression, text, 4 * LENGTH);
-    if (!isExponential && long === 0) continue;
-    const times = isExponential ? [] : [least(expression, text, LENGTH), least(expression, text, 2 * LENGTH), long];
-    if (times.length > 0 && long <= 8 * times[0]!) continue;
-    const how = isExponential ? 'exponential' : `${times.map((ms) => ms.toFixed(1)).join(', ')} ms`;
-    return `${String(expression)}: ${how} with ${JSON.stringify(text)}`;
+    const isLinear = (repeats: number): boolean => {
+      const short = engine.steps(textOf(text, repeats), MOST_STEPS);
+      return short < Infinity && engine.steps(textOf(text, 2 * repeats), MOST_GROWTH * short) < Infinity;
+    };
+    if (isLinear(REPEATS) || (2 * bound > REPEATS && isLinear(2 * bound))) continue;
+    return `${String(expression)} is slow on ${JSON.stringify(text)}`;
   }
   return undefined;
 }
 
-/** The time for a text, 0 when it is short. */
-function longTime(expression: RegExp, text: PumpedText, length: number): number {
-  if (timeOf(expression, text, length) <= FEW_MS) return 0;
-  // The first run may have met the collector of garbage.
-  const time = least(expression, text, length);
-  return time > FEW_MS ? time : 0;
-}
-
-function least(expression: RegExp, text: PumpedText, length: number): number {
-  return Math.min(timeOf(expression, text, length), timeOf(expression, text, length));
-}
+const expressions = expressionsOfLibrary();
 
 test('every regular expression runs in linear time on its worst-case input', () => {
-  const expressions = expressionsOfLibrary();
   expect(expressions.length).toBeGreaterThan(300);
   expect(expressions.flatMap(({ expression, file }) => slowness(expression)?.concat(` in ${file}`) ?? [])).toEqual([]);
 });
 
-test.each([
-  [/^(?:\s|#.*|---|\.\.\.)*$/, 'exponential'],
-  [/^(?:[a-z]+\.?)+$/, 'exponential'],
-  [/^([^\n]+?)@[^\n]+?\.service$/, ' ms with'],
-  [/\/+$/, ' ms with'],
-  [/^a*a*$/, ' ms with'],
-])('the check flags %p', (expression, how) => {
-  expect(slowness(expression)).toContain(how);
+test('the engine that counts the steps finds the same matches as the real one', () => {
+  const differences = expressions.flatMap(({ expression }) => {
+    const engine = new Backtracking(expression);
+    // It reads code units, not code points.
+    const texts = pumpedTexts(expression).filter(({ pump }) => pump.codePointAt(0)! <= 0xffff);
+    return texts.flatMap((pumped) => {
+      const text = textOf(pumped, 3);
+      const real = text.match(new RegExp(expression))?.slice(0, expression.global ? undefined : 1) ?? [];
+      return JSON.stringify(engine.search(text)) === JSON.stringify(real) ? [] : `${String(expression)}: ${text}`;
+    });
+  });
+  expect(differences).toEqual([]);
 });
 
-test.each([/^[a-z]+(?:\.[a-z]+)*$/, /(?<!\/)\/+$/, /^a*b*$/])('the check does not flag %p', (expression) => {
-  expect(slowness(expression)).toBeUndefined();
+test.each([
+  /^(?:\s|#.*|---|\.\.\.)*$/,
+  /^(?:[a-z]+\.?)+$/,
+  /^([^\n]+?)@[^\n]+?\.service$/,
+  /\/+$/,
+  /^a*a*$/,
+  /a{1,3}b*b*c/,
+  /\{\{.*?\}\}/,
+])('the check flags %p', (expression) => {
+  expect(slowness(expression)).toContain('is slow');
 });
+
+test.each([/^[a-z]+(?:\.[a-z]+)*$/, /(?<!\/)\/+$/, /^a*b*$/, /\{\{.{0,500}?\}\}/])(
+  'the check does not flag %p',
+  (expression) => {
+    expect(slowness(expression)).toBeUndefined();
+  },
+);
