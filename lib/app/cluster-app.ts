@@ -12,7 +12,7 @@ import { validateAppProps } from './app-props';
 import { APP } from './codes';
 import { sortErrors } from './error-order';
 import { rememberSynth } from './last-synth';
-import { PLAN_FOLDER, PLAN_OBJECTS } from './planned-app';
+import { PLAN_FOLDER, PLAN_OBJECTS, PLAN_OUTPUT } from './planned-app';
 import { plannedObjects, reportPlan } from './planned-synth';
 import type { SopsEncryption } from './sops-encryption';
 import { ConstructIndex } from './synth/construct-index';
@@ -116,7 +116,7 @@ export class ClusterApp extends App {
    */
   public override synth(): void {
     const asked = setting(PLAN_FOLDER);
-    if (asked !== undefined) return this.plan(asked);
+    if (asked !== undefined && isOnlyPlanned()) return this.plan(asked);
     const { places, caller } = this;
     const placeErrors = validatePlace(places);
     // Cleans up even if this program has errors, because the leftovers of an earlier run may contain secrets.
@@ -138,11 +138,17 @@ export class ClusterApp extends App {
       errors: all,
       holdsSecrets: !this.#isTesting,
       plan: () => writersOf(this, places, outputs, ready, secrets.reveal),
-      warn: () => printWarnings(warnings.filter(({ type }) => type !== APP.cutOff)),
+      warn: () =>
+        printWarnings(
+          warnings.filter(
+            ({ type }) => type !== APP.cutOff && (asked === undefined || type.code !== WAITS_FOR_RUNBOOK),
+          ),
+        ),
     });
+    if (asked !== undefined && !this.#isTesting) reportPlan(asked, this, files, []);
     if (this.#isSilent) return;
     printSynthSummary(this, written, warnings.length);
-    if (!this.#isTesting) printAdoptionHint(this, written);
+    if (!this.#isTesting && asked === undefined) printAdoptionHint(this, written);
     rememberSynth(places.files);
   }
 
@@ -195,7 +201,7 @@ export class ClusterApp extends App {
    * @internal
    */
   public get _readsSecrets(): boolean {
-    return !this.#isTesting && setting(PLAN_FOLDER) === undefined;
+    return !this.#isTesting && !isOnlyPlanned();
   }
 
   private checked(): Synthesis {
@@ -246,6 +252,11 @@ export class ClusterApp extends App {
 
 /** The plan already shows this as a row. */
 const WAITS_FOR_RUNBOOK = 'KV8512';
+
+/** Whether a command runs the program only for its plan. */
+function isOnlyPlanned(): boolean {
+  return setting(PLAN_FOLDER) !== undefined && setting(PLAN_OUTPUT) === undefined;
+}
 
 function printWarnings(warnings: readonly Finding[]): void {
   for (const warning of warnings) printWarning(formatWarning(warning));

@@ -6,6 +6,9 @@ import type { WantedDrift } from './drift';
  */
 export const PLAN_FOLDER = 'KVORUM_PLAN_FOLDER';
 
+/** The environment variable with which `kvorum apply` requests the output in addition to the plan. */
+export const PLAN_OUTPUT = 'KVORUM_PLAN_OUTPUT';
+
 /** The file that contains a `PlannedApp`. */
 export const PLANNED_APP = 'app.json';
 
@@ -15,6 +18,8 @@ export interface PlannedApp {
   readonly lock: string | null;
   /** The folder to which a synth would write the clusters' files, as the program specifies it. */
   readonly output: string;
+  /** The other output folders, by their names in the report. Earlier releases leave them out. */
+  readonly folders?: { readonly manifests: string; readonly terraform: string };
   /** The codes of its errors. */
   readonly errors: readonly string[];
 }

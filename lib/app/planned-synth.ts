@@ -26,7 +26,9 @@ const places = new WeakMap<object, string>();
  */
 export function reportPlan(
   folder: string,
-  app: { readonly kvorumOutdir: string; readonly lockFile: string | undefined },
+  app: Readonly<Record<'outdir' | 'kvorumOutdir' | 'terraformOutdir', string>> & {
+    readonly lockFile: string | undefined;
+  },
   files: readonly PendingFile[],
   errors: readonly KvorumError[],
   objects?: readonly PlannedObjects[],
@@ -34,6 +36,7 @@ export function reportPlan(
   const about: PlannedApp = {
     lock: app.lockFile === undefined ? null : resolve(app.lockFile),
     output: app.kvorumOutdir,
+    folders: { manifests: app.outdir, terraform: app.terraformOutdir },
     errors: [...new Set(errors.flatMap(({ all }) => all.map(({ code }) => code)))],
   };
   const records = files.filter((file) => file.folder === 'files' && /\/(?:shape|plan)\.json$/.test(file.path));

@@ -13,9 +13,10 @@ export const EXIT = {
 export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
   ok: 'success; warnings may have been printed',
   failure: 'errors were found, or the command failed',
-  differences: '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects',
+  differences:
+    '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects; `apply`: changes are left for a person',
   runbookNeeded: '`plan`: a change needs a runbook',
-  notAsPlanned: '`verify`: a cluster differs from the program',
-  unknown: '`verify`: a cluster did not respond; `diff`: no permission to read some objects',
+  notAsPlanned: '`verify`, `apply`: a cluster differs from the program',
+  unknown: '`verify`, `apply`: a cluster did not respond; `diff`: no permission to read some objects',
   wrongUsage: 'invalid arguments: nothing was done',
 };

@@ -8,6 +8,7 @@ import { ALL, firstWords, GLOBAL_OPTIONS, secondWords } from './args/command-tab
 import type { Args } from './args/parse';
 import { parse } from './args/parse';
 import type * as Accept from './commands/accept';
+import type * as Apply from './commands/apply';
 import type * as Audit from './commands/audit';
 import type * as Butane from './commands/butane';
 import type * as Check from './commands/check';
@@ -37,6 +38,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   import: () => (require('./commands/import') as typeof Import).importCluster,
   explain: () => (require('./commands/explain') as typeof Explain).explain,
   plan: () => (require('./commands/plan') as typeof Plan).plan,
+  apply: () => (require('./commands/apply') as typeof Apply).apply,
   diff: () => (require('./commands/diff') as typeof Diff).diff,
   accept: () => (require('./commands/accept') as typeof Accept).accept,
   verify: () => (require('./commands/verify') as typeof Verify).verify,

@@ -238,8 +238,8 @@ describe('kvorum accept', () => {
   it('ignores a dead accept process, and stops for a running one', () => {
     const lock = adopted(onHosts(), folder());
     const result = changed(onHosts(), lock);
-    writeFileSync(`${lock}.accepting`, `${process.pid}`);
-    expect(accept(lock, result).err).toContain(`another \`kvorum accept\` is running, process ${process.pid}`);
+    writeFileSync(`${lock}.accepting`, `${process.ppid}`);
+    expect(accept(lock, result).err).toContain(`another \`kvorum accept\` is running, process ${process.ppid}`);
     writeFileSync(`${lock}.accepting`, '999999999');
     expect(accept(lock, result).code).toBe(0);
     expect(existsSync(`${lock}.accepting`)).toBe(false);

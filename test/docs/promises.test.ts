@@ -32,6 +32,8 @@ it('the library loads no module that opens connections or starts processes', () 
     'tools/system/kubectl.ts': "spawnSync('kubectl'",
     'tools/kubeconfig/kubeconfig-file.ts': "spawnSync('kubectl'",
     'tools/kubeconfig/admin-credentials.ts': 'KVORUM_SSH',
+    'tools/apply/run-command.ts': 'Runs a command in this process',
+    'tools/apply/master-session.ts': 'An SSH connection',
     'core/secrets/named-command.ts': 'a command that the program specifies',
   };
   for (const [path, what] of Object.entries(started)) {

@@ -200,6 +200,43 @@ export const COMMANDS = {
       ...clusterFiles,
     },
   },
+  apply: {
+    positionals: '[CLUSTER]',
+    summary: 'make a cluster match the program, and record that in the lock',
+    details:
+      'It runs the program, shows the plan and the commands, checks the tools, hosts and kube context, and asks. Then it runs the steps and ' +
+      'runbooks in order, and ends with status.sh. It deletes no object. If it is interrupted, run it again.',
+    options: {
+      yes: {
+        type: 'boolean',
+        short: 'y',
+        description: "do not ask before starting; a runbook's own questions are still asked",
+      },
+      'dry-run': { type: 'boolean', description: 'print the plan and the commands, and contact nothing' },
+      'skip-manifests': { type: 'boolean', description: 'leave the manifests to GitOps; their rows stay in the plan' },
+      'all-steps': {
+        type: 'boolean',
+        description: 'also run the steps for which the plan has no row, as after changing a secret',
+      },
+      adopt: { type: 'boolean', description: 'record a running cluster that is not in the lock, without asking' },
+      done: { type: 'string', multiple: true, value: 'STEP', description: 'a step that a person has done' },
+      context: {
+        type: 'string',
+        value: 'NAME',
+        description: 'the kubectl context (default: that of KUBECONFIG, or ~/.kvorum/CLUSTER.conf)',
+      },
+      'accept-host-keys': {
+        type: 'boolean',
+        description: 'trust the SSH keys of hosts that you have not connected to before',
+      },
+      wait: {
+        type: 'string',
+        value: 'SECONDS',
+        description: 'how long to wait for a host or a condition (default 3600)',
+      },
+      timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
+    },
+  },
   diff: {
     positionals: '[CLUSTER]',
     summary: 'show what an apply of the manifests would change, by reading the running cluster',

@@ -1,13 +1,9 @@
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
 
 import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
-import { runbookName } from '../../roles/runbook-hosts';
-import { fetchAdminCredentials } from '../../tools/kubeconfig/admin-credentials';
-import { apiAddresses, masterAddresses } from '../../tools/kubeconfig/api-addresses';
-import { chooseAddress, renderKubeconfig, validateCredentials } from '../../tools/kubeconfig/kubeconfig-file';
+import { kubeconfigPath, saveKubeconfig } from '../../tools/kubeconfig/save-kubeconfig';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import { synthesizedClusters } from '../../tools/project/deployed-clusters';
 import { CommandError, UsageError } from '../../tools/system/errors';
@@ -39,37 +35,13 @@ export function writeAdminKubeconfig(
     throw new UsageError(`--host ${JSON.stringify(host)} is not an address, or USER@ADDRESS`);
   }
   const cluster = onlyCluster(synthesizedClusters(values, positionals));
-  const name = runbookName(cluster.name);
-  const file = resolve(values.file ?? join(homedir(), '.kvorum', `${name}.conf`));
-  const masters = masterAddresses(cluster.wanted);
-  if (host === undefined && masters.length === 0) {
-    throw new CommandError(
-      `the program does not know the addresses of ${cluster.name}'s masters: name one with --host USER@ADDRESS`,
-    );
-  }
-  const credentials = fetchAdminCredentials(host === undefined ? masters : [host]);
-  const expiry = validateCredentials(cluster, credentials);
-  const direct = masters.length === 0 ? [host!.replace(/^.*@/, '')] : masters;
-  const addresses = server === undefined ? apiAddresses(cluster.wanted, direct) : [{ server, isSingleMaster: false }];
-
-  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-  const drafts = mkdtempSync(join(dirname(file), '.kvorum-kubeconfig-'));
-  try {
-    const draft = join(drafts, 'config');
-    const write = (url: string): void =>
-      writeFileSync(draft, renderKubeconfig(name, url, cluster.wanted.route?.endpoint, credentials), { mode: 0o600 });
-    const address = chooseAddress(addresses, write, draft, err);
-    if (!force) confirmReplacement(file, readFileSync(draft), ask);
-    renameSync(draft, file);
-    if (address.isSingleMaster && cluster.wanted.masters > 1) {
-      err.write(`warning: ${address.server} is a single master. For an address that survives its loss, use --server\n`);
-    }
-    out.write(`# ${toPrintable(cluster.name)} at ${address.server}, with all rights until ${expiry}\n`);
-    out.write(`export KUBECONFIG=${toPrintable(quoteBashWord(file))}\n`);
-    return EXIT.ok;
-  } finally {
-    rmSync(drafts, { recursive: true, force: true });
-  }
+  const file = resolve(values.file ?? kubeconfigPath(cluster.name));
+  const saved = saveKubeconfig(cluster, { file, server, host }, err, (content) => {
+    if (!force) confirmReplacement(file, content, ask);
+  });
+  out.write(`# ${toPrintable(cluster.name)} at ${saved.server}, with all rights until ${saved.expiry}\n`);
+  out.write(`export KUBECONFIG=${toPrintable(quoteBashWord(file))}\n`);
+  return EXIT.ok;
 }
 
 function onlyCluster(clusters: readonly SynthesizedCluster[]): SynthesizedCluster {

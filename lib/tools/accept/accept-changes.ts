@@ -164,7 +164,7 @@ function acceptanceOf(
  * @param folder The folder of the cluster.
  * @returns Undefined if the synth could not read the keys and wrote placeholders.
  */
-function keysIn(folder: string): ClusterRecord['keys'] {
+export function keysIn(folder: string): ClusterRecord['keys'] {
   const path = join(folder, 'keys.json');
   if (!existsSync(path)) return undefined;
   try {

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 
 import { toPrintable } from '../../core/errors/printable';
 import { CommandError } from '../system/errors';
+import { sshCommand } from '../system/ssh';
 
 /** The CA of a cluster and an administrator's certificate and key, each as base64 of PEM. */
 export interface AdminCredentials {
@@ -36,8 +37,7 @@ export function fetchAdminCredentials(hosts: readonly string[]): AdminCredential
 
 /** The credentials, or why there are none. */
 function fetchFrom(host: string): AdminCredentials | string {
-  const setting = process.env.KVORUM_SSH?.trim() ?? '';
-  const [command = '', ...options] = (setting === '' ? 'ssh -o ConnectTimeout=10' : setting).split(/\s+/);
+  const [command = '', ...options] = sshCommand({ isBatch: false });
   const { status, stdout, stderr, error } = spawnSync(command, [...options, host, READ], {
     encoding: 'utf8',
     env: process.env,

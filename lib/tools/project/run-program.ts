@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import type { PlannedApp } from '../../app/planned-app';
-import { PLAN_FOLDER, PLANNED_APP } from '../../app/planned-app';
+import { PLAN_FOLDER, PLAN_OUTPUT, PLANNED_APP } from '../../app/planned-app';
 import { CHANGES } from '../../changes/codes';
 import { CommandError } from '../system/errors';
 import { runShell } from '../system/shell';
@@ -22,6 +22,12 @@ export interface ProgramOptions {
   readonly folder: string;
   /** The timeout, in seconds. */
   readonly seconds: number;
+  /**
+   * Whether the program also writes its output, with its secrets.
+   *
+   * @default false
+   */
+  readonly writesOutput?: boolean;
 }
 
 /**
@@ -43,7 +49,8 @@ export async function planProgram<T>(
   try {
     let problem: ProgramFailed | undefined;
     try {
-      await run(command, { ...options, env: { ...env, [PLAN_FOLDER]: place } }, err);
+      const requests = { [PLAN_FOLDER]: place, [PLAN_OUTPUT]: options.writesOutput === true ? '1' : '' };
+      await run(command, { ...options, env: { ...env, ...requests } }, err);
     } catch (e) {
       if (!(e instanceof ProgramFailed)) throw e;
       problem = e;

@@ -23,6 +23,13 @@ export class CommandError extends Error {
   public readonly [COMMAND_ERROR] = true;
 }
 
+/** This process got a termination signal while a command was running. */
+export class InterruptedError extends Error {
+  public constructor(public readonly signal: NodeJS.Signals) {
+    super(`interrupted by ${signal}`);
+  }
+}
+
 /** Returns `; did you mean check?` if a known word is similar, otherwise an empty string. */
 export function suggestSimilar(word: string, known: readonly string[], prefix = ''): string {
   const guess = findClosest(word, known);

@@ -44,6 +44,12 @@ export const CALL_SECONDS = 60;
 const FORBIDDEN_NAME = / "([^"\n]+)" is forbidden: User /g;
 const MOST_BYTES = 2 ** 29;
 
+/** The operator's command for kubectl. KVORUM_KUBECTL sets it, as for the runbooks. */
+export function kubectlCommand(): readonly string[] {
+  const setting = process.env.KVORUM_KUBECTL?.trim() ?? '';
+  return setting === '' ? ['kubectl'] : setting.split(/\s+/);
+}
+
 /** A running cluster, seen through the user's kubectl. No method changes it. */
 export class Kubectl {
   /**

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 
+import { InterruptedError } from './errors';
 import type { TextSink } from './text-sink';
 
 /** The result of a command. */
@@ -89,11 +90,4 @@ export function runShell(line: string, { folder, env, seconds }: ShellOptions, e
       });
     });
   });
-}
-
-/** This process got a termination signal while a command was running. */
-class InterruptedError extends Error {
-  public constructor(public readonly signal: NodeJS.Signals) {
-    super(`interrupted by ${signal}`);
-  }
 }

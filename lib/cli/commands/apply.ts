@@ -1,0 +1,119 @@
+import { existsSync } from 'node:fs';
+
+import { quoteBashWord } from '../../core/output/bash-word';
+import type { ApplyOptions } from '../../tools/apply/apply-run';
+import { ApplyRun } from '../../tools/apply/apply-run';
+import { changeCluster, describeChanges } from '../../tools/apply/change-cluster';
+import type { ClusterOutput } from '../../tools/apply/cluster-output';
+import { idOf, synthesizeCluster } from '../../tools/apply/cluster-output';
+import { createOrAdopt, describeCreation } from '../../tools/apply/create-cluster';
+import { reportStatus } from '../../tools/apply/health';
+import { Journal } from '../../tools/apply/journal';
+import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/open-rows';
+import { kubeconfigPath } from '../../tools/kubeconfig/save-kubeconfig';
+import { parseTimeout } from '../../tools/project/planned-apps';
+import type { Program } from '../../tools/project/program';
+import { readProgram } from '../../tools/project/program';
+import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
+import type { Ask } from '../../tools/system/question';
+import { terminalQuestion } from '../../tools/system/question';
+import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
+import type { TextSink } from '../../tools/system/text-sink';
+import { printableSink } from '../../tools/system/text-sink';
+import type { Args } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+/**
+ * Makes a cluster match the program, and records in the lock what has happened.
+ *
+ * @param ask Asks the operator. Undefined if the run is not interactive.
+ */
+export async function apply(
+  { positionals, values }: Args<'apply'>,
+  out: TextSink,
+  err: TextSink,
+  ask: Ask | undefined = terminalQuestion(),
+): Promise<number> {
+  const [name, another] = positionals;
+  if (another !== undefined) throw new UsageError('apply changes one cluster at a time');
+  const seconds = parseTimeout(values.timeout);
+  const waitSeconds = parseTimeout(values.wait ?? '3600', '--wait');
+  const program = readProgram('.');
+  if (program === undefined)
+    throw new CommandError('there is no cdk8s.yaml with an `app`: run this in the folder of the program');
+  const cluster = await synthesizeCluster(program, seconds, name, err);
+  const options: ApplyOptions = {
+    yes: values.yes === true,
+    adopts: values.adopt === true,
+    skipsManifests: values['skip-manifests'] === true,
+    runsAll: values['all-steps'] === true,
+    done: knownSteps(cluster, values.done ?? []),
+    context: values.context,
+    waitSeconds,
+    ask,
+    synthesize: () => synthesizeAgain(program, seconds, cluster.name, err),
+  };
+  if (values['dry-run'] === true) {
+    printableSink(out).write(describeRun(cluster, options));
+    return EXIT.ok;
+  }
+  if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
+  const run = new ApplyRun(cluster, options, out);
+  try {
+    run.log.note(`\n--- ${new Date().toISOString()} kvorum apply ${cluster.name}\n`);
+    return await applyCluster(run);
+  } catch (e) {
+    run.log.note(`${(e as Error).message}\n`);
+    throw e;
+  } finally {
+    if (run.hasRecorded) run.log.write(`Commit ${cluster.lockPath}.\n`);
+    await run.close();
+  }
+}
+
+async function applyCluster(run: ApplyRun): Promise<number> {
+  const { name, deployed } = run.cluster;
+  const outcome = deployed === undefined ? await createOrAdopt(run) : 'known';
+  if (outcome !== 'known') run.journal.remove();
+  if (outcome === 'adopted') await run.synthesize();
+  if (outcome !== 'created') await changeCluster(run);
+  run.journal.remove();
+  if (run.hasRecorded) await run.synthesize();
+  if (await recordWorkOfPeople(run)) await run.synthesize();
+
+  const status = await reportStatus(run);
+  const { rows } = run.cluster;
+  run.log.write(describeOpenRows(name, rows));
+  const kubeconfig = kubeconfigPath(name);
+  if (outcome === 'created' && existsSync(kubeconfig)) {
+    run.log.write(`${name} is running. To use it:\n  export KUBECONFIG=${quoteBashWord(kubeconfig)}\n`);
+  }
+  if (status !== 0) return status === EXIT.notAsPlanned ? status : EXIT.unknown;
+  const isLeftOnPurpose = run.options.skipsManifests && rows.every(({ delivery }) => delivery === 'manifest');
+  return rows.length === 0 || isLeftOnPurpose ? EXIT.ok : EXIT.differences;
+}
+
+function describeRun(cluster: ClusterOutput, options: ApplyOptions): string {
+  if (cluster.deployed === undefined) return describeCreation(cluster, options.skipsManifests);
+  const { unfinished } = new Journal(cluster.folder);
+  const manual = cluster.rows.filter(({ delivery }) => delivery === 'deletion' || delivery === 'person');
+  return describeChanges(cluster, { ...options, unfinished }) + describeOpenRows(cluster.name, manual);
+}
+
+/** The warnings of the program have been printed once, so its messages are shown only if it fails. */
+async function synthesizeAgain(program: Program, seconds: number, name: string, err: TextSink): Promise<ClusterOutput> {
+  const messages: string[] = [];
+  try {
+    return await synthesizeCluster(program, seconds, name, { write: (text) => messages.push(text) });
+  } catch (e) {
+    err.write(messages.join(''));
+    throw e;
+  }
+}
+
+function knownSteps({ name, steps }: ClusterOutput, given: readonly string[]): readonly string[] {
+  const ids = steps.map(idOf);
+  const unknown = given.find((id) => !ids.includes(id));
+  if (unknown === undefined) return given;
+  throw new UsageError(`${name} has no step ${JSON.stringify(unknown)}${suggestSimilar(unknown, ids)}`);
+}

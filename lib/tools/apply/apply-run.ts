@@ -1,0 +1,89 @@
+import { join } from 'node:path';
+
+import { masterAddresses } from '../kubeconfig/api-addresses';
+import { CommandError } from '../system/errors';
+import { takePidFile } from '../system/pid-file';
+import type { Ask } from '../system/question';
+import type { TextSink } from '../system/text-sink';
+import { ApiAccess } from './api-access';
+import type { ClusterOutput } from './cluster-output';
+import { Journal } from './journal';
+import type { MasterStates } from './master-locks';
+import { MasterLocks } from './master-locks';
+import { RunLog } from './run-log';
+
+/** The choices of the operator. */
+export interface ApplyOptions {
+  /** Whether to start without asking. */
+  readonly yes: boolean;
+  /** Whether to record a running cluster that is not in the lock, without asking. */
+  readonly adopts: boolean;
+  readonly skipsManifests: boolean;
+  /** Whether to run steps for which the plan has no row, too. */
+  readonly runsAll: boolean;
+  /** The IDs of steps that a person has done. */
+  readonly done: readonly string[];
+  readonly context: string | undefined;
+  /** How long to wait for a condition, in seconds. */
+  readonly waitSeconds: number;
+  /** Asks on the terminal; undefined if there is none. */
+  readonly ask: Ask | undefined;
+  /** Runs the program again. */
+  readonly synthesize: () => Promise<ClusterOutput>;
+}
+
+/** What the parts of one `kvorum apply` share. It must be closed. */
+export class ApplyRun {
+  public readonly log: RunLog;
+  public readonly journal: Journal;
+  public readonly locks: MasterLocks;
+  public readonly api: ApiAccess;
+  /** Whether the run has started a step. */
+  public hasStarted = false;
+  /** Whether the run has written the lock. */
+  public hasRecorded = false;
+  private readonly releasePidFile: () => void;
+
+  /** @throws CommandError if another run uses the cluster's folder. */
+  public constructor(
+    public cluster: ClusterOutput,
+    public readonly options: ApplyOptions,
+    out: TextSink,
+  ) {
+    const { folder, wanted } = cluster;
+    this.journal = new Journal(folder);
+    this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
+    this.log = new RunLog(join(folder, 'apply.log'), out, Object.keys(wanted.hosts));
+    this.locks = new MasterLocks(this.log, options.ask !== undefined);
+    this.api = new ApiAccess(cluster, options.context, this.log);
+  }
+
+  /** Runs the program again, because its output depends on the lock. */
+  public async synthesize(): Promise<void> {
+    this.cluster = await this.options.synthesize();
+  }
+
+  /** Locks the masters of the lock and of the program. */
+  public holdMasters(): Promise<MasterStates> {
+    const { deployed, wanted } = this.cluster;
+    return this.locks.hold([deployed ?? wanted, wanted].flatMap((record) => masterAddresses(record)));
+  }
+
+  /** Asks a question on the terminal. Without one the answer is no. */
+  public agrees(question: string): boolean {
+    return this.options.ask?.(question, 'no', ['yes', 'no']) === 'yes';
+  }
+
+  /** @throws CommandError unless the operator wants the listed steps. */
+  public confirm(): void {
+    if (this.options.yes || this.agrees(`Apply this to ${this.cluster.name}?`)) return;
+    const hint = this.options.ask === undefined ? ': there is no terminal to ask on. To go on, add --yes' : '';
+    throw new CommandError(`nothing was changed${hint}`);
+  }
+
+  public async close(): Promise<void> {
+    await this.locks.release();
+    this.api.close();
+    this.releasePidFile();
+  }
+}

@@ -1,0 +1,106 @@
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+
+import type { Phase } from '../../app/synth/phases';
+import type { StepPhase } from '../../app/synth/step-phases';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { Lock } from '../../changes/lock/lock';
+import type { Row } from '../../changes/target';
+import { compareClusters } from '../../plan/compare-clusters';
+import type { SynthesizedCluster } from '../project/deployed-clusters';
+import { clustersBelow, selectClusters } from '../project/deployed-clusters';
+import type { Program } from '../project/program';
+import type { AppPlan } from '../project/run-program';
+import { planProgram } from '../project/run-program';
+import { CommandError, UsageError } from '../system/errors';
+import type { TextSink } from '../system/text-sink';
+
+/** A file of manifests. */
+export interface ManifestFile {
+  readonly path: string;
+  /** Whether it has secrets, which kubectl may quote in its errors. */
+  readonly isSecret: boolean;
+}
+
+/** A cluster as a synth has just written it. All paths are relative to the project. */
+export interface ClusterOutput extends SynthesizedCluster {
+  readonly lockPath: string;
+  /** The folder with the files of all clusters of its app. */
+  readonly output: string;
+  /** Its record in the lock; undefined if it is not there. */
+  readonly deployed: ClusterRecord | undefined;
+  /** The plan. Empty if the cluster is not in the lock. */
+  readonly rows: readonly Row[];
+  readonly steps: readonly StepPhase[];
+  /** The path of a file that a step names. */
+  pathOf(file: string): string;
+  /** The files of the charts that a step applies, in order. */
+  manifestsOf(step: StepPhase): readonly ManifestFile[];
+}
+
+/** The parts of `report.json` that are read here. */
+interface Report {
+  readonly files: readonly { readonly folder: string; readonly path: string; readonly secret?: boolean }[];
+  readonly phases: readonly (Phase | StepPhase)[];
+}
+
+/**
+ * Runs the program, and reads what it has written for one cluster.
+ *
+ * @param name Undefined if the program has only one cluster.
+ * @throws CommandError if the program fails, or has no such cluster.
+ */
+export function synthesizeCluster(
+  program: Program,
+  seconds: number,
+  name: string | undefined,
+  err: TextSink,
+): Promise<ClusterOutput> {
+  return planProgram(program, { folder: '.', seconds, writesOutput: true }, err, (apps) => {
+    const all = apps.flatMap((app) => clustersBelow(app.folder).map((cluster) => ({ ...cluster, app })));
+    const [cluster, another] = selectClusters(all, name === undefined ? [] : [name]);
+    if (cluster === undefined) throw new CommandError('the program has no MultiMasterCluster');
+    if (another !== undefined) {
+      throw new UsageError(`the program has several clusters; name one: ${all.map((one) => one.name).join(', ')}`);
+    }
+    return readOutput(cluster, cluster.app);
+  });
+}
+
+function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): ClusterOutput {
+  if (app.lock === null) throw new CommandError(`apply needs a lock, but the app of ${name} has \`lock: false\``);
+  if (app.folders === undefined)
+    throw new CommandError('the program uses a version of kvorum without apply: update it');
+  const lockPath = relative('.', app.lock);
+  const deployed = Lock.read(lockPath)?._moved(name, wanted.moved ?? {}).record;
+  const { files, phases } = JSON.parse(readFileSync(join(app.output, 'report.json'), 'utf8')) as Report;
+  const secrets = new Set(files.flatMap(({ folder, path, secret }) => (secret === true ? `${folder}/${path}` : [])));
+  const folders: Readonly<Record<string, string>> = { files: app.output, ...app.folders };
+  const pathOf = (file: string): string => {
+    const [folder = '', ...rest] = file.split('/');
+    return relative('.', join(folders[folder] ?? folder, ...rest));
+  };
+  return {
+    name,
+    wanted,
+    folder: pathOf(`files/${name}`),
+    output: app.output,
+    lockPath,
+    deployed,
+    rows: deployed === undefined ? [] : compareClusters(deployed, wanted),
+    steps: phases.filter(
+      (phase): phase is StepPhase => phase.kind === 'step' && phase.path === `${name}:${idOf(phase)}`,
+    ),
+    pathOf,
+    manifestsOf: ({ applies }) => {
+      const charts = phases.filter(({ kind, path }) => kind === 'chart' && applies.includes(path));
+      const names = new Set(charts.flatMap((chart) => chart.files));
+      return [...names].map((file) => ({ path: pathOf(file), isSecret: secrets.has(file) }));
+    },
+  };
+}
+
+/** The ID of a step within its cluster. */
+export function idOf({ path }: Pick<StepPhase, 'path'>): string {
+  return path.slice(path.lastIndexOf(':') + 1);
+}

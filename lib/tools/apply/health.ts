@@ -1,0 +1,73 @@
+import type { ChangeEffect } from '../../changes/change';
+import { hostOfTarget } from '../../changes/compare/platform-rules';
+import type { Row } from '../../changes/target';
+import { PLATFORMS } from '../../plan/compare-clusters';
+import type { ApplyRun } from './apply-run';
+import type { ClusterOutput } from './cluster-output';
+import type { Outcome } from './run-command';
+import { pause, runCommand } from './run-command';
+import type { Task } from './tasks';
+import { formatCommand, runbookTask } from './tasks';
+
+const HARMLESS: readonly ChangeEffect[] = ['in place', 'new machines only', 'not compared'];
+/** How long components may take to come back after a change. */
+const SETTLE_SECONDS = 120;
+
+/** The task that checks the cluster. Undefined if it has no runbooks. */
+export function statusTask(cluster: ClusterOutput): Task | undefined {
+  return runbookTask(cluster, 'status', 'Check the cluster');
+}
+
+/** Whether a row can cost an unhealthy cluster more. Joining a new worker cannot. */
+export function isRisky({ effect, delivery }: Row): boolean {
+  return !HARMLESS.includes(effect) && !(effect === 'adds or removes nodes' && delivery === 'host update');
+}
+
+/** The findings of `status.sh` as a problem, unless the cluster is healthy or the plan repairs it. */
+export async function healthProblems(run: ApplyRun): Promise<readonly string[]> {
+  const outcome = await askStatus(run);
+  if (outcome === undefined || outcome.status === 0) return [];
+  const findings = outcome.output.split('\n').filter((line) => line.startsWith('! '));
+  // The first finding may be the reason of the others. A runbook checks for itself what else it needs.
+  const [first] = findings;
+  if (first !== undefined && run.cluster.rows.some((row) => repairs(row, first))) {
+    run.log.write(`The cluster is not healthy, and this change repairs it:\n  ${first}\n`);
+    return [];
+  }
+  const advice = findings.length > 0 ? findings.join('\n') : outcome.output.trim();
+  return [
+    `the change is risky, and the cluster is not healthy. In ${run.cluster.folder}/runbooks, status.sh says:\n${advice}`,
+  ];
+}
+
+function repairs({ runbook, target, effect }: Row, finding: string): boolean {
+  if (runbook === undefined || effect !== 'needs a runbook') return false;
+  const host = hostOfTarget(target, PLATFORMS);
+  return finding.includes(`./${runbook}.sh`) || (host !== undefined && finding.startsWith(`! ${host}: `));
+}
+
+/**
+ * Prints the verdict of `status.sh`. After a change, the cluster gets some time to settle.
+ *
+ * @returns The script's exit code. 0 if the cluster has no runbooks.
+ */
+export async function reportStatus(run: ApplyRun): Promise<number | null> {
+  const seconds = run.hasStarted ? Math.min(SETTLE_SECONDS, run.options.waitSeconds) : 0;
+  const deadline = Date.now() + seconds * 1000;
+  for (let attempt = 0; ; attempt++) {
+    const outcome = await askStatus(run);
+    if (outcome === undefined) return 0;
+    if (outcome.status === 0 || Date.now() >= deadline) {
+      run.log.write(`$ ${formatCommand(statusTask(run.cluster)!.commands[0]!)}\n${outcome.output}`);
+      return outcome.status;
+    }
+    await pause(attempt);
+  }
+}
+
+async function askStatus({ cluster, api, log }: ApplyRun): Promise<Outcome | undefined> {
+  const command = statusTask(cluster)?.commands[0];
+  if (command === undefined) return undefined;
+  api.choose();
+  return log.during('status', [], () => runCommand(command));
+}

@@ -1,0 +1,102 @@
+import { hostname } from 'node:os';
+import type { Stream } from 'node:stream';
+
+import { isRunning } from '../../app/writer/is-running';
+import { CommandError } from '../system/errors';
+import { sshCommand } from '../system/ssh';
+import type { TextSink } from '../system/text-sink';
+import type { MasterState } from './master-session';
+import { MasterSession } from './master-session';
+import { pause, runCommand } from './run-command';
+
+/** How long the commands of a killed run may go on. */
+const ORPHAN_MS = 30 * 60_000;
+
+/** The states of masters, by address. */
+export type MasterStates = ReadonlyMap<string, MasterState>;
+
+/**
+ * Keeps other runs of `kvorum apply` away, from any machine, with a lock on each master. Unlike a Lease, it works before
+ * the API exists and while it is down, and a killed run frees it at once.
+ */
+export class MasterLocks {
+  private readonly held = new Map<string, { readonly session: MasterSession; readonly state: MasterState }>();
+
+  /** @param canAsk Whether ssh may ask about unknown host keys. */
+  public constructor(
+    private readonly out: TextSink,
+    private readonly canAsk: boolean,
+  ) {}
+
+  /** A command that inherits these streams keeps the locks until it ends, even if this process is killed. */
+  public get connections(): readonly Stream[] {
+    return [...this.held.values()].flatMap(({ session }) => session.connection ?? []);
+  }
+
+  /**
+   * Locks the masters that answer and are not locked yet: machines come and restart during a run.
+   *
+   * @throws CommandError if another run has one of them.
+   */
+  public async hold(addresses: readonly string[]): Promise<MasterStates> {
+    const [first, ...others] = [...new Set(addresses)].sort();
+    if (first === undefined) return new Map();
+    // Of two runs that start together, the first master decides which one goes on.
+    const states = [await this.holdOne(first), ...(await Promise.all(others.map((address) => this.holdOne(address))))];
+    const result = new Map([first, ...others].map((address, i) => [address, states[i]!]));
+    for (const [address, state] of result) {
+      if (!this.canAsk || !hasUnknownKey(state)) continue;
+      await runCommand({ words: [...sshCommand({ isBatch: false }), address, 'true'] }, { asks: true });
+      result.set(address, await this.holdOne(address));
+    }
+    return result;
+  }
+
+  /** Tells the masters that the cluster is being created, or has been. A run from another machine can then continue. */
+  public async mark(request: 'creating' | 'created'): Promise<void> {
+    await Promise.all([...this.held.values()].map(({ session }) => session.mark(request)));
+  }
+
+  public async release(): Promise<void> {
+    await Promise.all([...this.held.values()].map(({ session }) => session.close()));
+    this.held.clear();
+  }
+
+  private async holdOne(address: string): Promise<MasterState> {
+    const known = this.held.get(address);
+    if (known?.session.connection !== undefined) return known.state;
+    await known?.session.close();
+    this.held.delete(address);
+    const start = Date.now();
+    for (let attempt = 0; ; attempt++) {
+      const session = new MasterSession(address);
+      const state = await session.state();
+      if (state.type === 'held') this.held.set(address, { session, state });
+      else await session.close();
+      if (state.type !== 'busy') return state;
+      const isKilled = state.machine === hostname() && !isRunning(state.pid);
+      if (!isKilled || Date.now() - start > ORPHAN_MS) {
+        throw new CommandError(
+          `another \`kvorum apply\` is running: process ${state.pid} on ${state.machine} has locked ${address}`,
+        );
+      }
+      if (attempt === 0) this.out.write('Waiting for the last command of a killed run to end.\n');
+      await pause(attempt);
+    }
+  }
+}
+
+/** One line for each master that does not answer. */
+export function describeUnreachable(states: MasterStates): readonly string[] {
+  return [...states].flatMap(([address, state]) => {
+    if (state.type !== 'unreachable') return [];
+    const fix = hasUnknownKey(state)
+      ? 'Run this on a terminal, or with --accept-host-keys'
+      : "For another user or a jump host, set KVORUM_SSH='ssh -l USER -J JUMP_HOST'";
+    return `cannot run commands as root on the master ${address}: ${state.reason.replace(/\.$/, '')}. ${fix}`;
+  });
+}
+
+function hasUnknownKey(state: MasterState): boolean {
+  return state.type === 'unreachable' && state.reason.includes('Host key verification failed');
+}

@@ -1,0 +1,95 @@
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { hostname } from 'node:os';
+import type { Stream } from 'node:stream';
+
+import { quoteBashWord } from '../../core/output/bash-word';
+import { sshCommand } from '../system/ssh';
+import source from './hold-master.sh';
+
+/** What a master has answered. */
+export type MasterState =
+  | { readonly type: 'held'; readonly hasData: boolean; readonly isBeingCreated: boolean }
+  | { readonly type: 'busy'; readonly pid: number; readonly machine: string }
+  | { readonly type: 'unreachable'; readonly reason: string };
+
+const ROOT_SHELL = 'if [ "$(id -u)" = 0 ]; then exec bash -s; else exec sudo -n bash -s; fi';
+const ANSWER_MS = 60_000;
+const HEARTBEAT_MS = 30_000;
+const CLOSE_MS = 2000;
+
+/** An SSH connection that holds the lock of `kvorum apply` on one master. */
+export class MasterSession {
+  private readonly child: ChildProcessWithoutNullStreams;
+  private readonly heartbeat = setInterval(() => this.send('alive'), HEARTBEAT_MS).unref();
+  private printed = '';
+  private errors = '';
+  private hasEnded = false;
+  private onNews: () => void = () => undefined;
+
+  public constructor(address: string) {
+    const [program = '', ...options] = sshCommand({ isBatch: true });
+    // In a group of its own, Ctrl-C does not free the lock before the running step has ended.
+    this.child = spawn(program, [...options, address, ROOT_SHELL], { env: process.env, detached: true });
+    this.child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      this.printed += text;
+      this.onNews();
+    });
+    this.child.stderr.setEncoding('utf8').on('data', (text: string) => (this.errors += text));
+    this.child.stdin.on('error', () => undefined);
+    this.child.on('error', (e) => (this.errors += e.message));
+    this.child.on('close', () => {
+      this.hasEnded = true;
+      this.onNews();
+    });
+    this.send(`${source}\nhold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
+  }
+
+  /** The stream that keeps the lock while it is open. Undefined if the connection has ended. */
+  public get connection(): Stream | undefined {
+    return this.hasEnded || this.child.stdin.destroyed ? undefined : this.child.stdin;
+  }
+
+  /** Waits for the master's first answer. */
+  public async state(): Promise<MasterState> {
+    const [, type, first = '', second = ''] = (await this.waitFor(/kvorum (held|busy) ?(\S*) ?(\S*)\r?\n/)) ?? [];
+    if (type === 'held') return { type, hasData: first === 'data', isBeingCreated: second === 'yes' };
+    if (type === 'busy') return { type, pid: Number(first), machine: second };
+    const reason = this.errors.trim().split('\n').at(-1)!.trim();
+    return { type: 'unreachable', reason: reason === '' ? 'no answer' : reason };
+  }
+
+  /** Sets or removes the mark that the cluster is being created. */
+  public async mark(request: 'creating' | 'created'): Promise<void> {
+    this.printed = '';
+    this.send(request);
+    await this.waitFor(/kvorum done creat/);
+  }
+
+  /** Frees the lock, and ends the connection. */
+  public async close(): Promise<void> {
+    clearInterval(this.heartbeat);
+    this.child.stdin.end('end\n');
+    await this.waitFor(undefined, CLOSE_MS);
+    this.child.kill('SIGKILL');
+    for (const stream of [this.child.stdout, this.child.stderr]) stream.destroy();
+  }
+
+  private send(line: string): void {
+    if (this.child.stdin.writable) this.child.stdin.write(`${line}\n`);
+  }
+
+  /** Undefined if the connection ends first, or the time is up. */
+  private waitFor(pattern: RegExp | undefined, ms = ANSWER_MS): Promise<RegExpExecArray | undefined> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(undefined), ms);
+      this.onNews = () => {
+        const match = pattern?.exec(this.printed) ?? undefined;
+        if (match === undefined && !this.hasEnded) return;
+        clearTimeout(timer);
+        resolve(match);
+      };
+      this.onNews();
+    });
+  }
+}

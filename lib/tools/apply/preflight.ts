@@ -1,0 +1,72 @@
+import { accessSync, constants } from 'node:fs';
+import { delimiter, join } from 'node:path';
+
+import { masterAddresses } from '../kubeconfig/api-addresses';
+import { CommandError } from '../system/errors';
+import { kubectlCommand } from '../system/kubectl';
+import { sshCommand } from '../system/ssh';
+import type { ApplyRun } from './apply-run';
+import { lastLines, runCommand } from './run-command';
+import type { Task } from './tasks';
+import { formatCommand } from './tasks';
+
+/** One line for each program that the tasks call and that is not installed. */
+export function missingPrograms({ cluster }: ApplyRun, tasks: readonly Task[]): readonly string[] {
+  const users = new Map<string, string>([[kubectlCommand()[0]!, 'apply']]);
+  if (masterAddresses(cluster.wanted).length > 0) users.set(sshCommand({ isBatch: true })[0]!, 'apply');
+  for (const { id, needs, commands, check, until } of tasks) {
+    const called = [...commands, check, until?.command].flatMap((command) => command?.words[0] ?? []);
+    for (const program of [...needs, ...called]) if (!users.has(program)) users.set(program, `the step ${id}`);
+  }
+  return [...users]
+    .filter(([programs]) => !programs.split('|').some(isInstalled))
+    .map(([programs, user]) => `${user} needs ${programs.replaceAll('|', ' or ')}: install it, or add it to PATH`);
+}
+
+function isInstalled(program: string): boolean {
+  const folders = program.includes('/') ? [''] : (process.env.PATH ?? '').split(delimiter);
+  return folders.some((folder) => {
+    try {
+      accessSync(join(folder, program), constants.X_OK);
+      return true;
+    } catch {
+      return false;
+    }
+  });
+}
+
+/** Whether the hosts may not exist, or not run, before a task is done. */
+export function providesHosts({ delivers, isManual, hints }: Task): boolean {
+  return delivers === 'stack' || (isManual && hints.length > 0);
+}
+
+/** Runs the checks of the tasks whose hosts must exist already, and returns a problem for each one that fails. */
+export async function failedChecks({ log }: ApplyRun, tasks: readonly Task[]): Promise<readonly string[]> {
+  const provider = tasks.findIndex(providesHosts);
+  const problems: string[] = [];
+  for (const { id, check } of provider < 0 ? tasks : tasks.slice(0, provider + 1)) {
+    if (check === undefined) continue;
+    log.write(`$ ${formatCommand(check)}\n`);
+    const outcome = await runCommand(check, { echo: log, asks: true });
+    if (outcome.status !== 0) problems.push(`the check of the step ${id} has failed:\n${lastLines(outcome)}`);
+  }
+  return problems;
+}
+
+/** The message of an expected error, as a problem. */
+export async function problemOf(work: () => Promise<unknown>): Promise<readonly string[]> {
+  try {
+    await work();
+    return [];
+  } catch (e) {
+    if (!CommandError.isCommandError(e)) throw e;
+    return [e.message];
+  }
+}
+
+/** @throws CommandError with all problems, if there are any. */
+export function stopOnProblems(problems: readonly string[]): void {
+  if (problems.length === 0) return;
+  const list = problems.map((problem) => `- ${problem.replaceAll('\n', '\n  ')}`);
+  throw new CommandError(['nothing was changed, because:', ...list].join('\n'));
+}

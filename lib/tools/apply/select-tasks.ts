@@ -1,0 +1,65 @@
+import { hostOfTarget } from '../../changes/compare/platform-rules';
+import type { Delivery } from '../../changes/delivery';
+import { PLATFORMS } from '../../plan/compare-clusters';
+import type { ClusterOutput } from './cluster-output';
+import type { Task } from './tasks';
+import { tasksOf } from './tasks';
+
+/** What decides which steps a change of a running cluster needs, besides its plan. */
+export interface Selection {
+  readonly skipsManifests: boolean;
+  /** Whether to run steps for which the plan has no row, too. */
+  readonly runsAll: boolean;
+  /** The IDs of the steps that an earlier run has left unfinished. */
+  readonly unfinished: readonly string[];
+}
+
+/** The steps that deliver the rows of the plan, and those that accompany every change. */
+export function selectTasks(cluster: ClusterOutput, selection: Selection, more: readonly Delivery[] = []): Task[] {
+  const { skipsManifests, runsAll, unfinished } = selection;
+  const deliveries = new Set([...cluster.rows.map(({ delivery }) => delivery), ...more]);
+  const changedHosts = new Set(
+    cluster.rows.flatMap(({ target, delivery }) =>
+      delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),
+    ),
+  );
+  const tasks = tasksOf(cluster)
+    .filter(
+      ({ creates, delivers }) =>
+        (creates !== true || delivers !== undefined) && !(skipsManifests && delivers === 'manifest'),
+    )
+    .flatMap((task) => (task.isManual && task.hosts.length > 0 ? forHosts(task, changedHosts, cluster) : [task]));
+  const isNeeded = (task: Task): boolean => {
+    const { id, delivers, once } = task;
+    if (unfinished.includes(id)) return true;
+    return delivers !== undefined && (deliveries.has(delivers) || (runsAll && once !== true && !task.isManual));
+  };
+  if (!tasks.some(isNeeded)) return [];
+  return tasks.filter((task) => isNeeded(task) || accompanies(task));
+}
+
+/** The steps that a runbook builds on: new machines, and the objects that are not held back. */
+export function tasksBeforeRunbook(cluster: ClusterOutput, selection: Selection): readonly Task[] {
+  const { deployed, wanted } = cluster;
+  const hasNewHosts = Object.keys(wanted.hosts).some((name) => !Object.hasOwn(deployed?.hosts ?? {}, name));
+  return selectTasks(cluster, { ...selection, runsAll: false }, hasNewHosts ? ['stack'] : []).filter(
+    (task) => (task.delivers === 'stack' || task.delivers === 'manifest') && !task.isManual,
+  );
+}
+
+/** The steps that complete a runbook: the hosts get their whole configuration, and the released objects are applied. */
+export function tasksAfterRunbook(cluster: ClusterOutput, selection: Selection): readonly Task[] {
+  return selectTasks(cluster, selection, ['host update', 'manifest']).filter((task) => !task.isManual);
+}
+
+function accompanies(task: Task): boolean {
+  return task.delivers === undefined && task.once !== true && !task.isManual;
+}
+
+/** Narrows a person's task to the hosts that change, so that nobody is told to boot a running master. */
+function forHosts(task: Task, changed: ReadonlySet<string>, { wanted }: ClusterOutput): readonly Task[] {
+  const hosts = task.hosts.filter((host) => changed.has(host));
+  const others = Object.keys(wanted.hosts).filter((host) => !hosts.includes(host));
+  const hints = task.hints.filter((hint) => !others.some((host) => hint.includes(`/hosts/${host}/`)));
+  return hosts.length === 0 ? [] : [{ ...task, hosts, hints }];
+}
