@@ -6,6 +6,8 @@ import { API_SERVER_PORT, apiUrl } from './cluster-plan';
 import type { ImageNeed } from './hosts/image-needs';
 import { imageNeeds } from './hosts/image-needs';
 import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
+import { applyScriptPath } from './installer/apply-script';
+import { APPLY_SECTION } from './installer/install-guide';
 
 /**
  * Renders `BOOT.md`: what happens when the hosts boot, and where to look if it fails.
@@ -15,12 +17,13 @@ import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
 export function renderBootGuide(plan: ClusterPlan, notes?: readonly string[]): string {
   const sections = [
     renderIntro(plan),
+    APPLY_SECTION,
     images(plan),
     ...(notes === undefined ? [] : [notes]),
     renderBootOrder(plan),
     renderTroubleshooting(plan),
     after(plan),
-    byHand(plan),
+    ...(plan.props.phase === undefined ? [] : [byHand(plan)]),
   ];
   return `${sections.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
@@ -37,7 +40,7 @@ function renderIntro({ name, hosts, props }: ClusterPlan): readonly string[] {
     '',
     'The configs contain keys of the cluster. Give each host only its own config, and do not commit them.',
     'If a first boot fails, Ignition prints the whole config: treat the console log and the journal of that boot as secrets.',
-    'You do not have to log in. A host that loses power continues when it is back.',
+    `${props.phase === undefined ? 'Each host needs SSH access, and root or sudo without a password' : 'You do not have to log in'}. A host that loses power continues when it is back.`,
   ];
 }
 
@@ -96,8 +99,14 @@ function renderBootOrder(plan: ClusterPlan): readonly string[] {
           ),
         ]
       : [
-          `Every host joins the running cluster (\`kvorum-join\`) as soon as ${apiUrl(endpoint.host, endpoint.port)} is ready. No host creates a new cluster.`,
+          `Every host joins the running cluster (\`kvorum-join\`) as soon as ${apiUrl(endpoint.host, endpoint.port)} is ready. No host creates a new cluster${props.phase === undefined ? ' at boot' : ''}.`,
         ]),
+    ...(props.phase === undefined
+      ? [
+          `For a new cluster, run \`./${applyScriptPath(plan)} --create-cluster\`. If every master answers and has no etcd data, ` +
+            `**${firstMaster.name}** creates the control plane. Then the other masters join one at a time, and then the workers.`,
+        ]
+      : []),
     ...(isNew ? ['The workers join as soon as the endpoint is ready (`kvorum-join`).'] : []),
     ...(isNew && (props.network.path ?? props.network.text) !== undefined
       ? [
@@ -133,7 +142,7 @@ function renderTroubleshooting(plan: ClusterPlan): readonly string[] {
     ['`x509` in a journal', 'The clock of the host is wrong, or it has the config of another cluster.'],
     [
       'nodes stay NotReady',
-      'The Pod network is not running: `journalctl -u kvorum-network` on the first master, and `kubectl get pods -A`.',
+      `The Pod network is not running: ${props.phase === undefined ? '' : '`journalctl -u kvorum-network` on the first master, and '}\`kubectl get pods -A\`.`,
     ],
     [
       '`there is etcd data`',
@@ -165,7 +174,8 @@ function renderTroubleshooting(plan: ClusterPlan): readonly string[] {
   ];
 }
 
-function after({ firstMaster, props }: ClusterPlan): readonly string[] {
+function after(plan: ClusterPlan): readonly string[] {
+  const { firstMaster, props } = plan;
   const isNew = props.phase === 'bootstrap';
   return [
     '## When all nodes are Ready',
@@ -179,12 +189,23 @@ function after({ firstMaster, props }: ClusterPlan): readonly string[] {
             `${firstMaster.name} would create a second cluster if it were rebuilt while the others cannot be reached.`,
         ]
       : []),
-    props.acceptJoins === true
-      ? '- The masters keep the bootstrap token valid, so that new hosts can join at any time.'
-      : '- The bootstrap token expires within two days after the last planned host has joined. For a new or rebuilt host, ' +
-        '`systemctl start kvorum-token` on any master makes it valid for another day.',
-    `- Do not remove \`${MEMBER_MARK}\` and \`${NETWORK_MARK}\`: without them, a host would repeat its set-up.`,
+    `- ${describeLaterJoins(plan)}`,
+    props.phase === undefined
+      ? `- Do not remove \`${MEMBER_MARK}\`: without it, a host would repeat its set-up.`
+      : `- Do not remove \`${MEMBER_MARK}\` and \`${NETWORK_MARK}\`: without them, a host would repeat its set-up.`,
   ];
+}
+
+function describeLaterJoins(plan: ClusterPlan): string {
+  const { acceptJoins, phase } = plan.props;
+  if (acceptJoins === true)
+    return 'The masters keep the bootstrap token valid, so that new hosts can join at any time.';
+  if (phase === undefined)
+    return `To add a worker, boot it and run \`./${applyScriptPath(plan)}\`, which gives it a bootstrap token.`;
+  return (
+    'The bootstrap token expires within two days after the last planned host has joined. For a new or rebuilt host, ' +
+    '`systemctl start kvorum-token` on any master makes it valid for another day.'
+  );
 }
 
 function byHand({ hosts, masters }: ClusterPlan): readonly string[] {

@@ -325,7 +325,8 @@ export const CLUSTER = {
     level: 'error',
     title: 'apply.sh cannot set up a host of the cluster',
     explanation:
-      'If one host runs Debian or Ubuntu, apply.sh connects to every host by its address, and runs its installer.',
+      'If one host runs Debian or Ubuntu, apply.sh connects to every host by its address, and runs its installer. ' +
+      'Without `phase`, it also connects to hosts that boot from Ignition configs, to join them.',
     fix: 'give every host a fixed address, and MachineOs.debian() or MachineOs.ubuntu()',
     source: 'kvorum',
   }),

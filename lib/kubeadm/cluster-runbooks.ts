@@ -253,7 +253,7 @@ function runbooksOf(
     workers: deployed === undefined ? plannedHosts(workersOf(input.hosts)) : recordedHosts(deployed, 'worker'),
     joins,
     ...(own !== undefined && usesInstaller(own) && { installer: applyScriptPath(own) }),
-    tokenExpires: own?.props.phase === 'steady' && own.props.acceptJoins !== true,
+    tokenExpires: own !== undefined && own.props.phase !== 'bootstrap' && own.props.acceptJoins !== true,
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOf(plan),

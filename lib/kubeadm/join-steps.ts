@@ -1,49 +1,76 @@
 import { ApiObject } from 'cdk8s';
 
 import type { ClusterContext } from '../roles/cluster-context';
-import type { ClusterStep } from '../topology/cluster-step';
+import type { ClusterStep, StepCondition } from '../topology/cluster-step';
 import type { ClusterPlan } from './cluster-plan';
-import { applyScriptPath } from './installer/apply-script';
-import { usesInstaller } from './installer/installed-hosts';
+import { applyScriptPath, createsMachines } from './installer/apply-script';
+import { hasApplyScript, usesInstaller } from './installer/installed-hosts';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
 
 /** The steps that create the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
 export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
-  const { hosts, props } = plan;
   const folder = `files/${context.folder}`;
-  const setUp: ClusterStep = usesInstaller(plan)
-    ? {
-        id: 'install',
-        title: 'Install and join the hosts over SSH',
-        where: 'workstation',
-        run: [{ file: `${folder}/${applyScriptPath(plan)}` }],
-      }
-    : {
-        id: 'boot',
-        title: 'Boot each host with its own Ignition config, in any order',
-        where: 'host',
-        hosts: hosts.map(({ name }) => name),
-        files: hosts.map(({ name }) => ({ file: `${folder}/hosts/${name}/${name}.ign` })),
-        once: true,
-      };
+  const apply: ClusterStep = {
+    id: 'apply',
+    title: 'Apply the objects of the cluster',
+    where: 'workstation',
+    applies: [context.chart.node.path],
+    delivers: 'manifest',
+  };
   return [
-    {
-      ...setUp,
-      until:
-        props.network.path === undefined && props.network.text === undefined
-          ? { title: 'every host is a node; they become Ready once you have installed a Pod network' }
-          : { title: 'every host is a node, and Ready', run: [...READY, ...hosts.map(({ name }) => `node/${name}`)] },
-    },
-    ...(context.chart.node.findAll().some((one) => ApiObject.isApiObject(one))
-      ? [
-          {
-            id: 'apply',
-            title: 'Apply the objects of the cluster',
-            where: 'workstation' as const,
-            applies: [context.chart.node.path],
-          },
-        ]
-      : []),
+    ...(hasApplyScript(plan) ? scriptSteps(plan, folder) : [bootStep(plan, folder, nodesAreReady(plan))]),
+    ...(context.chart.node.findAll().some((one) => ApiObject.isApiObject(one)) ? [apply] : []),
   ];
+}
+
+function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] {
+  const script = { file: `${folder}/${applyScriptPath(plan)}` };
+  const hasInstaller = usesInstaller(plan);
+  const booted = { title: 'every host answers over SSH', run: [script, '--check-boot'] };
+  const create: ClusterStep = {
+    id: 'create',
+    title: 'Create the cluster over SSH',
+    where: 'workstation',
+    run: [script, '--create-cluster'],
+    check: [script, '--create-cluster', '--check'],
+    needs: ['ssh'],
+    once: true,
+    creates: true,
+  };
+  const join: ClusterStep = {
+    id: hasInstaller ? 'install' : 'join',
+    title: hasInstaller ? 'Install and join the hosts over SSH' : 'Join new hosts over SSH',
+    where: 'workstation',
+    run: [script],
+    // `--check` would fail before the cluster exists, and before a runbook has run.
+    check: [script, '--check-hosts'],
+    needs: ['ssh'],
+    delivers: 'host update',
+    until: nodesAreReady(plan),
+  };
+  return [
+    ...(hasInstaller || createsMachines(plan) ? [] : [bootStep(plan, folder, booted)]),
+    ...(plan.props.phase === 'steady' ? [] : [create]),
+    join,
+  ];
+}
+
+function bootStep({ hosts }: ClusterPlan, folder: string, until: StepCondition): ClusterStep {
+  return {
+    id: 'boot',
+    title: 'Boot each host with its own Ignition config, in any order',
+    where: 'host',
+    hosts: hosts.map(({ name }) => name),
+    files: hosts.map(({ name }) => ({ file: `${folder}/hosts/${name}/${name}.ign` })),
+    once: true,
+    delivers: 'host update',
+    until,
+  };
+}
+
+function nodesAreReady({ hosts, props: { network } }: ClusterPlan): StepCondition {
+  return network.path === undefined && network.text === undefined
+    ? { title: 'every host is a node; they become Ready once you have installed a Pod network' }
+    : { title: 'every host is a node, and Ready', run: [...READY, ...hosts.map(({ name }) => `node/${name}`)] };
 }

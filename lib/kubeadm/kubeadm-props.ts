@@ -132,10 +132,12 @@ export interface KubeadmProps {
   /** The Kubernetes version of new hosts. */
   readonly kubernetesVersion: KubernetesVersion;
   /**
-   * Whether the cluster exists. `bootstrap`: the first master creates the control plane on its first boot, unless an
-   * API server answers at the endpoint. `steady`: the cluster runs, and every rebuilt host joins it.
+   * Whether the cluster exists. `bootstrap`: the first master creates the control plane on its first boot, without a
+   * login, unless an API server answers at the endpoint. `steady`: the cluster runs, and every rebuilt host joins it.
+   *
+   * @default - hosts can only join. `kvorum apply`, or `apply.sh --create-cluster`, creates the cluster over SSH
    */
-  readonly phase: 'bootstrap' | 'steady';
+  readonly phase?: 'bootstrap' | 'steady';
   /** The CAs and keys of the cluster, created by `kvorum secrets init`. */
   readonly secrets: ClusterSecrets;
   /** Where kubeadm, the kubelet and kubectl come from. */
@@ -179,7 +181,7 @@ export interface KubeadmProps {
    * Whether the masters keep the bootstrap token valid, so that hosts can join at any time. Otherwise it expires after a day;
    * `systemctl start kvorum-token` on a master extends it by another day. Runbooks and `apply.sh` create their own tokens.
    *
-   * @default - with bootstrap, until all hosts of the program have joined; false with steady
+   * @default - with bootstrap, until all hosts of the program have joined; otherwise false
    */
   readonly acceptJoins?: boolean;
   /**
@@ -311,7 +313,7 @@ const SET_ONCE = { change: 'is set when the cluster is made' } as const;
 /** The schema of `KubeadmProps`. */
 export const KUBEADM_PROPS = object<KubeadmProps>({
   kubernetesVersion: required(KUBERNETES_VERSION, { change: 'upgrades Kubernetes' }),
-  phase: required(oneOf(['bootstrap', 'steady'])),
+  phase: optional(oneOf(['bootstrap', 'steady'])),
   secrets: required(CLUSTER_SECRETS),
   programs: required(KUBERNETES_PROGRAMS),
   runtime: required(CONTAINER_RUNTIME),

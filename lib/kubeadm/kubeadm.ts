@@ -27,8 +27,9 @@ import { createSharedHostParts, hostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
 import { applyScriptPath, renderApplyScript } from './installer/apply-script';
+import { creationFiles } from './installer/creation-files';
 import { renderInstallGuide } from './installer/install-guide';
-import { usesInstaller } from './installer/installed-hosts';
+import { hasApplyScript, usesInstaller } from './installer/installed-hosts';
 import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
@@ -41,9 +42,8 @@ import { validateCluster } from './validate-cluster';
  * Kubernetes with kubeadm, on hosts that boot from Ignition, or on running Debian and Ubuntu hosts, which `apply.sh`
  * sets up.
  *
- * Each host gets everything that it needs to join automatically: the first master creates the control plane, then the
- * other masters join one at a time, then the workers. No login is needed, and a power cut at any time only causes a
- * delay.
+ * Each host gets everything that it needs to join. `kvorum apply` creates the control plane on the first master, then
+ * the other masters join one at a time, then the workers.
  */
 export class Kubeadm implements IDistribution {
   /**
@@ -133,7 +133,10 @@ export class Kubeadm implements IDistribution {
       // The runbook reads the key from this file, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
     }
-    if (usesInstaller(plan)) {
+    for (const [name, content] of creationFiles(plan, controlPlane)) {
+      new OutputFile(files, `create-${name}`, { path: `${context.folder}/create/${name}`, content });
+    }
+    if (hasApplyScript(plan)) {
       new OutputFile(files, 'apply', {
         path: `${context.folder}/${applyScriptPath(plan)}`,
         content: renderApplyScript(plan, controlPlane),

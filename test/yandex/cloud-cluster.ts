@@ -30,12 +30,12 @@ export function cluster(
   app: ClusterApp,
   change: Partial<YandexCloudProps> = {},
   replicas: Replicas = 3,
-  phase: 'bootstrap' | 'steady' = 'steady',
+  phase: 'bootstrap' | 'steady' | null = 'steady',
 ): MultiMasterCluster {
   const infrastructure = new YandexCloud({ ...PROPS, ...change });
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage() });
   return new MultiMasterCluster(app, 'prod', {
-    ...{ replicas, distribution: kubeadm({ phase }), infrastructure, endpoint },
+    ...{ replicas, distribution: kubeadm({ phase: phase ?? undefined }), infrastructure, endpoint },
   });
 }
 

@@ -10,8 +10,6 @@ export interface ScriptInput {
   readonly plan: ClusterPlan;
   readonly host: string;
   readonly isMaster: boolean;
-  /** The URL of the API server that must be ready before the host joins. */
-  readonly waitsFor: string;
 }
 
 const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
@@ -48,9 +46,13 @@ const PATHS = {
   state: STATE,
 };
 
-/** The script that joins a host to the cluster. */
-export function joinScript(input: ScriptInput): string {
-  const { plan, host, waitsFor } = input;
+/**
+ * The script that joins a host to the cluster.
+ *
+ * @param waitsFor The URL of the API server that must be ready before the host joins.
+ */
+export function joinScript(input: ScriptInput, waitsFor: string): string {
+  const { plan, host } = input;
   const isFirst = plan.firstMaster.name === host && plan.props.phase === 'bootstrap';
   return assemble(input, `Makes the host ${host} a member of the cluster ${toPrintable(plan.name)}`, [
     BASH.body('wait_for_api', { url: waitsFor }),
@@ -60,15 +62,19 @@ export function joinScript(input: ScriptInput): string {
   ]);
 }
 
-/** The script that creates the cluster on its first master. */
-export function initScript(input: ScriptInput): string {
+/**
+ * The script that creates the cluster on its first master.
+ *
+ * @param configuration The path of the kubeadm configuration on the host.
+ */
+export function initScript(input: ScriptInput, configuration: string): string {
   const { plan, host } = input;
   const others = plan.masters.filter(({ name }) => name !== host).map(({ address }) => apiUrl(address));
   const servers = [apiUrl(plan.endpoint.host, plan.endpoint.port), ...others].join(' ');
   return assemble(input, `Makes the cluster ${toPrintable(plan.name)} on its first master, ${host}`, [
     BASH.body('join_existing_cluster', { ...PATHS, servers }),
     preparationLines(input, 'init'),
-    `run_kubeadm init ${KUBEADM_FILE} --skip-token-print --skip-certificate-key-print`,
+    `run_kubeadm init ${configuration} --skip-token-print --skip-certificate-key-print`,
   ]);
 }
 

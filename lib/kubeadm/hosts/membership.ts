@@ -42,18 +42,13 @@ export class Membership implements IMachinePart {
   /** Adds the unit, its script and the kubeadm configuration. */
   public bind(machine: IMachine): void {
     const { plan, host } = this.props;
-    const input: ScriptInput = {
-      plan,
-      host: host.name,
-      isMaster: host.role === 'master',
-      waitsFor: waitsFor(plan, host),
-    };
+    const input: ScriptInput = { plan, host: host.name, isMaster: host.role === 'master' };
     const write = (path: string, contents: string | SecretValue, mode: number): void =>
       machine.addFile({ path, contents, mode, overwrite: true });
     write(KUBEADM_FILE, this.configuration, this.isInit ? OWNER_ONLY : READABLE);
-    write(`${FOLDER}/join.sh`, joinScript(input), READABLE);
+    write(`${FOLDER}/join.sh`, joinScript(input, waitsFor(plan, host)), READABLE);
     if (this.isInit) {
-      write(`${FOLDER}/init.sh`, initScript(input), READABLE);
+      write(`${FOLDER}/init.sh`, initScript(input, KUBEADM_FILE), READABLE);
       write(JOIN_FILE, joinConfiguration(plan, host), READABLE);
     }
     machine.addUnit(new SystemdUnit({ name: this.unit, enabled: true, ...this.sections() }));

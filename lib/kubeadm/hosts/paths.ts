@@ -16,6 +16,8 @@ export const PATCHES = `${FOLDER}/patches`;
 export const KUBEADM_FILE = `${FOLDER}/kubeadm.yaml`;
 /** The configuration with which the first master joins an existing cluster. */
 export const JOIN_FILE = `${FOLDER}/join.yaml`;
+/** The configuration with which `apply.sh --create-cluster` creates the cluster. It is removed afterwards. */
+export const INIT_FILE = `${FOLDER}/init.yaml`;
 /** The configuration that renews the bootstrap token. */
 export const TOKEN_FILE = `${FOLDER}/token.yaml`;
 /** The Pod network manifest, if the program provides its text. */

@@ -8,10 +8,13 @@ import { filesOfLaterVersions } from '../configuration/api-server';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles } from '../configuration/cluster-configuration';
 import { ENCRYPTION_FILE } from '../configuration/encryption';
+import { INIT_FILE } from '../hosts/paths';
 import { supportedContainerd } from '../runtime/containerd-support';
 import source from './apply.sh';
 import checks from './checks.sh';
+import create from './create.sh';
 import inspectHost from './inspect-host.sh';
+import { usesInstaller } from './installed-hosts';
 import join from './join.sh';
 import runbookSteps from './runbook-steps.sh';
 import ssh from './ssh.sh';
@@ -19,21 +22,24 @@ import update from './update.sh';
 
 const CONTROL_PLANE_PORTS = [API_SERVER_PORT, 10257, 10259];
 const ETCD_PORTS = [2379, 2380];
+/** The time for which the script waits for the sshd of a machine that has just been created. */
+const BOOT_SECONDS = 300;
 
 /** The path of the script in the cluster's folder. An infrastructure that creates machines has an `apply.sh` of its own. */
 export function applyScriptPath(layout: ClusterLayout): string {
   return createsMachines(layout) ? 'hosts/apply.sh' : 'apply.sh';
 }
 
-function createsMachines({ input }: ClusterLayout): boolean {
+/** Whether the infrastructure creates and starts the machines. */
+export function createsMachines({ input }: ClusterLayout): boolean {
   return (input.infrastructure?.name ?? 'existing hosts') !== 'existing hosts';
 }
 
-/** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers, and joins or updates them. */
+/** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers if they have any, and joins or updates them. */
 export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane): string {
   const title = `Sets up the hosts of the cluster ${toPrintable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
   return source
-    .replace('# @includes@\n', () => [ssh, inspectHost, checks, join, update, runbookSteps].join('\n'))
+    .replace('# @includes@\n', () => [ssh, inspectHost, checks, join, create, update, runbookSteps].join('\n'))
     .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
     .replace('@title@', () => title);
 }
@@ -45,19 +51,23 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
   const byHost = (value: (host: PlannedHost) => string | undefined): string =>
     `(${hosts.map((host) => `[${host.name}]=${quoteBashWord(value(host) ?? '')}`).join(' ')})`;
   const joinUnits = JOIN_UNITS.flatMap((unit) => [`/etc/systemd/system/${unit}`, `unit ${unit}`]);
+  const hasInstaller = usesInstaller(plan);
   return [
     `cluster_directory=${createsMachines(plan) ? '..' : '.'}`,
-    `may_be_booting=${String(createsMachines(plan) && props.phase === 'bootstrap')}`,
+    `boot_seconds=${createsMachines(plan) && props.phase !== 'steady' ? BOOT_SECONDS : 0}`,
+    `has_installer=${String(hasInstaller)}`,
     `masters=${array([firstMaster, ...others].map(({ name }) => name))}`,
     `workers=${array(workersOf(input.hosts).map(({ name }) => name))}`,
     `address=${byHost(({ address }) => address.ifFixed)}`,
-    `system=${byHost(({ machine }) => machine?.os?.toString().toLowerCase())}`,
+    `system=${byHost(({ machine }) => (hasInstaller ? machine?.os?.toString().toLowerCase() : ''))}`,
     `master_ports=${array([...CONTROL_PLANE_PORTS, ...(input.etcd?.external === undefined ? ETCD_PORTS : [])])}`,
-    `phase=${props.phase}`,
+    `phase=${props.phase ?? 'none'}`,
+    `init_file=${INIT_FILE}`,
     `version=${props.kubernetesVersion.tag}`,
-    `supported_containerd=${array(supportedContainerd(props.kubernetesVersion))}`,
+    `supported_containerd=${array(hasInstaller ? supportedContainerd(props.kubernetesVersion) : [])}`,
     `accept_joins=${String(props.acceptJoins === true)}`,
     `has_network=${String((props.network.path ?? props.network.text) !== undefined)}`,
+    `network_path=${quoteBashWord(props.network.text === undefined ? (props.network.path ?? '') : '')}`,
     `has_coredns=${String(props.coreDns !== false)}`,
     `binary_directory=${props.programs.directory}`,
     `encryption_file=${ENCRYPTION_FILE}`,

@@ -1,14 +1,18 @@
 #!/bin/bash
 # @title@
 #
-#   apply.sh [--check] [--accept-host-keys] [HOST...]
+#   apply.sh [--create-cluster] [--check] [--accept-host-keys] [HOST...]
 #
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
 # workers. Then it updates the hosts that have joined earlier, one at a time. You can interrupt it and run it again.
+# Hosts without an installer are only checked and joined.
 #
 #   HOST...              only these hosts
+#   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
 #   --check              only check, and list what would change
-#   --accept-host-keys   trust the SSH keys of hosts that you have not connected to before, without asking
+#   --check-hosts        only check each host, whatever the state of the cluster
+#   --check-boot         only check that each host has booted: its sshd answers
+#   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
 #
 # It logs in with `ssh ADDRESS`, and needs root or sudo without a password. KVORUM_SSH sets another command, for example
@@ -45,14 +49,22 @@ reject() {
 }
 
 parse_arguments() {
-  selected=() accept_host_keys=false only_check=false runbook_step=
+  selected=() accept_host_keys=false only_check=false may_create=false action=apply runbook_step=
+  [ "${KVORUM_ACCEPT_HOST_KEYS:-}" != 1 ] || accept_host_keys=true
   while [ $# != 0 ]; do
     case $1 in
+      --create-cluster)
+        [ "$phase" != steady ] || reject "the program has phase: 'steady', so its cluster exists. For a new cluster, remove \`phase\`"
+        may_create=true
+        ;;
       --check) only_check=true ;;
+      --check-hosts) action=check_hosts ;;
+      --check-boot) action=check_boot ;;
       --accept-host-keys) accept_host_keys=true ;;
       --runbook-step)
+        $has_installer || reject '--runbook-step is only for hosts with an installer'
         contains "${2:-}" "${RUNBOOK_STEPS[@]}" || reject "--runbook-step needs one of: ${RUNBOOK_STEPS[*]}"
-        runbook_step=$2
+        runbook_step=$2 action=step_$2
         shift
         ;;
       -h | --help) sed -n '2,/^set /s/^# \{0,1\}//p' "$0" && exit ;;
@@ -67,8 +79,27 @@ parse_arguments() {
   [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
 }
 
+check_hosts() {
+  local host
+  boot_seconds=0
+  verify_host_keys "${selected[@]}"
+  inspect_hosts "${selected[@]}"
+  for host in "${selected[@]}"; do
+    # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
+    if [ -z "$(pending_runbooks)" ]; then check_host "$host"; else check_reachable "$host" || true; fi
+  done
+  stop_on_problems
+}
+
+check_boot() {
+  local silent
+  in_parallel connect "${selected[@]}"
+  silent=$(silent_hosts "${selected[@]}")
+  [ -z "$silent" ] || fail "No answer over SSH from: ${silent//$'\n'/ }"
+}
+
 apply() {
-  local host used=() members=() new=()
+  local host used=() members=() new=() changed=()
   for host in "${hosts[@]}"; do
     if is_selected "$host" || is_master "$host"; then used+=("$host"); fi
   done
@@ -85,7 +116,7 @@ apply() {
   check_containerd "${new[@]}"
   check_cluster
   [ ${#new[@]} = 0 ] || check_version_for_join
-  plan_updates "${members[@]}"
+  if $has_installer; then plan_updates "${members[@]}"; fi
   stop_on_problems
 
   [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"
@@ -96,12 +127,11 @@ apply() {
   [ "${#new[@]}${#changed[@]}" != 00 ] || echo 'All hosts are up to date.'
   ! $only_check || return 0
 
+  if $is_creating && [ "$phase" = none ] && [ -n "$control" ]; then apply_network; fi
   [ ${#new[@]} = 0 ] || join_hosts "${new[@]}"
   [ ${#changed[@]} = 0 ] || update_members "${changed[@]}"
-  if [ "$phase" = bootstrap ]; then
-    # An earlier run may have been interrupted before these steps.
-    $accept_joins || retry call "$control" delete_token || fail "$control: cannot delete the bootstrap token. Run apply.sh again."
-    wait_until_ready "${selected[@]}"
+  if $is_creating; then
+    finish_creation
   elif [ ${#new[@]} != 0 ]; then
     wait_until_ready "${new[@]}"
   fi
@@ -111,4 +141,4 @@ parse_arguments "$@"
 cd "$(dirname "$0")/$cluster_directory"
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
 ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1)
-if [ -n "$runbook_step" ]; then "step_$runbook_step"; else apply; fi
+"$action"

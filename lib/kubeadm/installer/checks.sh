@@ -37,7 +37,7 @@ inspect_hosts() {
   for host; do
     state[$host]=$(fact "$host" state)
     succeeded inspect "$host" && [ -n "${state[$host]}" ] || state[$host]=unreachable
-    if [[ ${state[$host]} = member || ${state[$host]} = joining ]] && [ "$(fact "$host" ca)" != "$ca" ]; then
+    if [ -n "$(fact "$host" ca)" ] && [ "$(fact "$host" ca)" != "$ca" ]; then
       state[$host]=foreign
       problems+=("$host: it belongs to a cluster with another CA. Check its address, and the secrets of the program")
     fi
@@ -84,28 +84,52 @@ check_containerd() {
   done
 }
 
-# Only the first master creates a cluster, and only if no master can have one: an unreachable host is not an empty one.
+# Sets `is_creating`: whether this run creates the cluster, or continues to create it.
 check_cluster() {
   local host first=${masters[0]}
-  if [ "$phase" = bootstrap ] && [ "${state[$first]}" != member ]; then
-    is_selected "$first" || [ -n "$control" ] || problems+=("no master has a cluster yet. Include $first, which creates it")
-    is_selected "$first" || return 0
-    for host in "${masters[@]:1}"; do
-      case ${state[$host]} in
-        empty) ;;
-        member | joining) problems+=("$first would create a second cluster, because $host already has one. Set phase: 'steady'") ;;
-        *) problems+=("$first cannot create the cluster while $host is ${state[$host]}: it may have the data of one") ;;
-      esac
-    done
+  is_creating=false
+  if [ "$phase" = bootstrap ]; then is_creating=true; fi
+  if $may_create && [[ -z $control || -n $(fact "$first" creation) ]]; then is_creating=true; fi
+  if $is_creating; then
+    [ "${state[$first]}" = member ] || check_creation
   elif [ -z "$control" ]; then
-    problems+=("no reachable master is a member of a cluster. For a new cluster, set phase: 'bootstrap'; otherwise see runbooks/README.md")
-  elif [ "$phase" = steady ]; then
+    problems+=("no reachable master is a member of a cluster. For a new cluster, $(creation_advice); otherwise see runbooks/README.md")
+  elif [ -n "$(fact "$first" creation)" ]; then
+    problems+=('the creation of the cluster was interrupted. Run apply.sh --create-cluster')
+  else
     for host in "${masters[@]}"; do
       if is_selected "$host" && [[ ${state[$host]} = empty || ${state[$host]} = joining ]]; then
         problems+=("$host: a master joins a running cluster through runbooks/replace-master.md or runbooks/scale-masters.md")
       fi
     done
   fi
+}
+
+creation_advice() {
+  if [ "$phase" = steady ]; then echo "remove \`phase\`, and run \`kvorum apply\`"; else echo 'run apply.sh --create-cluster'; fi
+}
+
+# Only the first master creates a cluster, and only if no master can have one: an unreachable host is not an empty one.
+check_creation() {
+  local host first=${masters[0]}
+  is_selected "$first" || [ -n "$control" ] || problems+=("no master has a cluster yet. Include $first, which creates it")
+  is_selected "$first" || return 0
+  if [[ $phase = none && ${state[$first]} = joining ]]; then
+    [ -n "$(fact "$first" creation)" ] || problems+=("$first has begun to join a cluster, so it cannot create one. See runbooks/README.md")
+    # After a reboot, other masters may have joined the unfinished cluster.
+    control=
+    [ -z "$(fact "$first" creation)" ] || return 0
+  fi
+  for host in "${masters[@]:1}"; do
+    case ${state[$host]} in
+      empty) ;;
+      member | joining)
+        problems+=("$first would create a second cluster, because $host already has one")
+        [ "$phase" = none ] || problems[-1]+=". Set phase: 'steady'"
+        ;;
+      *) problems+=("$first cannot create the cluster while $host is ${state[$host]}: it may have the data of one") ;;
+    esac
+  done
 }
 
 # A kubelet must not be newer than the API servers.

@@ -4,6 +4,7 @@
 #   joining   an earlier run has begun to join it
 #   empty     it has nothing of a cluster
 #   foreign   it has the remains of another cluster
+# SYSTEM is empty for a host without an installer.
 inspect_host() {
   local address=$1 system=$2 interface=$3 found port
   set +eo pipefail
@@ -18,6 +19,7 @@ inspect_host() {
     found=$(apt-cache policy containerd 2> /dev/null | grep Candidate:)
   fi
   if [[ $found =~ [\ v]([0-9]+\.[0-9]+\.[0-9]+) ]]; then echo "containerd ${BASH_REMATCH[1]}"; fi
+  if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
 
   if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
     found=$(cat /etc/kvorum/pki/ca.crt 2> /dev/null || cat /etc/kubernetes/pki/ca.crt)
@@ -40,6 +42,11 @@ inspect_host() {
     echo "problem it has the remains of a cluster: ${found//$'\n'/, }. If nothing needs them, run \`kubeadm reset\` there"
   else
     echo 'state empty'
+  fi
+  if [ -z "$system" ]; then
+    [ -e /etc/kvorum/join.sh ] || { echo 'problem it has not booted with its machine config' && return; }
+    echo "ca $(tr -d '[:space:]' < /etc/kvorum/pki/ca.crt | sha256sum | cut -d ' ' -f 1)"
+    return
   fi
 
   # shellcheck disable=SC1091 # the file is on the host

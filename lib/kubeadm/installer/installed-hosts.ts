@@ -2,18 +2,27 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import type { IMachinePart } from '../../machine/config/machine';
 import { CLUSTER } from '../cluster-codes';
-import type { ClusterLayout } from '../cluster-plan';
+import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 
 /** Whether an installer sets up the hosts of a cluster. Otherwise they boot from Ignition configs. */
 export function usesInstaller({ hosts }: ClusterLayout): boolean {
   return hosts.some(({ machine }) => machine?.os?.setup === 'installer');
 }
 
+/** Whether a cluster has an `apply.sh` for its hosts. With a `phase`, hosts that boot from Ignition configs need no login. */
+export function hasApplyScript(plan: ClusterPlan): boolean {
+  return usesInstaller(plan) || plan.props.phase === undefined;
+}
+
 /** Reports the hosts that `apply.sh` could not set up. */
-export function validateInstalledHosts(layout: ClusterLayout): readonly Diagnostic[] {
-  if (!usesInstaller(layout)) return [];
-  return layout.hosts.flatMap(({ name, address, machine }) => {
-    if (machine?.os?.setup === 'ignition') {
+export function validateInstalledHosts(plan: ClusterPlan): readonly Diagnostic[] {
+  if (!hasApplyScript(plan)) return [];
+  const hasInstaller = usesInstaller(plan);
+  const fix = hasInstaller
+    ? {}
+    : { fix: "give it one, or set phase: 'bootstrap', with which hosts join without a login" };
+  return plan.hosts.flatMap(({ name, address, machine }) => {
+    if (hasInstaller && machine?.os?.setup === 'ignition') {
       const message = `${name} boots from an Ignition config, but other hosts have an installer`;
       return [
         problem(CLUSTER.notInstallable, 'infrastructure', message, {
@@ -23,7 +32,7 @@ export function validateInstalledHosts(layout: ClusterLayout): readonly Diagnost
       ];
     }
     return address.ifFixed === undefined
-      ? [problem(CLUSTER.notInstallable, 'infrastructure', `${name} has no fixed address`)]
+      ? [problem(CLUSTER.notInstallable, 'infrastructure', `${name} has no fixed address`, fix)]
       : [];
   });
 }

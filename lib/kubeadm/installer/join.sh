@@ -46,17 +46,21 @@ delete_token() {
   "${kube[@]}" delete secret "bootstrap-token-$id" "${others[@]}" --ignore-not-found > /dev/null
 }
 
-# join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
-join_hosts() {
-  local host unknown=() new_workers=() scope=own
+install_hosts() {
+  local host unknown=()
   run_step install installed "$@"
   # apt does not know the version of containerd before its first update.
   for host; do [ -n "$(fact "$host" containerd)" ] || unknown+=("$host"); done
   in_parallel inspect "${unknown[@]}"
   check_containerd "${unknown[@]}"
+}
+
+# join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
+join_hosts() {
+  local host new_workers=() scope=own
+  if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
-    run_step join 'created the cluster' "$1"
-    control=$1
+    create_cluster "$@"
     shift
   fi
   [ $# != 0 ] || return 0

@@ -47,19 +47,30 @@ run_step() {
     sed "s/^/$host: /" "$work/$host.$1" >&2
     failed+=("$host")
   done
-  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run apply.sh again."
+  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run the same command again."
 }
 
 connect() { "${ssh[@]}" -v -o "StrictHostKeyChecking=${2:-yes}" "${address[$1]}" true; }
 # With a jump host, the last key is that of the target.
 fingerprint() { tr -d '\r' | sed -n 's/.*Server host key: //p' | tail -n 1; }
 
+# silent_hosts HOST...: those whose sshd did not answer the last `connect`.
+silent_hosts() {
+  local host
+  for host; do
+    if ! succeeded connect "$host" && grep -qE 'Connection (refused|timed out|reset)|No route to host|is unreachable|connect failed' "$work/$host.connect"; then
+      echo "$host"
+    fi
+  done
+}
+
 # verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
 verify_host_keys() {
-  local host answer unknown=()
+  local host answer silent reported='' unknown=()
   in_parallel connect "$@"
-  # A machine that was created a moment ago starts its sshd within a minute.
-  while $may_be_booting && ((SECONDS < 90)) && grep -qE 'Connection (refused|timed out|reset)|No route to host|connect failed' "$work"/*.connect; do
+  while ((SECONDS < boot_seconds)) && silent=$(silent_hosts "$@") && [ -n "$silent" ]; do
+    [ "$silent" = "$reported" ] || echo "Waiting for these hosts to boot: ${silent//$'\n'/ }"
+    reported=$silent
     sleep 3
     in_parallel connect "$@"
   done

@@ -5,18 +5,22 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
+import type { ExistingHostsProps } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
+import type { KubeadmProps } from 'kvorum/kubeadm';
 
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
-import { freshFolder, newFolder, removeFolder } from '../../support/folders';
+import { freshFolder, modeOf, newFolder, removeFolder } from '../../support/folders';
+import { hosts as ignitionHosts, kubeadm, lab } from '../clusters';
 import { debianCluster } from '../debian-cluster';
 
 const PROGRAMS = {
   bootstrap: { phase: 'bootstrap' },
   steady: { phase: 'steady' },
   open: { phase: 'bootstrap', acceptJoins: true },
+  none: { phase: undefined },
 } as const;
-type Phase = keyof typeof PROGRAMS;
+type Phase = keyof typeof PROGRAMS | 'ignition';
 
 const ADDRESSES = { m1: '10.77.0.11', m2: '10.77.0.12', m3: '10.77.0.13', w1: '10.77.0.21' };
 const hosts = freshFolder();
@@ -26,15 +30,20 @@ let ca: string;
 beforeAll(() => {
   const secrets = join(output, 'secrets');
   initSecrets(secrets, 'ECDSA-P256');
-  for (const [phase, props] of Object.entries(PROGRAMS)) {
+  const synth = (name: string, props: Partial<KubeadmProps>, machines: Partial<ExistingHostsProps> = {}): void => {
     const app = new ClusterApp({
-      outdir: join(output, phase, 'dist'),
-      kvorumOutdir: join(output, phase, 'out'),
+      outdir: join(output, name, 'dist'),
+      kvorumOutdir: join(output, name, 'out'),
       lock: false,
     });
-    debianCluster(app, { ...props, secrets: ClusterSecrets.fromDirectory(secrets) });
+    const all = { ...props, secrets: ClusterSecrets.fromDirectory(secrets) };
+    if (machines.masters === undefined) debianCluster(app, all);
+    else lab(app, kubeadm(all), { infrastructure: ignitionHosts(machines) });
     app.synth();
-  }
+  };
+  for (const [name, props] of Object.entries(PROGRAMS)) synth(name, props);
+  const masters = (['m1', 'm2', 'm3'] as const).map((name) => ({ name, address: ADDRESSES[name] }));
+  synth('ignition', { phase: undefined }, { masters, workers: [{ name: 'w1', address: ADDRESSES.w1 }] });
   const certificate = readFileSync(join(output, 'steady/out/lab/ca.crt'), 'utf8');
   ca = createHash('sha256').update(certificate.replace(/\s/g, '')).digest('hex');
 });
@@ -68,7 +77,7 @@ function apply(phase: Phase | 'preview', states: readonly string[], ...args: rea
   const parallel =
     Math.max(
       0,
-      steps.findIndex((step) => /^(create|token) /.test(step)),
+      steps.findIndex((step) => /^(prepare|network|create|token) /.test(step)),
     ) || (states.includes('empty') ? steps.length : 0);
   return { status, stdout, stderr, steps: [...steps.slice(0, parallel).sort(), ...steps.slice(parallel)].join(', ') };
 }
@@ -130,6 +139,110 @@ it.each([
 ])('containerd %s gets a warning: %s', (version, isWarned) => {
   const { status, stdout } = apply('bootstrap', Array(4).fill(`empty; containerd ${version}`), '--check');
   expect([status, stdout.split(`containerd ${version} is not listed`).length - 1]).toEqual([0, Number(isWarned)]);
+});
+
+describe('without a phase', () => {
+  const EMPTY = ['empty', 'empty', 'empty', 'empty'];
+  const UNFINISHED = 'creation unfinished';
+  const JOINS = 'token m1, join m2, join m3, join w1, revoke m1, expire m1, wait m1, clean m1';
+  const create = (program: Phase, states: readonly string[], ...args: readonly string[]) =>
+    apply(program, states, '--create-cluster', ...args);
+
+  it('--create-cluster creates the cluster, and sends the token on standard input only', () => {
+    expect(create('none', EMPTY)).toMatchObject({
+      status: 0,
+      steps: `install m1, install m2, install m3, install w1, prepare m1, create m1, network m1, ${JOINS}`,
+    });
+    const token = readFileSync(join(output, 'secrets/bootstrap-token'), 'utf8').trim();
+    expect(readFileSync(join(output, 'none/out/lab/create/init.yaml'), 'utf8')).toContain(token);
+    expect(modeOf(join(output, 'none/out/lab/create/init.yaml'))).toBe('0600');
+    expect(readFileSync(join(hosts(), 'commands'), 'utf8')).not.toContain(token);
+  });
+
+  it('--create-cluster continues while the first master is still creating the cluster', () => {
+    expect(create('none', [`joining; ${UNFINISHED}`, 'member', 'joining', 'empty'])).toMatchObject({
+      status: 0,
+      steps: expect.stringMatching(/^install m1, install m3, install w1, prepare m1, create m1, .*join m3.*clean m1$/),
+    });
+  });
+
+  it('--create-cluster joins the masters that an interrupted run has left out', () => {
+    expect(create('none', [`member; ${UNFINISHED}`, 'member', 'joining', 'member'])).toMatchObject({
+      status: 0,
+      steps: 'network m1, install m3, token m1, join m3, revoke m1, expire m1, wait m1, clean m1',
+    });
+  });
+
+  it('the creation stays unfinished while a master has not joined', () => {
+    expect(create('none', EMPTY, 'm1').steps).toBe('install m1, prepare m1, create m1, network m1, expire m1, wait m1');
+  });
+
+  it('--create-cluster does nothing to a finished cluster', () => {
+    expect(create('none', MEMBERS)).toMatchObject({ status: 0, steps: '' });
+  });
+
+  it.each([
+    ['a master does not answer', ['empty', 'down', 'empty', 'empty'], 'while m2 is unreachable'],
+    ['a master has etcd data', ['empty', 'empty', 'foreign', 'empty'], 'while m3 is foreign'],
+    ['another master has begun to join', ['empty', 'joining', 'empty', 'empty'], 'm1 would create a second cluster'],
+    ['the first master has begun to join', ['joining', 'empty', 'empty', 'empty'], 'm1 has begun to join'],
+    ['the first master was reinstalled', ['empty', 'member', 'member', 'member'], 'm1: a master joins a running'],
+    ['another master was reinstalled', ['member', 'empty', 'member', 'member'], 'm2: a master joins a running'],
+  ])('--create-cluster changes nothing if %s', (_, states, message) => {
+    expect(create('none', states)).toMatchObject({ status: 1, stderr: expect.stringContaining(message), steps: '' });
+  });
+
+  it.each([[EMPTY], [[`member; ${UNFINISHED}`, 'member', 'empty', 'empty']]])(
+    'a plain run on %j names --create-cluster, and --check-hosts passes',
+    (states) => {
+      expect(apply('none', states)).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining('apply.sh --create-cluster'),
+        steps: '',
+      });
+      expect(apply('none', states, '--check-hosts')).toMatchObject({ status: 0, steps: '' });
+    },
+  );
+
+  it('hosts with Ignition configs are not installed, and join in turn', () => {
+    expect(create('ignition', EMPTY)).toMatchObject({
+      status: 0,
+      steps: `pause m2, pause m3, pause w1, prepare m1, create m1, network m1, ${JOINS}`,
+    });
+  });
+
+  it('a later worker with an Ignition config gets a token, and members are left alone', () => {
+    differ('m1', HAPROXY);
+    expect(apply('ignition', ['member; apiserver v1.36.3', 'member', 'member', 'joining']).steps).toBe(
+      'token m1, join w1, revoke m1, wait m1',
+    );
+  });
+
+  it("a host with another cluster's Ignition config stops the creation", () => {
+    expect(create('ignition', ['empty; ca 00', 'empty', 'empty', 'empty'])).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('m1: it belongs to a cluster with another CA'),
+      steps: '',
+    });
+  });
+
+  it('--check-boot names the hosts that do not answer', () => {
+    expect(apply('ignition', ['empty', 'down', 'empty', 'down'], '--check-boot')).toMatchObject({
+      status: 1,
+      stderr: 'No answer over SSH from: m2 w1\n',
+    });
+    expect(apply('ignition', EMPTY, '--check-boot').status).toBe(0);
+  });
+});
+
+it("rejects --create-cluster with phase: 'steady'", () => {
+  expect(apply('steady', Array(4).fill('empty'), '--create-cluster')).toMatchObject({ status: 64, steps: '' });
+});
+
+it('--check-hosts reports the problems of hosts, but leaves them to a pending runbook', () => {
+  const check = () => apply('steady', ['member', 'member', 'empty; problem swap is on', 'member'], '--check-hosts');
+  expect(check()).toMatchObject({ status: 1, stderr: expect.stringContaining('m3: swap is on') });
+  expect(whilePending('scale-masters', check).status).toBe(0);
 });
 
 describe('members', () => {

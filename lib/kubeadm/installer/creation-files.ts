@@ -1,0 +1,21 @@
+import type { SecretValue } from '../../core/secrets/secret-value';
+import type { ClusterPlan } from '../cluster-plan';
+import type { ControlPlane } from '../configuration/cluster-configuration';
+import { initConfiguration } from '../configuration/node-configuration';
+import { initScript } from '../hosts/join-script';
+import { INIT_FILE } from '../hosts/paths';
+
+/** The files that `apply.sh --create-cluster` sends to the first master, by name. With a `phase`, its machine config has them. */
+export function creationFiles(
+  plan: ClusterPlan,
+  controlPlane: ControlPlane,
+): ReadonlyMap<string, string | SecretValue> {
+  const { props, hosts, firstMaster } = plan;
+  const files = new Map<string, string | SecretValue>();
+  if (props.phase !== undefined) return files;
+  const host = hosts.find(({ name }) => name === firstMaster.name)!;
+  files.set('init.yaml', initConfiguration(plan, host, controlPlane));
+  files.set('init.sh', initScript({ plan, host: host.name, isMaster: true }, INIT_FILE));
+  if (props.network.text !== undefined) files.set('network.yaml', props.network.text);
+  return files;
+}
