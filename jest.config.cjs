@@ -15,6 +15,7 @@ const compiled = { ...shared, globalSetup: '<rootDir>/test/package/build-once.cj
 // Tests that need only Node, bash and git, but take several seconds a file. `npm run test:all` runs them, and `npm test` does not.
 const SLOW = [
   // Bash, with many processes.
+  'deckhouse/dhctl/bootstrap-script',
   'etcd/defragmentation-script',
   'kubeadm/installer/(apply-script|changes)',
   'libvirt/apply-script',

@@ -1,6 +1,7 @@
 import { Construct } from 'constructs';
 
 import { ErrorCollector } from '../core/errors/error-collector';
+import type { OutputFile } from '../core/output/output-file';
 import { withoutAbsent } from '../core/schema/fields-at';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
@@ -8,6 +9,7 @@ import type { Host, SshAccess } from '../topology/host';
 import { groupOf } from '../topology/host';
 import type { DeckhouseProps } from './deckhouse-props';
 import { auditOf, initConfiguration, installOptions, withDefaults } from './defaults';
+import { writeBootstrapScript } from './dhctl/bootstrap-script';
 import { DhctlConfiguration } from './dhctl/dhctl-configuration';
 import type { DhctlProviderPlan } from './dhctl/dhctl-infrastructure';
 import { isDhctlInfrastructure } from './dhctl/dhctl-infrastructure';
@@ -51,6 +53,12 @@ export class DeckhouseCluster {
   public readonly sshAccess: NodeSshAccess | undefined;
   /** The dhctl files; undefined if the infrastructure has neither hosts nor a cloud. */
   public readonly dhctl: DhctlConfiguration | undefined;
+  /**
+   * The script that runs dhctl; undefined if dhctl needs more than the program has.
+   *
+   * @internal
+   */
+  public readonly _bootstrapScript: OutputFile | undefined;
   private readonly groups = new Map<string, NodeGroupBase>();
   /** Host groups that the program has not described yet. */
   private readonly undescribed = new Set<NodeGroupBase>();
@@ -135,8 +143,13 @@ export class DeckhouseCluster {
       attempt(() => this.addStaticNode(known, host));
     }
     if (provider !== undefined || hosts.length > 0) {
-      this.dhctl = attempt(() =>
-        this.makeDhctl(props, known.installerAccessTo(dhctlHost(hosts, context.firstMaster)), hosts, provider),
+      const host = dhctlHost(hosts, context.firstMaster);
+      const ssh = known.installerAccessTo(host);
+      const address = host?.address.ifFixed;
+      this.dhctl = attempt(() => this.makeDhctl(props, ssh, address, provider));
+      const registry = props.deckhouse?.registry;
+      this._bootstrapScript = attempt(
+        () => this.dhctl && writeBootstrapScript(context, { dhctl: this.dhctl, release, registry, address, ssh }),
       );
     }
     rejectHostSettings(context, hosts, errors);
@@ -219,10 +232,9 @@ export class DeckhouseCluster {
   private makeDhctl(
     props: DeckhouseProps,
     ssh: SshAccess | undefined,
-    hosts: readonly Host[],
+    host: string | undefined,
     provider: DhctlProviderPlan | undefined,
   ): DhctlConfiguration {
-    const host = dhctlHost(hosts, this.context.firstMaster)?.address.ifFixed;
     const cloud = provider === undefined ? undefined : { provider: provider.provider, prefix: provider.prefix };
     const networks = props.internalNetworkCIDRs;
     const sshConfig = sshConfigOf(ssh, this.release);

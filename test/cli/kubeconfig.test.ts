@@ -1,5 +1,6 @@
 /** With mocks of ssh and kubectl. The tests in the lab use the file on a real cluster. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
 import { join } from 'node:path';
 
 import { load } from 'js-yaml';
@@ -7,6 +8,7 @@ import { ClusterApp, MultiMasterCluster } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
 import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
+import { CLOUDS, inCloud } from '../deckhouse/clouds';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { freshFolder, modeOf, newFolder, removeFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';
@@ -24,7 +26,9 @@ beforeAll(() => {
   debianCluster(app, { secrets: ClusterSecrets.fromDirectory(join(program, 'secrets')) });
   const other = ClusterApp.forTesting({ kvorumOutdir: join(program, 'deckhouse/kvorum.out') });
   new MultiMasterCluster(other, 'cloud', { replicas: 3 });
-  stderrOf(() => [app.synth(), other.synth()]);
+  const aws = ClusterApp.forTesting({ kvorumOutdir: join(program, 'aws/kvorum.out') });
+  inCloud(CLOUDS.aws)(aws);
+  stderrOf(() => [app.synth(), other.synth(), aws.synth()]);
   ca = readFileSync(join(program, 'kubeadm/kvorum.out/lab/ca.crt')).toString('base64');
 });
 afterAll(() => removeFolder(program));
@@ -92,6 +96,25 @@ it("replaces Deckhouse's loopback address, and needs --host where the program ha
     0,
   );
   expect(written()).toMatchObject(withServer('https://127.0.0.1:6443'));
+});
+
+it('takes the last known addresses of the masters that dhctl has created', () => {
+  const homedir = jest.spyOn(os, 'homedir').mockReturnValue(folder());
+  const runWith = (addresses: string) => {
+    writeFileSync(at('.kvorum/addresses/prod'), addresses);
+    return run('aws').code;
+  };
+  try {
+    master('192.0.2.11');
+    expect(run('aws').code).toBe(1);
+    mkdirSync(at('.kvorum/addresses'), { recursive: true });
+    expect(runWith('format 1\nother-prod-master-0 192.0.2.11\n')).toBe(1);
+    expect(runWith('format 2\nprod-master-0 192.0.2.11\n')).toBe(1);
+    expect(runWith('format 1\nprod-master-1 192.0.2.11\n')).toBe(0);
+    expect(written()).toMatchObject(withServer('https://192.0.2.11:6443'));
+  } finally {
+    homedir.mockRestore();
+  }
 });
 
 it("replaces the user's file only with --force, and can be repeated", () => {

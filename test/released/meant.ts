@@ -13,6 +13,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'Runbooks, the picture, and the record for the lock, came later. Nothing applies them by itself.',
   },
   {
+    difference: /\/dhctl\/(bootstrap\.sh 755|registry-login 600): new$/,
+    why: '`kvorum apply` runs dhctl in its container with this script, which logs in to the registry.',
+  },
+  {
     difference: /\/dhctl\/config\.yml 600: ModuleConfig\/(global|control-plane-manager) is new$/,
     why: 'Installs were not whole: settings that dhctl must know at the first start came only with the manifests.',
   },

@@ -41,7 +41,7 @@ export function writeAdminKubeconfig(
   const cluster = onlyCluster(synthesizedClusters(values, positionals));
   const name = runbookName(cluster.name);
   const file = resolve(values.file ?? join(homedir(), '.kvorum', `${name}.conf`));
-  const masters = masterAddresses(cluster.wanted);
+  const masters = masterAddresses(cluster.wanted, cluster.name);
   if (host === undefined && masters.length === 0) {
     throw new CommandError(
       `the program does not know the addresses of ${cluster.name}'s masters: name one with --host USER@ADDRESS`,

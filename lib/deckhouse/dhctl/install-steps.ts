@@ -1,6 +1,8 @@
+import type { OutputFile } from '../../core/output/output-file';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan } from '../../roles/plans';
 import type { ClusterStep, StepFile } from '../../topology/cluster-step';
+import type { Host } from '../../topology/host';
 import type { DeckhouseCluster } from '../deckhouse-cluster';
 import { joinsByScript } from '../nodes/managed-hosts';
 import type { DhctlConfiguration } from './dhctl-configuration';
@@ -13,26 +15,30 @@ const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
  */
 export function installSteps(
   context: ClusterContext,
-  { dhctl, staticNodes }: DeckhouseCluster,
+  { dhctl, staticNodes, _bootstrapScript: script }: DeckhouseCluster,
   plan: HostPlan,
 ): readonly ClusterStep[] {
   const byScript = plan.hosts.filter((host) => joinsByScript(plan, host) && host.bootstrapped !== true);
   return [
-    ...(dhctl === undefined ? [] : [bootstrap(context, dhctl)]),
+    ...(dhctl === undefined ? [] : [bootstrap(context, dhctl, script)]),
     {
       id: 'apply',
       title: 'Apply the objects of the cluster',
       where: 'workstation',
       applies: [context.chart.node.path],
+      delivers: 'manifest',
+      needs: ['kubectl'],
     },
     ...(staticNodes.length === 0 ? [] : [joinHosts(staticNodes.map(({ node }) => node.id))]),
-    ...(byScript.length === 0 ? [] : [runScripts(byScript.map(({ name }) => name))]),
+    ...byScript.map((host, i) => joinByScript(context, host, i)),
   ];
 }
 
-function bootstrap({ firstMaster }: ClusterContext, { configFile, connectionFile }: DhctlConfiguration): ClusterStep {
-  const config = fileOf(configFile.path);
-  const connection = connectionFile && fileOf(connectionFile.path);
+function bootstrap(
+  { firstMaster }: ClusterContext,
+  { configFile, connectionFile }: DhctlConfiguration,
+  script: OutputFile | undefined,
+): ClusterStep {
   return {
     id: 'bootstrap',
     title:
@@ -42,10 +48,13 @@ function bootstrap({ firstMaster }: ClusterContext, { configFile, connectionFile
     where: 'workstation',
     ...(firstMaster === undefined ? {} : { hosts: [firstMaster.name] }),
     once: true,
-    // Without connection.yml, the operator must specify the user and the key.
-    ...(connection === undefined
-      ? { files: [config] }
-      : { run: ['dhctl', 'bootstrap', '--config', config, '--connection-config', connection] }),
+    creates: true,
+    files: [configFile, connectionFile].flatMap((file) => (file === undefined ? [] : [fileOf(file.path)])),
+    ...(script && {
+      run: [fileOf(script.path)],
+      check: [fileOf(script.path), '--check'],
+      needs: ['docker|podman', 'kubectl'],
+    }),
     until:
       firstMaster === undefined
         ? { title: 'all masters are Ready', run: [...READY, 'node', '-l', 'node-role.kubernetes.io/control-plane='] }
@@ -60,6 +69,8 @@ function joinHosts(hosts: readonly string[]): ClusterStep {
     title: 'The cluster sets up its other hosts over SSH',
     where: 'host',
     hosts,
+    delivers: 'host update',
+    needs: ['kubectl'],
     until: {
       title: 'every host runs as a node',
       run: ['kubectl', 'wait', phase, '--timeout=60m', ...hosts.map((host) => `staticinstance/${host}`)],
@@ -67,13 +78,18 @@ function joinHosts(hosts: readonly string[]): ClusterStep {
   };
 }
 
-function runScripts(hosts: readonly string[]): ClusterStep {
+/** The ID has a number and not the host name, which may be too long for it. */
+function joinByScript({ folder, _hasRunbooks }: ClusterContext, { name, address }: Host, index: number): ClusterStep {
+  const hasRunbook = _hasRunbooks !== false && address.ifFixed !== undefined;
   return {
-    id: 'script-nodes',
-    title: 'Run runbooks/add-nodes.sh --node NAME for each host that the cluster cannot reach',
+    id: index === 0 ? 'script-nodes' : `script-nodes-${index + 1}`,
+    title: `Run the bootstrap script of its node group on ${name}`,
     where: 'workstation',
-    hosts,
-    until: { title: 'their nodes are Ready', run: [...READY, ...hosts.map((host) => `node/${host}`)] },
+    hosts: [name],
+    ...(hasRunbook ? { run: [fileOf(`${folder}/runbooks/add-nodes.sh`), '--node', name] } : {}),
+    delivers: 'host update',
+    needs: ['kubectl'],
+    until: { title: `${name} is Ready`, run: [...READY, `node/${name}`] },
   };
 }
 

@@ -1,4 +1,10 @@
+import { readFileSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { runbookName } from '../../roles/runbook-hosts';
+import { FORMAT } from '../../runbooks/script/format';
 
 /** A URL at which clients may reach the API. */
 export interface ApiAddress {
@@ -9,11 +15,27 @@ export interface ApiAddress {
 
 const API_SERVER_PORT = 6443;
 
-/** The master addresses that the program specifies. */
-export function masterAddresses({ hosts }: ClusterRecord): readonly string[] {
+/**
+ * The addresses of a cluster's masters: from the program or, if dhctl creates the machines, the last known ones.
+ *
+ * @param name The name of the cluster.
+ */
+export function masterAddresses({ hosts, fields }: ClusterRecord, name: string): readonly string[] {
+  const prefix = fields['ClusterConfiguration cloud.prefix']?.value;
+  if (typeof prefix === 'string') return lastKnownAddresses(name, prefix);
   return Object.values(hosts).flatMap(({ role, address }) =>
     role === 'master' && address !== undefined ? [address] : [],
   );
+}
+
+/** Reads the file that `bootstrap.sh` and the runbooks keep. Masters with another prefix belong to another cluster of the same name. */
+function lastKnownAddresses(name: string, prefix: string): readonly string[] {
+  const file = join(homedir(), '.kvorum', 'addresses', runbookName(name));
+  const text = statSync(file, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(file, 'utf8') : '';
+  if (Number(/^format (\d+)\n/.exec(text)?.[1] ?? 1) > FORMAT) return [];
+  return [...text.matchAll(/^(\S+)-master-\d+ (\d+(?:\.\d+){3})\b/gm)]
+    .filter((match) => match[1] === prefix)
+    .map((match) => match[2]!);
 }
 
 /**

@@ -73,21 +73,19 @@ describe('the steps', () => {
       ['apply', undefined, undefined],
       ['nodes', ['master-1', 'master-2'], 'every host runs as a node'],
     ]);
-    expect(steps[0]?.run).toEqual([
-      'dhctl',
-      'bootstrap',
-      '--config',
-      { file: 'files/prod/dhctl/config.yml' },
-      '--connection-config',
-      { file: 'files/prod/dhctl/connection.yml' },
-    ]);
+    const script = { file: 'files/prod/dhctl/bootstrap.sh' };
+    expect(steps[0]).toMatchObject({ creates: true, run: [script], check: [script, '--check'] });
+    expect(steps.map(({ delivers }) => delivers)).toEqual([undefined, 'manifest', 'host update']);
     expect(steps.map(({ after }) => after)).toEqual([[], ['bootstrap'], ['apply']]);
   });
 
-  it('leave the command to the operator if dhctl has no connection', () => {
+  it('run dhctl also if it has no connection file', () => {
     const { steps } = cluster({ infrastructure: new ExistingHosts({ masters }) });
     expect(summary(steps).map(([id]) => id)).toEqual(['bootstrap', 'apply']);
-    expect([steps[0]?.run, steps[0]?.files]).toEqual([undefined, [{ file: 'files/prod/dhctl/config.yml' }]]);
+    expect([steps[0]?.run, steps[0]?.files]).toEqual([
+      [{ file: 'files/prod/dhctl/bootstrap.sh' }],
+      [{ file: 'files/prod/dhctl/config.yml' }],
+    ]);
   });
 
   it('wait for all masters if dhctl creates them', () => {

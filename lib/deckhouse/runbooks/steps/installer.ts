@@ -2,6 +2,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
+import { DHCTL_LOGIN } from './dhctl-login';
 import source from './installer.sh';
 
 const BASH = new BashFile(source);
@@ -31,6 +32,7 @@ export class Installer {
       ...step,
       toType: BASH.lines('installer', {
         staying: this.staying.map(({ name }) => name).join(' '),
+        ssh_login: DHCTL_LOGIN,
         commands: commands.map((command) => BASH.lines('dhctl', { command })).join('\n'),
       }),
     };

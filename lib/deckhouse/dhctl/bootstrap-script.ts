@@ -1,0 +1,72 @@
+import { withValues } from '../../core/output/bash-source';
+import { quoteBashWord } from '../../core/output/bash-word';
+import { FileContent, OutputFile } from '../../core/output/output-file';
+import { stringAt } from '../../core/schema/fields-at';
+import type { ClusterContext } from '../../roles/cluster-context';
+import { runbookName } from '../../roles/runbook-hosts';
+import { HELP, KUBECTL, requirements } from '../../runbooks/script/beginning';
+import { FORMAT } from '../../runbooks/script/format';
+import type { SshAccess } from '../../topology/host';
+import type { DeckhouseRelease } from '../release';
+import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
+import type { DeckhouseRegistry } from '../settings/deckhouse-registry';
+import source from './bootstrap.sh';
+import type { DhctlConfiguration } from './dhctl-configuration';
+import { InstallerRegistry } from './installer-registry';
+
+/** What dhctl installs, and where. */
+interface Installation {
+  readonly dhctl: DhctlConfiguration;
+  readonly release: DeckhouseRelease;
+  /** The registry in the settings of the module `deckhouse`. */
+  readonly registry: DeckhouseRegistry | undefined;
+  /** The address of the first master; undefined in a cloud. */
+  readonly address: string | undefined;
+  readonly ssh: SshAccess | undefined;
+}
+
+/**
+ * Writes `bootstrap.sh`, which runs dhctl in the installer container, and the registry credentials that it reads.
+ *
+ * @returns Undefined if dhctl needs something that the program does not have: the address of the first master, or the
+ * provider configuration.
+ */
+export function writeBootstrapScript({ folder }: ClusterContext, installation: Installation): OutputFile | undefined {
+  const { dhctl, registry, address } = installation;
+  if ((address ?? dhctl.yandex ?? dhctl.cloud) === undefined) return undefined;
+  const hasLogin = new InstallerRegistry(dhctl, registry).login !== undefined;
+  if (hasLogin) {
+    const content = FileContent.lazy(() => new InstallerRegistry(dhctl, registry).login ?? '');
+    new OutputFile(dhctl, 'RegistryLogin', { path: `${folder}/dhctl/registry-login`, mode: 0o600, content });
+  }
+  const content = FileContent.lazy(() => renderScript(runbookName(folder), installation, hasLogin));
+  return new OutputFile(dhctl, 'Bootstrap', { path: `${folder}/dhctl/bootstrap.sh`, mode: 0o755, content });
+}
+
+function renderScript(cluster: string, installation: Installation, hasLogin: boolean): string {
+  const { dhctl, release, registry, address, ssh } = installation;
+  const { repository, host } = new InstallerRegistry(dhctl, registry);
+  const prefix = stringAt(dhctl.cluster._document(), 'cloud', 'prefix') ?? '';
+  const publicKey = stringAt((dhctl.yandex ?? dhctl.cloud)?._document(), 'sshPublicKey') ?? '';
+  const flag = (isSet: boolean): string => (isSet ? 'yes' : '');
+  const variables = {
+    cluster,
+    // The program names no patch release. Deckhouse updates itself to the newest one of its release channel.
+    image: `${repository}/install:v${release.version}.0`,
+    registry: host,
+    has_login: flag(hasLogin),
+    prefix,
+    target: address ?? `${prefix}-master-0`,
+    public_key: /\bAAAA[\w+/=]+/.exec(publicKey)?.[0] ?? '',
+    has_connection: flag(dhctl.connectionFile !== undefined),
+    asks_password: flag(ssh?.sudoPassword !== undefined && !release.isAtLeast('1.76')),
+  };
+  return withValues(source, {
+    beginning: [HELP, requirements(1), KUBECTL].join('\n'),
+    cluster: Object.entries(variables)
+      .map(([name, value]) => `${name}=${quoteBashWord(value)}`)
+      .join('\n'),
+    ssh_login: DHCTL_LOGIN.replace(/^/gm, '  '),
+    format: FORMAT,
+  });
+}
