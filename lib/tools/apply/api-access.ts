@@ -72,7 +72,7 @@ export class ApiAccess {
   private async open(isNew: boolean): Promise<Connection> {
     const { cluster, ownFile } = this;
     if (this.isChosenByOperator && !isNew) return this.verify(this.given, this.context);
-    const canFetch = masterAddresses(cluster.wanted).length > 0;
+    const canFetch = masterAddresses(cluster.wanted, cluster.name).length > 0;
     if (existsSync(ownFile)) {
       try {
         return await this.verify(ownFile);

@@ -65,8 +65,8 @@ export class ApplyRun {
 
   /** Locks the masters of the lock and of the program. */
   public holdMasters(): Promise<MasterStates> {
-    const { deployed, wanted } = this.cluster;
-    return this.locks.hold([deployed ?? wanted, wanted].flatMap((record) => masterAddresses(record)));
+    const { name, deployed, wanted } = this.cluster;
+    return this.locks.hold([deployed ?? wanted, wanted].flatMap((record) => masterAddresses(record, name)));
   }
 
   /** Asks a question on the terminal. Without one the answer is no. */

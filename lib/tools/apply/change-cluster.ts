@@ -117,7 +117,7 @@ async function checkBeforeChange(run: ApplyRun, planned: Schedule): Promise<void
 async function hostProblems(run: ApplyRun): Promise<readonly string[]> {
   const { cluster, log } = run;
   const states = await run.holdMasters();
-  const running = masterAddresses(cluster.deployed!);
+  const running = masterAddresses(cluster.deployed!, cluster.name);
   const old = describeUnreachable(new Map([...states].filter(([address]) => running.includes(address))));
   const added = describeUnreachable(new Map([...states].filter(([address]) => !running.includes(address))));
   const hasMajority = running.length === 0 || running.length - old.length >= quorumOf(running.length);
