@@ -35,7 +35,7 @@ const SLOW = [
   'app/secrets',
   'changes/rows',
   'cli/(plan-of-update|adopt)',
-  'plan/ordinary-changes',
+  'plan/(ordinary|delivered)-changes',
   'cluster/(many-hosts|mistakes|changes|held-changes|foreign-strategies)',
   'deckhouse/nodes/host-groups',
   'docs/(snippets|ci|docstrings|advice)',

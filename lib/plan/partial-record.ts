@@ -100,7 +100,8 @@ class PartialRecord {
     if ([STACK, SETTINGS, RESOURCE].includes(kind)) {
       if (isTracked(this.records.before, kind) !== true) return this.newKinds.includes(kind);
       // A stack that differs only in its resources has no row of its own.
-      const isOpen = ({ target }: Row): boolean => [STACK, RESOURCE].includes(kindOf(target.name));
+      const isOpen = ({ target, delivery }: Row): boolean =>
+        delivery === 'stack' || [STACK, RESOURCE].includes(kindOf(target.name));
       if (kind !== RESOURCE && this.taken(key).length === 0 && this.rows.left.some(isOpen)) return false;
     }
     // The fields of a machine describe its hardware, and its digest describes its config.

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import type { RenderedFile } from 'kvorum';
 import { ClusterApp } from 'kvorum';
 import { Lock } from 'kvorum/operations';
 
@@ -14,6 +15,7 @@ import type { Program } from '../cluster/changed-programs';
 import { AT_LENGTH, SEED } from '../support/seed';
 import { silentStderr } from '../support/stderr';
 import { changedExamples } from './changed-examples';
+import { deliveryProblems } from './delivery-laws';
 
 silentStderr();
 
@@ -32,6 +34,7 @@ interface Output {
   readonly name: string;
   readonly record: ClusterRecord;
   readonly files: Readonly<Record<string, string>>;
+  readonly rendered: readonly RenderedFile[];
 }
 
 function outputOf(program: Program): Output {
@@ -41,7 +44,7 @@ function outputOf(program: Program): Output {
   const lock = Lock.parse(files.find(({ path }) => path.endsWith('/shape.json'))!.text);
   const name = lock.clusters[0]!;
   const others = files.filter(({ path }) => !ABOUT.test(path)).map(({ path, text }) => [path, String(text)] as const);
-  return { name, record: lock.cluster(name)!, files: Object.fromEntries(others) };
+  return { name, record: lock.cluster(name)!, files: Object.fromEntries(others), rendered: files };
 }
 
 /** Most changes by chance make no program, or one that is refused. */
@@ -79,7 +82,7 @@ it('has examples for each platform', () => {
 });
 
 it.each(EXAMPLES)(
-  `%s: no change without a row, and no row that says nothing (seed ${SEED})`,
+  `%s: no change without a row, and no row that says nothing or that nothing delivers (seed ${SEED})`,
   (example) => {
     const { original, changed } = changedExamples(example);
     const from = outputOf(original);
@@ -96,7 +99,7 @@ it.each(EXAMPLES)(
         const paths = Object.keys({ ...from.files, ...to.files }).filter((path) => from.files[path] !== to.files[path]);
         const found = changes.flatMap((change) => faultsOf(change, from.record, to.record));
         const silent = changes.length === 0 && paths.length > 0 ? [`no row for ${paths.join(', ')}`] : [];
-        return [...silent, ...found].map((fault) => `${name}: ${fault}`);
+        return [...silent, ...found, ...deliveryProblems(from, to)].map((fault) => `${name}: ${fault}`);
       });
     expect(faults).toEqual([]);
     expect(compared).toBeGreaterThan(0);

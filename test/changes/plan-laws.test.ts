@@ -1,6 +1,7 @@
-/** No change without a row: whatever differs in the output of a program is in the plan. */
+/** Whatever differs in the output of a program has a row in the plan, and the input that delivers a row has changed. */
 import fc from 'fast-check';
 import { AuditPolicy } from 'kvorum/audit';
+import type { RenderedFile } from 'kvorum';
 import { ClusterApp, Findings, SecretValue } from 'kvorum';
 import { findingTypes, isAcknowledgeable } from 'kvorum/core';
 import type { DeckhouseProps, DhctlYandexCloudProps } from 'kvorum/deckhouse';
@@ -28,6 +29,7 @@ import { fitting } from '../conformance/random-values';
 import { cases, runs } from '../support/seed';
 import { silentStderr } from '../support/stderr';
 import { cluster } from '../yandex/cloud-cluster';
+import { deliveryProblems } from './delivery-laws';
 
 silentStderr();
 
@@ -35,6 +37,7 @@ interface Output {
   readonly record: ClusterRecord;
   /** Every file but runbooks, the report, and the records themselves. */
   readonly files: string;
+  readonly rendered: readonly RenderedFile[];
 }
 
 /** Runs a program; undefined when it is refused. */
@@ -48,7 +51,7 @@ function outputOf(program: Program): Output | undefined {
     const shape = files.find(({ path }) => path.endsWith('/shape.json'))!;
     const lock = Lock.parse(shape.text);
     const others = files.filter(({ path }) => !/runbooks\/|(?:shape|plan|report)\.json$/.test(path));
-    return { record: lock.cluster(lock.clusters[0]!)!, files: JSON.stringify(others) };
+    return { record: lock.cluster(lock.clusters[0]!)!, files: JSON.stringify(others), rendered: files };
   } catch {
     return undefined;
   }
@@ -60,6 +63,7 @@ function changesBetween(before: Program, after: Program): readonly Change[] | un
   if (from === undefined || to === undefined) return undefined;
   const changes = compareClusters(from.record, to.record);
   expect(changes.length === 0 && from.files !== to.files).toBe(false);
+  expect(deliveryProblems(from, to)).toEqual([]);
   return changes;
 }
 
@@ -160,7 +164,21 @@ const DECKHOUSE: Readonly<Record<keyof DeckhouseProps, DeckhouseProps>> = {
   internalNetworkCIDRs: { internalNetworkCIDRs: ['10.0.0.0/24'] },
 };
 
+const INSTALL: Readonly<Record<keyof InstallOptions, InstallOptions>> = {
+  podSubnetCIDR: { podSubnetCIDR: '10.99.0.0/16' },
+  serviceSubnetCIDR: { serviceSubnetCIDR: '10.98.0.0/16' },
+  podSubnetNodeCIDRPrefix: { podSubnetNodeCIDRPrefix: '25' },
+  kubernetesVersion: { kubernetesVersion: '1.34' },
+  clusterDomain: { clusterDomain: 'corp.local' },
+  defaultCRI: { defaultCRI: 'ContainerdV2' },
+  encryptionAlgorithm: { encryptionAlgorithm: 'RSA-4096' },
+  proxy: { proxy: { httpProxy: 'http://proxy.example.org:3128' } },
+};
+
+type InstallOptions = NonNullable<DeckhouseProps['install']>;
+
 const PROGRAMS = [
+  ['install of Deckhouse', INSTALL, (install: object): Program => onHosts({ deckhouse: { install } })],
   ['Kubeadm', KUBEADM, (change: object): Program => ofKubeadm(3, change)],
   [
     'YandexCloud',

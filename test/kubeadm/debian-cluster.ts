@@ -1,5 +1,5 @@
 import { ExistingHosts, MultiMasterCluster } from 'kvorum';
-import type { ClusterApp, ExistingHostsProps } from 'kvorum';
+import type { ClusterApp, ExistingHostsProps, Replicas } from 'kvorum';
 import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
   ClusterNetwork,
@@ -17,6 +17,7 @@ export function debianCluster(
   app: ClusterApp,
   props: Partial<KubeadmProps> = {},
   hosts: Partial<ExistingHostsProps> = {},
+  replicas: Replicas = 3,
 ): MultiMasterCluster {
   const api = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE, programs: BalancerPrograms.packages() };
   const virtualAddress = {
@@ -26,7 +27,7 @@ export function debianCluster(
     virtualIp: '10.77.0.100',
   } as const;
   return new MultiMasterCluster(app, 'lab', {
-    replicas: 3,
+    replicas,
     distribution: new Kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.34.3'),
       phase: 'bootstrap',

@@ -294,3 +294,48 @@ const app = new ClusterApp(); cluster(app, NAME, Number(MASTERS), { tier: TIER }
     expect(kvorum('plan')).toMatchObject({ status: 0, stderr: '' });
   });
 });
+
+describe('the other commands find the output as the plan does', () => {
+  const synth = (text: string): void => {
+    program(text);
+    expect(run(process.execPath, ['main.js'], folder())).toMatchObject({ status: 0 });
+  };
+  const moved = (name: string, lock: string, labels = '{}'): string =>
+    `{ const app = new ClusterApp({ outdir: 'out/${name}/dist', kvorumOutdir: 'out/${name}/kvorum.out', lock: '${lock}' });
+       cluster(app, '${name}', 1, ${labels}); app.synth(); }`;
+
+  it('after it has moved, although the old folder remains', () => {
+    adopt(one(1));
+    synth(moved('prod', 'kvorum.lock.json', "{ tier: 'db' }"));
+    expect(kvorum('plan').stdout).toContain('Next: Merge, and run `npx kvorum apply prod`.');
+    expect(kvorum('accept', 'prod')).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('recorded'),
+      stderr: '',
+    });
+    expect(kvorum('plan').status).toBe(0);
+    writeFileSync(at('out/prod/kvorum.out/prod/runbooks/status.sh'), 'echo the new folder');
+    expect(kvorum('verify')).toMatchObject({ status: 0, stdout: 'prod\nthe new folder\n' });
+  });
+
+  it.each([
+    ['a lock each', 'prod.lock.json', 'stage.lock.json'],
+    ['one lock', 'kvorum.lock.json', 'kvorum.lock.json'],
+  ])('for several apps with %s', (_, prodLock, stageLock) => {
+    adopt(moved('prod', prodLock) + moved('stage', stageLock));
+    synth(moved('prod', prodLock, "{ tier: 'db' }") + moved('stage', stageLock, "{ tier: 'db' }"));
+    expect(kvorum('accept', 'stage', 'none').status).toBe(1);
+    expect(kvorum('plan', 'stage').status).toBe(2);
+    expect(kvorum('accept', 'stage').stdout).toContain(`${stageLock} is up to date`);
+    expect([kvorum('plan', 'stage').status, kvorum('plan', 'prod').status]).toEqual([0, 2]);
+    expect(kvorum('kubeconfig')).toMatchObject({ status: 64, stderr: expect.stringContaining('prod, stage') });
+  });
+
+  it('and use the default folder if the program cannot run', () => {
+    synth(one(1));
+    program('process.exit(1)');
+    const { status, stderr } = kvorum('accept', '--adopt');
+    expect([status, stderr]).toEqual([0, expect.stringContaining('its output is read from kvorum.out')]);
+    expect(readFileSync(at('kvorum.lock.json'), 'utf8')).toContain('prod-0');
+  });
+});

@@ -5,7 +5,7 @@ import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { kubeconfigPath, saveKubeconfig } from '../../tools/kubeconfig/save-kubeconfig';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
-import { synthesizedClusters } from '../../tools/project/deployed-clusters';
+import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import { CommandError, UsageError } from '../../tools/system/errors';
 import type { Ask } from '../../tools/system/question';
 import { terminalQuestion } from '../../tools/system/question';
@@ -26,7 +26,7 @@ export function writeAdminKubeconfig(
   out: TextSink,
   err: TextSink,
   ask: Ask | undefined = terminalQuestion(),
-): number {
+): number | Promise<number> {
   const { server, host, force = false } = values;
   if (server !== undefined && !SERVER.test(server)) {
     throw new UsageError(`--server ${JSON.stringify(server)} is not a URL such as https://203.0.113.7:6443`);
@@ -34,14 +34,16 @@ export function writeAdminKubeconfig(
   if (host !== undefined && !SSH_DESTINATION.test(host)) {
     throw new UsageError(`--host ${JSON.stringify(host)} is not an address, or USER@ADDRESS`);
   }
-  const cluster = onlyCluster(synthesizedClusters(values, positionals));
-  const file = resolve(values.file ?? kubeconfigPath(cluster.name));
-  const saved = saveKubeconfig(cluster, { file, server, host }, err, (content) => {
-    if (!force) confirmReplacement(file, content, ask);
+  return withClusterPlaces(values, positionals, err, (places) => {
+    const cluster = onlyCluster(clustersAt(places));
+    const file = resolve(values.file ?? kubeconfigPath(cluster.name));
+    const saved = saveKubeconfig(cluster, { file, server, host }, err, (content) => {
+      if (!force) confirmReplacement(file, content, ask);
+    });
+    out.write(`# ${toPrintable(cluster.name)} at ${saved.server}, with all rights until ${saved.expiry}\n`);
+    out.write(`export KUBECONFIG=${toPrintable(quoteBashWord(file))}\n`);
+    return EXIT.ok;
   });
-  out.write(`# ${toPrintable(cluster.name)} at ${saved.server}, with all rights until ${saved.expiry}\n`);
-  out.write(`export KUBECONFIG=${toPrintable(quoteBashWord(file))}\n`);
-  return EXIT.ok;
 }
 
 function onlyCluster(clusters: readonly SynthesizedCluster[]): SynthesizedCluster {

@@ -9,6 +9,9 @@ const STATE_MOVES =
 
 const STACK_REMAINS = 'nothing destroys the resources of a stack that is no longer written';
 
+/** The installer's script has the same name, in `hosts/`. */
+const APPLY_SCRIPT = /^file\/.*(?<!\/hosts)\/apply\.sh$/;
+
 /** How Terraform reacts to changes. */
 export const TERRAFORM_RULES = {
   fieldEffects: {
@@ -30,12 +33,15 @@ export const TERRAFORM_RULES = {
 /** `apply.sh` does not move a state, and cannot destroy a stack that the program no longer has. */
 function delivery({ target, note }: DraftRow, { before, after }: Records): RowDelivery | undefined {
   if (note === STATE_MOVES) return { delivery: 'person' };
+  const stacks = Object.keys(before.objects).filter((key) => kindOf(key) === STACK);
+  // A lifted guard changes a stack and the script, but no resource.
+  if (APPLY_SCRIPT.test(target.name) && stacks.some((key) => before.objects[key] !== after.objects[key]))
+    return { delivery: 'stack' };
   const isRemoved = (key: string): boolean => !Object.hasOwn(after.objects, key);
   if (target.type !== 'object' || ![STACK, RESOURCE].includes(kindOf(target.name)) || !isRemoved(target.name))
     return undefined;
   // A record does not tell which stack a resource was in.
-  const hasRemovedStack = Object.keys(before.objects).some((key) => kindOf(key) === STACK && isRemoved(key));
-  return hasRemovedStack
+  return stacks.some(isRemoved)
     ? { delivery: 'person', ...(kindOf(target.name) === STACK && { note: STACK_REMAINS }) }
     : undefined;
 }
