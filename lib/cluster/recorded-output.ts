@@ -126,7 +126,8 @@ function entriesOf(value: unknown, at = ''): readonly (readonly [name: string, e
 
 /**
  * The digests of files that are neither manifests nor part of a machine: those of the endpoint, of dhctl, and of the
- * program itself. Runbooks are excluded, because they are derived from the cluster and change nothing.
+ * program itself. Runbooks are excluded, because they are derived from the cluster and change nothing. So are the files
+ * that only create it.
  */
 export function digestsOfFiles(
   { chart, folder }: ClusterContext,
@@ -134,6 +135,7 @@ export function digestsOfFiles(
 ): Readonly<Record<string, string>> {
   const left = [
     'runbooks/',
+    'create/',
     'BOOT.md',
     'shape.json',
     'plan.json',

@@ -26,7 +26,7 @@ const EXAMPLES = readdirSync(folder).filter((name) => {
 });
 
 /** What follows the cluster, and changes nothing in it. */
-const ABOUT = /\/runbooks\/|(?:shape|plan|report)\.json$|topology\.svg$|BOOT\.md$/;
+const ABOUT = /\/(?:runbooks|create)\/|(?:shape|plan|report)\.json$|topology\.svg$|BOOT\.md$/;
 /** Without the deep tier, one of so many changes is tried. */
 const STRIDE = AT_LENGTH ? 1 : 16;
 

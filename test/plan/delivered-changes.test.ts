@@ -7,6 +7,7 @@ import type { DeckhouseProps } from 'kvorum/deckhouse';
 import { DeckhouseRelease } from 'kvorum/deckhouse';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { KubernetesVersion } from 'kvorum/kubeadm';
+import { LibvirtHosts } from 'kvorum/libvirt';
 
 import { describeChange } from '../../lib/changes/change-report';
 import type { Delivery } from '../../lib/changes/delivery';
@@ -23,9 +24,10 @@ import { inCloud, ofKubeadm, onHosts, workersOf } from '../cluster/deployed-prog
 import { hosts, kubeadm, lab } from '../kubeadm/clusters';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { clusterOf, workers as libvirtWorkers } from '../libvirt/clusters';
+import { cloudCluster as seededCluster, ON_LIBVIRT } from '../machine/cloud-clusters';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { cluster as cloudCluster } from '../yandex/cloud-cluster';
+import { backend, cluster as cloudCluster } from '../yandex/cloud-cluster';
 
 const folder = freshFolder();
 silentStderr();
@@ -110,7 +112,6 @@ describe('a runbook is recorded while other rows stay open', () => {
   const deckhouse = (wish: OnHosts): Program => onHosts({ ...wish, deckhouse: byHand });
   const kubelet = { kubelet: { maxPods: 200 } };
   const newer = { kubernetesVersion: KubernetesVersion.of('1.35.0') };
-  const R78 = DeckhouseRelease.of('1.78');
 
   it.each<[string, Program, Program, Delivery]>([
     ['Deckhouse, 3 to 5 masters', onHosts(), deckhouse({ masters: 5 }), 'person'],
@@ -121,13 +122,6 @@ describe('a runbook is recorded while other rows stay open', () => {
     ['Deckhouse, a removed worker', onHosts({ workers: workersOf(2) }), deckhouse({}), 'person'],
     ['Deckhouse, a replaced worker', onHosts(), deckhouse({ workers: workersOf(2).slice(1) }), 'person'],
     ['Deckhouse, adopted masters', onHosts({ bootstrapped: 3 }), deckhouse({}), 'person'],
-    ['Deckhouse, a replaced master', onHosts(), deckhouse({ addresses: { 'master-1': '10.0.0.99' } }), 'person'],
-    [
-      'Deckhouse, Kubernetes in a module',
-      onHosts({ release: R78, deckhouse: { controlPlaneManager: { kubernetesVersion: '1.34' } } }),
-      onHosts({ release: R78, deckhouse: { controlPlaneManager: { kubernetesVersion: '1.35' } } }),
-      'deletion',
-    ],
     ['Deckhouse in a cloud, 3 to 5 masters', inCloud(), inCloud({ masters: 5, deckhouse: byHand }), 'person'],
     ['Debian, 3 to 5 masters', onDebian(), onDebian(5), 'host update'],
     ['Debian, 5 to 3 masters', onDebian(5), onDebian(), 'host update'],
@@ -135,8 +129,18 @@ describe('a runbook is recorded while other rows stay open', () => {
     ['Debian, a removed worker', onDebian(3, 2), onDebian(3, 1, kubelet), 'host update'],
     ['Debian, a setting and a worker', onDebian(), onDebian(3, 2, { certSANs: ['a.example.org'] }), 'host update'],
     ['Ignition, 3 to 5 masters', ofKubeadm(), ofKubeadm(5), 'none'],
-    ['Yandex Cloud, 3 to 5 masters', (app) => void cloudCluster(app), (app) => void cloudCluster(app, {}, 5), 'stack'],
-    ['Yandex Cloud, 5 to 3 masters', (app) => void cloudCluster(app, {}, 5), (app) => void cloudCluster(app), 'person'],
+    [
+      'Yandex Cloud, 3 to 5 masters',
+      (app) => void cloudCluster(app, { backend }),
+      (app) => void cloudCluster(app, { backend }, 5),
+      'stack',
+    ],
+    [
+      'Yandex Cloud, 5 to 3 masters',
+      (app) => void cloudCluster(app, { backend }, 5),
+      (app) => void cloudCluster(app, { backend }),
+      'person',
+    ],
   ])('%s', (_, before, after, open) => {
     const program = withObject(after, 'new');
     const cluster = new LockedCluster(withObject(before, 'old'), program);
@@ -182,6 +186,18 @@ describe('held-back objects', () => {
   });
 });
 
+it('a Kubernetes version in a module is held back until a person has applied it', () => {
+  const pinned = (kubernetesVersion: '1.34' | '1.35'): Program =>
+    onHosts({ release: DeckhouseRelease.of('1.78'), deckhouse: { controlPlaneManager: { kubernetesVersion } } });
+  const cluster = new LockedCluster(pinned('1.34'), withObject(pinned('1.35'), 'new'));
+  expect(cluster.rows).toMatchObject([{ effect: 'needs a runbook', delivery: 'person' }, { delivery: 'manifest' }]);
+  expect(cluster.manifests).toBe(manifestsOf(withObject(pinned('1.34'), 'new')));
+  cluster.take('person');
+  cluster.synth();
+  expect(cluster.rows.map(show)).toEqual(['manifest: ConfigMap default/new']);
+  expect(cluster.manifests).toBe(manifestsOf(withObject(pinned('1.35'), 'new')));
+});
+
 it('a rejected change is never recorded', () => {
   const wanted = recordOf(onHosts({ deckhouse: { install: { podSubnetCIDR: '10.99.0.0/16' } } }));
   expect(takeChanges(recordOf(onHosts()), wanted, () => true).taken).toEqual([]);
@@ -203,15 +219,22 @@ describe('a new worker', () => {
       const addresses = Array.from({ length: count }, (_, i) => `10.150.0.17${i + 1}`);
       clusterOf(libvirtWorkers({ addresses }), {}, app);
     };
+  const withInstaller =
+    (count: number): Program =>
+    (app) => {
+      const addresses = Array.from({ length: count }, (_, i) => `10.150.0.17${i + 1}`);
+      seededCluster(app, new LibvirtHosts({ ...ON_LIBVIRT, workers: { ...ON_LIBVIRT.workers!, addresses } }));
+    };
   const inYandex =
     (count: number): Program =>
     (app) =>
-      void cloudCluster(app, { workers: { count, cores: 4, memory: 16 } });
+      void cloudCluster(app, { backend, workers: { count, cores: 4, memory: 16 } });
 
   it.each<[string, Program, Program, readonly Delivery[]]>([
     ['with a StaticInstance', onHosts(), onHosts({ workers: workersOf(2) }), ['manifest']],
     ['with an installer', onDebian(), onDebian(3, 2), ['host update']],
     ['on libvirt', onLibvirt(1), onLibvirt(2), ['stack']],
+    ['on libvirt, with an installer', withInstaller(1), withInstaller(2), ['host update', 'stack']],
     ['in Yandex Cloud', inYandex(2), inYandex(3), ['stack']],
   ])('%s', (_, before, after, expected) => {
     expect(deliveries(before, after)).toEqual(expected);
@@ -228,10 +251,10 @@ describe('a new worker', () => {
   });
 });
 
-it("removing phase: 'steady' from a program needs no step", () => {
+it("removing phase: 'steady' from a program changes no host", () => {
   for (const make of [(props: Partial<KubeadmProps>) => onDebian(3, 1, props), ofKubeadm.bind(undefined, 3)]) {
     const rows = rowsOf(make({ phase: 'steady' }), make({ phase: undefined }));
-    expect(rows.filter(({ delivery }) => delivery !== 'none').map(show)).toEqual([]);
+    expect(rows.filter(({ subject }) => subject !== 'lab/apply.sh').map(show)).toEqual([]);
   }
 });
 

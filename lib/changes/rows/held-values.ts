@@ -14,17 +14,24 @@ import { presence, startObjectRow, targetId } from '../target';
  * @param causes The rows that can need a runbook.
  */
 export function diffHeldValues(comparison: Comparison, causes: readonly DraftRow[]): readonly DraftRow[] {
-  return listHeldValues(causes, comparison).map(({ runbook, key, deployed, wanted }): DraftRow => {
-    const [object = '', property] = splitFieldKey(key);
-    const start = startObjectRow(object);
-    const verdict = { effect: 'held back', runbook } as const;
-    if (property !== undefined) {
-      return { ...start, property, ...withoutAbsent({ before: deployed, after: wanted }), ...verdict };
-    }
-    if (deployed === undefined || wanted === undefined) return { ...start, ...presence(deployed, wanted), ...verdict };
-    const fields = causes.filter(({ target }) => targetId(target) === targetId(start.target));
-    return { ...start, ...verdict, note: describeHeldEdits(kindOf(object), deployed, wanted, fields) };
-  });
+  // A value that needs the runbook itself keeps that row. Otherwise no row would name the runbook.
+  const ownRows = causes
+    .filter(({ effect }) => effect === 'needs a runbook')
+    .map(({ target, property }) => `${target.name} ${property}`);
+  return listHeldValues(causes, comparison)
+    .filter(({ key }) => !ownRows.includes(key))
+    .map(({ runbook, key, deployed, wanted }): DraftRow => {
+      const [object = '', property] = splitFieldKey(key);
+      const start = startObjectRow(object);
+      const verdict = { effect: 'held back', runbook } as const;
+      if (property !== undefined) {
+        return { ...start, property, ...withoutAbsent({ before: deployed, after: wanted }), ...verdict };
+      }
+      if (deployed === undefined || wanted === undefined)
+        return { ...start, ...presence(deployed, wanted), ...verdict };
+      const fields = causes.filter(({ target }) => targetId(target) === targetId(start.target));
+      return { ...start, ...verdict, note: describeHeldEdits(kindOf(object), deployed, wanted, fields) };
+    });
 }
 
 /** Whether a held value contains the field of a row. A rejected change keeps its own row. */

@@ -19,6 +19,9 @@ export function delivery(row: DraftRow, { before, after }: Records): RowDelivery
   const key = `${target.name} ${property}`;
   const { change } = after.fields[key] ?? before.fields[key] ?? {};
   if (change === 'new clusters only') return { delivery: 'none' };
+  if (change === 'upgrades Kubernetes' && effect === 'needs a runbook' && kindOf(target.name) === 'ModuleConfig') {
+    return { delivery: 'person', note: `apply the file in runbooks/${runbook}/` };
+  }
   const document = editedDocument(kindOf(target.name));
   // No script upgrades Kubernetes: Deckhouse does that once the document has the new version.
   if (document === undefined || (effect === 'needs a runbook' && change !== 'upgrades Kubernetes')) return undefined;
