@@ -8,6 +8,7 @@ import { kubeconfigPath, saveKubeconfig } from '../kubeconfig/save-kubeconfig';
 import { CommandError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import type { ClusterOutput } from './cluster-output';
+import type { MasterStates } from './master-locks';
 import { lastLines, runCommand } from './run-command';
 import { commandLine } from './tasks';
 
@@ -39,6 +40,7 @@ export class ApiAccess {
     private readonly cluster: ClusterOutput,
     private readonly context: string | undefined,
     private readonly out: TextSink,
+    private readonly masters: () => Promise<MasterStates>,
   ) {
     this.ownFile = kubeconfigPath(cluster.name);
     this.pinFile = resolve(cluster.folder, 'apply.context');
@@ -54,7 +56,7 @@ export class ApiAccess {
   /**
    * Connects with the operator's choice, or else with the file of `kvorum kubeconfig`, which is fetched if necessary.
    *
-   * @param isNew Whether the cluster has just been created, so that no earlier kubeconfig can lead to it.
+   * @param isNew Whether the cluster has just been created, so that KUBECONFIG is about another one.
    * @throws CommandError if the API does not answer, or belongs to another cluster.
    */
   public async connect(isNew = false): Promise<Connection> {
@@ -71,7 +73,7 @@ export class ApiAccess {
 
   private async open(isNew: boolean): Promise<Connection> {
     const { cluster, ownFile } = this;
-    if (this.isChosenByOperator && !isNew) return this.verify(this.given, this.context);
+    if (this.context !== undefined || (this.isChosenByOperator && !isNew)) return this.verify(this.given, this.context);
     const canFetch = masterAddresses(cluster.wanted).length > 0;
     if (existsSync(ownFile)) {
       try {
@@ -123,15 +125,17 @@ export class ApiAccess {
 
   /** Clusters at two sites may have the same names and private addresses. */
   private async compareCa(shown: string): Promise<string | undefined> {
-    const file = join(this.cluster.folder, 'ca.crt');
-    if (!existsSync(file)) return undefined;
-    const words = ['--namespace', 'kube-system', 'configmap', 'kube-root-ca.crt'];
-    const roots = (await this.get<{ readonly data?: Readonly<Record<string, string>> }>(shown, ...words))?.data?.[
-      'ca.crt'
-    ];
     const compact = (pem: string): string => pem.replace(/\s/g, '');
-    const isSame = roots === undefined || compact(roots).includes(compact(readFileSync(file, 'utf8')));
-    return isSame ? undefined : `its CA differs from ${file}`;
+    const words = ['--namespace', 'kube-system', 'configmap', 'kube-root-ca.crt'];
+    const roots = await this.get<{ readonly data?: Readonly<Record<string, string>> }>(shown, ...words);
+    if (roots === undefined) return undefined;
+    const trusted = compact(roots.data?.['ca.crt'] ?? '');
+    const file = join(this.cluster.folder, 'ca.crt');
+    if (existsSync(file) && !trusted.includes(compact(readFileSync(file, 'utf8'))))
+      return `its CA differs from ${file}`;
+    const states = [...(await this.masters())];
+    const [stranger] = states.find(([, state]) => state.type === 'held' && !trusted.includes(state.ca ?? '')) ?? [];
+    return stranger && `its CA differs from that of the master ${stranger}`;
   }
 
   private async get<T>(shown: string, ...words: readonly string[]): Promise<T | undefined> {

@@ -54,8 +54,8 @@ export class ApplyRun {
     this.journal = new Journal(folder);
     this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
     this.log = new RunLog(join(folder, 'apply.log'), out, Object.keys(wanted.hosts));
-    this.locks = new MasterLocks(this.log, options.ask !== undefined);
-    this.api = new ApiAccess(cluster, options.context, this.log);
+    this.locks = new MasterLocks(this.log);
+    this.api = new ApiAccess(cluster, options.context, this.log, () => this.holdMasters());
   }
 
   /** Runs the program again, because its output depends on the lock. */
@@ -63,10 +63,15 @@ export class ApplyRun {
     this.cluster = await this.options.synthesize();
   }
 
-  /** Locks the masters of the lock and of the program. */
-  public holdMasters(): Promise<MasterStates> {
+  /**
+   * Locks the masters of the lock and of the program.
+   *
+   * @param asksForKeys Whether ssh may ask about unknown host keys, if there is a terminal.
+   */
+  public holdMasters(asksForKeys = false): Promise<MasterStates> {
     const { deployed, wanted } = this.cluster;
-    return this.locks.hold([deployed ?? wanted, wanted].flatMap((record) => masterAddresses(record)));
+    const addresses = [deployed ?? wanted, wanted].flatMap((record) => masterAddresses(record));
+    return this.locks.hold(addresses, asksForKeys && this.options.ask !== undefined);
   }
 
   /** Asks a question on the terminal. Without one the answer is no. */

@@ -108,7 +108,7 @@ async function checkBeforeChange(run: ApplyRun, planned: Schedule): Promise<void
   const isDelivered = ({ delivery }: Row): boolean =>
     tasks.some(({ delivers }) => delivers === delivery) || (delivery === 'runbook' && planned.runbook !== undefined);
   // A half-made change is often the reason for the findings, and its scripts check each host before they go on.
-  const isResumed = tasks.some(({ id }) => journal.unfinished.includes(id));
+  const isResumed = tasks.some(({ id, delivers }) => delivers !== 'manifest' && journal.unfinished.includes(id));
   const needsHealth = !isResumed && (options.runsAll || cluster.rows.filter(isDelivered).some(isRisky));
   stopOnProblems([...problems, ...(needsHealth ? await healthProblems(run) : [])]);
 }
@@ -116,7 +116,7 @@ async function checkBeforeChange(run: ApplyRun, planned: Schedule): Promise<void
 /** Most masters must answer, or their locks would exclude nobody. So must new ones, unless a step provides them. */
 async function hostProblems(run: ApplyRun): Promise<readonly string[]> {
   const { cluster, log } = run;
-  const states = await run.holdMasters();
+  const states = await run.holdMasters(true);
   const running = masterAddresses(cluster.deployed!);
   const old = describeUnreachable(new Map([...states].filter(([address]) => running.includes(address))));
   const added = describeUnreachable(new Map([...states].filter(([address]) => !running.includes(address))));

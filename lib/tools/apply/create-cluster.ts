@@ -1,5 +1,6 @@
 import { withoutManifests } from '../../plan/delivered-changes';
 import { adoptedRecord } from '../accept/adopted-record';
+import { assumedFacts } from '../accept/cluster-facts';
 import { CommandError } from '../system/errors';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
@@ -11,7 +12,7 @@ import { recordCluster, recordOfProgram } from './record';
 import { pause } from './run-command';
 import { formatTasks, runTasks } from './run-tasks';
 import type { Task } from './tasks';
-import { runbookTask, tasksOf } from './tasks';
+import { runbookTask, tasksOf, waitForManifests } from './tasks';
 
 /** How long a machine that has just been created may take to start its sshd. */
 const BOOT_SECONDS = 300;
@@ -21,9 +22,12 @@ class ClusterExists extends Error {}
 
 /** The steps that create a cluster, and its first backup. */
 function creationTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
-  const steps = tasksOf(cluster).filter(
-    ({ delivers, isManual }) => !skipsManifests || isManual || delivers !== 'manifest',
-  );
+  // Objects that make masters or nodes cannot stay open rows, because the cluster is not complete without them.
+  const canStayOpen = skipsManifests && withoutManifests(cluster.wanted) !== undefined;
+  const steps = tasksOf(cluster).flatMap((task) => {
+    if (!skipsManifests || task.isManual || task.delivers !== 'manifest') return task;
+    return canStayOpen ? [] : waitForManifests(cluster, task);
+  });
   const backup = runbookTask(cluster, 'back-up', 'Take the first backup, and verify it');
   return [...steps, ...(backup === undefined ? [] : [backup])];
 }
@@ -70,7 +74,9 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
   const missing = missingPrograms(run, tasks);
   const checks = await failedChecks(run, tasks);
   // A check may have recorded the host keys.
-  const unreachable = describeUnreachable(await run.holdMasters());
+  const known = await run.holdMasters(true);
+  if (!isResumed(run, known)) rejectData(known);
+  const unreachable = describeUnreachable(known);
   const creator = tasks.findIndex(({ creates }) => creates);
   const hasNoHostsYet = tasks.slice(0, Math.max(creator, 0)).some(providesHosts);
   stopOnProblems([...missing, ...(hasNoHostsYet ? [] : unreachable), ...checks]);
@@ -85,7 +91,6 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
     },
   });
   const record = recordOfProgram(cluster);
-  // If the manifests define masters or nodes, the steps have waited for those, so somebody has applied them.
   recordCluster(run, (options.skipsManifests ? withoutManifests(record) : undefined) ?? record);
   await locks.mark('created');
 }
@@ -105,7 +110,7 @@ function rejectData(states: MasterStates): void {
 async function waitForMasters(run: ApplyRun): Promise<MasterStates> {
   const deadline = Date.now() + Math.min(BOOT_SECONDS, run.options.waitSeconds) * 1000;
   for (let attempt = 0; ; attempt++) {
-    const states = await run.holdMasters();
+    const states = await run.holdMasters(true);
     const problems = describeUnreachable(states);
     if (problems.length === 0) return states;
     if (Date.now() > deadline) {
@@ -131,7 +136,8 @@ async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
         'describe the cluster as it is, adopt it, and then change the program',
     );
   }
-  const record = adoptedRecord(name, recordOfProgram(cluster), context, log);
+  const described = recordOfProgram(cluster);
+  const record = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
   // Nothing shows that the manifests were ever applied.
   recordCluster(run, withoutManifests(record) ?? record);
   return 'adopted';

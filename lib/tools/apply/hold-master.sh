@@ -1,23 +1,25 @@
 # Runs on a master as root, with its requests on standard input. The lock lasts as long as the connection.
 hold_master() {
-  local request data=empty creating=no mark=/var/lib/kvorum/creating
+  local request data creating ca mark=/var/lib/kvorum/creating
   exec 9>> /run/kvorum-apply.lock
   if ! flock -n 9; then
     echo "kvorum busy $(cat /run/kvorum-apply.lock)"
     return
   fi
   echo "$1" > /run/kvorum-apply.lock
-  if [ -e /var/lib/etcd/member ] || [ -e /etc/kubernetes/admin.conf ]; then data=data; fi
-  # After a day, somebody may have finished the cluster by hand.
-  if [ -n "$(find "$mark" -mmin -1440 2> /dev/null)" ]; then creating=yes; fi
-  echo "kvorum held $data $creating"
   # The timeout frees the lock when the operator's machine has gone without closing the connection.
   while read -r -t 300 request; do
     case $request in
+      alive) continue ;;
       creating) mkdir -p "${mark%/*}" && touch "$mark" && sync "$mark" ;;
       created) rm -f "$mark" ;;
       end) return ;;
     esac
-    echo "kvorum done $request"
+    data=empty creating=no ca=none
+    if [ -e /var/lib/etcd/member ] || [ -e /etc/kubernetes/admin.conf ]; then data=data; fi
+    # After a day, somebody may have finished the cluster by hand.
+    if [ -n "$(find "$mark" -mmin -1440 2> /dev/null)" ]; then creating=yes; fi
+    if [ -s /etc/kubernetes/pki/ca.crt ]; then ca=$(tr -d '[:space:]' < /etc/kubernetes/pki/ca.crt); fi
+    echo "kvorum held $data $creating $ca"
   done
 }

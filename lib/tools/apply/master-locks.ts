@@ -20,32 +20,29 @@ export type MasterStates = ReadonlyMap<string, MasterState>;
  * the API exists and while it is down, and a killed run frees it at once.
  */
 export class MasterLocks {
-  private readonly held = new Map<string, { readonly session: MasterSession; readonly state: MasterState }>();
+  private readonly held = new Map<string, MasterSession>();
 
-  /** @param canAsk Whether ssh may ask about unknown host keys. */
-  public constructor(
-    private readonly out: TextSink,
-    private readonly canAsk: boolean,
-  ) {}
+  public constructor(private readonly out: TextSink) {}
 
   /** A command that inherits these streams keeps the locks until it ends, even if this process is killed. */
   public get connections(): readonly Stream[] {
-    return [...this.held.values()].flatMap(({ session }) => session.connection ?? []);
+    return [...this.held.values()].flatMap((session) => session.connection ?? []);
   }
 
   /**
-   * Locks the masters that answer and are not locked yet: machines come and restart during a run.
+   * Asks the masters for their states, and locks those that are not locked yet: machines come and restart during a run.
    *
+   * @param canAsk Whether ssh may ask about unknown host keys.
    * @throws CommandError if another run has one of them.
    */
-  public async hold(addresses: readonly string[]): Promise<MasterStates> {
+  public async hold(addresses: readonly string[], canAsk: boolean): Promise<MasterStates> {
     const [first, ...others] = [...new Set(addresses)].sort();
     if (first === undefined) return new Map();
     // Of two runs that start together, the first master decides which one goes on.
     const states = [await this.holdOne(first), ...(await Promise.all(others.map((address) => this.holdOne(address))))];
     const result = new Map([first, ...others].map((address, i) => [address, states[i]!]));
     for (const [address, state] of result) {
-      if (!this.canAsk || !hasUnknownKey(state)) continue;
+      if (!canAsk || !hasUnknownKey(state)) continue;
       await runCommand({ words: [...sshCommand({ isBatch: false }), address, 'true'] }, { asks: true });
       result.set(address, await this.holdOne(address));
     }
@@ -54,24 +51,25 @@ export class MasterLocks {
 
   /** Tells the masters that the cluster is being created, or has been. A run from another machine can then continue. */
   public async mark(request: 'creating' | 'created'): Promise<void> {
-    await Promise.all([...this.held.values()].map(({ session }) => session.mark(request)));
+    await Promise.all([...this.held.values()].map((session) => session.ask(request)));
   }
 
   public async release(): Promise<void> {
-    await Promise.all([...this.held.values()].map(({ session }) => session.close()));
+    await Promise.all([...this.held.values()].map((session) => session.close()));
     this.held.clear();
   }
 
   private async holdOne(address: string): Promise<MasterState> {
     const known = this.held.get(address);
-    if (known?.session.connection !== undefined) return known.state;
-    await known?.session.close();
+    const current = await known?.ask('state');
+    if (current?.type === 'held') return current;
+    await known?.close();
     this.held.delete(address);
     const start = Date.now();
     for (let attempt = 0; ; attempt++) {
       const session = new MasterSession(address);
-      const state = await session.state();
-      if (state.type === 'held') this.held.set(address, { session, state });
+      const state = await session.ask('state');
+      if (state.type === 'held') this.held.set(address, session);
       else await session.close();
       if (state.type !== 'busy') return state;
       const isKilled = state.machine === hostname() && !isRunning(state.pid);

@@ -9,7 +9,13 @@ import source from './hold-master.sh';
 
 /** What a master has answered. */
 export type MasterState =
-  | { readonly type: 'held'; readonly hasData: boolean; readonly isBeingCreated: boolean }
+  | {
+      readonly type: 'held';
+      readonly hasData: boolean;
+      readonly isBeingCreated: boolean;
+      /** The certificate of its cluster's CA, without white space. */
+      readonly ca: string | undefined;
+    }
   | { readonly type: 'busy'; readonly pid: number; readonly machine: string }
   | { readonly type: 'unreachable'; readonly reason: string };
 
@@ -50,20 +56,22 @@ export class MasterSession {
     return this.hasEnded || this.child.stdin.destroyed ? undefined : this.child.stdin;
   }
 
-  /** Waits for the master's first answer. */
-  public async state(): Promise<MasterState> {
-    const [, type, first = '', second = ''] = (await this.waitFor(/kvorum (held|busy) ?(\S*) ?(\S*)\r?\n/)) ?? [];
-    if (type === 'held') return { type, hasData: first === 'data', isBeingCreated: second === 'yes' };
+  /**
+   * Asks for the master's state.
+   *
+   * @param request `creating` first sets the mark that the cluster is being created, and `created` removes it.
+   */
+  public async ask(request: 'state' | 'creating' | 'created'): Promise<MasterState> {
+    this.printed = '';
+    this.send(request);
+    const [, answer = ''] = (await this.waitFor(/kvorum ((?:held|busy) .*)\r?\n/)) ?? [];
+    const [type, first, second = '', ca] = answer.split(' ');
+    if (type === 'held') {
+      return { type, hasData: first === 'data', isBeingCreated: second === 'yes', ca: ca === 'none' ? undefined : ca };
+    }
     if (type === 'busy') return { type, pid: Number(first), machine: second };
     const reason = this.errors.trim().split('\n').at(-1)!.trim();
     return { type: 'unreachable', reason: reason === '' ? 'no answer' : reason };
-  }
-
-  /** Sets or removes the mark that the cluster is being created. */
-  public async mark(request: 'creating' | 'created'): Promise<void> {
-    this.printed = '';
-    this.send(request);
-    await this.waitFor(/kvorum done creat/);
   }
 
   /** Frees the lock, and ends the connection. */

@@ -9,7 +9,6 @@ const TICK_MS = 1000;
 /** Writes what a run does to the screen and to its log file, and keeps a progress line below it on a terminal. */
 export class RunLog implements TextSink {
   private readonly out: TextSink;
-  private readonly progress = new Progress();
   /** Whether the last output may be a question. A progress line would overwrite the answer. */
   private mayAsk = false;
   private isShown = false;
@@ -20,6 +19,7 @@ export class RunLog implements TextSink {
     public readonly file: string,
     out: TextSink,
     private readonly hosts: readonly string[],
+    private readonly progress = new Progress(),
   ) {
     this.out = printableSink(out);
   }

@@ -34,7 +34,9 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
     if (unfinished.includes(id)) return true;
     return delivers !== undefined && (deliveries.has(delivers) || (runsAll && once !== true && !task.isManual));
   };
-  if (!tasks.some(isNeeded)) return [];
+  // The steps of other packages may not say what they deliver.
+  const hasWork = tasks.some(isNeeded) || deliveries.has('stack') || deliveries.has('host update');
+  if (!hasWork) return [];
   return tasks.filter((task) => isNeeded(task) || accompanies(task));
 }
 

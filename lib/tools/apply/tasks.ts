@@ -63,6 +63,16 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
   };
 }
 
+/** Turns a task that applies manifests into one that waits until somebody else has. */
+export function waitForManifests(cluster: ClusterOutput, task: Task): Task {
+  const step = cluster.steps.find((one) => idOf(one) === task.id)!;
+  const files = cluster.manifestsOf(step).filter((file) => !file.isSecret && !isEncrypted(file) && hasObjects(file));
+  const options = files.flatMap(({ path }) => ['--filename', path]);
+  const command = files.length === 0 ? undefined : commandLine(['kubectl', 'get', '--output', 'name', ...options]);
+  const until = { title: 'the objects exist', command };
+  return { ...task, title: 'Apply the objects with GitOps', isManual: true, commands: [], needs: [], until };
+}
+
 /** Runs a script of the cluster's runbooks. Undefined if the cluster has no such script. */
 export function runbookTask({ folder }: ClusterOutput, name: string, title: string): Task | undefined {
   const script = join(folder, 'runbooks', `${name}.sh`);

@@ -1,0 +1,266 @@
+/** The command itself, with steps that only note that they ran. The lab and the deep tier run it with the real steps. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { kubectl } from '../../judges/kubernetes/kubectl';
+import { describeConformance } from '../../judges/shared';
+import { modeOf } from '../../support/folders';
+import { ToyProject } from './toy-project';
+
+const LOCK = 'kvorum.lock.json';
+const BLOCK = 'touch blocked; while [ -e blocked ]; do sleep 0.1; done';
+const SUCCESS = { code: 0, err: '' };
+const saying = (text: string) => expect.stringContaining(text);
+
+describeConformance('kvorum apply', { judges: apiServerJudges }, () => {
+  let server: ApiServer;
+  let toy: ToyProject;
+  let others: ToyProject[];
+  const admin = async (line: string, input?: object): Promise<string> => {
+    const verdict = await kubectl(server.kubeconfig, line.split(' '), JSON.stringify(input));
+    expect(verdict).toMatchObject({ accepted: true });
+    return verdict.stdout;
+  };
+  const valueOf = (name: string) => admin(`get configmap ${name} --ignore-not-found -o jsonpath={.data.value}`);
+  const blocked = async (): Promise<void> => {
+    while (!existsSync(toy.at('blocked'))) await sleep(50);
+  };
+  /** The same program on another machine. */
+  const colleague = (): ToyProject => {
+    const other = new ToyProject(server.kubeconfig, toy.at('masters'));
+    if (existsSync(toy.at(LOCK))) other.write(LOCK, toy.read(LOCK));
+    others.push(other);
+    return other;
+  };
+
+  beforeAll(async () => {
+    server = await ApiServer.start();
+    const metadata = { name: 'm0', labels: { 'node-role.kubernetes.io/control-plane': '' } };
+    const status = { addresses: [{ type: 'InternalIP', address: '192.0.2.1' }] };
+    await admin('create -f -', { apiVersion: 'v1', kind: 'Node', metadata, status });
+    await admin('-n kube-system create configmap kube-root-ca.crt --from-literal=ca.crt=OUR-CA');
+  });
+  afterAll(() => server.stop());
+  beforeEach(async () => {
+    toy = new ToyProject(server.kubeconfig);
+    others = [];
+    await admin('delete configmaps,secrets --all');
+  });
+  afterEach(() => [toy, ...others].forEach((project) => project.remove()));
+
+  describe('a new cluster', () => {
+    it('gets its manifests, a backup and a lock; then there is nothing to do', async () => {
+      toy.on('is-up', '[ -e second-try ] || { touch second-try; exit 1; }');
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying(`Commit ${LOCK}.`) });
+      expect(toy.ran()).toEqual(['check', 'machines', 'create', 'is-up', 'is-up', 'back-up', 'status']);
+      expect([await valueOf('one'), await toy.openRows()]).toEqual(['a', []]);
+      const lock = toy.read(LOCK);
+      expect(await toy.kvorum('apply')).toMatchObject({ code: 0, out: saying('nothing changes') });
+      expect([toy.ran(), toy.read(LOCK)]).toEqual([['status'], lock]);
+    });
+
+    it('is not started by --dry-run, nor without consent', async () => {
+      const { code, out } = await toy.kvorum('apply --dry-run');
+      expect([code, toy.ran()]).toEqual([0, []]);
+      expect(out).toMatch(/\.\/step create\n[^]*kubectl apply --filename dist\/toy\.k8s\.yaml\n[^]*status\.sh\n$/);
+      expect(await toy.kvorum('apply')).toMatchObject({ code: 1, err: saying('add --yes') });
+      expect([toy.ran(), toy.read(LOCK)]).toEqual([['check'], '']);
+    });
+
+    it('is not created while a master is silent', async () => {
+      toy.edit({ replicas: 3 });
+      toy.boot(2);
+      expect(await toy.kvorum('apply --yes --wait 0.1')).toMatchObject({ code: 1, err: saying('192.0.2.3') });
+      expect(toy.ran()).not.toContain('create');
+    });
+
+    it('waits for a person, whom --yes does not replace', async () => {
+      toy.edit({ manual: true });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('--done cables') });
+      expect(toy.ran()).not.toContain('create');
+      expect(await toy.kvorum('apply --yes --done cable')).toMatchObject({ code: 64, err: saying('mean cables') });
+      expect(await toy.kvorum('apply --yes --done cables')).toMatchObject(SUCCESS);
+    });
+
+    it('is continued after a failure, also from another machine', async () => {
+      toy.on('create', `${toy.read('on-create')}; echo 'disk on fire'; exit 7`);
+      const { code, err } = await toy.kvorum('apply --yes');
+      expect(err).toMatch(/step create .* exited with 7\n {2}disk on fire\n.*run the same command again/);
+      expect([code, toy.ran().at(-1), toy.read(LOCK)]).toEqual([1, 'create', '']);
+      const other = colleague();
+      expect(await other.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying('It is continued') });
+      expect(other.ran()).toContain('create');
+    });
+
+    it('is never created twice: without its lock it is adopted, if the operator says so', async () => {
+      await toy.create();
+      rmSync(toy.at(LOCK));
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('with --adopt') });
+      toy.edit({ replicas: 3 });
+      expect(await toy.kvorum('apply --yes --adopt')).toMatchObject({ code: 1, err: saying('and the program 3') });
+      expect([toy.ran(), toy.read(LOCK)]).toEqual([[], '']);
+      toy.edit({ replicas: 1, maps: { one: 'b' } });
+      for (const output of ['dist', 'kvorum.out']) rmSync(toy.at(output), { recursive: true });
+      expect(await toy.kvorum('apply --yes --adopt')).toMatchObject(SUCCESS);
+      expect([toy.ran(), await valueOf('one'), await toy.openRows()]).toEqual([['status'], 'b', []]);
+    });
+
+    it('must be named in a program with several', async () => {
+      toy.edit({ clusters: ['toy', 'other'] });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 64, err: saying('name one: other, toy') });
+      expect(await toy.kvorum('apply toy --yes')).toMatchObject(SUCCESS);
+      expect(Object.keys(JSON.parse(toy.read(LOCK)).clusters)).toEqual(['toy']);
+    });
+  });
+
+  describe('a change', () => {
+    beforeEach(() => toy.create());
+
+    it('runs only the steps that deliver it', async () => {
+      toy.edit({ maps: { one: 'b' } });
+      expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
+      expect([toy.ran(), await valueOf('one')]).toEqual([['status'], 'b']);
+      await admin('delete configmap one');
+      expect(await toy.kvorum('apply --yes --all-steps')).toMatchObject(SUCCESS);
+      expect([toy.ran(), await valueOf('one')]).toEqual([['check', 'status', 'machines', 'status'], 'b']);
+    });
+
+    it('is recorded as far as its steps have succeeded', async () => {
+      toy.edit({ size: 2, maps: { one: 'a', 'no name': 'b' } });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('step apply') });
+      expect(await toy.openRows()).toEqual([saying('no name')]);
+    });
+
+    it('stops at a failed step, and runs that step again even if the edit is reverted', async () => {
+      toy.edit({ size: 2, maps: { one: 'b' } });
+      toy.on('machines', 'exit 1');
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1 });
+      expect([await valueOf('one'), (await toy.openRows()).length, toy.ran().at(-1)]).toEqual(['a', 2, 'machines']);
+      toy.edit({ size: 1, maps: { one: 'a' } });
+      toy.on('machines');
+      expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
+      expect(toy.ran()).toContain('machines');
+    });
+
+    it('deletes nothing, and records a removed object once it is gone', async () => {
+      toy.edit({ maps: { two: 'b' } });
+      const command = 'delete configmap one --namespace default';
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 2, out: saying(`kubectl ${command}\n`) });
+      expect([await valueOf('one'), await toy.openRows()]).toEqual(['a', [saying('one')]]);
+      await admin(command);
+      expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
+      expect(await toy.openRows()).toEqual([]);
+    });
+
+    it('leaves the manifests open with --skip-manifests', async () => {
+      toy.edit({ size: 2, maps: { one: 'b' } });
+      expect(await toy.kvorum('apply --yes --skip-manifests')).toMatchObject(SUCCESS);
+      expect([await valueOf('one'), await toy.openRows()]).toEqual(['a', [saying('one')]]);
+    });
+
+    it('is preceded by all checks, which are reported together', async () => {
+      toy.edit({ size: 2, needs: ['no-docker|no-podman', 'no-sh|sh'] });
+      toy.on('check', 'echo no quota; exit 1');
+      rmSync(toy.at('masters/192.0.2.1'), { recursive: true });
+      const { code, err } = await toy.kvorum('apply --yes --context nowhere');
+      expect([code, toy.ran()]).toEqual([1, ['check', 'status']]);
+      expect(err.split('\n- ').slice(1)).toEqual(
+        ['no-docker or no-podman', 'No route to host', 'no quota', 'context nowhere'].map(saying),
+      );
+    });
+
+    it('does not reach a cluster with other masters, or another CA', async () => {
+      const env = { KUBECONFIG: server.kubeconfig };
+      toy.edit({ maps: { one: 'b' } });
+      toy.write('masters/192.0.2.1/etc/kubernetes/pki/ca.crt', 'THEIR-CA\n');
+      expect(await toy.kvorum('apply --yes', env)).toMatchObject({ code: 1, err: saying('its CA differs') });
+      toy.write('masters/192.0.2.1/etc/kubernetes/pki/ca.crt', 'OUR-CA\n');
+      const lock = toy.read(LOCK);
+      toy.write(LOCK, lock.replace('192.0.2.1', '192.0.2.9'));
+      expect(await toy.kvorum('apply --yes --all-steps', env)).toMatchObject({
+        code: 1,
+        err: saying('none of the masters'),
+      });
+      expect(await valueOf('one')).toBe('a');
+      toy.write(LOCK, lock);
+      expect(await toy.kvorum('apply --yes', env)).toMatchObject(SUCCESS);
+    });
+
+    it('stays with its context when somebody chooses another', async () => {
+      toy.write('config', readFileSync(server.kubeconfig, 'utf8'));
+      toy.edit({ size: 2, maps: { one: 'b' } });
+      toy.on('machines', 'kubectl --kubeconfig config config unset current-context');
+      expect(await toy.kvorum('apply --yes', { KUBECONFIG: toy.at('config') })).toMatchObject(SUCCESS);
+      expect(await valueOf('one')).toBe('b');
+    });
+
+    it('is stopped by an unhealthy cluster only if it is risky', async () => {
+      toy.on('status', "echo '! m0: its disk is full. Run ./free-space.sh'; exit 4");
+      toy.edit({ maps: { one: 'b' } });
+      expect(await toy.kvorum('apply --yes --wait 0.1')).toMatchObject({ code: 4, out: saying('disk is full') });
+      expect(await toy.openRows()).toEqual([]);
+      toy.edit({ size: 2 });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('Run ./free-space.sh') });
+      expect(toy.ran()).not.toContain('machines');
+    });
+
+    it('may repair an unhealthy cluster, and --yes does not answer its runbook', async () => {
+      const journal = 'kvorum.out/toy/runbooks/scale-masters.journal';
+      toy.on('status', "echo '! too few masters. Run ./scale-masters.sh'; exit 4");
+      toy.on('scale-masters', `read -r typed; [ "$typed" = sure ] || exit 30; echo END abc > ${journal}; rm on-status`);
+      toy.edit({ replicas: 3 });
+      toy.boot(2, 3);
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('exited with 30') });
+      expect(await toy.openRows()).toContain('masters');
+      expect(await toy.kvorum('apply --yes', {}, 'sure\n')).toMatchObject(SUCCESS);
+      expect(JSON.parse(toy.read(LOCK)).clusters.toy).toMatchObject({ masters: 3, accepted: { plan: 'abc' } });
+      expect([await toy.openRows(), toy.read(journal)]).toEqual([[], '']);
+    });
+
+    it('excludes a second run, from the same folder or another machine', async () => {
+      const other = colleague();
+      for (const project of [toy, other]) project.edit({ size: 2 });
+      toy.on('machines', BLOCK);
+      const first = toy.start('apply --yes');
+      await blocked();
+      const seconds = [await toy.kvorum('apply --yes'), await other.kvorum('apply --yes')];
+      rmSync(toy.at('blocked'));
+      expect(await first.ended).toMatchObject(SUCCESS);
+      const refusal = { code: 1, err: expect.stringMatching(`another .* is running.* process ${first.process.pid}`) };
+      expect(seconds).toMatchObject([refusal, refusal]);
+      expect(other.ran()).not.toContain('machines');
+    });
+
+    it('is continued after a kill, once the last command of the killed run has ended', async () => {
+      toy.edit({ size: 2 });
+      toy.on('machines', `${BLOCK}; echo ended >> ran`);
+      const first = toy.start('apply --yes');
+      await blocked();
+      first.process.kill('SIGKILL');
+      await first.ended;
+      toy.on('machines');
+      const second = toy.start('apply --yes');
+      while (!toy.read('kvorum.out/toy/apply.log').includes('killed run') && second.process.exitCode === null)
+        await sleep(50);
+      rmSync(toy.at('blocked'));
+      expect(await second.ended).toMatchObject({ code: 0, out: saying('killed run') });
+      expect(toy.ran().filter((step) => ['machines', 'ended'].includes(step))).toEqual([
+        'machines',
+        'ended',
+        'machines',
+      ]);
+    });
+
+    it('shows no secret, even where kubectl quotes it', async () => {
+      toy.edit({ secret: {} });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying('secret/word created') });
+      toy.edit({ secret: { immutable: 'maybe' } });
+      const { code, out, err } = await toy.kvorum('apply --yes');
+      const byHand = await kubectl(server.kubeconfig, ['apply', '-f', toy.at('dist/toy-secrets.k8s.yaml')]);
+      expect([code, byHand.stderr]).toEqual([1, saying('hunter-2')]);
+      expect(out + err + toy.read('kvorum.out/toy/apply.log')).not.toMatch(/hunter-2|aHVudGVy/);
+      expect(modeOf(toy.at('kvorum.out/toy/apply.log'))).toBe('0600');
+    });
+  });
+});

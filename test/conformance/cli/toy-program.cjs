@@ -1,0 +1,43 @@
+// A program whose steps only note that they ran. `wish.json` has what the tests edit.
+const { readFileSync } = require('node:fs');
+const { ApiObject } = require('cdk8s');
+const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } = require('kvorum');
+
+const wish = JSON.parse(readFileSync('wish.json', 'utf8'));
+const { replicas = 1, size = 1, maps = { one: 'a' }, secret, manual = false, clusters = ['toy'] } = wish;
+
+const script = (name) => ({ name: `${name}.sh`, text: () => `#!/bin/sh\nexec ./step ${name}\n` });
+const step = (id, more) => ({ id, title: `Step ${id}`, where: 'workstation', run: ['./step', id], ...more });
+
+const distribution = {
+  name: 'toy',
+  serves: [],
+  bindDistribution({ chart }) {
+    const object = (kind, name, more) =>
+      new ApiObject(chart, name, { apiVersion: 'v1', kind, metadata: { name, namespace: 'default' }, ...more });
+    for (const [name, value] of Object.entries(maps)) object('ConfigMap', name, { data: { value } });
+    if (secret) object('Secret', 'word', { ...secret, stringData: { word: SecretValue.fromEnv('WORD') } });
+    return {
+      steps: [
+        step('machines', { delivers: 'stack', needs: wish.needs, check: ['./step', 'check'] }),
+        ...(manual ? [step('cables', { run: undefined, once: true })] : []),
+        step('create', { creates: true, once: true, until: { title: 'it is up', run: ['./step', 'is-up'] } }),
+        step('apply', { run: undefined, applies: [chart.node.path] }),
+      ],
+    };
+  },
+  describe: () => ({ fields: { 'terraform/toy size': { value: size, change: 'stops' } } }),
+  operations: () => ['status', 'back-up'].map(script),
+  changePlans: ({ deployed }) =>
+    deployed.masters === replicas
+      ? []
+      : [{ operation: 'scale-masters', hash: 'abc', files: () => [script('scale-masters')] }],
+};
+
+const app = new ClusterApp();
+const masters = Array.from({ length: replicas }, (_, i) => ({ name: `m${i}`, address: `192.0.2.${i + 1}` }));
+for (const name of clusters) {
+  const own = name === 'toy' ? masters : [{ name: 'other', address: '192.0.2.100' }];
+  new MultiMasterCluster(app, name, { replicas, distribution, infrastructure: new ExistingHosts({ masters: own }) });
+}
+app.synth();
