@@ -69,8 +69,8 @@ export function bindStrategies(
   const ofMachines = convertMachineInput(named, { hosts, endpoint, distribution, machines });
   const plan = infrastructure?.bindMachines(context, ofMachines);
   // Infrastructures that implement the deprecated roles return nothing.
-  const { steps: toMachines } = plan === undefined ? {} : checkMachinePlan(context, plan);
-  const inOrder = [hosts.steps, toMachines, endpoint?.steps, distribution.steps];
+  const { steps: toMachines, lastSteps } = plan === undefined ? {} : checkMachinePlan(context, plan);
+  const inOrder = [hosts.steps, toMachines, endpoint?.steps, distribution.steps, lastSteps];
   const { distribution: platform } = choice;
   return {
     hosts,

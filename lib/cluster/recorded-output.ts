@@ -140,6 +140,8 @@ export function digestsOfFiles(
     'keys.json',
     'topology.svg',
     'encryption-key',
+    'dhctl/bootstrap.sh',
+    'dhctl/registry-login',
     ...machines.map(({ host }) => `hosts/${host.name}/`),
   ];
   const files = chart.node.findAll().filter((construct) => OutputFile.isOutputFile(construct));

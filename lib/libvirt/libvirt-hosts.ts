@@ -119,7 +119,7 @@ export class LibvirtHosts implements IInfrastructure {
     write('prepare-hypervisor.sh', renderHypervisorScript(settings));
     write('apply.sh', applyScript(settings, domains));
     if (distribution.ca !== undefined) write('ca.crt', distribution.ca);
-    return { steps: steps(`files/${folder}/libvirt`, settings) };
+    return steps(`files/${folder}/libvirt`, settings);
   }
 
   /** Describes the effect of changes to the machines, their disks and their hypervisors. */
@@ -167,25 +167,34 @@ function nodeOptions(ofRole: LibvirtNodeOptions, own: LibvirtNodeOptions): Libvi
   };
 }
 
-function steps(folder: string, { os }: Settings): readonly ClusterStep[] {
+function steps(folder: string, { os }: Settings): MachinePlan {
   const apply = { file: `${folder}/apply.sh` };
+  // It has no `delivers`: a new machine is a change of the infrastructure, but joins only after that and its runbook.
   const erase: ClusterStep = {
     id: 'erase-configs',
     title: 'Wait until the hosts have joined, and erase their Ignition configs from the hypervisors',
     where: 'workstation',
     run: [apply, '--erase-configs'],
   };
-  return [
-    {
-      id: 'prepare-hypervisors',
-      title: 'Run prepare-hypervisor.sh as root on each hypervisor',
-      where: 'workstation',
-      files: [{ file: `${folder}/prepare-hypervisor.sh` }],
-      once: true,
-    },
-    { id: 'create-machines', title: 'Create and start the missing machines', where: 'workstation', run: [apply] },
-    ...(os.setup === 'ignition' ? [erase] : []),
-  ];
+  const prepare: ClusterStep = {
+    id: 'prepare-hypervisors',
+    title: 'Run prepare-hypervisor.sh as root on each hypervisor',
+    where: 'workstation',
+    files: [{ file: `${folder}/prepare-hypervisor.sh` }],
+    once: true,
+    check: [apply, '--check-access'],
+    until: { title: 'the hypervisors are prepared', run: [apply, '--check-hypervisors'] },
+  };
+  const create: ClusterStep = {
+    id: 'create-machines',
+    title: 'Create and start the missing machines',
+    where: 'workstation',
+    run: [apply],
+    delivers: 'stack',
+    needs: ['curl'],
+    check: [apply, '--check'],
+  };
+  return { steps: [prepare, create], lastSteps: os.setup === 'ignition' ? [erase] : [] };
 }
 
 /** The files of a machine's NoCloud seed, by name. They contain no secret. `apply.sh` builds an ISO image from them. */

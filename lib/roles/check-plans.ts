@@ -127,8 +127,9 @@ export function checkDistributionPlan(context: ClusterContext, given: unknown): 
  */
 export function checkMachinePlan(context: ClusterContext, given: unknown): MachinePlan {
   const by = 'infrastructure.bindMachines';
-  const { steps } = requireObject(context, by, given);
+  const { steps, lastSteps } = requireObject(context, by, given);
   optionalList(context, `${by}.steps`, steps);
+  optionalList(context, `${by}.lastSteps`, lastSteps);
   return given as MachinePlan;
 }
 

@@ -187,4 +187,10 @@ export interface MachinePlan {
    * @default - nothing
    */
   readonly steps?: readonly ClusterStep[];
+  /**
+   * Steps that follow those of the distribution, when the hosts have joined.
+   *
+   * @default - nothing
+   */
+  readonly lastSteps?: readonly ClusterStep[];
 }

@@ -15,8 +15,10 @@ export interface MachineResource {
   readonly stops: readonly string[];
   /** Matches an optional value that can be added or removed only while the machine is stopped. */
   readonly stopsToSwitch?: string;
-  /** How they are set up. With an installer, a new machine has no API server until another script has run. */
+  /** How they are set up. */
   readonly setup: MachineSetup;
+  /** Whether a new master gets its API server automatically. If not, it has none until another script has run. */
+  readonly joinsAtBoot: boolean;
   /** The arguments of an override that removes the user data from a machine, and changes nothing else. */
   readonly withoutConfig: object;
 }
@@ -34,13 +36,14 @@ export function applyScript(
   stacks: readonly ClusterStack[],
   leaving: readonly string[] = [],
 ): string {
-  const { type, disk, setup, stops, stopsToSwitch } = machine;
+  const { type, disk, setup, joinsAtBoot, stops, stopsToSwitch } = machine;
   const row = ({ id, hosts, master = '-', formerly, destroys = '-' }: ClusterStack): string =>
     `  ${singleQuote([id, formerly === undefined ? master : `${formerly},${master}`, destroys, ...hosts].join(' '))}`;
   return withValues(source, {
     stacks: stacks.map(row).join('\n'),
     leaving: leaving.join(' '),
     setup,
+    joins_at_boot: joinsAtBoot ? 'yes' : 'no',
     type,
     disk,
     without_config: singleQuote(JSON.stringify(machine.withoutConfig)),

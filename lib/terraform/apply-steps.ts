@@ -1,8 +1,8 @@
 import { OutputFile } from '../core/output/output-file';
-import type { SecretValue } from '../core/secrets/secret-value';
 import type { ClusterContext } from '../roles/cluster-context';
+import type { DistributionPlan, MachinePlan } from '../roles/plans';
 import { recordedHosts } from '../roles/runbook-hosts';
-import type { ClusterStep } from '../topology/cluster-step';
+import type { ClusterStep, StepFile } from '../topology/cluster-step';
 import type { MachineResource } from './apply-script';
 import { applyScript } from './apply-script';
 import type { ClusterStack } from './cluster-stacks';
@@ -23,47 +23,52 @@ export function leavingHosts(
  * @param machine The resources for machines.
  * @param stacks The stacks, in order.
  * @param leaving Masters that no longer have a stack but are still etcd members.
- * @param ca The cluster's CA certificate; undefined if the distribution has none.
  * @returns The cluster's steps that run the script.
  */
 export function writeApplyScript(
   { chart, folder }: ClusterContext,
-  machine: MachineResource,
+  machine: Omit<MachineResource, 'joinsAtBoot'>,
   stacks: readonly ClusterStack[],
   leaving: ReturnType<typeof recordedHosts>,
-  ca: SecretValue | undefined,
-): readonly ClusterStep[] {
+  { ca, steps = [] }: DistributionPlan,
+): MachinePlan {
   // A distribution with an installer writes this file for its own script.
   if (ca !== undefined && machine.setup === 'ignition') {
     new OutputFile(chart, 'ca.crt', { path: `${folder}/ca.crt`, content: ca });
   }
   const addresses = leaving.map(({ address }) => address);
-  const content = applyScript(machine, folder, stacks, addresses);
+  const joinsAtBoot =
+    machine.setup === 'ignition' && !steps.some(({ creates, run }) => creates === true && run !== undefined);
+  const content = applyScript({ ...machine, joinsAtBoot }, folder, stacks, addresses);
   new OutputFile(chart, 'apply.sh', { path: `${folder}/apply.sh`, content, mode: 0o755 });
-  if (machine.setup === 'installer') return applySteps(folder, stacks, false).map(({ until: _, ...step }) => step);
+  const script = { file: `files/${folder}/apply.sh` };
+  // It has no `delivers`: a new machine is a change of a stack, but joins only after the stacks and their runbook.
   const erase: ClusterStep = {
     id: 'erase-configs',
     title: 'Wait until the hosts have joined, and erase their Ignition configs from the metadata',
     where: 'workstation',
-    run: [{ file: `files/${folder}/apply.sh` }, '--erase-configs'],
+    run: [script, '--erase-configs'],
+    needs: ['kubectl'],
   };
-  return [...applySteps(folder, stacks, ca !== undefined), erase];
+  return {
+    steps: stacks.map((stack, i) => applyStep(script, stack, i === 0, joinsAtBoot)),
+    lastSteps: machine.setup === 'ignition' ? [erase] : [],
+  };
 }
 
-/** The steps that create or change the machines: one per stack, and after each master a wait for its API server. */
-function applySteps(folder: string, stacks: readonly ClusterStack[], hasCa: boolean): readonly ClusterStep[] {
-  const script = { file: `files/${folder}/apply.sh` };
-  return stacks.map(({ id, path, hosts, master, formerly = master }): ClusterStep => {
-    const url = `https://${formerly}:6443/readyz`;
-    const run = ['curl', '--fail', '--silent', '--show-error', '--cacert', { file: `files/${folder}/ca.crt` }, url];
-    return {
-      id: `apply-${id}`,
-      title: `Apply the stack ${id}`,
-      where: 'workstation',
-      hosts,
-      run: [script, '--only', id],
-      applies: [path],
-      ...(master === undefined ? {} : { until: { title: `${url} answers 200`, ...(hasCa ? { run } : {}) } }),
-    };
-  });
+/** The step that applies one stack. Only the first can be planned in advance: the others read what it creates. */
+function applyStep(script: StepFile, stack: ClusterStack, isFirst: boolean, joinsAtBoot: boolean): ClusterStep {
+  const { id, path, hosts, master, formerly = master } = stack;
+  const until = { title: `https://${formerly}:6443/readyz answers 200`, run: [script, '--is-ready', id] };
+  return {
+    id: `apply-${id}`,
+    title: `Apply the stack ${id}`,
+    where: 'workstation',
+    hosts,
+    run: [script, '--only', id],
+    applies: [path],
+    delivers: 'stack',
+    ...(isFirst ? { check: [script, '--plan', '--only', id] } : {}),
+    ...(joinsAtBoot && master !== undefined ? { until } : {}),
+  };
 }

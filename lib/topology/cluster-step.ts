@@ -97,7 +97,8 @@ export interface ClusterStep {
    */
   readonly delivers?: StepDelivery;
   /**
-   * The programs that its command calls. Alternatives are separated by `|`: `docker|podman`.
+   * The programs that its command calls. Alternatives are separated by `|`: `docker|podman`. With `kubectl`, the
+   * cluster must exist, and `kvorum apply` provides a kubeconfig for it.
    *
    * @default - only the command itself
    */

@@ -209,7 +209,7 @@ export class YandexCloud implements IInfrastructure {
       validateAccess(context, props, machines, groups).map((found) => ({ ...found, scope: context.chart })),
     );
     const machine = { ...MACHINE, setup: props.os.setup };
-    return { steps: writeApplyScript(context, machine, stacks.made, leaving, distribution.ca) };
+    return writeApplyScript(context, machine, stacks.made, leaving, distribution);
   }
 
   /** @internal */

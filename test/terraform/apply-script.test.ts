@@ -57,6 +57,7 @@ const MACHINE = {
   disk: 'yandex_compute_disk',
   stops: ['"platform_id":"[^"]*"', '"resources":\\[[^]]*"cores":[^]]*]'],
   setup: 'ignition',
+  joinsAtBoot: true,
   withoutConfig: {},
 } as const;
 

@@ -27,7 +27,6 @@ export function installSteps(
       where: 'workstation',
       applies: [context.chart.node.path],
       delivers: 'manifest',
-      needs: ['kubectl'],
     },
     ...(staticNodes.length === 0 ? [] : [joinHosts(staticNodes.map(({ node }) => node.id))]),
     ...byScript.map((host, i) => joinByScript(context, host, i)),
@@ -53,7 +52,7 @@ function bootstrap(
     ...(script && {
       run: [fileOf(script.path)],
       check: [fileOf(script.path), '--check'],
-      needs: ['docker|podman', 'kubectl'],
+      needs: ['docker|podman'],
     }),
     until:
       firstMaster === undefined
@@ -70,7 +69,6 @@ function joinHosts(hosts: readonly string[]): ClusterStep {
     where: 'host',
     hosts,
     delivers: 'host update',
-    needs: ['kubectl'],
     until: {
       title: 'every host runs as a node',
       run: ['kubectl', 'wait', phase, '--timeout=60m', ...hosts.map((host) => `staticinstance/${host}`)],

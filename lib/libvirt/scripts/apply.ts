@@ -18,6 +18,7 @@ export function applyScript(settings: Settings, domains: readonly Domain[]): str
     prefix,
     pool: pool.name,
     pool_path: pool.path,
+    nat_network: settings.hypervisors.some(({ nat }) => nat) ? `kvorum-${settings.bridge}` : '',
     autostart: `${autostart}`,
     image_file: image.file ?? '',
     image_url: image.url ?? '',

@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 
 import type { RecordedHost } from '../../changes/lock/cluster-record';
-import { masterAddresses } from '../kubeconfig/api-addresses';
+import { cloudPrefix, masterAddresses } from '../kubeconfig/api-addresses';
 import { kubeconfigPath, saveKubeconfig } from '../kubeconfig/save-kubeconfig';
 import { CommandError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
@@ -110,6 +110,10 @@ export class ApiAccess {
 
   private compareNodes(nodes: readonly ClusterNode[]): string | undefined {
     const { deployed, wanted } = this.cluster;
+    const prefix = cloudPrefix(deployed ?? wanted);
+    if (prefix !== undefined && !nodes.some(({ metadata }) => metadata.name.startsWith(`${prefix}-master-`))) {
+      return `it has no node ${prefix}-master-N`;
+    }
     const masters = Object.entries((deployed ?? wanted).hosts).filter(([, { role }]) => role === 'master');
     const isNode = ([name, host]: readonly [string, RecordedHost]): boolean =>
       nodes.some(({ metadata, status }) => {

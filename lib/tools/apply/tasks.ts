@@ -45,7 +45,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
   const resolve = (words: readonly StepWord[]): CommandLine =>
     commandLine(words.map((word) => (typeof word === 'string' ? word : cluster.pathOf(word.file))));
   const manifests = run === undefined ? cluster.manifestsOf(step) : [];
-  const own = run === undefined ? [] : [resolve(run)];
+  const own = run === undefined ? [] : [{ ...resolve(run), ...(needs.includes('kubectl') && { usesApi: true }) }];
   const commands = where === 'host' ? [] : [...own, ...manifests.filter(hasObjects).map(applyManifests)];
   return {
     id: idOf(step),
@@ -54,7 +54,10 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     isManual: where === 'host' || (run === undefined && manifests.length === 0),
     commands,
     hints: commands.length > 0 ? [] : [...own.map(formatCommand), ...step.files.map((file) => cluster.pathOf(file))],
-    needs: [...needs, ...(manifests.some(isEncrypted) ? ['sops'] : [])],
+    needs: [
+      ...needs.map((program) => commandLine([program]).words[0]!),
+      ...(manifests.some(isEncrypted) ? ['sops'] : []),
+    ],
     check: check && resolve(check),
     until: until && { title: until.title, command: until.run && resolve(until.run) },
     delivers: manifests.length > 0 ? 'manifest' : step.delivers,

@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { stringAt } from '../../core/schema/fields-at';
 import { runbookName } from '../../roles/runbook-hosts';
 import { FORMAT } from '../../runbooks/script/format';
 
@@ -20,12 +21,17 @@ const API_SERVER_PORT = 6443;
  *
  * @param name The name of the cluster.
  */
-export function masterAddresses({ hosts, fields }: ClusterRecord, name: string): readonly string[] {
-  const prefix = fields['ClusterConfiguration cloud.prefix']?.value;
-  if (typeof prefix === 'string') return lastKnownAddresses(name, prefix);
-  return Object.values(hosts).flatMap(({ role, address }) =>
+export function masterAddresses(record: ClusterRecord, name: string): readonly string[] {
+  const prefix = cloudPrefix(record);
+  if (prefix !== undefined) return lastKnownAddresses(name, prefix);
+  return Object.values(record.hosts).flatMap(({ role, address }) =>
     role === 'master' && address !== undefined ? [address] : [],
   );
+}
+
+/** The start of the names of the machines that dhctl creates. Undefined if it creates none. */
+export function cloudPrefix({ fields }: ClusterRecord): string | undefined {
+  return stringAt(fields, 'ClusterConfiguration cloud.prefix', 'value');
 }
 
 /** Reads the file that `bootstrap.sh` and the runbooks keep. Masters with another prefix belong to another cluster of the same name. */
