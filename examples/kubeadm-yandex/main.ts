@@ -33,7 +33,6 @@ export function program(app: ClusterApp): MultiMasterCluster {
     replicas: 3,
     distribution: new Kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.34.3'),
-      phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/prod'),
       programs: KubernetesPrograms.release(),
       runtime: ContainerRuntime.containerdPackage(),

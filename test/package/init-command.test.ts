@@ -87,7 +87,7 @@ esac
   const program = readFileSync(inFolder('reviewed', 'cluster.ts'), 'utf8');
   writeFileSync(
     inFolder('reviewed', 'cluster.ts'),
-    program.replace("phase: 'bootstrap',", "$& kubelet: { providerID: 'intruder' },"),
+    program.replace('new Kubeadm({', "$& kubelet: { providerID: 'intruder' },"),
   );
   const { jobs } = load(readFileSync(inFolder('reviewed', '.github/workflows/synth.yml'), 'utf8')) as {
     readonly jobs: { readonly synth: { readonly steps: readonly { readonly run?: string }[] } };
@@ -138,7 +138,7 @@ it('kvorum init: every distribution on every infrastructure compiles, and is wri
     expect(existsSync(inFolder(name, 'preview/kvorum.out/report.json'))).toBe(true);
     if (!name.startsWith('kubeadm')) continue;
     // The README names only scripts that the program writes.
-    const scripts = readFileSync(inFolder(name, 'README.md'), 'utf8').match(/kvorum\.out\/\S+\.sh/g)!;
+    const scripts = readFileSync(inFolder(name, 'README.md'), 'utf8').match(/kvorum\.out\/\S+\.sh/g) ?? [];
     expect(scripts.filter((path) => !existsSync(inFolder(name, 'preview', path)))).toEqual([]);
     if (name === 'kubeadm-hosts') continue;
     // Runbooks call `sudo -n`.

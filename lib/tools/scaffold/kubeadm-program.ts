@@ -73,8 +73,6 @@ function distribution({ release, os }: Choices): Part {
     },
     code: `distribution: new Kubeadm({
   kubernetesVersion: KubernetesVersion.of('${release}'),
-  // Set it to 'steady' when the cluster runs.
-  phase: 'bootstrap',
   // Create them with \`npx kvorum secrets init secrets\`.
   secrets: ClusterSecrets.fromDirectory('secrets'),
   programs: ${kubernetes},
