@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 
 import type { RecordedHost } from '../../changes/lock/cluster-record';
-import { masterAddresses } from '../kubeconfig/api-addresses';
+import { cloudPrefix, masterAddresses } from '../kubeconfig/api-addresses';
 import { kubeconfigPath, saveKubeconfig } from '../kubeconfig/save-kubeconfig';
 import { CommandError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
@@ -74,7 +74,7 @@ export class ApiAccess {
   private async open(isNew: boolean): Promise<Connection> {
     const { cluster, ownFile } = this;
     if (this.context !== undefined || (this.isChosenByOperator && !isNew)) return this.verify(this.given, this.context);
-    const canFetch = masterAddresses(cluster.wanted).length > 0;
+    const canFetch = masterAddresses(cluster.wanted, cluster.name).length > 0;
     if (existsSync(ownFile)) {
       try {
         return await this.verify(ownFile);
@@ -112,6 +112,10 @@ export class ApiAccess {
 
   private compareNodes(nodes: readonly ClusterNode[]): string | undefined {
     const { deployed, wanted } = this.cluster;
+    const prefix = cloudPrefix(deployed ?? wanted);
+    if (prefix !== undefined && !nodes.some(({ metadata }) => metadata.name.startsWith(`${prefix}-master-`))) {
+      return `it has no node ${prefix}-master-N`;
+    }
     const masters = Object.entries((deployed ?? wanted).hosts).filter(([, { role }]) => role === 'master');
     const isNode = ([name, host]: readonly [string, RecordedHost]): boolean =>
       nodes.some(({ metadata, status }) => {

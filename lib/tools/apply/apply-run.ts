@@ -69,8 +69,8 @@ export class ApplyRun {
    * @param asksForKeys Whether ssh may ask about unknown host keys, if there is a terminal.
    */
   public holdMasters(asksForKeys = false): Promise<MasterStates> {
-    const { deployed, wanted } = this.cluster;
-    const addresses = [deployed ?? wanted, wanted].flatMap((record) => masterAddresses(record));
+    const { name, deployed, wanted } = this.cluster;
+    const addresses = [deployed ?? wanted, wanted].flatMap((record) => masterAddresses(record, name));
     return this.locks.hold(addresses, asksForKeys && this.options.ask !== undefined);
   }
 

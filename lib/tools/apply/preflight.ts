@@ -13,7 +13,7 @@ import { formatCommand } from './tasks';
 /** One line for each program that the tasks call and that is not installed. */
 export function missingPrograms({ cluster }: ApplyRun, tasks: readonly Task[]): readonly string[] {
   const users = new Map<string, string>([[kubectlCommand()[0]!, 'apply']]);
-  if (masterAddresses(cluster.wanted).length > 0) users.set(sshCommand({ isBatch: true })[0]!, 'apply');
+  if (masterAddresses(cluster.wanted, cluster.name).length > 0) users.set(sshCommand({ isBatch: true })[0]!, 'apply');
   for (const { id, needs, commands, check, until } of tasks) {
     const called = [...commands, check, until?.command].flatMap((command) => command?.words[0] ?? []);
     for (const program of [...needs, ...called]) if (!users.has(program)) users.set(program, `the step ${id}`);
