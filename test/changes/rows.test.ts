@@ -11,6 +11,7 @@ import type { YandexCloudProps } from 'kvorum/yandex';
 import { contentsOf, digestsIn } from '../../lib/changes/lock/contents';
 import { toChange } from '../../lib/changes/target';
 import { compareClusters } from '../../lib/plan/compare-clusters';
+import { takeChanges } from '../../lib/plan/delivered-changes';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed, edit } from '../cluster/changed-programs';
@@ -154,12 +155,18 @@ describe('items added or removed as a whole', () => {
     const instanceClass = { cores: 4, memory: 8192, imageID: 'fd80example0image000' };
     const cloud = { nodeGroups: [{ name: 'front', replicas: 2, instanceClass }] };
     const lock = adopted(inCloud(), folder());
-    const { app, text } = changed(inCloud({ cloud, release: '1.77' }), lock);
-    expect(rowsOf(text).filter((row) => row.includes('nodeGroups'))).toEqual([
+    const program = inCloud({ cloud, release: '1.77' });
+    const { text } = changed(program, lock);
+    expect(rowsOf(text).filter((row) => row.includes('nodeGroups') && row.startsWith('~'))).toEqual([
       expect.stringContaining(`nodeGroups.front.replicas | none -> 2 | ${NODES}`),
     ]);
-    kvorum('accept', '--ordinary', '--lock', lock, '--output', app.kvorumOutdir);
-    expect(changed(inCloud({ cloud, release: '1.77' }), lock).text).not.toContain('nodeGroups');
+    const wanted = recordOf(program);
+    const { record } = takeChanges(recordOf(inCloud()), wanted, ({ delivery }) => delivery === 'person');
+    expect(compareClusters(record, wanted).map(({ subject }) => subject)).toEqual([
+      'release',
+      'Kubernetes',
+      'ModuleConfig control-plane-manager',
+    ]);
   });
 });
 
@@ -220,7 +227,9 @@ describe('security group rules', () => {
       ([key, values]) => [key, key.includes('security_group') ? digestsIn(values) : values] as const,
     );
     const changes = compareClusters({ ...now, contents: Object.fromEntries(digests) }, recordOf(moved));
-    expect(changes.map(toChange)).toEqual([{ subject: `${RULE}_api`, property: 'v4_cidr_blocks', effect: 'in place' }]);
+    expect(changes.map(toChange)).toEqual([
+      { subject: `${RULE}_api`, property: 'v4_cidr_blocks', effect: 'in place', delivery: 'stack' },
+    ]);
   });
 });
 

@@ -58,7 +58,8 @@ test('hosts, groups and objects get one row each, whatever names they share', ()
         `object:Namespace/${names.object}`,
         `object:NodeGroup/${names.group}`,
       ]);
-      expect(compareClusters(takeOrdinaryChanges(before, after).record, after)).toEqual([]);
+      const rest = compareClusters(takeOrdinaryChanges(before, after).record, after);
+      expect(rest.map(({ target }) => targetId(target))).toEqual([`host:${names.host}`]);
     }),
     runs(cases(40)),
   );

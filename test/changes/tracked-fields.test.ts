@@ -48,7 +48,7 @@ describe('a library that tracks more fields than the one that wrote the lock', (
 
   it('reports that it cannot compare them, and rejects nothing', () => {
     expect(changesOf({}, more)).toEqual([
-      { subject: 'ClusterConfiguration', property: 'serviceSubnetCIDR', effect: 'not compared' },
+      { subject: 'ClusterConfiguration', property: 'serviceSubnetCIDR', effect: 'not compared', delivery: 'person' },
     ]);
   });
 
@@ -70,8 +70,8 @@ describe('a library that tracks more fields than the one that wrote the lock', (
     const tracked = { ...RUNNING.tracked, NodeGroup: ['spec.kubelet', 'spec.cri'] };
     expect(changesOf({}, { fields, tracked })).toEqual([]);
     expect(changesOf({}, { fields, tracked, objects: { 'NodeGroup/worker': '000000000000' } })).toEqual([
-      { subject: 'NodeGroup', property: 'cri.type', effect: 'not compared' },
-      { subject: 'NodeGroup worker', effect: 'in place' },
+      { subject: 'NodeGroup', property: 'cri.type', effect: 'not compared', delivery: 'manifest' },
+      { subject: 'NodeGroup worker', effect: 'in place', delivery: 'manifest' },
     ]);
   });
 
@@ -82,7 +82,7 @@ describe('a library that tracks more fields than the one that wrote the lock', (
       'stack/prod-master-1': '000000000000',
     };
     expect(changesOf({}, { objects, tracked: { stack: ['*'] } })).toEqual([
-      { subject: 'stacks of Terraform', effect: 'not compared' },
+      { subject: 'stacks of Terraform', effect: 'not compared', delivery: 'stack' },
     ]);
   });
 });

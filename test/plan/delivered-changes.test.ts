@@ -254,7 +254,9 @@ describe('a new worker', () => {
 it("removing phase: 'steady' from a program changes no host", () => {
   for (const make of [(props: Partial<KubeadmProps>) => onDebian(3, 1, props), ofKubeadm.bind(undefined, 3)]) {
     const rows = rowsOf(make({ phase: 'steady' }), make({ phase: undefined }));
-    expect(rows.filter(({ subject }) => subject !== 'lab/apply.sh').map(show)).toEqual([]);
+    expect(
+      rows.filter(({ delivery, target }) => delivery !== 'none' || !target.name.startsWith('file/')).map(show),
+    ).toEqual([]);
   }
 });
 

@@ -2,7 +2,7 @@ import type { Records, RowDelivery } from '../../changes/compare/platform-rules'
 import { kindOf } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
 
-const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config|connection)\.yml$/;
+const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config\.yml|connection\.yml|registry-login)$/;
 
 /** What delivers the changes that are not in the manifests of a Deckhouse cluster. Undefined for all other changes. */
 export function delivery(row: DraftRow, { before, after }: Records): RowDelivery | undefined {
@@ -14,7 +14,7 @@ export function delivery(row: DraftRow, { before, after }: Records): RowDelivery
     return joins ? { delivery: 'host update' } : undefined;
   }
   if (target.type !== 'object') return undefined;
-  // The documents in these files have their own rows.
+  // Only dhctl reads these files, and the documents that the cluster keeps have their own rows.
   if (DHCTL_FILE.test(target.name)) return { delivery: 'none' };
   const key = `${target.name} ${property}`;
   const { change } = after.fields[key] ?? before.fields[key] ?? {};

@@ -1,5 +1,6 @@
 import { needsRunbook } from '../../changes/compare/field-effects';
 import type { PlatformRules, Records } from '../../changes/compare/platform-rules';
+import { changedFields } from '../../changes/compare/recorded-fields';
 import { kindOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
 import { listLeavingWorkers } from '../../changes/rows/hosts';
@@ -7,6 +8,8 @@ import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 import { machineConfigEffect } from './machine-config-effects';
 import { hostsInOtherZones } from './moved-hosts';
+
+const SETTINGS_FILE = /^file\/.*\/kubeadm\/[^/]+\.yaml$/;
 
 /** How a kubeadm cluster reacts to changes. */
 export const KUBEADM_RULES = {
@@ -19,6 +22,9 @@ export const KUBEADM_RULES = {
   presenceEffect: (key, { after }) =>
     kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
   machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),
+  // The files of an existing cluster repeat its settings, whose own rows say what delivers them.
+  delivery: ({ target }, { before, after }) =>
+    SETTINGS_FILE.test(target.name) && changedFields(before, after).length > 0 ? { delivery: 'none' } : undefined,
 } satisfies PlatformRules;
 
 /** Lists hosts that move to another zone, where their disks cannot follow, and workers that are removed. */
