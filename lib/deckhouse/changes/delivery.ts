@@ -2,7 +2,7 @@ import type { Records, RowDelivery } from '../../changes/compare/platform-rules'
 import { kindOf } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
 
-const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config\.yml|connection\.yml|registry-login)$/;
+const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config|connection)\.yml$/;
 
 /** What delivers the changes that are not in the manifests of a Deckhouse cluster. Undefined for all other changes. */
 export function delivery(row: DraftRow, { before, after }: Records): RowDelivery | undefined {
