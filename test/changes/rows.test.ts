@@ -166,6 +166,7 @@ describe('items added or removed as a whole', () => {
       'release',
       'Kubernetes',
       'ModuleConfig control-plane-manager',
+      'NodeGroup front',
     ]);
   });
 });

@@ -444,7 +444,7 @@ const CLOUD: readonly Row[] = [
       release: '1.77',
     }),
     2,
-    /zones +\+ ru-central1-e [^]*1 ordinary change/,
+    /zones +\+ ru-central1-e [^]*1 to make by hand/,
   ],
   [
     'the domain of the cluster',
