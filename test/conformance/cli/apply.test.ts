@@ -1,10 +1,11 @@
 /** The command itself, with steps that only note that they ran. The lab and the deep tier run it with the real steps. */
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
-import { describeConformance } from '../../judges/shared';
+import { describeConformance, judge } from '../../judges/shared';
 import { modeOf } from '../../support/folders';
 import { ToyProject } from './toy-project';
 
@@ -13,7 +14,7 @@ const BLOCK = 'touch blocked; while [ -e blocked ]; do sleep 0.1; done';
 const SUCCESS = { code: 0, err: '' };
 const saying = (text: string) => expect.stringContaining(text);
 
-describeConformance('kvorum apply', { judges: apiServerJudges }, () => {
+describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-keygen'] }, () => {
   let server: ApiServer;
   let toy: ToyProject;
   let others: ToyProject[];
@@ -104,6 +105,11 @@ describeConformance('kvorum apply', { judges: apiServerJudges }, () => {
       for (const output of ['dist', 'kvorum.out']) rmSync(toy.at(output), { recursive: true });
       expect(await toy.kvorum('apply --yes --adopt')).toMatchObject(SUCCESS);
       expect([toy.ran(), await valueOf('one'), await toy.openRows()]).toEqual([['status'], 'b', []]);
+    });
+
+    it('keeps its manifests as open rows with --skip-manifests', async () => {
+      expect(await toy.kvorum('apply --yes --skip-manifests')).toMatchObject(SUCCESS);
+      expect([await valueOf('one'), await toy.openRows()]).toEqual(['', [saying('one')]]);
     });
 
     it('must be named in a program with several', async () => {
@@ -250,6 +256,14 @@ describeConformance('kvorum apply', { judges: apiServerJudges }, () => {
         'ended',
         'machines',
       ]);
+    });
+
+    it('decrypts what sops has encrypted', async () => {
+      const key = execFileSync(judge('age-keygen'), { encoding: 'utf8', stdio: 'pipe' });
+      toy.edit({ secret: {}, recipients: key.match(/age1\w+/) });
+      expect(await toy.kvorum('apply --yes', { SOPS_AGE_KEY: key })).toMatchObject(SUCCESS);
+      expect(toy.read('dist/toy-secrets.sops.k8s.yaml')).toContain('ENC[');
+      expect(atob(await admin('get secret word -o jsonpath={.data.word}'))).toBe('hunter-2-hunter');
     });
 
     it('shows no secret, even where kubectl quotes it', async () => {

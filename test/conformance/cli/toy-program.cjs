@@ -1,7 +1,7 @@
 // A program whose steps only note that they ran. `wish.json` has what the tests edit.
 const { readFileSync } = require('node:fs');
 const { ApiObject } = require('cdk8s');
-const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } = require('kvorum');
+const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue, SopsEncryption } = require('kvorum');
 
 const wish = JSON.parse(readFileSync('wish.json', 'utf8'));
 const { replicas = 1, size = 1, maps = { one: 'a' }, secret, manual = false, clusters = ['toy'] } = wish;
@@ -34,7 +34,9 @@ const distribution = {
       : [{ operation: 'scale-masters', hash: 'abc', files: () => [script('scale-masters')] }],
 };
 
-const app = new ClusterApp();
+const digestKey = SecretValue.unsafePlainText('k'.repeat(32));
+const { recipients } = wish;
+const app = new ClusterApp(recipients ? { encryption: new SopsEncryption({ recipients, digestKey }) } : {});
 const masters = Array.from({ length: replicas }, (_, i) => ({ name: `m${i}`, address: `192.0.2.${i + 1}` }));
 for (const name of clusters) {
   const own = name === 'toy' ? masters : [{ name: 'other', address: '192.0.2.100' }];

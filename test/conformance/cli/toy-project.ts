@@ -88,7 +88,9 @@ export class ToyProject {
     const child = spawn(process.execPath, [join(checkout, 'build/cli/main.js'), ...line.split(' ')], {
       cwd: this.folder,
       env: {
-        PATH: [dirname(judge('kubectl')), dirname(process.execPath), process.env.PATH].join(':'),
+        PATH: [dirname(judge('kubectl')), dirname(judge('sops')), dirname(process.execPath), process.env.PATH].join(
+          ':',
+        ),
         HOME: this.at('home'),
         TMPDIR: this.folder,
         KVORUM_SSH: this.at('ssh'),
