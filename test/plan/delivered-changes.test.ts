@@ -304,7 +304,7 @@ describe("a change that only reaches dhctl's files", () => {
   it('does not compare the proxy with a lock that did not track it, until a person confirms it', () => {
     const wanted = recordOf(proxy('http://proxy.example.org:3128'));
     const { 'ClusterConfiguration proxy.httpProxy': _url, ...fields } = wanted.fields;
-    const tracked = { ...wanted.tracked, ClusterConfiguration: ['*', '!proxy.httpProxy', '!proxy.httpsProxy'] };
+    const tracked = { ...wanted.tracked, ClusterConfiguration: ['*'] };
     const deployed = { ...wanted, fields, tracked, objects: { ...wanted.objects, 'Namespace/old': '0123456789ab' } };
     expect(compareClusters(deployed, wanted)[0]).toMatchObject({ effect: 'not compared', delivery: 'person' });
     const { record } = takeChanges(deployed, wanted, by('person'));

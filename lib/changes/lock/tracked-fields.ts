@@ -50,6 +50,9 @@ export const OF_VERSION_1: TrackedFields = {
 /** Props that have been tracked since they were introduced. If an older record lacks one, the cluster does not set it. */
 const ALWAYS_TRACKED: TrackedFields = { kubeadm: ['auditLog', 'certSANs', 'encryptionKeyNumber', 'folders'] };
 
+/** Fields that are tracked only if a record lists them. Some releases left out secrets without saying so. */
+const NOT_IMPLIED: TrackedFields = { ClusterConfiguration: ['!proxy.httpProxy', '!proxy.httpsProxy'] };
+
 /** The kind of Terraform stacks in a record's digests. */
 export const STACK = 'stack';
 /** The `terraform` block of a stack: its state location and provider versions. */
@@ -87,7 +90,7 @@ export function isTracked(
   const steps = splitPath(property);
   let longest = -1;
   let isIn = false;
-  for (const row of [...rows, ...(ALWAYS_TRACKED[object] ?? [])]) {
+  for (const row of [...rows, ...(ALWAYS_TRACKED[object] ?? []), ...(NOT_IMPLIED[object] ?? [])]) {
     const isOut = row.startsWith('!');
     const wanted = row === '*' ? [] : splitPath(isOut ? row.slice(1) : row);
     if (wanted.length <= longest || !wanted.every((step, i) => (step === '*' ? i < steps.length : step === steps[i])))

@@ -127,7 +127,7 @@ export function describeCluster(
 }
 
 const pathsOfKind = onceFor((table: KindTable) =>
-  guardedPaths(rootShape(table), table.change).filter((path) => !PROXY_URLS.some((url) => path === `!${url}`)),
+  guardedPaths(rootShape(table), table.change).map((path) => PROXY_URLS.find((url) => path === `!${url}`) ?? path),
 );
 const pathsOfModule = onceFor((shape: ObjectSchema) => guardedPaths(shape));
 
