@@ -2,7 +2,7 @@
  * What a new user does, with the packed package: `kvorum init`, then the commands of its README, on unmodified Debian hosts.
  * Each test starts where the one before has ended.
  */
-import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { CI_RELEASE } from '../judges/kubernetes/releases';
@@ -48,18 +48,21 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   /** The README's code blocks that have not been run yet. */
   let blocks: string[];
   const exports: string[] = [];
+  const readStates = () => Promise.all(lab.hosts.map((host) => host.exec(PRINT_STATE)));
+  const readLock = () => readFileSync(join(project, 'kvorum.lock.json'), 'utf8');
 
-  /** Runs commands on a terminal in the project's folder, answers a question with yes, and returns what the terminal shows. */
+  /** Runs commands on a terminal in the project's folder, answers two questions with yes, and returns what the terminal shows. */
   async function type(commands: string): Promise<string> {
     const script = [...exports, commands].join('\n');
     const env = {
       HOME: home,
+      CI: '',
       SHELL: '/bin/bash',
       SCRIPT: script,
       npm_config_update_notifier: 'false',
       npm_config_progress: 'false',
     };
-    const terminal = `echo y | script --quiet --return --command 'bash -ec "$SCRIPT"' /dev/null`;
+    const terminal = `printf 'yes\\nyes\\n' | script --quiet --return --command 'bash -ec "$SCRIPT"' /dev/null`;
     const { code, stdout, stderr } = await lab.run(terminal, { cwd: project, env });
     tell(`${commands}\n${stdout}${stderr}`);
     if (code !== 0) throw new Error(`exit code ${code}:\n${stdout}${stderr}`);
@@ -97,17 +100,27 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
 
     await lab.up();
     await lab.addStockHosts(HOSTS);
+    // The backup needs a quarter of its disk to be free, and the hosts' disk is this machine's.
+    for (const host of lab.hosts) await host.exec('mount --mkdir --types tmpfs backups /var/backups/etcd');
   });
   afterAll(async () => {
     await lab.down();
     repo.remove();
   });
 
-  it('apply.sh forms the cluster', async () => {
-    expect(await followReadme('apply.sh')).toContain('Trust these keys?');
+  it('kvorum apply asks, creates the cluster, and leaves a verified backup and a lock', async () => {
+    expect(await followReadme('kvorum apply')).toMatch(/Trust these keys\?[^]*Apply this to prod\?/);
+    expect(pathsBelow(join(home, '.kvorum/backups/prod'))).toContainEqual(expect.stringMatching(/\/etcd\.db$/));
+    expect(readLock()).toContain('master-2');
   });
 
-  it('kvorum kubeconfig writes a private file with the virtual address, and all nodes are Ready', async () => {
+  it('the log has no secret', () => {
+    const log = readFileSync(join(project, 'kvorum.out/prod/apply.log'), 'utf8');
+    expect(log).toContain('master-0: created the cluster');
+    expect(log).not.toMatch(/PRIVATE KEY|\b[a-z0-9]{6}\.[a-z0-9]{16}\b/);
+  });
+
+  it('the kubeconfig is a private file with the virtual address, and all nodes are Ready', async () => {
     const output = await followReadme('kubectl get nodes');
     for (const node of NODES) expect(output).toMatch(new RegExp(`^${node} +Ready .* v${CI_RELEASE}`, 'm'));
     expect(modeOf(kubeconfig)).toBe('0600');
@@ -125,18 +138,23 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
     expect(new Set(staying.map((pod: any) => pod.spec.nodeName)).size).toBe(2);
   });
 
-  it('a second apply.sh changes and restarts nothing', async () => {
-    const readStates = () => Promise.all(lab.hosts.map((host) => host.exec(PRINT_STATE)));
+  it('a second kvorum apply changes and restarts nothing', async () => {
+    const before = [await readStates(), readLock()];
+    expect(await type('npx kvorum apply')).not.toContain('Apply this');
+    expect([await readStates(), readLock()]).toEqual(before);
+  });
+
+  it('without the lock, kvorum apply creates nothing, and offers to adopt the cluster', async () => {
     const before = await readStates();
-    expect(await type('kvorum.out/prod/apply.sh')).toContain('All hosts are up to date.');
+    rmSync(join(project, 'kvorum.lock.json'));
+    expect(await type('! npx kvorum apply --yes < /dev/null')).toMatch(/No new cluster is created[^]*--adopt/);
+    expect(existsSync(join(project, 'kvorum.lock.json'))).toBe(false);
     expect(await readStates()).toEqual(before);
   });
 
-  it('the first backup works, on a master and on this machine', async () => {
-    // The backup needs a quarter of its disk to be free, and the hosts' disk is this machine's.
-    for (const host of lab.hosts) await host.exec('mount --mkdir --types tmpfs backups /var/backups/etcd');
-    await followReadme('back-up.sh');
-    expect(pathsBelow(join(home, '.kvorum/backups/prod'))).toContainEqual(expect.stringMatching(/\/etcd\.db$/));
+  it('the scheduled backup from the manifests works', async () => {
+    await kubectl(lab, kubeconfig, '-n kube-system create job --from=cronjob/etcd-backup first-backup');
+    await kubectl(lab, kubeconfig, '-n kube-system wait --for=condition=complete --timeout=10m job/first-backup');
   });
 
   it('the traffic check fails if a node drops VXLAN packets', async () => {
