@@ -1,7 +1,5 @@
-/** The life of a cluster on unmodified Debian hosts. Each test starts where the one before has ended. */
+/** The life of a cluster on unmodified Debian hosts, with a `phase` and every step by hand. Each test starts where the one before has ended. */
 import { readFileSync, writeFileSync } from 'node:fs';
-
-import { KubernetesPrograms } from 'kvorum/kubeadm';
 
 import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { until } from '../judges/run';
@@ -26,7 +24,10 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
     return MASTERS.filter((_, i) => addresses[i]!.includes(' 10.77.0.100/'));
   }
 
-  beforeAll(() => site.start([CI_RELEASE]));
+  beforeAll(async () => {
+    await site.start([CI_RELEASE]);
+    site.synth({ kubeadm: { phase: 'bootstrap' } });
+  });
   afterAll(() => site.stop());
 
   describe('before the install', () => {
@@ -70,11 +71,10 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
     });
 
     it('does not install a binary with another checksum', async () => {
-      const mirror = lab.servers.releaseMirror;
       const amd64 = { kubeadm: 'a'.repeat(64), kubelet: 'b'.repeat(64), kubectl: 'c'.repeat(64) };
-      site.synth({ kubeadm: { programs: KubernetesPrograms.release({ mirror, amd64 }) } });
+      site.synth({ checksums: amd64 });
       const { code, stderr } = await site.run('ssh w1 sudo bash -s install < $out/hosts/w1/install.sh');
-      site.synth({ kubeadm: { programs: KubernetesPrograms.release({ mirror }) } });
+      site.synth({ checksums: undefined });
       expect([code, stderr]).toEqual([
         1,
         expect.stringContaining(`kubeadm does not have the checksum sha256-${amd64.kubeadm}`),
