@@ -45,7 +45,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
   const resolve = (words: readonly StepWord[]): CommandLine =>
     commandLine(words.map((word) => (typeof word === 'string' ? word : cluster.pathOf(word.file))));
   const manifests = run === undefined ? cluster.manifestsOf(step) : [];
-  const own = run === undefined ? [] : [resolve(run)];
+  const own = run === undefined ? [] : [{ ...resolve(run), ...(needs.includes('kubectl') && { usesApi: true }) }];
   const commands = where === 'host' ? [] : [...own, ...manifests.filter(hasObjects).map(applyManifests)];
   return {
     id: idOf(step),
@@ -54,13 +54,26 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     isManual: where === 'host' || (run === undefined && manifests.length === 0),
     commands,
     hints: commands.length > 0 ? [] : [...own.map(formatCommand), ...step.files.map((file) => cluster.pathOf(file))],
-    needs: [...needs, ...(manifests.some(isEncrypted) ? ['sops'] : [])],
+    needs: [
+      ...needs.map((program) => commandLine([program]).words[0]!),
+      ...(manifests.some(isEncrypted) ? ['sops'] : []),
+    ],
     check: check && resolve(check),
     until: until && { title: until.title, command: until.run && resolve(until.run) },
     delivers: manifests.length > 0 ? 'manifest' : step.delivers,
     once,
     creates,
   };
+}
+
+/** Turns a task that applies manifests into one that waits until somebody else has. */
+export function waitForManifests(cluster: ClusterOutput, task: Task): Task {
+  const step = cluster.steps.find((one) => idOf(one) === task.id)!;
+  const files = cluster.manifestsOf(step).filter((file) => !file.isSecret && !isEncrypted(file) && hasObjects(file));
+  const options = files.flatMap(({ path }) => ['--filename', path]);
+  const command = files.length === 0 ? undefined : commandLine(['kubectl', 'get', '--output', 'name', ...options]);
+  const until = { title: 'the objects exist', command };
+  return { ...task, title: 'Apply the objects with GitOps', isManual: true, commands: [], needs: [], until };
 }
 
 /** Runs a script of the cluster's runbooks. Undefined if the cluster has no such script. */

@@ -39,7 +39,7 @@ export function saveKubeconfig(
   beforeWrite: (content: Buffer) => void,
 ): { readonly server: string; readonly expiry: string } {
   const name = runbookName(cluster.name);
-  const masters = masterAddresses(cluster.wanted);
+  const masters = masterAddresses(cluster.wanted, cluster.name);
   if (host === undefined && masters.length === 0) {
     throw new CommandError(
       `the program does not know the addresses of ${cluster.name}'s masters: name one with --host USER@ADDRESS`,
