@@ -27,7 +27,7 @@ describeConformance('kvorum apply on stock Debian', { judges: labJudges([FROM, C
   const site = new DebianSite('apply');
   const { lab } = site;
   // The lab's own settings would trust new hosts without --accept-host-keys. The input answers the question of a runbook.
-  const APPLY = "env -u KUBECONFIG KVORUM_SSH='ssh -F ssh-config' kvorum apply --yes --accept-host-keys <<< lab";
+  const APPLY = 'env -u KUBECONFIG KVORUM_SSH="ssh -F $PWD/ssh-config" kvorum apply --yes --accept-host-keys <<< lab';
   const onDisk = (host: HostName, path: string) => join(lab.host(host).disk, path);
   const ofNodes = async (field: string) =>
     (await site.kubectl(`get nodes -o 'jsonpath={.items[*].${field}}'`)).split(' ');
