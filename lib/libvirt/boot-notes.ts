@@ -9,7 +9,7 @@ const STEPS = {
   ],
   installer: [
     '2. `libvirt/apply.sh` creates and starts the machines. cloud-init gives them their users and network, and no key of the cluster.',
-    "3. Once they answer on SSH, `KVORUM_SSH='ssh -l USER' hosts/apply.sh` installs them. For a jump host, add `-J JUMP_HOST`.",
+    '3. Once they answer on SSH, `hosts/apply.sh` installs them: see below.',
   ],
 } as const;
 

@@ -10,7 +10,7 @@ export function bootNotes({ os, masters, publicApi = false }: YandexCloudProps):
     os.setup === 'installer'
       ? [
           '1. `./apply.sh` creates the machines. cloud-init gives them their users and SSH keys, and no key of the cluster.',
-          `2. \`KVORUM_SSH='ssh -l USER' hosts/apply.sh\` installs them. ${jump}`,
+          `2. \`hosts/apply.sh\` installs them: see below. Set \`KVORUM_SSH='ssh -l USER'\`. ${jump}`,
         ]
       : [
           '1. `./apply.sh` creates the machines, and passes each its config in the metadata.',
