@@ -96,8 +96,10 @@ describeConformance('kvorum apply on stock Debian', { judges: labJudges([FROM, C
     expect(await site.kubectl(tokens)).toBe('');
   });
 
-  it('adopts the cluster if the lock is lost', async () => {
-    await site.succeed(`rm kvorum.lock.json && ${APPLY} --adopt`);
+  it('adopts the cluster if the lock is lost, and writes a kubeconfig with the address of --server', async () => {
+    const server = `https://${lab.network.prefix}.12:6443`;
+    await site.succeed(`rm kvorum.lock.json && mv $KUBECONFIG saved.conf && ${APPLY} --adopt --server ${server}`);
+    await site.succeed(`grep 'server: ${server}' $KUBECONFIG && mv saved.conf $KUBECONFIG`);
   });
 
   it('adds a worker', async () => {

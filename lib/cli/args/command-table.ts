@@ -233,6 +233,11 @@ export const COMMANDS = {
         value: 'NAME',
         description: 'the kubectl context (default: that of KUBECONFIG, or ~/.kvorum/CLUSTER.conf)',
       },
+      server: {
+        type: 'string',
+        value: 'URL',
+        description: 'the address of the API for a new kubeconfig, such as a public one or an SSH tunnel',
+      },
       'accept-host-keys': {
         type: 'boolean',
         description: 'trust the SSH keys of hosts that you have not connected to before',

@@ -10,7 +10,7 @@ import { createOrAdopt, describeCreation } from '../../tools/apply/create-cluste
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/open-rows';
-import { kubeconfigPath } from '../../tools/kubeconfig/save-kubeconfig';
+import { kubeconfigPath, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
 import { readProgram } from '../../tools/project/program';
@@ -36,6 +36,7 @@ export async function apply(
 ): Promise<number> {
   const [name, another] = positionals;
   if (another !== undefined) throw new UsageError('apply changes one cluster at a time');
+  validateServer(values.server);
   const seconds = parseTimeout(values.timeout);
   const waitSeconds = parseTimeout(values.wait ?? '3600', '--wait');
   const program = readProgram('.');
@@ -49,6 +50,7 @@ export async function apply(
     runsAll: values['all-steps'] === true,
     done: knownSteps(cluster, values.done ?? []),
     context: values.context,
+    server: values.server,
     waitSeconds,
     ask,
     synthesize: () => synthesizeAgain(program, seconds, cluster.name, err),

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 
 import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
-import { kubeconfigPath, saveKubeconfig } from '../../tools/kubeconfig/save-kubeconfig';
+import { kubeconfigPath, saveKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import { CommandError, UsageError } from '../../tools/system/errors';
@@ -13,7 +13,6 @@ import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-const SERVER = /^https:\/\/[A-Za-z0-9.:[\]-]+\/?$/;
 const SSH_DESTINATION = /^(?:\w[\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*$/;
 
 /**
@@ -28,9 +27,7 @@ export function writeAdminKubeconfig(
   ask: Ask | undefined = terminalQuestion(),
 ): number | Promise<number> {
   const { server, host, force = false } = values;
-  if (server !== undefined && !SERVER.test(server)) {
-    throw new UsageError(`--server ${JSON.stringify(server)} is not a URL such as https://203.0.113.7:6443`);
-  }
+  validateServer(server);
   if (host !== undefined && !SSH_DESTINATION.test(host)) {
     throw new UsageError(`--host ${JSON.stringify(host)} is not an address, or USER@ADDRESS`);
   }

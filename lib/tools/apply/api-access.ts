@@ -35,10 +35,14 @@ export class ApiAccess {
   private readonly pinFile: string;
   private connection: Connection | undefined;
 
-  /** @param context The context that the operator has named. */
+  /**
+   * @param context The context that the operator has named.
+   * @param server The address of the API that the operator has named.
+   */
   public constructor(
     private readonly cluster: ClusterOutput,
     private readonly context: string | undefined,
+    private readonly server: string | undefined,
     private readonly out: TextSink,
     private readonly masters: () => Promise<MasterStates>,
   ) {
@@ -83,7 +87,7 @@ export class ApiAccess {
       }
     }
     if (!canFetch) return this.verify(this.given, this.context);
-    saveKubeconfig(cluster, { file: ownFile }, this.out, (content) => {
+    saveKubeconfig(cluster, { file: ownFile, server: this.server }, this.out, (content) => {
       if (!existsSync(ownFile) || readFileSync(ownFile).equals(content)) return;
       // It may belong to another cluster with the same name.
       renameSync(ownFile, `${ownFile}.old`);

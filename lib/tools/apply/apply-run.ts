@@ -24,6 +24,8 @@ export interface ApplyOptions {
   /** The IDs of steps that a person has done. */
   readonly done: readonly string[];
   readonly context: string | undefined;
+  /** The address of the API for a kubeconfig that the run fetches. */
+  readonly server: string | undefined;
   /** How long to wait for a condition, in seconds. */
   readonly waitSeconds: number;
   /** Asks on the terminal; undefined if there is none. */
@@ -55,7 +57,7 @@ export class ApplyRun {
     this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
     this.log = new RunLog(join(folder, 'apply.log'), out, Object.keys(wanted.hosts));
     this.locks = new MasterLocks(this.log);
-    this.api = new ApiAccess(cluster, options.context, this.log, () => this.holdMasters());
+    this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters());
   }
 
   /** Runs the program again, because its output depends on the lock. */

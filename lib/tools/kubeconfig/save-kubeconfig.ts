@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 
 import { runbookName } from '../../roles/runbook-hosts';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
-import { CommandError } from '../system/errors';
+import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import { fetchAdminCredentials } from './admin-credentials';
 import { apiAddresses, masterAddresses } from './api-addresses';
@@ -18,6 +18,15 @@ export interface KubeconfigOptions {
   readonly server?: string | undefined;
   /** @default - the first master that answers */
   readonly host?: string | undefined;
+}
+
+const SERVER = /^https:\/\/[A-Za-z0-9.:[\]-]+\/?$/;
+
+/** @throws UsageError unless the value of `--server` is the URL of an API. */
+export function validateServer(server: string | undefined): void {
+  if (server !== undefined && !SERVER.test(server)) {
+    throw new UsageError(`--server ${JSON.stringify(server)} is not a URL such as https://203.0.113.7:6443`);
+  }
 }
 
 /** The default path of a cluster's kubeconfig. */

@@ -110,13 +110,13 @@ function installSteps({ infrastructure, os }: Choices): readonly string[] {
       return [
         'Terraform creates the machines. The state bucket needs the static key of a service account:',
         commands('export YC_TOKEN=$(yc iam create-token) AWS_ACCESS_KEY_ID=KEY_ID AWS_SECRET_ACCESS_KEY=SECRET_KEY'),
-        'From outside their network, a master is the jump host. Create the machines first, which prints their `public_address`:',
+        'From outside their network, a master is the jump host. Create the machines first. That prints their `public_address`,\nand the `api_address`:',
         commands(
           'npm run synth',
           `${OUTPUT}/apply.sh`,
           'ssh ops@PUBLIC_ADDRESS true   # confirms the host key of the jump host',
           "export KVORUM_SSH='ssh -l ops -J ops@PUBLIC_ADDRESS'",
-          APPLY,
+          `${APPLY} --server https://API_ADDRESS:6443`,
         ),
       ];
   }
