@@ -34,11 +34,14 @@ export interface Settings {
 
 export class DebianSite {
   public readonly lab: Lab;
-  public readonly folder = newFolder();
-  public readonly kubeconfig = join(this.folder, '.kvorum/lab.conf');
+  public readonly kubeconfig: string;
   private settings: Settings = { release: CI_RELEASE, masters: 3, workers: ['w1'], kubeadm: {} };
 
-  public constructor(suite: string) {
+  public constructor(
+    suite: string,
+    public readonly folder = newFolder(),
+  ) {
+    this.kubeconfig = join(folder, '.kvorum/lab.conf');
     this.lab = Lab.forSuite(suite);
   }
 
