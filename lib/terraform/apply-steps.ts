@@ -32,9 +32,10 @@ export function writeApplyScript(
   leaving: ReturnType<typeof recordedHosts>,
   { ca, steps = [] }: DistributionPlan,
 ): MachinePlan {
-  // A distribution with an installer writes this file for its own script.
-  if (ca !== undefined && machine.setup === 'ignition') {
-    new OutputFile(chart, 'ca.crt', { path: `${folder}/ca.crt`, content: ca });
+  // A distribution with a script of its own has written this file for it.
+  const path = `${folder}/ca.crt`;
+  if (ca !== undefined && !chart.node.findAll().some((one) => OutputFile.isOutputFile(one) && one.path === path)) {
+    new OutputFile(chart, 'ca.crt', { path, content: ca });
   }
   const addresses = leaving.map(({ address }) => address);
   const joinsAtBoot =

@@ -7,6 +7,8 @@ import { judge } from './shared';
 
 /** A CA in a folder, and what it has signed. */
 export class TestCa {
+  /** How long new certificates last. A suite that needs a cluster without findings of status.sh raises it. */
+  public static days = 1;
   /** The CA's certificate. */
   public readonly certificate: string;
 
@@ -18,7 +20,7 @@ export class TestCa {
     mkdirSync(folder, { recursive: true });
     const [key, certificate] = [join(folder, 'ca.key'), join(folder, 'ca.crt')];
     await must(judge('openssl'), [
-      ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '1'],
+      ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', `${TestCa.days}`],
       ...['-subj', '/CN=test-ca', '-keyout', key, '-out', certificate],
     ]);
     return new TestCa(folder);
@@ -47,7 +49,7 @@ export class TestCa {
     ]);
     await must(judge('openssl'), [
       ...['x509', '-req', '-in', file('csr'), '-CA', this.certificate, '-CAkey', join(this.folder, 'ca.key')],
-      ...['-CAcreateserial', '-days', '1', '-extfile', extensions, '-out', file('crt')],
+      ...['-CAcreateserial', '-days', `${TestCa.days}`, '-extfile', extensions, '-out', file('crt')],
     ]);
     return { cert: file('crt'), key: file('key') };
   }

@@ -18,7 +18,10 @@ export function installSteps(
   { dhctl, staticNodes, _bootstrapScript: script }: DeckhouseCluster,
   plan: HostPlan,
 ): readonly ClusterStep[] {
-  const byScript = plan.hosts.filter((host) => joinsByScript(plan, host) && host.bootstrapped !== true);
+  // A host that has joined needs no step, and may not be reachable from here.
+  const isNew = ({ name, bootstrapped }: Host): boolean =>
+    bootstrapped !== true && context.deployed?.hosts[name]?.role !== 'worker';
+  const byScript = plan.hosts.filter((host) => joinsByScript(plan, host) && isNew(host));
   return [
     ...(dhctl === undefined ? [] : [bootstrap(context, dhctl, script)]),
     {

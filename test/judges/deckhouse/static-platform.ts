@@ -38,8 +38,9 @@ export interface ApiObject {
 
 /** Static hosts, the first of which is a Deckhouse cluster with one master. */
 export class StaticPlatform extends PlatformObjects {
-  public static async start(release = DECKHOUSE): Promise<StaticPlatform> {
-    const api = await ApiServer.start({ crds: upstream(UPSTREAM[release], 'crds') });
+  /** @param clientCa The file of a CA whose client certificates the API server accepts. */
+  public static async start(release = DECKHOUSE, clientCa?: string): Promise<StaticPlatform> {
+    const api = await ApiServer.start({ crds: upstream(UPSTREAM[release], 'crds'), clientCa });
     const made = new this(api, await EtcdHosts.start('3.6', 1));
     if (release !== '1.76') await made.useControlPlaneNodes();
     await loadPolicies(api, UPSTREAM[release]);

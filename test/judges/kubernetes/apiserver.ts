@@ -49,15 +49,20 @@ export class ApiServer {
    *
    * @param options.crds the folder of CRDs to load, see `loadCrds`. Default: none.
    * @param options.etcdFlags the server's flags for an etcd that runs already. Default: an own one is started.
+   * @param options.clientCa the file of a CA whose client certificates it accepts. Default: only tokens.
    * @throws when a program ends early or is not ready in time; the error holds the end of its log.
    */
   public static async start(
-    options: { readonly crds?: string; readonly etcdFlags?: readonly string[] } = {},
+    options: {
+      readonly crds?: string;
+      readonly etcdFlags?: readonly string[];
+      readonly clientCa?: string | undefined;
+    } = {},
   ): Promise<ApiServer> {
     for (let attempt = 1; ; attempt += 1) {
       const server = new ApiServer(await freePorts(3), options.etcdFlags);
       try {
-        await server.boot();
+        await server.boot(options.clientCa);
         if (options.crds !== undefined) {
           await server.loadCrds(options.crds);
         }
@@ -190,7 +195,7 @@ export class ApiServer {
     await this.programs.stop();
   }
 
-  private async boot(): Promise<void> {
+  private async boot(clientCa: string | undefined): Promise<void> {
     const [etcd, peers, api] = this.ports.map((port) => `127.0.0.1:${port}`) as [string, string, string];
     const config = this.writeConfig(api);
     if (this.etcdFlags === undefined) await this.bootEtcd(etcd, peers);
@@ -201,6 +206,7 @@ export class ApiServer {
       ...['--service-account-issuer=https://kvorum.test', '--service-cluster-ip-range=10.96.0.0/16'],
       ...[`--service-account-key-file=${config.publicKey}`, `--service-account-signing-key-file=${config.key}`],
       ...[`--token-auth-file=${config.tokens}`, '--authorization-mode=RBAC', '--profiling=false'],
+      ...(clientCa === undefined ? [] : [`--client-ca-file=${clientCa}`]),
       // It waits for a token of a default account, which only a controller manager would make.
       '--disable-admission-plugins=ServiceAccount',
     ]);
