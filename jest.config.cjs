@@ -36,7 +36,7 @@ const SLOW = [
   'changes/rows',
   'cli/(plan-of-update|adopt)',
   'plan/(ordinary|delivered)-changes',
-  'cluster/(many-hosts|mistakes|changes|held-changes|foreign-strategies)',
+  'cluster/(many-hosts|mistakes|changes|held-changes|foreign-strategies|step-order)',
   'deckhouse/nodes/host-groups',
   'docs/(snippets|ci|docstrings|advice)',
   'existing/(import|deckhouse-files|secrets/no-leak)',

@@ -93,6 +93,23 @@ function expectRejected(result: Result, reason: string): void {
   expect(changes()).toEqual([]);
 }
 
+describe('--check-hypervisors', () => {
+  it('requires the pool', async () => {
+    expect(await apply('--check-hypervisors')).toEqual(SUCCESS);
+    put('node4/pool-path', '/srv');
+    expectRejected(await apply('--check-hypervisors'), 'the pool default is in /srv on node4');
+  });
+
+  it('requires the network of a hypervisor with NAT', async () => {
+    const hypervisors = [{ name: 'node3', uri: 'qemu+unix:///system?socket=/node3', nat: true }];
+    put('libvirt/apply.sh', filesOf(clusterOf({ hypervisors }))['libvirt/apply.sh']);
+    put('node3/networks', 'default\n');
+    expectRejected(await apply('--check-hypervisors'), 'node3 has no active network kvorum-br0');
+    put('node3/networks', 'default\nkvorum-br0  \n');
+    expect(await apply('--check-hypervisors')).toEqual(SUCCESS);
+  });
+});
+
 describe('--replace', () => {
   it('recreates a broken master while the others are ready', async () => {
     setReady(2, 3);

@@ -118,6 +118,16 @@ describe('apply.sh', () => {
   const plans = () => readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((p) => p.endsWith('.tfplan'));
   const isApplied = (stack = 'master-1') => existsSync(at(`${stack}/applied`));
 
+  it('--is-ready only asks the API server of the master', async () => {
+    expect(await apply(['--is-ready', 'master-1'])).toEqual({ code: 0, said: '' });
+    put('down-10.0.0.1');
+    expect(await apply(['--is-ready', 'master-1'])).toEqual({
+      code: 1,
+      said: 'apply.sh: the API server of master-1 is not ready',
+    });
+    expect(existsSync(at('master-1/plans'))).toBe(false);
+  });
+
   it('waits for a master whose stack this computer has not seen yet', async () => {
     put('down-10.0.0.2');
     expect(await apply()).toEqual({

@@ -15,6 +15,7 @@ import { describeUnreachable } from './master-locks';
 import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems } from './preflight';
 import { recordRows } from './record';
 import { formatTasks, runTasks } from './run-tasks';
+import { runbookArguments } from './runbook-arguments';
 import type { Selection } from './select-tasks';
 import { selectTasks, tasksAfterRunbook, tasksBeforeRunbook } from './select-tasks';
 import type { Task } from './tasks';
@@ -34,7 +35,12 @@ function schedule(cluster: ClusterOutput, selection: Selection): Schedule {
     throw new CommandError(`${cluster.name} needs ${name} and ${another}: make these changes one at a time`);
   }
   const plan = readPlan(cluster.folder)?.runbooks[name];
-  const task = runbookTask(cluster, name, `Run the runbook ${name}`);
+  const task = runbookTask(
+    cluster,
+    name,
+    `Run the runbook ${name}`,
+    runbookArguments(cluster.folder, name, plan ?? ''),
+  );
   // The hosts get nothing while a change waits that only a person can make.
   const first = tasksBeforeRunbook(cluster, selection);
   if (typeof plan !== 'string' || task === undefined) return { first: [], runbook: undefined, last: first };

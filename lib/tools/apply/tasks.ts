@@ -77,10 +77,15 @@ export function waitForManifests(cluster: ClusterOutput, task: Task): Task {
 }
 
 /** Runs a script of the cluster's runbooks. Undefined if the cluster has no such script. */
-export function runbookTask({ folder }: ClusterOutput, name: string, title: string): Task | undefined {
+export function runbookTask(
+  { folder }: ClusterOutput,
+  name: string,
+  title: string,
+  args: readonly string[] = [],
+): Task | undefined {
   const script = join(folder, 'runbooks', `${name}.sh`);
   if (!existsSync(script)) return undefined;
-  const commands = [{ words: [script], usesApi: true }];
+  const commands = [{ words: [script, ...args], usesApi: true }];
   return { id: name, title, hosts: [], isManual: false, commands, hints: [], needs: ['bash'] };
 }
 

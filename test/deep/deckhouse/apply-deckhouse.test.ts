@@ -17,7 +17,7 @@ import type { Outcome } from '../../judges/run';
 import { must } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { modeOf, newFolder, removeFolder, textsBelow } from '../../support/folders';
-import { KVORUM, Project } from '../apply/project';
+import { KVORUM, Project } from '../infrastructures/project';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 const REPOSITORY = 'registry.example.com/deckhouse/ee';

@@ -2,6 +2,7 @@
 import { ClusterApp, ExistingHosts, SecretValue } from 'kvorum';
 import type { ExistingHostsProps } from 'kvorum';
 
+import { stepsOf } from '../../../lib/topology/cluster-step';
 import type { Program } from '../../cluster/changed-programs';
 import { adopted, changed } from '../../cluster/changed-programs';
 import { onHosts } from '../../cluster/deployed-programs';
@@ -37,6 +38,13 @@ test('hosts that join by script get no StaticInstance, and no warning about that
   expect(textOf('prod.k8s.yaml')).toContain('name: edge\n');
   expect(textOf('prod.k8s.yaml')).not.toContain(AT);
   expect(foundOf(app, 'KV3009')).toEqual([]);
+});
+
+test('a step runs the runbook for each of them, until it is in the lock', () => {
+  const commandsIn = (of: ClusterApp): readonly unknown[] =>
+    stepsOf(of.node.findChild('prod')).flatMap(({ id, run }) => (id.startsWith('script-nodes') ? [run] : []));
+  expect(commandsIn(app)).toEqual([[{ file: 'files/prod/runbooks/add-nodes.sh' }, '--node', 'edge-1']]);
+  expect(commandsIn(changed(program(), adopted(program(), folder())).app)).toEqual([]);
 });
 
 test('joining by script is not allowed for masters, or for hosts that it would wipe', () => {
