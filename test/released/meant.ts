@@ -17,6 +17,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: '`kvorum apply` runs dhctl in its container with this script, which logs in to the registry.',
   },
   {
+    difference: /\/report\.json: \.phases\[\]\.run\[\]: string is gone$/,
+    why: 'The command that installs Deckhouse is now a script without arguments. Other commands still have strings.',
+  },
+  {
     difference: /\/dhctl\/config\.yml 600: ModuleConfig\/(global|control-plane-manager) is new$/,
     why: 'Installs were not whole: settings that dhctl must know at the first start came only with the manifests.',
   },
