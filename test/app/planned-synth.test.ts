@@ -31,6 +31,7 @@ it('reports the record of each cluster, and writes nothing into its own folders'
   expect(aboutOf('000001')).toEqual({
     lock: join(folder(), 'kvorum.lock.json'),
     output: join(folder(), 'prod/kvorum.out'),
+    folders: { manifests: join(folder(), 'prod/dist'), terraform: join(folder(), 'prod/cdktf.out') },
     errors: [],
   });
   expect(entriesOf(folder())).toEqual(['asked']);

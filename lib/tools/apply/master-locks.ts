@@ -1,11 +1,10 @@
 import { hostname } from 'node:os';
-import type { Stream } from 'node:stream';
 
 import { isRunning } from '../../app/writer/is-running';
 import { CommandError } from '../system/errors';
 import { sshCommand } from '../system/ssh';
 import type { TextSink } from '../system/text-sink';
-import type { MasterState } from './master-session';
+import type { LockStream, MasterState } from './master-session';
 import { MasterSession } from './master-session';
 import { pause, runCommand } from './run-command';
 
@@ -25,7 +24,7 @@ export class MasterLocks {
   public constructor(private readonly out: TextSink) {}
 
   /** A command that inherits these streams keeps the locks until it ends, even if this process is killed. */
-  public get connections(): readonly Stream[] {
+  public get connections(): readonly LockStream[] {
     return [...this.held.values()].flatMap((session) => session.connection ?? []);
   }
 

@@ -7,6 +7,9 @@ import { quoteBashWord } from '../../core/output/bash-word';
 import { sshCommand } from '../system/ssh';
 import source from './hold-master.sh';
 
+/** The input of a connection. The master keeps its lock as long as any process has it open. */
+export type LockStream = Stream;
+
 /** What a master has answered. */
 export type MasterState =
   | {
@@ -35,7 +38,7 @@ export class MasterSession {
 
   public constructor(address: string) {
     const [program = '', ...options] = sshCommand({ isBatch: true });
-    // In a group of its own, Ctrl-C does not free the lock before the running step has ended.
+    // In a group of its own, Ctrl-C does not free the lock before the running step has exited.
     this.child = spawn(program, [...options, address, ROOT_SHELL], { env: process.env, detached: true });
     this.child.stdout.setEncoding('utf8').on('data', (text: string) => {
       this.printed += text;
@@ -51,8 +54,8 @@ export class MasterSession {
     this.send(`${source}\nhold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
   }
 
-  /** The stream that keeps the lock while it is open. Undefined if the connection has ended. */
-  public get connection(): Stream | undefined {
+  /** The stream that keeps the lock while it is open. Undefined if the connection is closed. */
+  public get connection(): LockStream | undefined {
     return this.hasEnded || this.child.stdin.destroyed ? undefined : this.child.stdin;
   }
 

@@ -5,7 +5,7 @@ import { InterruptedError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import type { CommandLine } from './tasks';
 
-/** How a command has ended. */
+/** The result of a command. */
 export interface Outcome {
   /** Its exit code; null if it was killed, or could not be started. */
   readonly status: number | null;
@@ -46,7 +46,7 @@ const APPLIED =
 /**
  * Runs a command in this process's group, so that it can use the terminal.
  *
- * @throws InterruptedError once it has ended, if this process got a termination signal meanwhile.
+ * @throws InterruptedError once it has exited, if this process got a termination signal meanwhile.
  */
 export async function runCommand(command: CommandLine, options: CommandOptions = {}): Promise<Outcome> {
   if (command.appliesSecrets !== true) return spawnCommand(command, options);

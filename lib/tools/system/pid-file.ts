@@ -5,7 +5,7 @@ import { CommandError } from './errors';
 import { createFile } from './files';
 
 /**
- * Excludes other processes on this machine with a file. That of a process which has ended is taken over.
+ * Excludes other processes on this machine with a file. The file of a process that has exited is taken over.
  *
  * @param command The name of the command, for the error.
  * @returns The function that removes the file.
