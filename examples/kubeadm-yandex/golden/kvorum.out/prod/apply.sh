@@ -6,6 +6,7 @@
 #   apply.sh --only NAME      one stack, or that of one host
 #   apply.sh --replace NAME   recreates the machine of one host, when a runbook asks for it; in another zone its disk, too
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
+#   apply.sh --is-ready NAME  only checks that the API server of a master is ready
 #   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
 #
 #   TF              the program: terraform (default) or tofu
@@ -31,6 +32,7 @@ stacks=(
 # Masters that are about to leave: the others change only while these are ready, too.
 leaving=''
 setup=installer
+joins_at_boot=no
 machine_type=yandex_compute_instance
 without_config='{"metadata":{"serial-port-enable":"1"},"lifecycle":{"ignore_changes":["boot_disk[0].initialize_params[0].image_id","zone","network_interface[0].subnet_id","network_interface[0].ip_address"]}}'
 here=$(cd "$(dirname "$0")" && pwd)
@@ -60,16 +62,17 @@ while [ $# -gt 0 ]; do
   case $1 in
     --plan) mode=plan ;;
     --erase-configs) erase=yes ;;
-    --only | --replace | --destroy)
+    --only | --replace | --destroy | --is-ready)
       [ $# -gt 1 ] || fail "$1 needs a name"
       case $1 in
         --only) only=$2 ;;
+        --is-ready) mode=ready only=$2 ;;
         --replace) replace=$2 only=$2 ;;
         --destroy) destroy="$destroy $2" ;;
       esac
       shift
       ;;
-    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --erase-configs" ;;
+    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --is-ready NAME, --erase-configs" ;;
   esac
   shift
 done
@@ -384,12 +387,12 @@ apply_stack() {
     return
   fi
   make_plan "$id" || status=$?
-  # A machine that waits for its installer has no API server, and creating one does not affect etcd.
+  # A machine that waits for hosts/apply.sh has no API server, and creating one does not affect etcd.
   if [ "$status$mode" = 2apply ] && creates "$id"; then
     created=yes
-    [ "$setup" != installer ] || gate=-
+    [ "$joins_at_boot" = yes ] || gate=-
   fi
-  if [ "$setup" = installer ]; then
+  if [ "$joins_at_boot" = no ]; then
     [ "$status$mode" = 2apply ] && [ "$gate" != - ] && is_ready "$address" || awaited=-
   fi
   case $status in
@@ -435,11 +438,13 @@ for row in "${stacks[@]}"; do
     *) continue ;;
   esac
   found=yes
+  if [ "$mode" = ready ]; then
+    [ "$address" = - ] || is_ready "$address" || fail "the API server of $only is not ready"
+    continue
+  fi
   # shellcheck disable=SC2086
   if [ -n "$erase" ]; then erase_configs "$id" "$address" $hosts; else apply_stack "$id" "$address" "$lets_go" $hosts; fi
 done
 [ -n "$found" ] || fail "there is no stack and no host $only"
-case $created/$setup in
-  yes/installer) echo "Next, once the machines answer on SSH: $here/hosts/apply.sh" ;;
-  yes/ignition) echo "The metadata of new machines contains cluster keys. Next: $0 --erase-configs" ;;
-esac
+if [ "$created/$joins_at_boot" = yes/no ]; then echo "Next, once the machines answer on SSH: $here/hosts/apply.sh"; fi
+if [ "$created/$setup" = yes/ignition ]; then echo "The metadata of new machines contains cluster keys. Next: $0 --erase-configs"; fi

@@ -171,6 +171,7 @@ FUNCTIONS
 # --- hosts
 
 read -ra ssh <<< "${KVORUM_SSH:-ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 -o ServerAliveCountMax=3}"
+if [[ ${KVORUM_ACCEPT_HOST_KEYS:-} = 1 && ${ssh[0]##*/} = ssh ]]; then ssh+=(-o StrictHostKeyChecking=accept-new); fi
 # A host that hangs takes a question and never answers. Work on hosts takes as long as it takes.
 in_time=()
 if command -v timeout > /dev/null; then in_time=(timeout 60); fi

@@ -6,6 +6,11 @@
 #   apply.sh --replace HOST    destroy its machine and disks, and create them again
 #   apply.sh --prune HOST      destroy its old machine on a hypervisor that was lost and is back
 #
+# kvorum apply calls these, which change nothing:
+#
+#   apply.sh --check-access        check that the programs are installed, and that the hypervisors answer
+#   apply.sh --check-hypervisors   check that they have the pool and the NAT network of prepare-hypervisor.sh
+#
 # The runbook change-machines calls these, and checks the cluster in between:
 #
 #   apply.sh --update HOST     shut it down, give it the memory, cores, disks and hypervisor of the program, and start it
@@ -59,6 +64,7 @@ add_host() {
 prefix=lab
 pool=default
 pool_path=/var/lib/libvirt/images
+nat_network=''
 autostart=true
 image_file=images/k8s.qcow2
 image_url=''
@@ -403,6 +409,11 @@ plan() {
 obstacle() {
   obstacles+=("$*")
 }
+stop_on_obstacles() {
+  if [ ${#obstacles[@]} = 0 ]; then return; fi
+  printf 'apply.sh: %s\n' "${obstacles[@]}" >&2
+  exit
+}
 # is_serving HOST: whether its API server is ready, which it is only while etcd has a majority.
 is_serving() {
   curl --silent --fail --noproxy '*' --max-time 5 --cacert "$here/ca.crt" --output /dev/null "https://${address[$1]}:6443/readyz"
@@ -638,6 +649,7 @@ while [ $# -gt 0 ]; do
     --erase-configs) choose erase ;;
     --resume) choose resume ;;
     --check) check=yes ;;
+    --check-access | --check-hypervisors) check=${1#--check-} ;;
     --force) force=yes ;;
     --image) image_file=$2 && shift ;;
     --timeout) timeout=$2 && shift ;;
@@ -666,7 +678,20 @@ work=$(mktemp -d "${TMPDIR:-/var/tmp}/kvorum.XXXXXX")
 exit_code=10
 trap 'rm -rf "$work"; exit "$exit_code"' EXIT
 
+if [ "$check" = access ]; then
+  if [ "$setup" = installer ]; then find_iso_tool; fi
+  for at in "${hypervisors[@]}"; do on "$at" list --name > /dev/null || obstacle "$at does not answer at ${uri[$at]}"; done
+  stop_on_obstacles
+  exit_code=0 && exit
+fi
 survey
+if [ "$check" = hypervisors ]; then
+  for at in ${nat_network:+"${hypervisors[@]}"}; do
+    has "$nat_network" "$(on "$at" net-list --name | tr -d ' ')" || obstacle "$at has no active network $nat_network. Run prepare-hypervisor.sh there"
+  done
+  stop_on_obstacles
+  exit_code=0 && exit
+fi
 for host in ${only:-${hosts[*]}}; do
   if [ "$task $host" = "create $replacing" ]; then plan_replace "$host"; else "plan_$task" "$host"; fi
 done
@@ -679,10 +704,7 @@ if [ "$task" = create ] && [ -z "$only" ]; then
   done | sort
 fi
 if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
-if [ ${#obstacles[@]} -gt 0 ]; then
-  printf 'apply.sh: %s\n' "${obstacles[@]}" >&2
-  exit
-fi
+stop_on_obstacles
 if [ -n "$needs_image" ]; then provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then

@@ -1,14 +1,18 @@
 #!/bin/bash
 # Sets up the hosts of the cluster prod. Written by kvorum: change the program.
 #
-#   apply.sh [--check] [--accept-host-keys] [HOST...]
+#   apply.sh [--create-cluster] [--check] [--accept-host-keys] [HOST...]
 #
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
 # workers. Then it updates the hosts that have joined earlier, one at a time. You can interrupt it and run it again.
+# Hosts without an installer are only checked and joined.
 #
 #   HOST...              only these hosts
+#   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
 #   --check              only check, and list what would change
-#   --accept-host-keys   trust the SSH keys of hosts that you have not connected to before, without asking
+#   --check-hosts        only check each host, whatever the state of the cluster
+#   --check-boot         only check that each host has booted: its sshd answers
+#   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
 #
 # It logs in with `ssh ADDRESS`, and needs root or sudo without a password. KVORUM_SSH sets another command, for example
@@ -20,17 +24,20 @@ set -euo pipefail
 
 declare -A address system
 cluster_directory=..
-may_be_booting=true
+boot_seconds=300
+has_installer=true
 masters=(master-0 master-1 master-2)
 workers=(worker-0 worker-1 worker-2)
 address=([master-0]=10.10.0.10 [master-1]=10.10.128.11 [master-2]=10.10.192.12 [worker-0]=10.10.0.20 [worker-1]=10.10.128.21 [worker-2]=10.10.192.22)
 system=([master-0]='debian 13' [master-1]='debian 13' [master-2]='debian 13' [worker-0]='debian 13' [worker-1]='debian 13' [worker-2]='debian 13')
 master_ports=(6443 10257 10259 2379 2380)
-phase=bootstrap
+phase=none
+init_file=/etc/kvorum/init.yaml
 version=v1.34.3
 supported_containerd=(1.6.39 1.7.28 2.0.6 2.1.3)
 accept_joins=false
 has_network=true
+network_path=''
 has_coredns=true
 binary_directory=/usr/local/bin
 encryption_file=/etc/kubernetes/encryption/config.yaml
@@ -102,19 +109,30 @@ run_step() {
     sed "s/^/$host: /" "$work/$host.$1" >&2
     failed+=("$host")
   done
-  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run apply.sh again."
+  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run the same command again."
 }
 
 connect() { "${ssh[@]}" -v -o "StrictHostKeyChecking=${2:-yes}" "${address[$1]}" true; }
 # With a jump host, the last key is that of the target.
 fingerprint() { tr -d '\r' | sed -n 's/.*Server host key: //p' | tail -n 1; }
 
+# silent_hosts HOST...: those whose sshd did not answer the last `connect`.
+silent_hosts() {
+  local host
+  for host; do
+    if ! succeeded connect "$host" && grep -qE 'Connection (refused|timed out|reset)|No route to host|is unreachable|connect failed' "$work/$host.connect"; then
+      echo "$host"
+    fi
+  done
+}
+
 # verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
 verify_host_keys() {
-  local host answer unknown=()
+  local host answer silent reported='' unknown=()
   in_parallel connect "$@"
-  # A machine that was created a moment ago starts its sshd within a minute.
-  while $may_be_booting && ((SECONDS < 90)) && grep -qE 'Connection (refused|timed out|reset)|No route to host|connect failed' "$work"/*.connect; do
+  while ((SECONDS < boot_seconds)) && silent=$(silent_hosts "$@") && [ -n "$silent" ]; do
+    [ "$silent" = "$reported" ] || echo "Waiting for these hosts to boot: ${silent//$'\n'/ }"
+    reported=$silent
     sleep 3
     in_parallel connect "$@"
   done
@@ -146,6 +164,7 @@ verify_host_keys() {
 #   joining   an earlier run has begun to join it
 #   empty     it has nothing of a cluster
 #   foreign   it has the remains of another cluster
+# SYSTEM is empty for a host without an installer.
 inspect_host() {
   local address=$1 system=$2 interface=$3 found port
   set +eo pipefail
@@ -160,6 +179,7 @@ inspect_host() {
     found=$(apt-cache policy containerd 2> /dev/null | grep Candidate:)
   fi
   if [[ $found =~ [\ v]([0-9]+\.[0-9]+\.[0-9]+) ]]; then echo "containerd ${BASH_REMATCH[1]}"; fi
+  if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
 
   if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
     found=$(cat /etc/kvorum/pki/ca.crt 2> /dev/null || cat /etc/kubernetes/pki/ca.crt)
@@ -182,6 +202,11 @@ inspect_host() {
     echo "problem it has the remains of a cluster: ${found//$'\n'/, }. If nothing needs them, run \`kubeadm reset\` there"
   else
     echo 'state empty'
+  fi
+  if [ -z "$system" ]; then
+    [ -e /etc/kvorum/join.sh ] || { echo 'problem it has not booted with its machine config' && return; }
+    echo "ca $(tr -d '[:space:]' < /etc/kvorum/pki/ca.crt | sha256sum | cut -d ' ' -f 1)"
+    return
   fi
 
   # shellcheck disable=SC1091 # the file is on the host
@@ -240,7 +265,7 @@ inspect_hosts() {
   for host; do
     state[$host]=$(fact "$host" state)
     succeeded inspect "$host" && [ -n "${state[$host]}" ] || state[$host]=unreachable
-    if [[ ${state[$host]} = member || ${state[$host]} = joining ]] && [ "$(fact "$host" ca)" != "$ca" ]; then
+    if [ -n "$(fact "$host" ca)" ] && [ "$(fact "$host" ca)" != "$ca" ]; then
       state[$host]=foreign
       problems+=("$host: it belongs to a cluster with another CA. Check its address, and the secrets of the program")
     fi
@@ -287,28 +312,52 @@ check_containerd() {
   done
 }
 
-# Only the first master creates a cluster, and only if no master can have one: an unreachable host is not an empty one.
+# Sets `is_creating`: whether this run creates the cluster, or continues to create it.
 check_cluster() {
   local host first=${masters[0]}
-  if [ "$phase" = bootstrap ] && [ "${state[$first]}" != member ]; then
-    is_selected "$first" || [ -n "$control" ] || problems+=("no master has a cluster yet. Include $first, which creates it")
-    is_selected "$first" || return 0
-    for host in "${masters[@]:1}"; do
-      case ${state[$host]} in
-        empty) ;;
-        member | joining) problems+=("$first would create a second cluster, because $host already has one. Set phase: 'steady'") ;;
-        *) problems+=("$first cannot create the cluster while $host is ${state[$host]}: it may have the data of one") ;;
-      esac
-    done
+  is_creating=false
+  if [ "$phase" = bootstrap ]; then is_creating=true; fi
+  if $may_create && [[ -z $control || -n $(fact "$first" creation) ]]; then is_creating=true; fi
+  if $is_creating; then
+    [ "${state[$first]}" = member ] || check_creation
   elif [ -z "$control" ]; then
-    problems+=("no reachable master is a member of a cluster. For a new cluster, set phase: 'bootstrap'; otherwise see runbooks/README.md")
-  elif [ "$phase" = steady ]; then
+    problems+=("no reachable master is a member of a cluster. For a new cluster, $(creation_advice); otherwise see runbooks/README.md")
+  elif [ -n "$(fact "$first" creation)" ]; then
+    problems+=('the creation of the cluster was interrupted. Run apply.sh --create-cluster')
+  else
     for host in "${masters[@]}"; do
       if is_selected "$host" && [[ ${state[$host]} = empty || ${state[$host]} = joining ]]; then
         problems+=("$host: a master joins a running cluster through runbooks/replace-master.md or runbooks/scale-masters.md")
       fi
     done
   fi
+}
+
+creation_advice() {
+  if [ "$phase" = steady ]; then echo "remove \`phase\`, and run \`kvorum apply\`"; else echo 'run apply.sh --create-cluster'; fi
+}
+
+# Only the first master creates a cluster, and only if no master can have one: an unreachable host is not an empty one.
+check_creation() {
+  local host first=${masters[0]}
+  is_selected "$first" || [ -n "$control" ] || problems+=("no master has a cluster yet. Include $first, which creates it")
+  is_selected "$first" || return 0
+  if [[ $phase = none && ${state[$first]} = joining ]]; then
+    [ -n "$(fact "$first" creation)" ] || problems+=("$first has begun to join a cluster, so it cannot create one. See runbooks/README.md")
+    # After a reboot, other masters may have joined the unfinished cluster.
+    control=
+    [ -z "$(fact "$first" creation)" ] || return 0
+  fi
+  for host in "${masters[@]:1}"; do
+    case ${state[$host]} in
+      empty) ;;
+      member | joining)
+        problems+=("$first would create a second cluster, because $host already has one")
+        [ "$phase" = none ] || problems[-1]+=". Set phase: 'steady'"
+        ;;
+      *) problems+=("$first cannot create the cluster while $host is ${state[$host]}: it may have the data of one") ;;
+    esac
+  done
 }
 
 # A kubelet must not be newer than the API servers.
@@ -369,17 +418,21 @@ delete_token() {
   "${kube[@]}" delete secret "bootstrap-token-$id" "${others[@]}" --ignore-not-found > /dev/null
 }
 
-# join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
-join_hosts() {
-  local host unknown=() new_workers=() scope=own
+install_hosts() {
+  local host unknown=()
   run_step install installed "$@"
   # apt does not know the version of containerd before its first update.
   for host; do [ -n "$(fact "$host" containerd)" ] || unknown+=("$host"); done
   in_parallel inspect "${unknown[@]}"
   check_containerd "${unknown[@]}"
+}
+
+# join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
+join_hosts() {
+  local host new_workers=() scope=own
+  if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
-    run_step join 'created the cluster' "$1"
-    control=$1
+    create_cluster "$@"
     shift
   fi
   [ $# != 0 ] || return 0
@@ -416,6 +469,69 @@ wait_until_ready() {
   kube wait --for=condition=Ready "--timeout=${READY_SECONDS}s" "${@/#/node/}" > /dev/null || fail 'Not all nodes became Ready: see BOOT.md.'
   if $has_coredns; then spread_coredns || fail 'CoreDNS did not become ready: see BOOT.md.'; fi
   echo "The nodes are Ready ($SECONDS s). BOOT.md has the next steps."
+}
+
+# --- a new cluster
+#
+# Without a phase, a machine config can only join. A drop-in makes the first master's unit run `kubeadm init` instead, also after
+# a reboot. It stays until all masters have joined, and so tells the next run that the creation is unfinished.
+
+# add_init_files SCRIPT PATH CONFIGURATION: runs on the first master.
+add_init_files() {
+  local drop_in=/etc/systemd/system/kvorum-join.service.d/create.conf
+  put() { (umask "$1" && printf '%s\n' "${@:3}" > "$2.new") && sync "$2.new" && mv "$2.new" "$2"; }
+  if [ ! -e "$drop_in" ] && [ -e /etc/systemd/system/kvorum-join.service ]; then systemctl stop kvorum-join.service; fi
+  put 022 /etc/kvorum/init.sh "$1"
+  put 077 "$2" "$3"
+  mkdir -p "${drop_in%/*}"
+  put 022 "$drop_in" '[Service]' ExecStart= 'ExecStart=/bin/sh /etc/kvorum/init.sh'
+  systemctl daemon-reload
+}
+
+# remove_init_files PATH: runs on the first master.
+remove_init_files() {
+  rm -f /etc/kvorum/init.sh "$1" /etc/systemd/system/kvorum-join.service.d/create.conf
+  systemctl daemon-reload
+}
+
+init() {
+  [ "$phase" != none ] || call "$1" add_init_files "$(< create/init.sh)" "$init_file" "$(< create/init.yaml)"
+  join "$1"
+}
+
+# stop_waiting: runs on a host without an installer, whose unit starts at boot. All such hosts would join at once, but etcd adds one
+# member at a time.
+stop_waiting() { compgen -G '/var/lib/kvorum/begun-*' > /dev/null || systemctl stop kvorum-join.service; }
+pause() { call "$1" stop_waiting; }
+
+# create_cluster FIRST_MASTER OTHER_HOST...
+create_cluster() {
+  $has_installer || run_step pause 'waits for its turn' "${@:2}"
+  run_step init 'created the cluster' "$1"
+  control=$1
+  [ "$phase" != none ] || apply_network
+}
+
+# apply_manifest PATH TEXT: runs on a master. The CRDs of some Pod networks are too large for client-side apply.
+apply_manifest() { kubectl --kubeconfig=/etc/kubernetes/admin.conf apply --server-side --force-conflicts "--filename=${1:--}" <<< "$2" > /dev/null; }
+
+apply_network() {
+  local manifest=
+  $has_network || return 0
+  [ -n "$network_path" ] || manifest=$(< create/network.yaml)
+  retry call "$control" apply_manifest "$network_path" "$manifest" || fail "$control: cannot apply the manifest of the Pod network."
+}
+
+# An earlier run may have been interrupted before these steps.
+finish_creation() {
+  local host
+  $accept_joins || retry call "$control" delete_token || fail "$control: cannot delete the bootstrap token. Run the same command again."
+  wait_until_ready "${selected[@]}"
+  [ "$phase" = none ] || return 0
+  for host in "${masters[@]}"; do
+    is_selected "$host" || [ "${state[$host]}" = member ] || return 0
+  done
+  call "${masters[0]}" remove_init_files "$init_file"
 }
 
 # --- hosts that have joined
@@ -694,14 +810,22 @@ reject() {
 }
 
 parse_arguments() {
-  selected=() accept_host_keys=false only_check=false runbook_step=
+  selected=() accept_host_keys=false only_check=false may_create=false action=apply runbook_step=
+  [ "${KVORUM_ACCEPT_HOST_KEYS:-}" != 1 ] || accept_host_keys=true
   while [ $# != 0 ]; do
     case $1 in
+      --create-cluster)
+        [ "$phase" != steady ] || reject "the program has phase: 'steady', so its cluster exists. For a new cluster, remove \`phase\`"
+        may_create=true
+        ;;
       --check) only_check=true ;;
+      --check-hosts) action=check_hosts ;;
+      --check-boot) action=check_boot ;;
       --accept-host-keys) accept_host_keys=true ;;
       --runbook-step)
+        $has_installer || reject '--runbook-step is only for hosts with an installer'
         contains "${2:-}" "${RUNBOOK_STEPS[@]}" || reject "--runbook-step needs one of: ${RUNBOOK_STEPS[*]}"
-        runbook_step=$2
+        runbook_step=$2 action=step_$2
         shift
         ;;
       -h | --help) sed -n '2,/^set /s/^# \{0,1\}//p' "$0" && exit ;;
@@ -716,8 +840,27 @@ parse_arguments() {
   [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
 }
 
+check_hosts() {
+  local host
+  boot_seconds=0
+  verify_host_keys "${selected[@]}"
+  inspect_hosts "${selected[@]}"
+  for host in "${selected[@]}"; do
+    # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
+    if [ -z "$(pending_runbooks)" ]; then check_host "$host"; else check_reachable "$host" || true; fi
+  done
+  stop_on_problems
+}
+
+check_boot() {
+  local silent
+  in_parallel connect "${selected[@]}"
+  silent=$(silent_hosts "${selected[@]}")
+  [ -z "$silent" ] || fail "No answer over SSH from: ${silent//$'\n'/ }"
+}
+
 apply() {
-  local host used=() members=() new=()
+  local host used=() members=() new=() changed=()
   for host in "${hosts[@]}"; do
     if is_selected "$host" || is_master "$host"; then used+=("$host"); fi
   done
@@ -734,7 +877,7 @@ apply() {
   check_containerd "${new[@]}"
   check_cluster
   [ ${#new[@]} = 0 ] || check_version_for_join
-  plan_updates "${members[@]}"
+  if $has_installer; then plan_updates "${members[@]}"; fi
   stop_on_problems
 
   [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"
@@ -745,12 +888,11 @@ apply() {
   [ "${#new[@]}${#changed[@]}" != 00 ] || echo 'All hosts are up to date.'
   ! $only_check || return 0
 
+  if $is_creating && [ "$phase" = none ] && [ -n "$control" ]; then apply_network; fi
   [ ${#new[@]} = 0 ] || join_hosts "${new[@]}"
   [ ${#changed[@]} = 0 ] || update_members "${changed[@]}"
-  if [ "$phase" = bootstrap ]; then
-    # An earlier run may have been interrupted before these steps.
-    $accept_joins || retry call "$control" delete_token || fail "$control: cannot delete the bootstrap token. Run apply.sh again."
-    wait_until_ready "${selected[@]}"
+  if $is_creating; then
+    finish_creation
   elif [ ${#new[@]} != 0 ]; then
     wait_until_ready "${new[@]}"
   fi
@@ -760,4 +902,4 @@ parse_arguments "$@"
 cd "$(dirname "$0")/$cluster_directory"
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
 ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1)
-if [ -n "$runbook_step" ]; then "step_$runbook_step"; else apply; fi
+"$action"

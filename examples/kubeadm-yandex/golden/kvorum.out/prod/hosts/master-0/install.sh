@@ -24,7 +24,7 @@ readonly REPLACED=/var/lib/kvorum/replaced
 only=() skip=() loose=() paths=()
 
 packages=(systemd-timesyncd haproxy containerd containernetworking-plugins conntrack curl iptables)
-enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service haproxy.service containerd.service kvorum-network.service kvorum-init.service)
+enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service haproxy.service containerd.service kvorum-join.service)
 disabled_units=()
 
 # probe DEVICE TAG: prints nothing if the device lacks the tag.
@@ -468,175 +468,11 @@ id=$(sed -n '\''s/^ *- token: "\{0,1\}\([a-z0-9]\{6\}\)\..*/\1/p'\'' /etc/kvorum
   export KUBECONFIG='\''/etc/kubernetes/admin.conf'\''
 fi
 '
-  put_text /etc/kvorum/network.yaml 644 root root 'apiVersion: v1
-kind: Namespace
-metadata:
-  name: kube-flannel
-  labels:
-    pod-security.kubernetes.io/enforce: privileged
----
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: flannel
-  namespace: kube-flannel
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: flannel
-rules:
-  - apiGroups:
-      - ""
-    resources:
-      - pods
-    verbs:
-      - get
-  - apiGroups:
-      - ""
-    resources:
-      - nodes
-    verbs:
-      - get
-      - list
-      - watch
-  - apiGroups:
-      - ""
-    resources:
-      - nodes/status
-    verbs:
-      - patch
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: flannel
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: flannel
-subjects:
-  - kind: ServiceAccount
-    name: flannel
-    namespace: kube-flannel
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: flannel
-  namespace: kube-flannel
-data:
-  cni-conf.json: '\''{"name":"cbr0","cniVersion":"0.3.1","plugins":[{"type":"flannel","delegate":{"hairpinMode":true,"isDefaultGateway":true}},{"type":"portmap","capabilities":{"portMappings":true}}]}'\''
-  net-conf.json: '\''{"Network":"10.244.0.0/16","Backend":{"Type":"vxlan"}}'\''
----
-apiVersion: apps/v1
-kind: DaemonSet
-metadata:
-  name: flannel
-  namespace: kube-flannel
-spec:
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: flannel
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: flannel
-    spec:
-      hostNetwork: true
-      priorityClassName: system-node-critical
-      serviceAccountName: flannel
-      nodeSelector:
-        kubernetes.io/os: linux
-      tolerations:
-        - operator: Exists
-      initContainers:
-        - name: install-plugin
-          image: ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3
-          command:
-            - cp
-            - -f
-            - /flannel
-            - /opt/cni/bin/flannel
-          volumeMounts:
-            - name: plugins
-              mountPath: /opt/cni/bin
-        - name: install-config
-          image: ghcr.io/flannel-io/flannel:v0.28.9
-          command:
-            - /opt/bin/install-conf
-            - /etc/kube-flannel/cni-conf.json
-            - /etc/cni/net.d/10-flannel.conflist
-          volumeMounts:
-            - name: networks
-              mountPath: /etc/cni/net.d
-            - name: config
-              mountPath: /etc/kube-flannel
-      containers:
-        - name: flannel
-          image: ghcr.io/flannel-io/flannel:v0.28.9
-          command:
-            - /opt/bin/flanneld
-            - --ip-masq
-            - --kube-subnet-mgr
-            - --iface=$(NODE_IP)
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_NAMESPACE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.namespace
-            - name: NODE_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.hostIP
-          resources:
-            requests:
-              cpu: 100m
-              memory: 50Mi
-          securityContext:
-            capabilities:
-              add:
-                - NET_ADMIN
-                - NET_RAW
-          volumeMounts:
-            - name: run
-              mountPath: /run/flannel
-            - name: xtables-lock
-              mountPath: /run/xtables.lock
-            - name: config
-              mountPath: /etc/kube-flannel
-      volumes:
-        - name: plugins
-          hostPath:
-            path: /opt/cni/bin
-        - name: networks
-          hostPath:
-            path: /etc/cni/net.d
-        - name: run
-          hostPath:
-            path: /run/flannel
-        - name: xtables-lock
-          hostPath:
-            path: /run/xtables.lock
-            type: FileOrCreate
-        - name: config
-          configMap:
-            name: flannel
-'
-  put_text /etc/kvorum/kubeadm.yaml 600 root root 'apiVersion: kubeadm.k8s.io/v1beta4
-kind: InitConfiguration
-bootstrapTokens:
-  - token: <secret:file:~/.kvorum/prod/bootstrap-token|line>
-    ttl: 24h0m0s
-    usages:
-      - signing
-      - authentication
-    groups:
-      - system:bootstrappers:kubeadm:default-node-token
+  put_text /etc/kvorum/kubeadm.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+discovery:
+  file:
+    kubeConfigPath: /etc/kvorum/discovery.conf
 nodeRegistration:
   name: master-0
   criSocket: unix:///var/run/containerd/containerd.sock
@@ -645,66 +481,12 @@ nodeRegistration:
       value: 10.10.0.10
     - name: node-labels
       value: topology.kubernetes.io/zone=ru-central1-a
-localAPIEndpoint:
-  advertiseAddress: 10.10.0.10
-  bindPort: 6443
+controlPlane:
+  localAPIEndpoint:
+    advertiseAddress: 10.10.0.10
+    bindPort: 6443
 patches:
   directory: /etc/kvorum/patches
----
-apiVersion: kubeadm.k8s.io/v1beta4
-kind: ClusterConfiguration
-clusterName: prod
-kubernetesVersion: v1.34.3
-controlPlaneEndpoint: api.prod.example.org:8443
-networking:
-  podSubnet: 10.244.0.0/16
-  serviceSubnet: 10.96.0.0/12
-  dnsDomain: cluster.local
-etcd:
-  local:
-    dataDir: /var/lib/etcd
-apiServer:
-  certSANs:
-    - api.prod.example.org
-    - 127.0.0.1
-    - master-0
-    - 10.10.0.10
-    - master-1
-    - 10.10.128.11
-    - master-2
-    - 10.10.192.12
-  extraArgs:
-    - name: shutdown-delay-duration
-      value: 10s
-    - name: encryption-provider-config
-      value: /etc/kubernetes/encryption/config.yaml
-    - name: authentication-config
-      value: /etc/kubernetes/authentication/config.yaml
-  extraVolumes:
-    - name: encryption
-      hostPath: /etc/kubernetes/encryption/config.yaml
-      mountPath: /etc/kubernetes/encryption/config.yaml
-      readOnly: true
-      pathType: File
-    - name: authentication
-      hostPath: /etc/kubernetes/authentication/config.yaml
-      mountPath: /etc/kubernetes/authentication/config.yaml
-      readOnly: true
-      pathType: File
-controllerManager:
-  extraArgs:
-    - name: flex-volume-plugin-dir
-      value: /var/lib/kubelet/volumeplugins
----
-apiVersion: kubelet.config.k8s.io/v1beta1
-kind: KubeletConfiguration
-cgroupDriver: systemd
-volumePluginDir: /var/lib/kubelet/volumeplugins
----
-apiVersion: kubeproxy.config.k8s.io/v1alpha1
-kind: KubeProxyConfiguration
-mode: iptables
-clusterCIDR: 10.244.0.0/16
 '
   put_text /etc/kvorum/join.sh 644 root root '#!/bin/sh
 # Makes the host master-0 a member of the cluster prod.
@@ -770,95 +552,7 @@ done
 touch /var/lib/kvorum/begun-join
 sync
 
-run_kubeadm join /etc/kvorum/join.yaml
-'
-  put_text /etc/kvorum/init.sh 644 root root '#!/bin/sh
-# Makes the cluster prod on its first master, master-0.
-#
-# A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
-# last host that has them.
-set -eu
-umask 022
-PATH=/usr/local/bin:$PATH
-export PATH
-
-# ready URL: whether the API server there is ready, and one of this cluster.
-ready() {
-  curl --silent --fail --output /dev/null --max-time 5 --cacert /etc/kubernetes/pki/ca.crt "$1/readyz"
-}
-
-# run_kubeadm COMMAND CONFIG [OPTION...]
-run_kubeadm() {
-  command=$1
-  config=$2
-  shift 2
-  kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"
-  touch /var/lib/kvorum/member
-  sync
-  # It contains the bootstrap token. A runbook that joins this host again brings a new one.
-  rm -f /etc/kvorum/discovery.conf
-}
-
-# Where another API server answers, the cluster is there, and this host was rebuilt: it joins.
-[ ! -e /var/lib/kvorum/begun-join ] || exec /bin/sh /etc/kvorum/join.sh
-if [ ! -e /var/lib/kvorum/begun-init ]; then
-  for round in 1 2 3; do
-    for server in https://api.prod.example.org:8443 https://10.10.128.11:6443 https://10.10.192.12:6443; do
-      if ready "$server"; then
-        echo "$server answers: this host joins the cluster"
-        exec /bin/sh /etc/kvorum/join.sh
-      fi
-    done
-    [ "$round" = 3 ] || sleep 2
-  done
-fi
-
-mkdir -p /var/lib/kvorum
-known=FileAvailable--etc-kubernetes-pki-ca.crt
-if [ -e /var/lib/kvorum/begun-init ]; then
-  echo '\''an earlier attempt did not finish: resuming it'\''
-  systemctl stop kubelet.service
-  # A power cut may have left any of them empty. kubeadm makes them again, from the cluster'\''s CAs.
-  find /etc/kubernetes -maxdepth 1 -name '\''*.conf'\'' -delete
-  find /etc/kubernetes/pki -type f ! -path /etc/kubernetes/pki/ca.crt -delete
-  rm -rf /var/lib/kubelet/pki
-  known=$known,Port-6443,Port-10257,Port-10259,Port-2379,Port-2380,Port-10250,FileAvailable--etc-kubernetes-manifests-kube-apiserver.yaml,FileAvailable--etc-kubernetes-manifests-kube-controller-manager.yaml,FileAvailable--etc-kubernetes-manifests-kube-scheduler.yaml,FileAvailable--etc-kubernetes-manifests-etcd.yaml,DirAvailable--var-lib-etcd
-elif [ -e /var/lib/etcd/member ]; then
-  echo '\''there is etcd data in /var/lib/etcd from an earlier installation of this host. See BOOT.md'\'' >&2
-  exit 1
-fi
-cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/
-# The kubelet refuses to start on a host with swap, unless it is told that it is meant.
-rm -f /etc/kvorum/patches/kubeletconfiguration+merge.yaml
-for unit in /etc/systemd/system/*.swap; do
-  [ ! -e "$unit" ] || echo '\''failSwapOn: false'\'' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
-done
-# Swap in zram or from /etc/fstab has no unit there.
-! grep -qs '\''^/'\'' /proc/swaps || echo '\''failSwapOn: false'\'' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
-touch /var/lib/kvorum/begun-init
-sync
-
-run_kubeadm init /etc/kvorum/kubeadm.yaml --skip-token-print --skip-certificate-key-print
-'
-  put_text /etc/kvorum/join.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
-kind: JoinConfiguration
-discovery:
-  file:
-    kubeConfigPath: /etc/kvorum/discovery.conf
-nodeRegistration:
-  name: master-0
-  criSocket: unix:///var/run/containerd/containerd.sock
-  kubeletExtraArgs:
-    - name: node-ip
-      value: 10.10.0.10
-    - name: node-labels
-      value: topology.kubernetes.io/zone=ru-central1-a
-controlPlane:
-  localAPIEndpoint:
-    advertiseAddress: 10.10.0.10
-    bindPort: 6443
-patches:
-  directory: /etc/kvorum/patches
+run_kubeadm join /etc/kvorum/kubeadm.yaml
 '
   put_text /etc/systemd/system/var-lib-etcd.mount 644 root root '[Unit]
 Description=/var/lib/etcd
@@ -927,25 +621,8 @@ ExecStart=/bin/sh /etc/kvorum/token.sh
 Restart=on-failure
 RestartSec=30
 '
-  put_text /etc/systemd/system/kvorum-network.service 644 root root '[Unit]
-Description=Apply the manifest of the Pod network
-After=kvorum-init.service
-StartLimitIntervalSec=0
-ConditionPathExists=!/var/lib/kvorum/network
-
-[Service]
-Type=oneshot
-RemainAfterExit=yes
-ExecStart=/usr/local/bin/kubectl --kubeconfig=/etc/kubernetes/admin.conf apply --server-side --force-conflicts --filename=/etc/kvorum/network.yaml
-ExecStartPost=/usr/bin/touch /var/lib/kvorum/network
-Restart=on-failure
-RestartSec=10
-
-[Install]
-WantedBy=multi-user.target
-'
-  put_text /etc/systemd/system/kvorum-init.service 644 root root '[Unit]
-Description=Make the Kubernetes cluster
+  put_text /etc/systemd/system/kvorum-join.service 644 root root '[Unit]
+Description=Join the Kubernetes cluster
 Wants=network-online.target containerd.service
 After=network-online.target containerd.service haproxy.service time-sync.target
 StartLimitIntervalSec=0
@@ -954,7 +631,7 @@ ConditionPathExists=!/var/lib/kvorum/member
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-ExecStart=/bin/sh /etc/kvorum/init.sh
+ExecStart=/bin/sh /etc/kvorum/join.sh
 Restart=on-failure
 RestartSec=15
 

@@ -515,8 +515,8 @@ run_kubeadm() {
   rm -f /etc/kvorum/discovery.conf
 }
 
-ready https://10.10.0.10:6443 || echo '\''waiting for https://10.10.0.10:6443'\''
-until ready https://10.10.0.10:6443; do sleep 2; done
+ready https://api.prod.example.org:8443 || echo '\''waiting for https://api.prod.example.org:8443'\''
+until ready https://api.prod.example.org:8443; do sleep 2; done
 
 # has_earlier_node: whether the cluster still counts an earlier machine of this name among its masters.
 has_earlier_node() {

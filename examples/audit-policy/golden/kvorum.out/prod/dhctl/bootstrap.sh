@@ -1,0 +1,232 @@
+#!/usr/bin/env bash
+# Creates the cluster: runs dhctl bootstrap in the installer container. After an interruption, run it again: it continues.
+#
+#   bootstrap.sh           create the cluster
+#   bootstrap.sh --check   check what it needs, and change nothing
+#
+#   KVORUM_DOCKER            the container command (default: docker, or else podman)
+#   KVORUM_INSTALLER_IMAGE   another installer image, for example with the tag of a patch release
+#   KVORUM_SSH               without connection.yml, how to log in: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
+#   DHCTL_CLI_*, *_PROXY     are passed to dhctl
+#
+# The state of dhctl is kept in ~/.kvorum/dhctl/. Do not remove it before the cluster is complete: nothing else knows its machines.
+
+# Hosts get variables by their names.
+# shellcheck disable=SC2034
+for word; do
+  case $word in
+    -h | --help)
+      sed -n '2,/^$/s/^# \{0,1\}//p' "$0"
+      exit 0
+      ;;
+  esac
+done
+if [ "${BASH_VERSINFO[0]}${BASH_VERSINFO[1]}" -lt 44 ]; then
+  echo 'bash 4.4 or later is needed' >&2
+  exit 1
+fi
+set -euo pipefail
+shopt -s inherit_errexit
+# Programs speak English, whatever the operator does.
+# shellcheck disable=SC2034
+language=${LC_ALL:-${LC_MESSAGES:-${LANG-}}}
+export LC_ALL=C
+umask 077
+read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+kube() { "${kubectl[@]}" --request-timeout=15s "$@"; }
+
+cluster=prod
+image=registry.deckhouse.io/deckhouse/ce/install:v1.76.0
+registry=registry.deckhouse.io
+has_login=''
+prefix=''
+target=10.0.0.10
+public_key=''
+has_connection=''
+asks_password=''
+here=$(cd "$(dirname "$0")" && pwd)
+image=${KVORUM_INSTALLER_IMAGE:-$image}
+# Two clusters may have the same name, but not the same first master.
+container=kvorum-dhctl-$cluster-${target//:/-}
+state=$HOME/.kvorum/dhctl/$cluster-${target//:/-}
+kept=$HOME/.kvorum/addresses/$cluster
+problems=() options=() flags=()
+
+fail() {
+  printf 'bootstrap.sh: %s\n' "$@" >&2
+  exit 1
+}
+# mount FILE PATH_IN_THE_CONTAINER [ro]
+mount() {
+  if [[ $1 == *:* ]]; then problems+=("$1 cannot be mounted in a container, because its path has a colon"); fi
+  options+=(--volume "$1:$2${3:+:$3}")
+}
+
+find_docker() {
+  read -ra docker <<< "${KVORUM_DOCKER:-$(if command -v docker > /dev/null; then echo docker; else echo podman; fi)}"
+  if ! command -v "${docker[0]}" > /dev/null; then
+    problems+=("${KVORUM_DOCKER:-docker or podman} is not installed. It runs the installer container")
+  elif ! "${docker[@]}" info > /dev/null; then
+    problems+=("${docker[*]} does not answer. Start it, or set another command in KVORUM_DOCKER")
+  fi
+}
+
+# In a cloud, only the key that the machines get will work.
+choose_key() {
+  local key
+  for key in "${keys[@]}"; do
+    if [[ $(ssh-keygen -y -P '' -f "$key" 2> /dev/null) == ?*" $public_key"* ]]; then
+      if [[ $key != /* ]]; then key=$PWD/$key; fi
+      mount "$key" /ssh/key ro
+      flags+=(--ssh-agent-private-keys=/ssh/key)
+      return
+    fi
+  done
+  if key=$(ssh-add -L 2> /dev/null) && [[ $key == *" $public_key"* ]]; then
+    mount "$SSH_AUTH_SOCK" /ssh/agent
+    options+=(--env SSH_AUTH_SOCK=/ssh/agent)
+  else
+    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Add -i KEY_FILE to KVORUM_SSH or, if it has a passphrase, run ssh-add")
+  fi
+}
+
+choose_login() {
+  if [ -n "$has_connection" ]; then
+    mount "$here/connection.yml" /config/connection.yml ro
+    flags+=(--connection-config=/config/connection.yml)
+    return
+  fi
+  # With -G, ssh only says how it would log in.
+  user=USER port=22 keys=() bastion=''
+  read -ra own_ssh <<< "${KVORUM_SSH:-ssh}"
+  if [ "${own_ssh[0]}" = ssh ] && [ -n "$target" ]; then
+    while read -r option value; do
+      case $option in
+        user) user=$value ;;
+        port) port=$value ;;
+        identityfile) if [ -f "${value/#\~/$HOME}" ]; then keys+=("${value/#\~/$HOME}"); fi ;;
+        proxyjump) bastion=${value//[][]/} ;;
+      esac
+    done <<< "$("${own_ssh[@]}" -T -G "$target" || true)"
+  fi
+  login=("--ssh-user=$user")
+  if [ "$port" != 22 ]; then login+=("--ssh-port=$port"); fi
+  if [[ $bastion =~ ^(([^@,]+)@)?([^@:,]+)(:([0-9]+))?$ ]]; then
+    login+=("--ssh-bastion-host=${BASH_REMATCH[3]}" "--ssh-bastion-port=${BASH_REMATCH[5]:-22}" "--ssh-bastion-user=${BASH_REMATCH[2]:-$user}")
+  fi
+  # The local user name is the default of ssh, and a cloud image does not have that user.
+  if [ "$user" = USER ] || { [ -n "$prefix" ] && [ -z "${KVORUM_SSH-}" ] && [ "$user" = "$(id -un)" ]; }; then
+    problems+=("the SSH user of the masters is unknown. Set KVORUM_SSH='ssh -l USER', for example with ubuntu")
+    return
+  fi
+  flags+=("${login[@]}")
+  if [ -z "$prefix" ]; then flags+=("--ssh-host=$target"); fi
+  choose_key
+}
+
+# Without its state, dhctl would create the machines of a cloud cluster a second time.
+check_not_created() {
+  local adopt='If the lock is lost, restore it, or run kvorum accept --adopt'
+  if [ -z "$prefix" ] || [ -e "$state" ]; then return; fi
+  if grep -qs "^$prefix-master-" "$kept"; then
+    problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
+  elif kube get node "$target" > /dev/null 2>&1; then
+    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt")
+  fi
+}
+
+# Whether the first master of a finished installation has been reinstalled since.
+is_wiped() {
+  local ssh answer
+  read -ra ssh <<< "${KVORUM_SSH:-ssh -o BatchMode=yes -o ConnectTimeout=5}"
+  [ -z "$prefix" ] && answer=$("${ssh[@]}" "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null) &&
+    [ "${answer##*$'\n'}" = wiped ]
+}
+
+# An existing login of the operator is replaced only if it does not work.
+pull_image() {
+  if "${docker[@]}" image inspect "$image" > /dev/null 2>&1 || "${docker[@]}" pull "$image"; then return; fi
+  if [ -n "$has_login" ] && [ -s "$here/registry-login" ] && [ "${image%%/*}" = "$registry" ]; then
+    echo "Logging in to $registry"
+    tail -n +2 "$here/registry-login" | "${docker[@]}" login --username "$(head -n 1 "$here/registry-login")" --password-stdin "$registry" ||
+      fail "cannot log in to $registry with the credentials of the program"
+    if "${docker[@]}" pull "$image"; then return; fi
+  fi
+  fail "cannot pull $image. If the registry has another patch release, name its image in KVORUM_INSTALLER_IMAGE"
+}
+
+# A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
+has_earlier_run_succeeded() {
+  local status
+  status=$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null) || return 1
+  if [ "$status" = running ]; then echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"; fi
+  if [[ $status =~ ^(running|exited|stopped)$ ]]; then
+    status=$("${docker[@]}" wait "$container") || fail "cannot wait for the container $container"
+    if [ "$status" = 0 ]; then return; fi
+  fi
+  "${docker[@]}" rm "$container" > /dev/null || fail "cannot remove the container $container of an earlier run"
+  return 1
+}
+
+run_dhctl() {
+  local name
+  pull_image
+  mkdir -p "$state/cache"
+  # Only the names are arguments: a proxy URL may contain a password.
+  for name in "${!DHCTL_CLI_@}" {HTTP,HTTPS,NO}_PROXY {http,https,no}_proxy; do
+    if [ -n "${!name-}" ]; then options+=(--env "$name"); fi
+  done
+  echo "Running dhctl bootstrap in $image. Its state is in $state"
+  # SELinux would deny the container access to the mounted files.
+  "${docker[@]}" run --name "$container" --security-opt label=disable "${options[@]}" "$image" \
+    dhctl bootstrap --config=/config/config.yml --use-cache=yes "${flags[@]}" ||
+    fail 'dhctl has failed. Fix the problem that it reports, and run this again: it continues'
+}
+
+# At its end, dhctl prints a line for each master in a cloud: NAME | ssh [-J JUMP_HOST] USER@ADDRESS
+keep_addresses() {
+  local known
+  known=$("${docker[@]}" logs "$container" 2>&1 |
+    sed -nE "s/.*($prefix-master-[0-9]+) \| ssh (-J [^ ]+ )?([^ ]+@)?([0-9]+(\.[0-9]+){3}).*/\1 \4/p" | sort -u)
+  if [ -z "$known" ]; then
+    echo "dhctl has printed no addresses. Write a line for each master into $kept: NAME ADDRESS"
+    return
+  fi
+  mkdir -p "${kept%/*}"
+  printf 'format 1\n%s\n' "$known" > "$kept.$$"
+  mv "$kept.$$" "$kept"
+  echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them:"
+  echo "  export KVORUM_SSH='ssh -l $user -J ${bastion:-$user@${known##* }}'"
+}
+
+case $* in
+  '' | --check) ;;
+  *) fail "$* is not an option. --help lists them" ;;
+esac
+if [ -e "$state/finished" ] && ! is_wiped; then
+  echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
+  exit
+fi
+
+if grep -qs '<secret:' "$here"/{config,connection}.yml; then problems+=('this is a preview, with placeholders for secrets. Use the output of a real synth'); fi
+find_docker
+mount "$here/config.yml" /config/config.yml ro
+mount "$state/cache" /tmp/dhctl
+choose_login
+if [ -n "$asks_password" ]; then
+  if [ ! -t 0 ]; then problems+=('dhctl before 1.76 asks for the sudo password. Run this on a terminal'); fi
+  options+=(--interactive --tty) flags+=(--ask-become-pass)
+fi
+check_not_created
+if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
+if [ "$*" = --check ]; then exit; fi
+
+# The files of dhctl may belong to root, so they are moved and not removed.
+if [ -e "$state/finished" ]; then mv "$state" "$(mktemp -d "$state.old.XXXXXX")"; fi
+if [ ! -e "$state" ] || ! has_earlier_run_succeeded; then
+  "${docker[@]}" rm "$container" > /dev/null 2>&1 || true
+  run_dhctl
+fi
+if [ -n "$prefix" ]; then keep_addresses; fi
+touch "$state/finished"
+"${docker[@]}" rm "$container" > /dev/null
