@@ -24,7 +24,7 @@ export class InstallerRegistry {
       source === undefined && init !== undefined ? init._written() : documentWithSecrets({ deckhouse: source });
     const fieldsWith = (text: (secret: SecretValue) => string): unknown => document.render(text).deckhouse;
     const shown = fieldsWith(({ placeholder }) => placeholder);
-    this.repository = (stringAt(shown, 'imagesRepo') ?? PUBLIC_REPOSITORY).replace(/\/+$/, '');
+    this.repository = (stringAt(shown, 'imagesRepo') ?? PUBLIC_REPOSITORY).replace(/\/$/, '');
     this.host = this.repository.split('/')[0]!;
     if (['license', 'password', 'registryDockerCfg'].every((name) => stringAt(shown, name) === undefined)) return;
     const { secrets } = document;

@@ -1,6 +1,7 @@
 import { SSH_KEY } from '../../machine/cloud-clusters';
 import type { Project } from './project';
 
+const LOCAL_STATE = "Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');";
 const SYSTEMS = {
   debian: {
     os: "MachineOs.debian({ release: '13' })",
@@ -45,7 +46,7 @@ export function writeKubeadmProgram(
       infrastructure: new ${type}({ ...${JSON.stringify(props)}, os: ${os}, parts }),
       endpoint: new NodeLocalEndpoint({ name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE, programs: ${balancers} }),
     });
-    Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');`,
+    ${type === 'YandexCloud' ? LOCAL_STATE : ''}`,
   );
 }
 
