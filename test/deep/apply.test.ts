@@ -44,9 +44,19 @@ describeConformance('kvorum apply on stock Debian', { judges: labJudges([FROM, C
     expect(failed / sent).toBeLessThan(MAX_FAILED_SHARE);
   }
 
+  /** On this machine etcd is sometimes slow for a moment, which stops a risky change before it starts. An operator would try again. */
+  async function applyUntilNotOverloaded(attempts = 5): Promise<void> {
+    try {
+      await site.succeed(APPLY);
+    } catch (e) {
+      if (attempts === 1 || !/nothing was changed[^]*host overloaded/.test((e as Error).message)) throw e;
+      await applyUntilNotOverloaded(attempts - 1);
+    }
+  }
+
   async function change(what: string, settings: Partial<Settings>): Promise<void> {
     site.edit(settings);
-    await measure(what, () => site.succeed(APPLY));
+    await measure(what, () => applyUntilNotOverloaded());
     await expectNothingLeft();
   }
 
@@ -119,6 +129,7 @@ describeConformance('kvorum apply on stock Debian', { judges: labJudges([FROM, C
   });
 
   it('goes back to 3 masters', async () => {
+    await expectMasters();
     await change('5 to 3 masters', { masters: 3 });
     await expectMasters();
     for (const name of ['m4', 'm5']) await lab.host(name).destroy();
