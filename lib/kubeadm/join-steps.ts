@@ -56,7 +56,7 @@ function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] 
   ];
 }
 
-function bootStep({ hosts }: ClusterPlan, folder: string, until: StepCondition): ClusterStep {
+function bootStep({ hosts, props }: ClusterPlan, folder: string, until: StepCondition): ClusterStep {
   return {
     id: 'boot',
     title: 'Boot each host with its own Ignition config, in any order',
@@ -64,6 +64,7 @@ function bootStep({ hosts }: ClusterPlan, folder: string, until: StepCondition):
     hosts: hosts.map(({ name }) => name),
     files: hosts.map(({ name }) => ({ file: `${folder}/hosts/${name}/${name}.ign` })),
     once: true,
+    ...(props.phase === 'bootstrap' && { creates: true }),
     delivers: 'host update',
     until,
   };

@@ -85,7 +85,7 @@ export interface ClusterStep {
   readonly once?: boolean;
   /**
    * Whether it creates the cluster. `kvorum apply` starts it only if every master answers and has no data of a cluster.
-   * It must be able to continue after an interruption.
+   * It must be able to continue after an interruption. A step without a command is exempt: its hosts do not run yet.
    *
    * @default false
    */

@@ -1,4 +1,4 @@
-export type { ClusterStep, StepCondition, StepFile, StepPlace, StepWord } from './cluster-step';
+export type { ClusterStep, StepCondition, StepDelivery, StepFile, StepPlace, StepWord } from './cluster-step';
 export { HostAddress } from './host-address';
 export type { HostAddressState } from './host-address';
 export { groupOf } from './host';

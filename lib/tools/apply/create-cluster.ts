@@ -78,13 +78,14 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
   if (!isResumed(run, known)) rejectData(known);
   const unreachable = describeUnreachable(known);
   const creator = tasks.findIndex(({ creates }) => creates);
-  const hasNoHostsYet = tasks.slice(0, Math.max(creator, 0)).some(providesHosts);
+  const hasNoHostsYet = tasks.slice(0, creator + 1).some(providesHosts);
   stopOnProblems([...missing, ...(hasNoHostsYet ? [] : unreachable), ...checks]);
   run.confirm();
 
   await runTasks(run, tasks, {
-    before: async ({ creates }) => {
-      if (creates !== true) return;
+    before: async ({ creates, isManual }) => {
+      // Hosts that form the cluster when they boot cannot be asked before.
+      if (creates !== true || isManual) return;
       const now = await waitForMasters(run);
       if (!isResumed(run, now)) rejectData(now);
       await locks.mark('creating');
@@ -98,7 +99,11 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
 /** Whether the data on the masters comes from a run that was interrupted, here or on another machine. */
 function isResumed({ cluster, journal }: ApplyRun, states: MasterStates): boolean {
   const isMarked = [...states.values()].some((state) => state.type === 'held' && state.isBeingCreated);
-  return isMarked || tasksOf(cluster).some(({ id, creates }) => creates === true && journal.has(id));
+  const tasks = tasksOf(cluster);
+  const creator = tasks.find(({ creates }) => creates);
+  // Hosts that form the cluster by themselves may do so during an earlier step, such as the one that creates them.
+  const starters = creator?.isManual === true ? tasks : tasks.filter((task) => task === creator);
+  return isMarked || starters.some(({ id }) => journal.has(id));
 }
 
 function rejectData(states: MasterStates): void {

@@ -84,6 +84,18 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('apply --yes --done cables')).toMatchObject(SUCCESS);
     });
 
+    it('may form itself when its hosts boot', async () => {
+      toy.edit({ boots: true, replicas: 3 });
+      toy.on('machines', toy.read('on-create'));
+      toy.on('is-up', 'exit 1');
+      expect(await toy.kvorum('apply --yes --wait 0.1')).toMatchObject({
+        code: 1,
+        err: saying('not true that it is up'),
+      });
+      toy.on('is-up');
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying('It is continued') });
+    });
+
     it('is continued after a failure, also from another machine', async () => {
       toy.on('create', `${toy.read('on-create')}; echo 'disk on fire'; exit 7`);
       const { code, err } = await toy.kvorum('apply --yes');

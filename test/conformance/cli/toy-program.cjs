@@ -21,7 +21,12 @@ const distribution = {
       steps: [
         step('machines', { delivers: 'stack', needs: wish.needs, check: ['./step', 'check'] }),
         ...(manual ? [step('cables', { run: undefined, once: true })] : []),
-        step('create', { creates: true, once: true, until: { title: 'it is up', run: ['./step', 'is-up'] } }),
+        step('create', {
+          creates: true,
+          once: true,
+          until: { title: 'it is up', run: ['./step', 'is-up'] },
+          ...(wish.boots && { run: undefined }),
+        }),
         step('apply', { run: undefined, applies: [chart.node.path] }),
       ],
     };
