@@ -93,7 +93,7 @@ export interface ClusterStep {
   /**
    * The changes for which `kvorum apply` runs it on an existing cluster.
    *
-   * @default - it runs with every change, unless it is done only once or by a person
+   * @default - it runs with every change of stacks or hosts, unless it is done only once or by a person
    */
   readonly delivers?: StepDelivery;
   /**

@@ -14,7 +14,7 @@ export interface Selection {
   readonly unfinished: readonly string[];
 }
 
-/** The steps that deliver the rows of the plan, and those that accompany every change. */
+/** The steps that deliver the rows of the plan, and those that accompany every change of machines. */
 export function selectTasks(cluster: ClusterOutput, selection: Selection, more: readonly Delivery[] = []): Task[] {
   const { skipsManifests, runsAll, unfinished } = selection;
   const deliveries = new Set([...cluster.rows.map(({ delivery }) => delivery), ...more]);
@@ -34,10 +34,12 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
     if (unfinished.includes(id)) return true;
     return delivers !== undefined && (deliveries.has(delivers) || (runsAll && once !== true && !task.isManual));
   };
-  // The steps of other packages may not say what they deliver.
-  const hasWork = tasks.some(isNeeded) || deliveries.has('stack') || deliveries.has('host update');
-  if (!hasWork) return [];
-  return tasks.filter((task) => isNeeded(task) || accompanies(task));
+  // Manifests alone must not need the credentials of a cloud.
+  const changesMachines =
+    deliveries.has('stack') ||
+    deliveries.has('host update') ||
+    tasks.some((task) => isNeeded(task) && task.delivers !== 'manifest');
+  return tasks.filter((task) => isNeeded(task) || (changesMachines && accompanies(task)));
 }
 
 /** The steps that a runbook builds on: new machines, and the objects that are not held back. */

@@ -136,12 +136,12 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     beforeEach(() => toy.create());
 
     it('runs only the steps that deliver it', async () => {
-      toy.edit({ maps: { one: 'b' } });
+      toy.edit({ maps: { one: 'b' }, tidies: true });
       expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
       expect([toy.ran(), await valueOf('one')]).toEqual([['status'], 'b']);
       await admin('delete configmap one');
       expect(await toy.kvorum('apply --yes --all-steps')).toMatchObject(SUCCESS);
-      expect([toy.ran(), await valueOf('one')]).toEqual([['check', 'status', 'machines', 'status'], 'b']);
+      expect([toy.ran(), await valueOf('one')]).toEqual([['check', 'status', 'machines', 'tidy', 'status'], 'b']);
     });
 
     it('is recorded as far as its steps have succeeded', async () => {

@@ -28,6 +28,7 @@ const distribution = {
           ...(wish.boots && { run: undefined }),
         }),
         step('apply', { run: undefined, applies: [chart.node.path] }),
+        ...(wish.tidies ? [step('tidy')] : []),
       ],
     };
   },

@@ -30,7 +30,7 @@ it.each([
   ['Debian', 'bootstrap', 'create (creates), install (host update)'],
   ['Debian', 'steady', 'install (host update)'],
   ['Ignition', undefined, 'boot (host update), create (creates), join (host update)'],
-  ['Ignition', 'bootstrap', 'boot (host update)'],
+  ['Ignition', 'bootstrap', 'boot (creates)'],
   ['Ignition in a cloud', undefined, 'create (creates), join (host update)'],
 ] as const)('%s with the phase %s has the steps %s', (name, phase, expected) => {
   const steps = stepsOf(CLUSTERS[name](ClusterApp.forTesting(), phase))
