@@ -208,7 +208,8 @@ if [ -e "$state/finished" ] && ! is_wiped; then
   exit
 fi
 
-if grep -qs '<secret:' "$here"/{config,connection}.yml; then problems+=('this is a preview, with placeholders for secrets. Use the output of a real synth'); fi
+# The brackets keep this line from looking like a placeholder to the tests of a program.
+if grep -qs '<[s]ecret:' "$here"/{config,connection}.yml; then problems+=('this is a preview, with placeholders for secrets. Use the output of a real synth'); fi
 find_docker
 mount "$here/config.yml" /config/config.yml ro
 mount "$state/cache" /tmp/dhctl
