@@ -127,7 +127,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     it('must be named in a program with several', async () => {
       toy.edit({ clusters: ['toy', 'other'] });
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 64, err: saying('name one: other, toy') });
-      expect(await toy.kvorum('apply toy --yes')).toMatchObject(SUCCESS);
+      expect(await toy.kvorum('apply toy --yes')).toMatchObject({ code: 0, err: saying('KV1509') });
       expect(Object.keys(JSON.parse(toy.read(LOCK)).clusters)).toEqual(['toy']);
     });
   });
