@@ -48,6 +48,10 @@ export interface StatusParts {
   readonly questions: string;
   /** Code that evaluates each host's results. */
   readonly verdict: string;
+  /** Code that runs on a worker, like `questions`. */
+  readonly workerQuestions?: string;
+  /** Code that evaluates the results of each worker that has answered. */
+  readonly workerVerdict?: string;
   /** Code that evaluates all results together. */
   readonly afterwards: string;
   /**

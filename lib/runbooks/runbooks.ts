@@ -7,7 +7,7 @@ import { Plan } from './plan';
 import type { Procedure } from './procedure';
 import type { Refusal } from './refusal';
 import { isRefusal } from './refusal';
-import { statusScript } from './script/status';
+import { statusScript } from './status/status-script';
 import { LANGUAGES } from './text';
 
 /**

@@ -11,7 +11,7 @@ import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/c
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOST, HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
-import { NODES } from '../../runbooks/script/status-nodes';
+import { NODES } from '../../runbooks/status/nodes';
 import type { RunbookText } from '../../runbooks/text';
 import source from './status.sh';
 

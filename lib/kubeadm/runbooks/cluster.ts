@@ -11,7 +11,7 @@ import type { ScriptParts } from '../../runbooks/cluster';
 import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
-import { NODES } from '../../runbooks/script/status-nodes';
+import { NODES } from '../../runbooks/status/nodes';
 import source from './status.sh';
 
 /** Props of `KubeadmRunbooks`. */

@@ -115,9 +115,9 @@ test.each<Case>([
   await world.expectVerdict(4, [finding]);
 });
 
-test('a Ready worker is not contacted', async () => {
+test('a Ready worker is checked, too', async () => {
   world = new StatusHosts(kubeadm);
   world.showNodes([...kubeadm.masters.map(({ name }) => ({ name })), { name: WORKER.name, isMaster: false }]);
   await world.expectVerdict(0, []);
-  expect(world.find('calls')).not.toContain(WORKER.address);
+  expect(world.find('calls')).toContain(WORKER.address);
 });

@@ -16,19 +16,13 @@ check_nodes() {
   if [ "${#nodes[@]}" = 0 ] && [ -n "$answers" ]; then
     found 10 5 '' 'cannot list the nodes: kubectl fails on every master. See why: %s' "$(at "$answers" 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes')"
   fi
-  # A worker that is not Ready is asked for the reason.
-  for name in @workers@; do
-    case ${nodes[$name]-True} in True*) ;; *) ask_worker "$name" & ;; esac
-  done
-  wait
   for name in "${!nodes[@]}"; do
     IFS='|' read -r ready pressure version labels reason <<< "${nodes[$name]}"
     # @of_each@
     case " $masters @workers@ " in *" $name "*) ;; *) continue ;; esac
     # What is wrong with a master itself was said before.
-    case ${state[$name]-answers}${said[$name stopped-kubelet]-} in answers) ;; *) continue ;; esac
+    case ${state[$name]-answers}${state[$name]+${said[$name stopped-kubelet]-}} in answers) ;; *) continue ;; esac
     if [ "$ready" != True ]; then
-      if [ -e "$work/$name" ]; then hear "$name"; fi
       host=$name
       check_unready
     elif [ "$pressure" = True ]; then

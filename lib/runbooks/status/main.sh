@@ -20,7 +20,9 @@ ask_master() {
 HOST
 }
 # @ask_worker@
+workers='@workers@'
 for host in $masters; do ask_master "$host" & done
+for host in $workers; do ask_worker "$host" & done
 wait
 
 # --- the answers
@@ -41,7 +43,7 @@ hear() {
     esac
   done < "$work/$1"
 }
-for host in $masters; do hear "$host"; done
+for host in $masters $workers; do hear "$host"; done
 printf '%-24s' master @columns@
 echo
 for host in $masters; do
@@ -64,6 +66,10 @@ check_etcd
 for host in $masters; do
   check_members
   check_api
+done
+for host in $workers; do
+  if [ -z "${said[$host end]-}" ]; then continue; fi
+  # @worker_verdict@
 done
 # @afterwards@
 check_backup

@@ -6,17 +6,17 @@ import { HAS_ENDED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
 import { COPIES } from '../steps/processes';
 import { extractBashMessages } from '../text';
-import { addresses, askedOnly, remoteFunction } from './addresses';
-import { HELP, IS_KNOWN, KUBECTL, requirements } from './beginning';
-import { hostFunctions } from './host-functions';
-import { languageOf } from './language';
-import { toComment } from './quote';
-import { part } from './script';
-import { NODES } from './status-nodes';
-import questionsSource from './status-questions.sh';
-import verdicts from './status-verdicts.sh';
-import status from './status.sh';
-import transport from './transport.sh';
+import { addresses, askedOnly, remoteFunction } from '../script/addresses';
+import { HELP, IS_KNOWN, KUBECTL, requirements } from '../script/beginning';
+import { hostFunctions } from '../script/host-functions';
+import { languageOf } from '../script/language';
+import { toComment } from '../script/quote';
+import { part } from '../script/script';
+import { NODES } from './nodes';
+import questionsSource from './host-questions.sh';
+import verdicts from './verdicts.sh';
+import status from './main.sh';
+import transport from '../script/transport.sh';
 
 const BASH = new BashFile(questionsSource);
 
@@ -45,8 +45,8 @@ function questionsFor(cluster: RunbookCluster): string {
   ].join('\n');
 }
 
-/** The shell function that checks why a worker is not Ready. */
-function askWorker({ unit = '' }: RunbookCluster): string {
+/** The shell function that checks a worker. */
+function askWorker({ unit = '', parts }: RunbookCluster): string {
   const questions = [
     BASH.lines('first'),
     BASH.lines('programs', { unit }),
@@ -55,6 +55,7 @@ function askWorker({ unit = '' }: RunbookCluster): string {
     'look_for kubelet',
     // With a node-local endpoint, the kubelet reaches the API through haproxy.
     'if [ -n "$(failing_units haproxy.service)" ]; then echo "stopped-haproxy yes"; echo "words-haproxy $(last_words haproxy)"; fi',
+    parts.status.workerQuestions ?? '',
     BASH.lines('last'),
   ];
   return `ask_worker() {\n  ask_host "$1" << 'HOST'\n${questions.join('\n')}\nHOST\n}`;
@@ -86,6 +87,8 @@ export function statusScript(cluster: RunbookCluster): string {
     }),
     part(status, {
       questions: questionsFor(cluster),
+      workers: cluster.workers.map((worker) => worker.name).join(' '),
+      worker_verdict: parts.status.workerVerdict ?? '',
       ask_worker: hasKubernetes ? askWorker(cluster) : '',
       columns: [...(hasEtcd ? ['etcd', 'version'] : []), ...columns, 'days'].join(' '),
       afterwards: hasKubernetes
