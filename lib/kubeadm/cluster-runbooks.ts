@@ -225,12 +225,15 @@ function hostsThatMove({ hosts }: ClusterLayout, deployed: ClusterRecord): reado
 }
 
 /** The load balancers that the endpoint puts on the masters. */
-function balancersOf(plan: ClusterLayout): Pick<KubeadmRunbooksProps, 'balancers' | 'virtualIp'> {
+function balancersOf(plan: ClusterLayout): Pick<KubeadmRunbooksProps, 'balancers' | 'virtualIp' | 'virtualIpPort'> {
   const files = balancerFiles(plan).filter(({ host }) => host === plan.firstMaster.name);
   const balancers = files.map(({ name }) => (name === 'haproxy.cfg' ? 'haproxy' : 'keepalived'));
   const keepalived = files.find(({ name }) => name === 'keepalived.conf');
   const virtualIp = /virtual_ipaddress \{\s+([\d.]+)/.exec(keepalived?.text ?? '')?.[1];
-  return { balancers, ...(virtualIp === undefined ? {} : { virtualIp }) };
+  if (virtualIp === undefined) return { balancers };
+  const haproxy = files.find(({ name }) => name === 'haproxy.cfg');
+  const port = /^frontend kube-apiserver\n +bind :(\d+)$/m.exec(haproxy?.text ?? '')?.[1];
+  return { balancers, virtualIp, ...(port === undefined ? {} : { virtualIpPort: Number(port) }) };
 }
 
 function runbooksOf(
@@ -257,6 +260,7 @@ function runbooksOf(
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOf(plan),
+    ...(typeof own?.props.kubeProxy === 'string' && { kubeProxyMode: own.props.kubeProxy }),
     ...('secrets' in props ? {} : deployedFolders(props, deployed)),
   });
 }

@@ -54,9 +54,12 @@ export interface StatusParts {
   readonly workerVerdict?: string;
   /** Code that evaluates all results together. */
   readonly afterwards: string;
+  /** The URL by which clients outside the cluster reach the API, if hosts use another one. */
+  readonly publicUrl?: string | undefined;
   /**
-   * Two functions. `renewal` prints what to do about expired or expiring certificates on `$host`. `put_back PROGRAM`
-   * prints how to start a program there as planned.
+   * Functions that print a repair for `$host`: `renewal` for its certificates, and `put_back PROGRAM` for a program
+   * that does not start. With Kubernetes also `restore_host`, `restore_manifest PROGRAM`, `restore_admin`,
+   * `restore_addon NAME OTHERWISE` and `prevent_bootstrap`.
    */
   readonly renewal: string;
 }

@@ -1,6 +1,6 @@
 # What status.sh asks a master: each line prints a word and its value. The arbiter has no API server that could tell.
 end_for_arbiter() {
-  if [ "$host" = @arbiter@ ]; then look_for etcd kubelet && echo "end yes" && return; fi
+  if [ "$host" = @arbiter@ ]; then look_for etcd kubelet; finish; return; fi
 }
 questions() {
   if kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz > /dev/null; then
@@ -26,6 +26,19 @@ renewal() {
   put_back() {
     if [ "$1" = kube-apiserver ] && [[ ${said[$host words-$1]-} = *flag* ]]; then runbook repair-api-server "--master $host" "$(by_hand)" && return; fi
     # @restore_manifest@
+  }
+  # control-plane-manager writes the certificates, keys and kubeconfigs of a master from the Secret d8-pki when it starts. bashible writes the rest.
+  restore_host() {
+    local node_files
+    node_files=$(at "$host" 'rm -f /var/lib/bashible/configuration_checksum; systemctl restart bashible')
+    case " $masters " in *" $host "*) echo "$node_files && $(restore_admin)" ;; *) echo "$node_files" ;; esac
+  }
+  restore_admin() { echo "$own_kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host"; }
+  restore_manifest() { put_back "$1"; }
+  # Deckhouse applies the objects of all modules again when it starts.
+  restore_addon() { echo "$own_kubectl -n d8-system delete pod -l app=deckhouse"; }
+  prevent_bootstrap() {
+    tell 'Deckhouse owns its manifest, so never empty its data directory by hand. Use %s' "$(runbook replace-master "--dead $host" "$(by_hand)")"
   }
 }
 
@@ -74,4 +87,40 @@ check_queue() {
       ready/busy) found 75 4 '' 'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s' ./status.sh "kubectl $queue" ;;
       *) found 10 5 '' 'cannot read the Deckhouse queue. See why: %s' "kubectl $queue" ;;
     esac
+}
+
+# What Deckhouse should have delivered to each node: the labels and taints of its NodeGroup, and the group's configuration.
+ask_for_groups() {
+  list_groups() {
+    local end='{{"\n"}}' group='{{or (index .metadata.labels "node.deckhouse.io/group") "-"}}'
+    kubectl --request-timeout=8s get nodegroups,nodes -o "go-template={{range .items}}{{\$name := .metadata.name}}{{if eq .kind \"Node\"}}node-group {{\$name}} $group$end\
+{{range \$key, \$value := .metadata.labels}}node-has {{\$name}} label {{\$key}}={{\$value}}$end{{end}}\
+{{range .spec.taints}}node-has {{\$name}} taint {{.key}}={{or .value \"\"}}:{{.effect}}$end{{end}}{{else}}{{with .spec.nodeTemplate}}\
+{{range \$key, \$value := .labels}}group-has {{\$name}} label {{\$key}}={{\$value}}$end{{end}}\
+{{range .taints}}group-has {{\$name}} taint {{.key}}={{or .value \"\"}}:{{.effect}}$end{{end}}{{end}}\
+{{with .status}}{{if .nodes}}{{if ne (print .nodes) (print .upToDate)}}group-behind {{\$name}}$end{{end}}{{end}}{{end}}{{end}}{{end}}"
+  }
+  if [[ $unwell != *kube-apiserver* ]]; then in_background list_groups; fi
+}
+ask_for_bashible() {
+  if [[ $(failing_units bashible.timer) = bashible.timer* ]]; then echo 'no-bashible yes'; fi
+}
+check_bashible() {
+    if [ -n "${said[$host no-bashible]-}" ]; then
+      found 78 4 "$host" 'bashible.timer is off, so Deckhouse does not configure this node. Start it: %s' "$(at "$host" 'systemctl unmask bashible.timer; systemctl enable --now bashible.timer')"
+    fi
+}
+check_groups() {
+  if [[ -n $usable && -z $lock_holder$unfinished ]]; then
+    while read -r name kind value; do
+      found 76 4 "$name" 'it lacks the %s %s of its NodeGroup. Deckhouse should set it within a minute. If it does not: %s' "$kind" "$value" "$own_kubectl $kind node $name $value --overwrite"
+    done < <(awk '
+      $1 == "node-group" { group[$2] = $3 }
+      $1 == "node-has" { has[$2, $3 " " $4] }
+      $1 == "group-has" { planned[$2 SUBSEP $3 " " $4] }
+      END { for (node in group) for (one in planned) { split(one, part, SUBSEP); if (part[1] == group[node] && !((node, part[2]) in has)) print node, part[2] } }' "$work/$usable" | sort)
+    for name in $(lines_of "$usable" group-behind); do
+      found 89 0 '' 'some nodes of the NodeGroup %s do not have its latest configuration. They may wait for an approval. See %s' "$name" "$own_kubectl describe nodegroup $name"
+    done
+  fi
 }

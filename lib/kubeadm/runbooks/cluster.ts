@@ -12,6 +12,8 @@ import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } f
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/status/nodes';
+import { NETWORK_FILE } from '../hosts/paths';
+import repairs from './status-repairs.sh';
 import source from './status.sh';
 
 /** Props of `KubeadmRunbooks`. */
@@ -74,6 +76,18 @@ export interface KubeadmRunbooksProps {
    */
   readonly virtualIp?: string;
   /**
+   * The TCP port at which `virtualIp` serves the API. `status.sh` sends a request to it.
+   *
+   * @default - no request is sent
+   */
+  readonly virtualIpPort?: number;
+  /**
+   * The mode of kube-proxy, for `restore-addon`.
+   *
+   * @default - kubeadm's default
+   */
+  readonly kubeProxyMode?: 'iptables' | 'nftables';
+  /**
    * The number of the key that encrypts Secrets, in a cluster of the class `Kubeadm`.
    *
    * @default 1
@@ -120,6 +134,8 @@ const PROPS = object<KubeadmRunbooksProps>({
   tokenExpires: optional(flag()),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
   virtualIp: optional(text(IPV4_FORM)),
+  virtualIpPort: optional(integer({ min: 1, max: 65535 })),
+  kubeProxyMode: optional(oneOf(['iptables', 'nftables'])),
   encryptionKeyNumber: optional(integer({ min: 1 })),
   updatesByRunbook: optional(flag()),
   certificatesDir: optional(text(CERTIFICATES_FORM)),
@@ -127,6 +143,7 @@ const PROPS = object<KubeadmRunbooksProps>({
 });
 
 const BASH = new BashFile(source);
+const REPAIRS = new BashFile(repairs);
 
 /** A kubeadm cluster, created by the library or by hand. Either every master has an etcd member, as a static Pod, or none does. */
 export class KubeadmRunbookCluster extends RunbookCluster {
@@ -138,6 +155,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly joins: 'kubeadm' | 'boot';
   /** The script that installs hosts over SSH. Undefined if there is none. */
   public readonly installer: string | undefined;
+  /** The mode of kube-proxy. Undefined for kubeadm's default. */
+  public readonly kubeProxyMode: string | undefined;
   /** The number of the key that encrypts its Secrets. */
   public readonly encryptionKeyNumber: number;
   /** Whether a runbook updates the operating system of its masters. */
@@ -157,6 +176,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
     this.installer = given.installer;
+    this.kubeProxyMode = given.kubeProxyMode;
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;
     this.updatesByRunbook = given.updatesByRunbook ?? false;
   }
@@ -182,6 +202,7 @@ const MISSING = { boot: 'joins_at_boot', kubeadm: 'joins_by_kubeadm' } as const;
 
 function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
   const { kubernetes: planned, workers = [], externalEtcd, joins = 'kubeadm', balancers = [], virtualIp } = props;
+  const { virtualIpPort } = props;
   const address = virtualIp ?? '';
   const programs = ['kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', ...balancers];
   return {
@@ -193,6 +214,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
       questions: [
         ...(virtualIp === undefined ? [] : [BASH.lines('ask_for_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),
+        REPAIRS.lines('questions', { network_file: NETWORK_FILE }),
         BASH.lines('questions', {
           ask_for_nodes: NODES.lines('ask_for_nodes'),
           programs: [...(externalEtcd === undefined ? ['etcd'] : []), ...programs].join(' '),
@@ -214,7 +236,12 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
         ...(virtualIp === undefined ? [] : [BASH.lines('check_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('check_token')] : []),
       ].join('\n'),
-      renewal: BASH.lines('renewal', { cert_dir: certificatesFlag(props.certificatesDir) }),
+      publicUrl:
+        virtualIp === undefined || virtualIpPort === undefined ? undefined : `https://${virtualIp}:${virtualIpPort}`,
+      renewal: [
+        BASH.lines('renewal', { cert_dir: certificatesFlag(props.certificatesDir) }),
+        REPAIRS.lines('repairs'),
+      ].join('\n'),
     },
   };
 }

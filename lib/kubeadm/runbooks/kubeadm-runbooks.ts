@@ -33,6 +33,7 @@ import { removeNodes } from './remove-nodes';
 import { renewCertificates } from './renew-certificates';
 import { repairApiServer } from './repair-api-server';
 import { repairHost } from './repair-host';
+import { restoreAddon } from './restore-addon';
 import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
 import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
 import { withInstaller } from './steps/installer-steps';
@@ -237,6 +238,11 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(repairHost(this._cluster));
   }
 
+  /** Restores CoreDNS, kube-proxy or the Pod network. */
+  public restoreAddon(): Plan | Refusal {
+    return this._plan(restoreAddon(this._cluster));
+  }
+
   /** Restores individual objects from a snapshot while the cluster runs. */
   public restoreObjects(): Plan | Refusal {
     if (this._cluster.hasEtcd) return this._plan(restoreObjects(this._cluster));
@@ -281,7 +287,7 @@ export class KubeadmRunbooks extends Runbooks {
     return [
       ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.restoreObjects(), this.backUp()],
       ...[this.restartMasters(), this.rebuildMasters(), this.renewCertificates(), this.freeSpace()],
-      ...[this.renewKubelets(), this.repairApiServer(), this.repairHost()],
+      ...[this.renewKubelets(), this.repairApiServer(), this.repairHost(), this.restoreAddon()],
       ...(this._cluster.updatesByRunbook ? [this.updateMasters()] : []),
     ];
   }

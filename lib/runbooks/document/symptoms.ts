@@ -50,6 +50,11 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('repair-host', `--node ${master}`),
     },
     {
+      sees: text('Pods cannot resolve names, or Services do not answer'),
+      question: text('Were CoreDNS, kube-proxy or the Pod network changed or deleted?'),
+      ...run('restore-addon', '--addon coredns'),
+    },
+    {
       sees: text('a master stays down, or its etcd does not start'),
       question: text('Is the machine, its disk or its data lost permanently, and do most masters work?'),
       ...run('replace-master', `--dead ${master}`),

@@ -1,21 +1,36 @@
 # What status.sh asks each host: each line prints a word and its value.
 
-first() {
+opening() {
   # What cannot be answered is left out, and the errors that arrive are those of ssh alone.
   set +e
   exec 2> /dev/null
-  echo 'reached yes'
-  echo "clock $(date +%s)"
-  echo "root ${SUDO_USER:+sudo }"
-  echo "stranger $(stranger)"
-  unwell=''
+  unwell='' pending=()
+  # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
+  in_background() {
+    local output
+    exec {output}< <("$@")
+    pending+=("$output")
+  }
+  # Without the last line, the connection has closed too early.
+  finish() {
+    local output
+    for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+    echo 'end yes'
+  }
   # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
   word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
 }
 
+identity() {
+  echo 'reached yes'
+  echo "clock $(date +%s)"
+  echo "root ${SUDO_USER:+sudo}"
+  echo "stranger $(stranger)"
+}
+
 # Each program that is started costs its time on a host that works, so one question goes to all members at once.
 etcd() {
-  metrics() { curl --silent --max-time 5 --cacert @ca@ --cert @certificate@ --key @key@ "https://$address:@port@/metrics"; }
+  metrics() { curl --silent --max-time 5 @credentials@ "https://$address:@port@/metrics"; }
   # writes: how many seconds the writes of the database and of its log have taken so far, and how many there were.
   writes() { metrics | awk '/^etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(sum|count) / { printf "%s ", $2 }'; }
   health=$(etcdctl endpoint health --cluster 2>&1)
@@ -37,6 +52,12 @@ etcd() {
       / took = / { print ($NF ~ /ms$/ ? int($NF) : $NF ~ /[0-9]s$/ ? int($NF * 1000) : 0) }
     ' | sort -n | awk '{ all[NR] = $1 } END { printf "%d", all[int((NR + 1) / 2)] }'
   }
+  list_members() { etcdctl member list -w simple | sed 's/^/member /'; }
+  # An API server creates cluster-admin and the bindings named system:*. Every installer adds others.
+  look_for_objects() {
+    etcdctl get /registry/clusterrolebindings/ --prefix --keys-only |
+      awk -F / '$4 == "cluster-admin" { is_used = 1; next } NF && $4 !~ /^system:/ { has_own = 1 } END { if (is_used && !has_own) print "empty yes" }'
+  }
   status='' before=''
   # One that is slow may need a second question.
   if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
@@ -44,9 +65,13 @@ etcd() {
     if [ "$took" -ge 300 ]; then echo "slow $took"; else before=$(writes); fi
     status=$(etcdctl endpoint status -w fields)
     # field NAME
-    field() { sed -n "s/^\"$1\" : \"*\([^\"]*\)\"*\$/\1/p" <<< "$status"; }
+    field() { if [[ $status =~ \"$1\"\ :\ \"?([^\"[:space:]]*) ]]; then echo "${BASH_REMATCH[1]}"; fi; }
     if [ -n "$status" ] && [ "$(field MemberID)" = "$(field Leader)" ]; then echo 'etcd leader'; else echo 'etcd member'; fi
-    echo "version $(field Version)"
+    printf '%s %s\n' version "$(field Version)" cluster-id "$(field ClusterID)" member-id "$(field MemberID)" revision "$(field Revision)"
+    echo "etcdctl $(command -v etcdctl)"
+    if [ -e /var/lib/kvorum/recovered ]; then echo "recovered $(< /var/lib/kvorum/recovered)"; fi
+    in_background list_members
+    in_background look_for_objects
     size=$(field DBSize) quota=$(field DBSizeQuota) used=$(field DBSizeInUse)
     # Before 3.6 only the metrics tell.
     if [ -z "$quota" ]; then quota=$(metrics | awk '$1 == "etcd_server_quota_backend_bytes" { printf "%.0f", $2 }'); fi
@@ -101,26 +126,66 @@ servers() {
   echo "servers $(sed -n 's/^--etcd-servers=//p' <<< "$flags" | tr , '\n' | sort | tr '\n' ' ')"
 }
 
-# etcd writes its log in pieces of 64 MB. A disk that has failed can only be read.
+# The first place that is full or read-only. etcd writes its log in pieces of 64 MB. A disk that has failed can only be read.
 disks() {
-  for place in @places@; do
-    if [ -e "$place" ] && [ ! -w "$place" ]; then
-      echo "read-only $place"
-      echo 'space known'
-      continue
-    fi
-    read -r all free mount <<< "$(df -Pk "$place" | awk 'NR == 2 { print $2, $4, $6 }')"
-    if [ -z "$free" ]; then break; fi
-    if [ "$free" -lt 65536 ]; then
-      echo "full $place"
-# @filled_by@
-      break
-    elif [ "$free" -lt 1048576 ] && [ $((free * 10)) -lt "$all" ]; then
-      echo "little $((free / 1024)) $place"
-      break
-    fi
-    echo 'space known'
+  places=()
+  # Flags may name more places: the audit log, and the log of etcd.
+  for place in @places@ $(sed -n -e 's#^ *- --audit-log-path=\(/.*\)/[^/]*$#\1#p' -e 's#^ *- --wal-dir=##p' /etc/kubernetes/manifests/*.yaml); do
+    if [ -e "$place" ]; then places+=("$place"); fi
   done
+  check_places() {
+    local i=0 sizes inodes all free mount
+    mapfile -t sizes < <(df -Pk "$@" | awk 'NR > 1 { print $2, $4, $6 }')
+    mapfile -t inodes < <(df -Pi "$@" | awk 'NR > 1 { print $2, $4 }')
+    if [ "${#sizes[@]}" != $# ]; then return; fi
+    echo 'space known'
+    for place; do
+      read -r all free mount <<< "${sizes[i]}"
+      if [ ! -w "$place" ]; then
+        if [ "$place" = @data_dir@ ]; then echo "read-only $place" && return; fi
+        if [[ $(lsattr -d "$place") = ????i* ]]; then echo "make-writable chattr -i $place"; else echo "make-writable mount -o remount,rw $mount"; fi
+        echo "unwritable $place" && return
+      elif [ "$free" -lt 65536 ] && [[ $place = @data_dir@ || $((free * 20)) -lt $all ]]; then
+        echo "full $place"
+# @filled_by@
+        return
+      elif [[ ${inodes[i]-} =~ ^[1-9][0-9]*\ [0-9]$ ]]; then
+        printf '%s\n' "no-inodes $place" "no-inodes-mount $mount" && return
+      elif [ "$free" -lt 1048576 ] && [ $((free * 10)) -lt "$all" ]; then
+        : "${little:=$((free / 1024)) $place}"
+      fi
+      i=$((i + 1))
+    done
+    if [ -n "${little-}" ]; then echo "little $little"; fi
+  }
+  check_places "${places[@]}"
+}
+
+# Connects to every master on its real ports. The etcd certificate keeps etcd from logging each attempt as an intruder's.
+connections() {
+  try_port() {
+    local result=ok
+    if [ "$2" != 6443 ] && [ "$2" != 10250 ]; then set -- "$1" "$2" @credentials@; fi
+    curl --silent --insecure --output /dev/null --connect-timeout 3 --max-time 4 "${@:3}" "https://$1:$2/version"
+    case $? in
+      7) result='connection refused' ;;
+      28) result='timed out' ;;
+      35 | 55 | 56 | 58) result='TLS error' ;;
+      127) result='no curl' ;;
+    esac
+    echo "connects $1 $2 $result"
+  }
+  # One lost packet or one slow moment is not a broken network.
+  try_twice() {
+    local line
+    line=$(try_port "$@")
+    if [[ $line = *'timed out' ]]; then try_port "$@"; else echo "$line"; fi
+  }
+  for place in $addresses; do
+    for port in @ports@; do in_background try_twice "$place" "$port"; done
+  done
+  # The lock of the runbooks is looked up, not taken: that could make a runbook stop.
+  if [ -s /run/kvorum.lock ] && grep -q ":$(stat -c %i /run/kvorum.lock) " /proc/locks; then echo "lock $(cut -d ' ' -f 3 /run/kvorum.lock)"; fi
 }
 
 # The largest thing beside the data of etcd, in MB. Nothing below `member` may go, but for the copy that a defragmentation has left which did not end.
@@ -187,14 +252,18 @@ backups() {
 programs() {
   # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
   manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
+  newest_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1; }
   # last_log PROGRAM: the end of the newest log of a static Pod.
-  last_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1 | xargs -r tail -n 60; }
+  last_log() { newest_log "$1" | xargs -r tail -n 60; }
   # last_words PROGRAM: the last line that tells of an error. A kubelet that cannot read a manifest says so itself.
   last_words() {
     local lines='' unit=$1 since errors='\[ALERT\].*:[0-9]+\]|[Ll]ine [0-9]+|"level":"(error|fatal|panic)"|^[^ ]* std... . [EF][0-9]{4} |[Ee]rror: |^panic'
     if [ "$1" = etcd ]; then unit=@unit@; fi
     case $unit in
-      haproxy | keepalived | kubelet | *.service) lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto') ;;
+      haproxy | keepalived | kubelet | containerd* | *.service)
+        lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto')
+        errors+='|^[EF][0-9]{4} |level=(error|fatal)|^containerd: '
+        ;;
       *)
         if [ ! -e "/etc/kubernetes/manifests/$1.yaml" ]; then
           # The second line is a separate answer, for the checks.
@@ -208,7 +277,8 @@ programs() {
         if [ -z "$lines" ]; then lines=$(last_log "$1"); fi
         ;;
     esac
-    (grep -E "$errors" <<< "$lines" || echo "$lines") | tail -n 1 |
+    # A line of ordinary progress is not a cause.
+    (grep -E "$errors" <<< "$lines" || grep -v -E '"level":"(info|debug)"|level=info|(^| )I[0-9]{4} ' <<< "${lines##*$'\n'}") | tail -n 1 |
       sed -E -e 's/^[0-9T:.Z+-]+ std(out|err) [FP] //' -e 's/^[IWEF][0-9]{4} [^]]*\] //' \
         -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
         -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
@@ -220,7 +290,9 @@ programs() {
         function flush() {
           is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
           is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
-          if (of["LoadState"] == "loaded" && (is_off || of["NRestarts"] > 0 && is_new)) print of["Id"]
+          is_looping = of["SubState"] == "auto-restart" || of["ActiveState"] == "failed" || of["NRestarts"] > 0 && is_new
+          if (of["LoadState"] == "masked" && is_off) print of["Id"], "masked"
+          if (of["LoadState"] ~ /^(loaded|bad-setting)$/ && (is_off || is_looping)) print of["Id"], (is_looping ? "crashes" : "stopped")
           split("", of)
         }
         { if ($0 == "") flush(); else of[$1] = $2 }
@@ -235,7 +307,13 @@ programs() {
     local running failing program seconds
     running=" $(ps -eo args= | sed -E 's#^([^ ]*/)?([^ /:]*).*#\2#' | sort -u | tr '\n' ' ')"
     if [ "$running" = '  ' ]; then echo 'programs unknown' && return; fi
-    failing=" $(failing_units haproxy.service keepalived.service kubelet.service @unit@ | tr '\n' ' ')"
+    failing=" $(failing_units {haproxy,keepalived,kubelet,containerd,containerd-deckhouse}.service @unit@ | tr '\n' ' ')"
+    # A host may have a second runtime that it does not use.
+    if [[ $running != *' containerd '* && " $* " = *' kubelet '* && $failing =~ \ (containerd-deckhouse|containerd)\.service ]]; then
+      if [[ $failing = *' containerd-deckhouse.'* ]]; then program=containerd-deckhouse; else program=containerd; fi
+      echo "runtime $program"
+      unwell="$unwell $program"
+    fi
     for program; do
       case "$running/$failing" in
         *" $program "*/*" $program.service "*) ;;
@@ -246,11 +324,37 @@ programs() {
       seconds=$(since_begin "$program")
       if [ "$seconds" -ge 0 ] && [ "$seconds" -lt 60 ]; then echo "starting-$program $((seconds))"; fi
     done
-    for program in $unwell; do echo "words-$program $(last_words "$program")"; done
+    # A kubelet that runs may still be unable to reach the API.
+    if [[ " $* " = *' kubelet '* && $unwell != *kubelet* ]]; then
+      printf 'words-kubelet %s\n' "$(journalctl --unit=kubelet --since=-1min --output=cat | grep -E 'rror updating node status|nable to register node' | tail -n 1 | sed -E 's/.*err="(.{1,200}).*/\1/; s/[\\"]//g')"
+      show_age kubelet
+    fi
+    for program in $unwell; do
+      if [[ $failing =~ \ $program\.service\ (crashes|masked) ]]; then echo "${BASH_REMATCH[1]}-$program yes"; fi
+      echo "words-$program $(last_words "$program")"
+      show_age "$program"
+    done
+  }
+  # show_age PROGRAM: for how long it has run, for how long its log has been quiet, and whether the kubelet has started it twice in three minutes.
+  show_age() {
+    local log
+    ps -o etimes= -C "${1:0:15}" | awk -v program="$1" 'NR == 1 { print "age-" program, $1 }'
+    log=$(newest_log "$1")
+    if [ -z "$log" ]; then return; fi
+    echo "quiet-$1 $(($(date +%s) - $(stat -c %Y "$log")))"
+    if [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ] && [[ ! $log =~ /[0-2]\.log$ ]]; then echo "crashes-$1 yes"; fi
   }
 }
 
-# Without the last answer the connection closed too early.
-last() {
-  echo "end yes"
+# A member that lists only itself, and may create a cluster.
+bootstrap_flag() {
+  if grep -q -e '- --initial-cluster=[^,]*$' /etc/kubernetes/manifests/etcd.yaml && ! grep -q -e '- --initial-cluster-state=existing' /etc/kubernetes/manifests/etcd.yaml; then
+    echo 'may-bootstrap yes'
+  fi
+}
+
+worker() {
+  look_for kubelet
+  # With a node-local endpoint, the kubelet reaches the API through haproxy.
+  if [ -n "$(failing_units haproxy.service)" ]; then printf '%s\n' 'stopped-haproxy yes' "words-haproxy $(last_words haproxy)"; fi
 }

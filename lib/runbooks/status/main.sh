@@ -1,28 +1,49 @@
+# --- options
+
+format=text report=''
+while [ $# -gt 0 ]; do
+  case $1 in
+    --lang) language=${2-} && shift $(($# > 1)) ;;
+    --json) format=json ;;
+    --report)
+      printf -v report 'status-%s-%(%Y%m%d-%H%M%S)T.tar.gz' @cluster@ -1
+      if [[ ${2--} != -* ]]; then report=$2 && shift; fi
+      ;;
+    *) tell '%s is not an option, and is ignored. --help names the options' "$1" >&2 ;;
+  esac
+  shift
+done
+
 # --- the questions
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 exec < /dev/null
-# ask_host HOST: keeps what it says to the questions on standard input, and what ssh says.
+# ask_host HOST: adds what it says to the questions on standard input to its answers, and keeps what ssh says.
 ask_host() {
-  local begin status=0
+  local status=0
   touch "$work/$1" "$work/ssh-$1"
   # In a cloud, the API may not know a host any more.
   if ! address_of "$1" > /dev/null; then return; fi
-  printf -v begin '%(%s)T' -1
-  on "$1" > "$work/$1" 2> "$work/ssh-$1" || status=$?
+  on "$1" >> "$work/$1" 2> "$work/ssh-$1" || status=$?
   if [ "$status" = 124 ]; then tell 'no answer within a minute' > "$work/ssh-$1"; fi
-  printf '\nasked %s %(%s)T\n' "$begin" -1 >> "$work/$1"
 }
 ask_master() {
+  local begin
+  printf -v begin '%(%s)T' -1
   ask_host "$1" << 'HOST'
 # @questions@
 HOST
+  printf '\nasked %s %(%s)T\n' "$begin" -1 >> "$work/$1"
 }
 # @ask_worker@
 workers='@workers@'
 for host in $masters; do ask_master "$host" & done
-for host in $workers; do ask_worker "$host" & done
+running=0
+for host in $workers; do
+  if [ $((++running)) -gt 32 ]; then wait -n || true; fi
+  ask_worker "$host" &
+done
 wait
 
 # --- the answers
@@ -43,18 +64,15 @@ hear() {
     esac
   done < "$work/$1"
 }
-for host in $masters $workers; do hear "$host"; done
-printf '%-24s' master @columns@
-echo
-for host in $masters; do
-  printf '%-24s' "$host"
-  for column in @columns@; do
-    value=${said[$host $column]-}
-    printf '%-24s' "${value:--}"
-  done
-  echo
+for host in $masters $workers; do
+  hear "$host"
+  lock_holder=${said[$host lock]-$lock_holder}
 done
-echo
+# These questions need the first answers.
+has_etcd='@has_etcd@'
+if [ -n "$has_etcd" ]; then ask_hashes & fi
+# @ask_cluster@
+wait
 
 # --- the verdict
 
@@ -62,29 +80,20 @@ check_runs
 check_clocks
 for host in $masters; do check_master; done
 check_speed
-check_etcd
-for host in $masters; do
-  check_members
-  check_api
-done
-for host in $workers; do
-  if [ -z "${said[$host end]-}" ]; then continue; fi
-  # @worker_verdict@
-done
-# @afterwards@
-check_backup
-if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No problems found. Still to do:'
-elif [ "$code" = 0 ]; then tell 'No problems found.'; fi
-if [ -s "$work/findings" ]; then
-  # What is true of several hosts is one line.
-  sort -s -n -k 1,1 "$work/findings" | cut -d ' ' -f 2- | awk -v more="$(tell 'Fix the first problem, then check again: %s' ./status.sh)" '
-    { whole = $0; host = "" }
-    $2 ~ /:$/ { host = substr($2, 1, length($2) - 1); whole = substr($0, length($2) + 3) }
-    !(whole in hosts) { order[++count] = whole; hosts[whole] = host; next }
-    host != "" { hosts[whole] = hosts[whole] ", " host }
-    END {
-      for (i = 1; i <= count; i++) print (hosts[order[i]] == "" ? "" : "! " hosts[order[i]] ":") order[i]
-      if (count > 1) print more
-    }'
+check_connections
+# With two clusters, everything else is a consequence, and advice about it could harm the side that has the data.
+if [ -z "$has_etcd" ] || ! has_two_clusters; then
+  check_etcd
+  if [ -n "$has_etcd" ]; then check_etcd_data; fi
+  for host in $masters; do
+    check_peers
+    check_api
+  done
+  # @afterwards@
+  if [ -n "$has_etcd" ]; then check_bootstrap_flag; fi
 fi
+check_backup > "$work/last-backup"
+
+"print_$format"
+if [ -n "$report" ]; then write_report; fi
 exit "$code"

@@ -13,7 +13,7 @@ check_nodes() {
     if [ "${#nodes[@]}" != 0 ]; then continue; fi
     while IFS='|' read -r name node; do nodes[${name#node }]=$node; done < <(grep '^node .*|' "$work/$host")
   done
-  if [ "${#nodes[@]}" = 0 ] && [ -n "$answers" ]; then
+  if [ "${#nodes[@]}" = 0 ] && [ -n "$answers" ] && ! has_problem_before 65; then
     found 10 5 '' 'cannot list the nodes: kubectl fails on every master. See why: %s' "$(at "$answers" 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes')"
   fi
   for name in "${!nodes[@]}"; do
@@ -21,13 +21,31 @@ check_nodes() {
     # @of_each@
     case " $masters @workers@ " in *" $name "*) ;; *) continue ;; esac
     # What is wrong with a master itself was said before.
-    case ${state[$name]-answers}${state[$name]+${said[$name stopped-kubelet]-}} in answers) ;; *) continue ;; esac
+    if [ "${state[$name]-answers}" != answers ]; then continue; fi
     if [ "$ready" != True ]; then
       host=$name
       check_unready
     elif [ "$pressure" = True ]; then
       found 72 4 '' '%s is low on disk space and is evicting Pods. Check with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
     fi
+  done
+}
+
+# A worker that is not Ready is reported with its reason by check_unready.
+check_workers() {
+  for host in @workers@; do
+    if [[ ${nodes[$host]-} != True* ]]; then continue; fi
+    if [ -z "${said[$host end]-}" ]; then
+      found 94 0 "$host" 'the host was not checked, because it cannot be reached over SSH. The node is Ready. To check it, give this machine access, then %s' ./status.sh
+      continue
+    fi
+    check_space
+    # Kubernetes notices only after a minute.
+    if [ -n "${said[$host stopped-kubelet]-}${said[$host runtime]-}" ]; then found 72 4 "$host" '%s' "$(why_no_kubelet)"; fi
+  done
+  for host in @workers@; do
+    if [ -z "${said[$host end]-}" ]; then continue; fi
+    # @worker_verdict@
   done
 }
 
@@ -47,23 +65,27 @@ unready() {
       found 72 4 '' '%s is not Ready: its kubelet certificate expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
     elif [ -n "${said[$host full]-}" ]; then
       found 72 4 '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
+    elif [ -n "${said[$host no-inodes]-}${said[$host unwritable]-}" ]; then
+      check_space
     elif [ -n "${said[$host stopped-haproxy]-}" ]; then
       found 72 4 '' '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
-    elif [ -n "${said[$host stopped-kubelet]-}" ]; then
-      found 72 4 '' '%s is not Ready: the kubelet is not running%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+    elif [ -n "${said[$host stopped-kubelet]-}${said[$host runtime]-}" ]; then
+      found 72 4 '' '%s is not Ready: %s' "$host" "$(why_no_kubelet)"
     elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
       # A kubelet that says False has reported, and its reason is its own.
       if [ "$ready" = Unknown ] && etcd_ails; then
         found 74 4 "$host" 'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s' ./status.sh
+      elif [[ $reason = *NetworkPluginNotReady* ]]; then
+        found 72 4 '' '%s is not Ready: %s. The Pod network writes its configuration when its Pod starts: %s' "$host" "${reason%.}" "$(restart_network "$host")"
       else
-        found 72 4 '' '%s is not Ready: %s. Check with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+        found 72 4 '' '%s is not Ready: %s%s. %s' "$host" "${reason%.}" "$(words kubelet)" "$(restart_or kubelet 'systemctl restart kubelet' "$(restore_host)")"
       fi
     elif ! address_of "$host" > /dev/null; then
-      found 72 4 '' '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
+      found 72 4 '' '%s is not Ready: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
     elif is_refused "$last"; then
       found 72 4 '' '%s is not Ready and could not be checked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
     else
-      found 72 4 '' '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
+      found 72 4 '' '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
     fi
   }
 }

@@ -1,101 +1,50 @@
+import { quoteBashWord } from '../../core/output/bash-word';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
-import { missingKeys } from '../steps/backup';
-import { HAS_ENDED } from '../steps/kubeconfig';
-import { canLoseMore } from '../steps/members';
-import { COPIES } from '../steps/processes';
-import { extractBashMessages } from '../text';
 import { addresses, askedOnly, remoteFunction } from '../script/addresses';
 import { HELP, IS_KNOWN, KUBECTL, requirements } from '../script/beginning';
 import { hostFunctions } from '../script/host-functions';
 import { languageOf } from '../script/language';
 import { toComment } from '../script/quote';
 import { part } from '../script/script';
-import { NODES } from './nodes';
-import questionsSource from './host-questions.sh';
-import verdicts from './verdicts.sh';
-import status from './main.sh';
 import transport from '../script/transport.sh';
+import { missingKeys } from '../steps/backup';
+import { HAS_ENDED } from '../steps/kubeconfig';
+import { canLoseMore } from '../steps/members';
+import { extractBashMessages } from '../text';
+import clientVerdicts from './client-verdicts.sh';
+import etcdMembers from './etcd-members.sh';
+import etcdViews from './etcd-views.sh';
+import findings from './findings.sh';
+import hostVerdicts from './host-verdicts.sh';
+import main from './main.sh';
+import { NODES } from './nodes';
+import output from './output.sh';
+import { askWorker, CLUSTER_QUESTIONS, DNS_QUESTIONS, etcdCredentials, etcdPki, masterQuestions } from './questions';
+import quorum from './quorum.sh';
+import records from './records.sh';
+import sharedState from './shared-state.sh';
 
-const BASH = new BashFile(questionsSource);
-
-/** The folder with the etcd certificates. */
-function pkiOf({ places }: RunbookCluster): string {
-  return places.ca.slice(0, places.ca.lastIndexOf('/'));
-}
-
-/** The checks that run on a host of this cluster. */
-function questionsFor(cluster: RunbookCluster): string {
-  const { hasKubernetes, hasEtcd, places, parts, unit = '' } = cluster;
-  const { ca, certificate, key, clientPort: port, dataDir } = places;
-  const pki = pkiOf(cluster);
-  const filledBy = hasEtcd ? BASH.lines('filled_by', { data_dir: dataDir }) : '';
-  const files = hasKubernetes ? `${certificatesOf(cluster)}/*.crt ${pki}/*.crt` : `${pki}/*.crt`;
-  return [
-    BASH.lines('first'),
-    BASH.lines('programs', { unit }),
-    hasEtcd ? BASH.lines('etcd', { ca, certificate, key, port }) : BASH.lines('servers'),
-    BASH.lines('disks', { places: `${hasEtcd ? `${dataDir} ` : ''}/var/lib`, filled_by: filledBy }),
-    BASH.lines('certificates', { files }),
-    ...(hasKubernetes ? [BASH.lines('copies', { copies: COPIES })] : []),
-    ...(hasEtcd ? [BASH.lines('pace'), BASH.lines('backups')] : []),
-    parts.status.questions,
-    BASH.lines('last'),
-  ].join('\n');
-}
-
-/** The shell function that checks a worker. */
-function askWorker({ unit = '', parts }: RunbookCluster): string {
-  const questions = [
-    BASH.lines('first'),
-    BASH.lines('programs', { unit }),
-    BASH.lines('disks', { places: '/var/lib', filled_by: '' }),
-    BASH.lines('certificates', { files: '' }),
-    'look_for kubelet',
-    // With a node-local endpoint, the kubelet reaches the API through haproxy.
-    'if [ -n "$(failing_units haproxy.service)" ]; then echo "stopped-haproxy yes"; echo "words-haproxy $(last_words haproxy)"; fi',
-    parts.status.workerQuestions ?? '',
-    BASH.lines('last'),
-  ];
-  return `ask_worker() {\n  ask_host "$1" << 'HOST'\n${questions.join('\n')}\nHOST\n}`;
-}
+const SHARED_STATE = new BashFile(sharedState);
 
 /** The read-only script that reports the status of a cluster. */
 export function statusScript(cluster: RunbookCluster): string {
-  const { name, hasEtcd, hasKubernetes, parts, arbiter = '' } = cluster;
+  const { name, parts } = cluster;
   const header = [
-    `Checks the masters of ${name} and changes nothing.`,
+    `Checks the cluster ${name} and changes nothing.`,
     ...(parts.notice === undefined ? [] : [parts.notice.en]),
     '',
-    'A line that begins with ! reports a problem and ends with what to do about it.',
+    '  --json           print the result as JSON, for monitoring',
+    '  --report [FILE]  also write an archive of the findings and the logs of all hosts, without secrets',
+    '  --lang ru        print messages in Russian (the default if LANG is Russian)',
+    '',
+    'A line that begins with ! reports a problem or a note, and ends with what to do about it.',
     'Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.',
-    'Messages are in Russian if LANG is Russian, or with --lang ru.',
-    'Exit codes: 0 no problems, 4 problems found, 5 a master could not be checked.',
+    'Exit codes: 0 no problems, 4 problems found, 5 something could not be checked.',
   ];
   const isAsked = parts.itself !== undefined;
-  const { columns, verdict, afterwards, renewal } = parts.status;
-  const checks = [
-    part(verdicts, {
-      arbiter,
-      verdict,
-      renewal,
-      pki: pkiOf(cluster),
-      data_dir: cluster.places.dataDir,
-      missing_keys: missingKeys(cluster),
-      may_lose_more: canLoseMore(cluster) ? 'yes' : '',
-    }),
-    part(status, {
-      questions: questionsFor(cluster),
-      workers: cluster.workers.map((worker) => worker.name).join(' '),
-      worker_verdict: parts.status.workerVerdict ?? '',
-      ask_worker: hasKubernetes ? askWorker(cluster) : '',
-      columns: [...(hasEtcd ? ['etcd', 'version'] : []), ...columns, 'days'].join(' '),
-      afterwards: hasKubernetes
-        ? `${afterwards}\n${NODES.lines('check_kubeconfig', { has_ended: HAS_ENDED, cluster: name })}`
-        : afterwards,
-    }),
-  ];
+  const checks = renderChecks(cluster);
   return `${[
     `#!/usr/bin/env bash\n${toComment(header.join('\n'))}`,
     HELP,
@@ -113,4 +62,64 @@ export function statusScript(cluster: RunbookCluster): string {
     languageOf(checks.flatMap(extractBashMessages)),
     ...checks,
   ].join('\n\n')}\n`;
+}
+
+function renderChecks(cluster: RunbookCluster): readonly string[] {
+  const { name, hasEtcd, hasKubernetes, parts, places, unit, arbiter = '' } = cluster;
+  const { columns, verdict, renewal } = parts.status;
+  const values = {
+    cluster: quoteBashWord(name),
+    columns: [...(hasEtcd ? ['etcd', 'version'] : []), ...columns, 'days'].join(' '),
+    arbiter,
+    unit: unit ?? '',
+    pki: etcdPki(cluster),
+    data_dir: places.dataDir,
+    port: `${places.clientPort}`,
+  };
+  const stopEtcd =
+    unit === undefined ? 'mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/' : `systemctl stop ${unit}`;
+  return [
+    part(findings),
+    part(hostVerdicts, { ...values, verdict, renewal }),
+    part(quorum, { ...values, may_lose_more: canLoseMore(cluster) ? 'yes' : '' }),
+    ...(hasEtcd
+      ? [
+          part(etcdViews, values),
+          part(etcdMembers, { ...values, credentials: etcdCredentials(cluster), stop_etcd: stopEtcd }),
+        ]
+      : []),
+    ...(hasKubernetes
+      ? [
+          part(clientVerdicts, { cluster_questions: CLUSTER_QUESTIONS, dns: DNS_QUESTIONS }),
+          SHARED_STATE.lines('verdicts', { pki: certificatesOf(cluster) }),
+        ]
+      : []),
+    part(records, { missing_keys: missingKeys(cluster) }),
+    part(output, values),
+    part(main, {
+      ...values,
+      questions: masterQuestions(cluster),
+      workers: workerNames(cluster),
+      has_etcd: hasEtcd ? 'yes' : '',
+      ask_worker: hasKubernetes ? askWorker(cluster) : '',
+      ask_cluster: hasKubernetes ? 'ask_cluster' : '',
+      afterwards: hasKubernetes ? kubernetesVerdicts(cluster) : parts.status.afterwards,
+    }),
+  ];
+}
+
+function kubernetesVerdicts(cluster: RunbookCluster): string {
+  const { afterwards, workerVerdict = '' } = cluster.parts.status;
+  return [
+    'check_shared_state',
+    'for host in $masters; do check_clients; done',
+    afterwards,
+    NODES.lines('check_workers', { workers: workerNames(cluster), worker_verdict: workerVerdict }),
+    'check_cluster',
+    NODES.lines('check_kubeconfig', { has_ended: HAS_ENDED, cluster: cluster.name }),
+  ].join('\n');
+}
+
+function workerNames({ workers }: RunbookCluster): string {
+  return workers.map(({ name }) => name).join(' ');
 }

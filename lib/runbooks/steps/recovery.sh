@@ -150,6 +150,8 @@ HOST
 }
 do_end_recovery() {
   on "$1" << 'HOST'
+# If the old masters come back, status.sh knows by this ID which cluster to keep.
+etcdctl endpoint status -w fields | sed -n 's/^"ClusterID" : //p' > /var/lib/kvorum/recovered
 rm /var/lib/kvorum/recovery
 HOST
 }

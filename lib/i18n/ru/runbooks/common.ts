@@ -433,19 +433,11 @@ export const COMMON: RunbookCatalogue = {
     '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s',
   '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s':
     '%s не Ready: haproxy не запущен%s. Если повреждена конфигурация, восстановите исходную: %s',
-  '%s is not Ready: the kubelet is not running%s. Start it: %s': '%s не Ready: kubelet не запущен%s. Запустите его: %s',
   'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s':
     'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s',
   'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s':
     'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с master-узла, он даёт полные права: %s',
-  '%s is not Ready: %s. Check with %s': '%s не Ready: %s. Подробности покажет %s',
-  '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s':
-    '%s не Ready: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s',
   '%s is not Ready and could not be checked: %s. Try %s': '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s',
-  '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s':
-    '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s',
-  '%s has been starting for %s s. Wait a minute and check again: %s':
-    '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s',
   'its address is unknown. Check that kubectl points to this cluster and works: %s':
     'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s',
   'no output from ssh': 'ssh ничего не сообщил',
@@ -478,7 +470,6 @@ export const COMMON: RunbookCatalogue = {
     'etcd не запущен: %s. Исправьте его манифест или unit-файл: %s',
   'cannot list the processes on %s. Check with %s': 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s',
   'its kubelet certificate expired on %s. %s': 'сертификат kubelet истёк %s. %s',
-  'the kubelet is not running%s. Start it: %s': 'kubelet не запущен%s. Запустите его: %s',
   '%s is not running%s. If its config is broken, restore the planned one: %s':
     '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s',
   '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s':
@@ -488,22 +479,14 @@ export const COMMON: RunbookCatalogue = {
     'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
   'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s':
     'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s',
-  'the API server is not ready%s. It recovers automatically: wait a minute, then %s':
-    'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s',
   'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s':
     'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s',
   'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s':
     'etcd работает медленно на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Проверьте: %s',
   'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s':
     'этот master-узел больше не входит в кластер etcd. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s',
-  '%s does not answer: %s. If it is off, power it on and it will recover. %s':
-    '%s не отвечает: %s. Если он выключен, включите: он восстановится. %s',
   'Lost permanently?': 'Потерян безвозвратно?',
   'Are this master and %s lost permanently?': 'Этот master-узел и %s потеряны безвозвратно?',
-  'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s':
-    'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s',
-  'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s':
-    'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s',
   'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:':
     'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем',
   'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:':
@@ -511,8 +494,6 @@ export const COMMON: RunbookCatalogue = {
   'etcd is not running%s. Is its data or disk damaged?': 'etcd не запущен%s. Повреждены данные или диск?',
   'Check again when the others are healthy: %s': 'Проверьте ещё раз, когда заработают остальные: %s',
   'Follow the documentation of your release': 'Действуйте по документации вашей версии',
-  'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s':
-    'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s',
   '%s does not answer (%s)': '%s не отвечает (%s)',
   'etcd is not running on %s%s': 'etcd не запущен на %s%s',
   'All lost permanently?': 'Все потеряны безвозвратно?',
@@ -525,15 +506,9 @@ export const COMMON: RunbookCatalogue = {
     'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
   'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':
     'Все потеряны безвозвратно? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые master-узлы и запустите %s',
-  'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s':
-    'у etcd нет кворума: %s. По возможности включите или почините хотя бы один из них, и кластер восстановится. %s',
-  '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again':
-    '%s. Если ранбук выполняется, дождитесь завершения. Если он был прерван, запустите его ещё раз',
   '%s did not report the state of the masters. Run again: %s':
     '%s не сообщил, всё ли в порядке с master-узлами. Запустите ещё раз: %s',
   'etcd has no space left and rejects writes. %s': 'в базе etcd кончилось место, записи отклоняются. %s',
-  'etcd: %s. One member has inconsistent data. Find its name with %s':
-    'etcd: %s. У одного из участников данные расходятся с остальными. Какой это участник, покажет %s',
   'etcd uses %s MB of its %s MB quota. %s': 'база etcd занимает %s МБ из разрешённых %s МБ. %s',
   '%s cannot reach the %s on %s, which is running. Check the network between them: %s':
     '%s не видит %s на %s, хотя там всё работает. Между ними нет связи? Проверьте: %s',

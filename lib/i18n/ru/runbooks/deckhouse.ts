@@ -370,4 +370,12 @@ export const DECKHOUSE: RunbookCatalogue = {
   'set the image in the instance class that the NodeGroup references instead.':
     'вместо этого задайте образ в инстанс-классе, на который она ссылается.',
   'set its `cloudInstances.zones` instead.': 'вместо этого задайте в ней `cloudInstances.zones`.',
+  'Deckhouse owns its manifest, so never empty its data directory by hand. Use %s':
+    'Его манифестом управляет Deckhouse, поэтому не очищайте каталог данных вручную. Используйте %s',
+  'bashible.timer is off, so Deckhouse does not configure this node. Start it: %s':
+    'bashible.timer выключен, поэтому Deckhouse не настраивает этот узел. Запустите его: %s',
+  'it lacks the %s %s of its NodeGroup. Deckhouse should set it within a minute. If it does not: %s':
+    'на узле нет %s %s из его NodeGroup. Deckhouse должен исправить это за минуту. Если нет: %s',
+  'some nodes of the NodeGroup %s do not have its latest configuration. They may wait for an approval. See %s':
+    'у части узлов NodeGroup %s не последняя конфигурация. Возможно, они ждут подтверждения. См. %s',
 };

@@ -4,10 +4,12 @@ import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
+import { STATUS } from './status';
 
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
   ...COMMON,
+  ...STATUS,
   ...DECKHOUSE,
   ...KUBEADM,
   ...ETCD,

@@ -46,16 +46,28 @@ case "$*" in
         'BEGIN { print name "_sum " looks * 3 * each; print name "_count " looks * 3 }'
     done
     ;;
+  */version) . "$STUBS/curl" ;;
   *) "$STUBS/curl" "$@" && [ ! -e "$DISK/silent-api" ] ;;
 esac
 `;
 
 // Certificates are lines that say when they expire.
 const OPENSSL = `'x509 -noout -checkend 0 -in '*) [ "$(/usr/bin/date -d "$(sed -n 's/^ends //p' "$6")" +%s)" -gt "$(/usr/bin/date +%s)" ] ;;`;
+// Clients' requests succeed, unless a file has the error. Lists of objects are files, too.
 const KUBECTL = `
   *'get configmap kubeadm-config '*) [ ! -e "$LAB/no-api" ] ;;
   *'queue list') [ ! -e "$LAB/no-api" ] && cat "$LAB/queue" ;;
-  *'get --raw'*readyz*) [ ! -e "$LAB/no-api" ] && [ ! -e "$DISK/silent-api" ] ;;`;
+  *'get --raw'*readyz*) [ ! -e "$LAB/no-api" ] && [ ! -e "$DISK/silent-api" ] ;;
+  *'auth can-i'* | *'create token'* | *'get --raw'* | *api-resources* | *--dry-run=server* | *go-template=* | *'get pod '*)
+    . "$STUBS/client-requests" ;;`;
+
+/** The objects of a healthy cluster, as status.sh lists them. */
+const OBJECTS = {
+  pods: 'dns-pod coredns-a master-1 10.244.0.2 True\ndns-pod coredns-b master-2 10.244.1.2 True\n',
+  daemonsets: 'daemon-set kube-system kube-proxy 3 3\ndaemon-set kube-flannel kube-flannel-ds 3 3\n',
+  endpointslices: 'backend kube-system/kube-dns 10.244.0.2\n',
+  configmaps: 'config-map kube-proxy\nconfig-map coredns\n',
+};
 
 const STAT = `#!/bin/bash
 # Manifests were changed long ago, or as many seconds ago as a file says.
@@ -75,9 +87,12 @@ export class StatusHosts extends StubHosts {
     for (const { name, address } of shape.masters) {
       this.write(address, 'seconds-on', '9000\n');
       this.write(address, 'var/lib/bashible/discovered-node-name', `${name}\n`);
+      this.write(address, 'fields', '"ClusterID" : 42\n"Revision" : 4530\n');
+      this.write(address, 'var/lib/etcd/.keep');
       for (const path of CERTIFICATES) this.write(address, path, VALID);
       for (const pod of PODS) this.write(address, `${MANIFESTS}/${pod}.yaml`, `metadata:\n  name: ${pod}\n`);
     }
+    for (const [kind, lines] of Object.entries(OBJECTS)) this.keep(`list-${kind}`, lines);
     this.program('date', DATE);
     this.program('stat', STAT);
     this.program('curl', CURL);

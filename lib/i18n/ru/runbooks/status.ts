@@ -1,0 +1,196 @@
+import type { RunbookCatalogue } from '../../catalogue';
+
+export const STATUS: RunbookCatalogue = {
+  'This prevents it, and restarts its etcd: %s': 'Эта команда устраняет риск и перезапускает etcd на узле: %s',
+  'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s':
+    'его API-сервер не проходит проверку по admin.conf: %s. Восстановите его сертификаты: %s',
+  'the API server does not answer an administrator': 'API-сервер не отвечает администратору',
+  'administrator access with admin.conf fails: %s. Restore it: %s':
+    'доступ администратора через admin.conf не работает: %s. Восстановите его: %s',
+  'its API server works, but a request through the endpoint %s fails: %s. %s':
+    'его API-сервер работает, но запрос через адрес %s не проходит: %s. %s',
+  'a request through the virtual address fails: %s. Check the network to the master that holds it, then: %s':
+    'запрос через виртуальный адрес не проходит: %s. Проверьте сеть до master-узла, на котором находится адрес, затем: %s',
+  'a service account cannot authenticate': 'сервисный аккаунт не проходит аутентификацию',
+  'Secrets cannot be read': 'секреты не читаются',
+  'Pods cannot be created': 'поды не создаются',
+  'the API rejects requests of %s: %s. %s': 'API отклоняет запросы %s: %s. %s',
+  '%s: %s. etcd is slow, or the API server has just started. Check again in two minutes: %s':
+    '%s: %s. etcd работает медленно, или API-сервер только что запущен. Проверьте снова через две минуты: %s',
+  '%s: %s. Is a client flooding the API, or does a FlowSchema send requests to a priority level without capacity? Check with %s':
+    '%s: %s. Не перегружает ли API какой-то клиент? Не направляет ли FlowSchema запросы на уровень приоритета без ёмкости? Проверьте: %s',
+  '%s: %s. The controller manager creates it within a minute, if it works. Then check again: %s':
+    '%s: %s. Работающий controller manager создаст его за минуту. Затем проверьте снова: %s',
+  '%s: %s. Restore the files of its API server: %s': '%s: %s. Восстановите файлы его API-сервера: %s',
+  'Was a built-in role or binding changed? An API server restores them when it starts, except those with the annotation autoupdate=false: %s':
+    'Не изменена ли встроенная роль или привязка? API-сервер восстанавливает их при запуске, кроме имеющих аннотацию autoupdate=false: %s',
+  'the API server on %s cannot connect to its kubelet, so kubectl logs and exec fail: %s. Look on both hosts for a firewall rule or a route, and remove it: %s; %s':
+    'API-сервер на %s не может подключиться к его kubelet, поэтому kubectl logs и exec не работают: %s. Найдите на обоих хостах правило файрвола или маршрут и удалите: %s; %s',
+  'kubelets do not authorize the API server, so kubectl logs and exec fail: %s. Give its client certificate the role: %s':
+    'kubelet не авторизует API-сервер, поэтому kubectl logs и exec не работают: %s. Выдайте роль его клиентскому сертификату: %s',
+  'the API server on %s and its kubelet do not accept each other, so kubectl logs and exec fail: %s. Restore its files: %s':
+    'API-сервер на %s и его kubelet не принимают друг друга, поэтому kubectl logs и exec не работают: %s. Восстановите файлы узла: %s',
+  'To go on without it, save and delete it (%s puts it back): %s':
+    'Чтобы работать без этого объекта, сохраните и удалите его (вернуть: %s): %s',
+  'the API %s is unavailable, which stops namespace deletion and garbage collection. Repair the Service of its APIService. %s':
+    'API %s недоступен, из-за чего не удаляются пространства имён и не работает сборка мусора. Почините Service его APIService. %s',
+  'API discovery fails': 'обнаружение API не работает',
+  '%s: %s. A webhook may hang. Find it in the log of the API server, then save and delete its configuration: %s':
+    '%s: %s. Возможно, завис вебхук. Найдите его в журнале API-сервера, затем сохраните и удалите его конфигурацию: %s',
+  'a policy rejects the test object of this script, so writing it was not checked: %s. If that is not intended, see %s':
+    'политика отклоняет тестовый объект этого скрипта, поэтому его запись не проверена: %s. Если так не задумано, см. %s',
+  '%s, because of the %s %s: %s. %s': '%s из-за %s %s: %s. %s',
+  '%s: %s. Check the limits and labels of the namespace: %s':
+    '%s: %s. Проверьте ограничения и метки пространства имён: %s',
+  'no master has tried the requests of clients. Run again: %s':
+    'ни один master-узел не выполнил клиентские запросы. Запустите снова: %s',
+  'the objects of the cluster could not be checked: %s. Run again: %s':
+    'не удалось проверить объекты кластера: %s. Запустите снова: %s',
+  'objects cannot be created': 'объекты не создаются',
+  'the %s %s rejects the requests that it covers, because its Service %s has no ready Pod. %s':
+    '%s %s отклоняет все подпадающие под него запросы, потому что у его Service %s нет готовых подов. %s',
+  'no %s is active: its lease was last renewed %s s ago, by %s. Delete the lease, so that a master takes it within a minute: %s. If none does: %s':
+    'нет активного %s: его lease последний раз продлён %s с назад, владелец: %s. Удалите lease, чтобы один из master-узлов взял его в течение минуты: %s. Если никто не возьмёт: %s',
+  '%s on %s holds the lease, but has not handled the %s. Restart it: %s. If that does not help within two minutes: %s':
+    '%s на %s владеет lease, но не обработал %s. Перезапустите его: %s. Если за две минуты это не поможет: %s',
+  'no worker accepts new Pods, because these nodes are cordoned: %s. %s':
+    'ни один worker-узел не принимает новые поды, потому что для этих узлов выполнен cordon: %s. %s',
+  'these nodes are cordoned: %s. If their maintenance is over: %s':
+    'для этих узлов выполнен cordon: %s. Если их обслуживание закончено: %s',
+  'the DaemonSet %s has ready Pods on %s of %s nodes. See why: %s. If it was changed: %s':
+    'у DaemonSet %s готовы поды на %s из %s узлов. Узнайте причину: %s. Если он был изменён: %s',
+  'the DaemonSet kube-proxy is missing, so changes of Services have no effect. Create it again: %s':
+    'DaemonSet kube-proxy отсутствует, поэтому изменения сервисов не применяются. Создайте его заново: %s',
+  'the nodes use flannel, but its DaemonSet is missing. Create it again: %s':
+    'узлы используют flannel, но его DaemonSet отсутствует. Создайте его заново: %s',
+  'the Pod network was not checked, because no DaemonSet of a known one exists. If it was deleted: %s':
+    'сеть подов не проверена: нет DaemonSet ни одной из известных сетей. Если он был удалён: %s',
+  'DNS was not checked, because the cluster has no CoreDNS. See %s':
+    'DNS не проверен, потому что в кластере нет CoreDNS. См. %s',
+  'no DNS Pod is ready, so Pods cannot resolve names. See why: %s. If CoreDNS was changed or deleted: %s':
+    'нет ни одного готового пода DNS, поэтому поды не могут разрешать имена. Узнайте причину: %s. Если CoreDNS был изменён или удалён: %s',
+  'all DNS Pods are on %s. If it fails, names do not resolve for six minutes. Spread them: %s':
+    'все поды DNS находятся на %s. При его отказе имена не будут разрешаться шесть минут. Распределите их: %s',
+  'CoreDNS answers %s for the name kubernetes.default. Check its Corefile and its rights, or restore it: %s':
+    'CoreDNS отвечает %s на имя kubernetes.default. Проверьте его Corefile и права или восстановите его: %s',
+  'the DNS Pod on %s does not answer it, so the Pod network between them is broken. Remove any firewall rule or NetworkPolicy that blocks it: %s; %s; %s. If there is none, restart the network Pods: %s':
+    'под DNS на %s не отвечает этому узлу: сеть подов между ними не работает. Удалите мешающее правило файрвола или NetworkPolicy: %s; %s; %s. Если таких нет, перезапустите сетевые поды: %s',
+  'the DNS Pods answer, but the Service kube-dns is missing or selects none of them. Restore it: %s':
+    'поды DNS отвечают, но Service kube-dns отсутствует или не выбирает ни один из них. Восстановите его: %s',
+  'the DNS Pods answer it, but the DNS Service at %s does not. Compare that address and the ports with %s. If they are right, restart the network Pods: %s':
+    'поды DNS отвечают этому узлу, а Service DNS по адресу %s не отвечает. Сравните этот адрес и порты с выводом %s. Если они верны, перезапустите сетевые поды: %s',
+  'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s && %s. Then replace it. %s':
+    'etcd обнаружил повреждение данных этого участника и отклоняет запись. Остановите участника и снимите тревогу: %s && %s. Затем замените его. %s',
+  'etcd has an alarm that names none of the masters that answer: %s. If that member was replaced, clear it: %s':
+    'в etcd есть тревога, не относящаяся ни к одному из отвечающих master-узлов: %s. Если тот участник уже заменён, снимите её: %s',
+  'a voting member': 'голосующий участник',
+  'a learner, which does not vote and keeps other masters from joining':
+    'learner, который не голосует и не даёт присоединиться другим master-узлам',
+  'a learner that has never started, and keeps other masters from joining':
+    'learner, который ни разу не запускался и не даёт присоединиться другим master-узлам',
+  'a voting member that has never started, and counts against the quorum':
+    'голосующий участник, который ни разу не запускался и учитывается в кворуме',
+  'etcd member %s at %s is %s. %s has not finished: let it finish, or run it again':
+    'участник etcd %s по адресу %s: %s. %s не завершён: дождитесь завершения или запустите его снова',
+  'its etcd member is %s. If it is joining, wait two minutes. Otherwise: %s':
+    'его участник etcd: %s. Если узел присоединяется, подождите две минуты. Иначе: %s',
+  'etcd has a member on the node %s, which is not a master in your program. Add it to the program, or remove it: %s':
+    'в etcd есть участник на узле %s, который не является master-узлом в вашей программе. Добавьте его в программу или удалите: %s',
+  'etcd member %s at %s is not in your program. It is %s. %s':
+    'участника etcd %s по адресу %s нет в вашей программе. Это %s. %s',
+  'Remove it: %s': 'Удалите его: %s',
+  '%s: %s members, revision %s, %s keys, kube-system UID %s':
+    '%s: участников: %s, ревизия %s, ключей: %s, UID kube-system %s',
+  'split brain: there are separate etcd clusters (%s). The figures do not show which has the data that you need, so remove nothing. Save the data of each, and decide which side to keep: %s':
+    'split brain: работают отдельные кластеры etcd (%s). По этим данным не видно, в каком из них нужные вам данные, поэтому ничего не удаляйте. Сохраните данные каждого и решите, какой оставить: %s',
+  'split brain: there are separate etcd clusters (%s). Keep %s: %s. Power off %s without erasing anything, then %s':
+    'split brain: работают отдельные кластеры etcd (%s). Оставьте %s: %s. Выключите %s, ничего не стирая, затем %s',
+  'the other side has started from an empty directory, and has none of your objects':
+    'другая сторона запустилась с пустым каталогом, и ваших объектов в ней нет',
+  'recover-quorum has kept this side': 'эту сторону сохранил recover-quorum',
+  'it has most of the masters and the higher revision. Writes that only the other side has accepted will be lost':
+    'на этой стороне большинство master-узлов и более высокая ревизия. Записи, принятые только другой стороной, будут потеряны',
+  'etcd on %s has started a new, empty cluster. Your data can only be on %s: do not replace or erase these. Power off %s, make sure that the others are on, then %s':
+    'etcd на %s создал новый пустой кластер. Ваши данные могут быть только на %s: не заменяйте и не очищайте эти узлы. Выключите %s, убедитесь, что остальные включены, затем %s',
+  'etcd on %s has started a new, empty cluster, and has none of your objects. Restore a backup: %s':
+    'etcd на %s создал новый пустой кластер, ваших объектов в нём нет. Восстановите резервную копию: %s',
+  'its etcd data could not be compared with that of the other members. Run again: %s':
+    'его данные etcd не удалось сравнить с данными других участников. Запустите снова: %s',
+  'the etcd members have different data at revision %s, and no majority agrees. Remove nothing. Save the data of each before you choose one: %s':
+    'у участников etcd разные данные на ревизии %s, и большинства нет. Ничего не удаляйте. Сохраните данные каждого, прежде чем выбирать: %s',
+  'its etcd data differs from that of the majority at revision %s (hash: %s, theirs: %s). %s':
+    'его данные etcd отличаются от данных большинства на ревизии %s (хеш: %s, у остальных: %s). %s',
+  'if its etcd data is lost, it will start a new, empty cluster. %s':
+    'при потере данных etcd он создаст новый пустой кластер. %s',
+  'If repair-host has failed and was not interrupted, replace the host. %s':
+    'Если repair-host завершился ошибкой, а не был прерван, замените хост. %s',
+  'It was started %s s ago, so another restart will not help: %s':
+    'Он запущен %s с назад, поэтому ещё один перезапуск не поможет: %s',
+  'Restart it: %s': 'Перезапустите его: %s',
+  '%s has been starting for %s s. It has two minutes in all. Then check again: %s':
+    '%s запускается уже %s с. Всего на это отводится две минуты. Затем проверьте снова: %s',
+  'the filesystem of %s has no free inodes. Find the directory with the most files, and remove those that are not needed: %s':
+    'в файловой системе каталога %s закончились inode. Найдите каталог с наибольшим числом файлов и удалите ненужные: %s',
+  '%s is read-only. If the kernel log shows disk errors, replace the disk. Otherwise make it writable: %s':
+    '%s доступен только для чтения. Если в журнале ядра есть ошибки диска, замените диск. Иначе разрешите запись: %s',
+  '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s':
+    '%s завершился без ошибки %s с назад. kubelet перезапустит его в течение пяти минут. Затем проверьте снова: %s',
+  'the kubelet is not running%s': 'kubelet не работает%s',
+  '%s is not running%s': '%s не работает%s',
+  '%s. It fails at every start, so a restart will not help. Restore its files: %s':
+    '%s. Он падает при каждом запуске, поэтому перезапуск не поможет. Восстановите его файлы: %s',
+  '%s. Start it: %s': '%s. Запустите его: %s',
+  'the API server is not ready%s. %s': 'API-сервер не готов%s. %s',
+  '%s cannot connect to %s on port %s (%s), although a program listens there. Look on both hosts for a firewall rule, a route or a traffic limit, and remove it: %s; %s':
+    '%s не может подключиться к %s на порт %s (%s), хотя порт там открыт. Найдите на обоих хостах правило файрвола, маршрут или ограничение трафика и удалите: %s; %s',
+  '%s is not an option, and is ignored. --help names the options':
+    'параметр %s неизвестен и пропущен. Список параметров выводит --help',
+  'the host was not checked, because it cannot be reached over SSH. The node is Ready. To check it, give this machine access, then %s':
+    'хост не проверен, потому что недоступен по SSH. Узел в состоянии Ready. Чтобы проверить его, дайте этой машине доступ, затем %s',
+  '%s is not Ready: %s': '%s не в состоянии Ready: %s',
+  '%s is not Ready: %s. The Pod network writes its configuration when its Pod starts: %s':
+    '%s не в состоянии Ready: %s. Сеть подов записывает свою конфигурацию при запуске её пода: %s',
+  '%s is not Ready: %s%s. %s': '%s не в состоянии Ready: %s%s. %s',
+  '%s is not Ready: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s':
+    '%s не в состоянии Ready: %s. Если он выключен, включите его, и он восстановится в течение пяти минут. Потерян окончательно? %s',
+  '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s':
+    '%s не в состоянии Ready и не отвечает: %s. Если он выключен, включите его, и он восстановится в течение пяти минут. Потерян окончательно? %s',
+  'The report is in %s. Known forms of secrets are removed. Read it before you share it.':
+    'Отчёт сохранён в %s. Секреты известных форматов удалены. Прочитайте его, прежде чем передавать.',
+  '%s does not answer: %s. If it is off, power it on and it will recover within five minutes. %s':
+    '%s не отвечает: %s. Если он выключен, включите его, и он восстановится в течение пяти минут. %s',
+  'etcd is running but does not answer%s. %s': 'etcd запущен, но не отвечает%s. %s',
+  'The data is safe on %s (revision %s).': 'Данные сохранены на %s (ревизия %s).',
+  'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover within five minutes. If they are lost permanently, set up new ones, then %s':
+    'ни один master-узел не отвечает: %s. Проверьте свою сеть. Если они выключены, включите их, и кластер восстановится в течение пяти минут. Если они потеряны окончательно, подготовьте новые, затем %s',
+  'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover within five minutes. %s':
+    'у etcd нет кворума: %s. Если можете, включите или почините один из этих узлов, и кластер восстановится в течение пяти минут. %s',
+  'the masters differ in %s, which is expected until %s has finished':
+    'на master-узлах различается %s: это ожидаемо, пока не завершится %s',
+  'the masters differ in %s, and no majority agrees. Compare them with your program and your secrets folder before you change any: %s':
+    'на master-узлах различается %s, и большинства нет. Прежде чем что-то менять, сравните их с программой и каталогом секретов: %s',
+  '%s differs from the other masters. If that is not intended, restore the planned manifest: %s':
+    '%s отличается от остальных master-узлов. Если так не задумано, восстановите манифест из плана: %s',
+  '%s differs from the other masters, which must all have the same file. Restore it: %s':
+    '%s отличается от остальных master-узлов, а должен совпадать на всех. Восстановите его: %s',
+  'Restores CoreDNS, kube-proxy or the Pod network after their objects were changed or deleted.':
+    'Восстанавливает CoreDNS, kube-proxy или сеть подов после изменения или удаления их объектов.',
+  'If you manage the add-on with another tool, restore it with that tool.':
+    'Если дополнением управляет другой инструмент, восстанавливайте его этим инструментом.',
+  'coredns, kube-proxy or network': 'coredns, kube-proxy или network',
+  'the master to work on. For the network, one that has its manifest (default: the first)':
+    'master-узел, на котором выполнять команды. Для сети нужен узел с её манифестом (по умолчанию первый)',
+  'Done. The previous objects are in /var/lib/kvorum/before-repair on $master.':
+    'Готово. Прежние объекты сохранены в /var/lib/kvorum/before-repair на $master.',
+  'The objects of the add-on are as planned, except its ConfigMap':
+    'Объекты дополнения, кроме ConfigMap, соответствуют плану',
+  'Its Pods are replaced, one at a time.': 'Его поды заменяются по одному.',
+  'apply the saved objects from /var/lib/kvorum/before-repair':
+    'примените объекты, сохранённые в /var/lib/kvorum/before-repair',
+  'The Pods of the add-on are ready, and DNS answers': 'Поды дополнения готовы, DNS отвечает',
+  'If they are not, its ConfigMap is replaced too, and your own settings in it are lost.':
+    'Если нет, заменяется и ConfigMap, и ваши настройки в нём теряются.',
+  'Pods cannot resolve names, or Services do not answer': 'поды не разрешают имена, или сервисы не отвечают',
+  'Were CoreDNS, kube-proxy or the Pod network changed or deleted?':
+    'Были ли CoreDNS, kube-proxy или сеть подов изменены или удалены?',
+};

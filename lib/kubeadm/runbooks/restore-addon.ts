@@ -1,0 +1,74 @@
+import { BashFile } from '../../runbooks/bash-file';
+import type { Procedure } from '../../runbooks/procedure';
+import { ONLY_ACCESS } from '../../runbooks/procedure';
+import { DNS_QUESTIONS } from '../../runbooks/status/questions';
+import type { Step } from '../../runbooks/step';
+import { text } from '../../runbooks/text';
+import { NETWORK_FILE } from '../hosts/paths';
+import type { KubeadmRunbookCluster } from './cluster';
+import { kubeadmApi } from './steps/new-master';
+import source from './restore-addon.sh';
+
+const BASH = new BashFile(source);
+
+/** Restores the objects of CoreDNS, kube-proxy or the Pod network. */
+export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
+  const { kubeProxyMode: mode, masterNames } = cluster;
+  const planned = BASH.lines('planned_objects', {
+    network_file: NETWORK_FILE,
+    api: kubeadmApi(cluster),
+    proxy_mode: mode === undefined ? '' : BASH.lines('proxy_mode', { mode }),
+  });
+  return {
+    name: 'restore-addon',
+    purpose: text('Restores CoreDNS, kube-proxy or the Pod network after their objects were changed or deleted.'),
+    notFor: text('If you manage the add-on with another tool, restore it with that tool.'),
+    needs: ONLY_ACCESS,
+    options: [
+      { name: 'addon', type: 'word', help: text('coredns, kube-proxy or network') },
+      {
+        name: 'master',
+        type: 'master',
+        help: text('the master to work on. For the network, one that has its manifest (default: the first)'),
+        otherwise: masterNames[0]!,
+      },
+    ],
+    opening: BASH.lines('check_option'),
+    steps: [restoreObjects(planned), restoreSettings(planned)],
+    afterwards: text('Done. The previous objects are in /var/lib/kvorum/before-repair on $master.'),
+    cases: masterNames.map((name) => ({ binding: { $master: [name] }, lost: [] })),
+    isForAnyLoss: true,
+  };
+}
+
+function restoreObjects(planned: string): Step {
+  return {
+    ...BASH.step('restore_objects', { planned_objects: planned }),
+    id: 'objects',
+    title: text('The objects of the add-on are as planned, except its ConfigMap'),
+    hosts: ['$master'],
+    expect: text('Its Pods are replaced, one at a time.'),
+    look: 'kubectl get deployments,daemonsets --all-namespaces',
+    seconds: 400,
+    takes: '30 s',
+    back: text('apply the saved objects from /var/lib/kvorum/before-repair'),
+    effects: [],
+  };
+}
+
+/** A ConfigMap often has the operator's own settings, so it is replaced only if nothing else has helped. */
+function restoreSettings(planned: string): Step {
+  return {
+    ...BASH.step('addon_works', { planned_objects: planned, dns: DNS_QUESTIONS }),
+    id: 'works',
+    title: text('The Pods of the add-on are ready, and DNS answers'),
+    hosts: ['$master'],
+    expect: text('If they are not, its ConfigMap is replaced too, and your own settings in it are lost.'),
+    look: 'kubectl get pods --all-namespaces',
+    confirm: '$addon',
+    seconds: 240,
+    takes: '30 s',
+    back: text('apply the saved objects from /var/lib/kvorum/before-repair'),
+    effects: [],
+  };
+}

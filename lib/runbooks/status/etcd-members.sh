@@ -1,0 +1,69 @@
+# --- what etcd reports about its members and its space
+
+# Each master says the same.
+check_members() {
+  local alarms=${said[$host alarms]-} size quota other
+  if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ] || [ -n "${said[$host empty]-}" ]; then return; fi
+  check_member_list
+  case $alarms in
+    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
+    *"memberID:${said[$host member-id]-} alarm:CORRUPT"*)
+      found 55 4 "$host" 'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s && %s. Then replace it. %s' \
+        "$(at "$host" '@stop_etcd@')" "$(etcdctl_elsewhere 'alarm disarm')" "$(replace_master)"
+      ;;
+    *[a-zA-Z]*)
+      if ! is_alarm_of_a_master; then found 55 4 '' 'etcd has an alarm that names none of the masters that answer: %s. If that member was replaced, clear it: %s' "$alarms" "$(etcdctl_at "${safe[0]-$host}" 'alarm disarm')"; fi
+      ;;
+  esac
+  read -r size quota <<< "${said[$host size]-}" || true
+  if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
+    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
+  fi
+}
+is_alarm_of_a_master() {
+  local other
+  for other in $masters; do
+    if [[ $alarms = *"memberID:${said[$other member-id]-} "* ]]; then return 0; fi
+  done
+  return 1
+}
+# etcdctl_at HOST ARGUMENTS: the command that runs etcdctl against the member of a host.
+etcdctl_at() {
+  at "$1" "${said[$1 etcdctl]:-etcdctl} --endpoints=https://$(address_of "$1"):@port@ @credentials@ $2"
+}
+# etcdctl_elsewhere ARGUMENTS: the same against another member than that of the host.
+etcdctl_elsewhere() {
+  local other
+  for other in "${safe[@]}"; do
+    if [ "$other" != "$host" ]; then etcdctl_at "$other" "$1" && return; fi
+  done
+  etcdctl_at "$host" "$1"
+}
+# The members that are not planned, do not vote, or have never started.
+check_member_list() {
+  local id status name url is_learner place other planned what
+  while IFS=, read -r id status name url _ is_learner; do
+    place=${url# https://} name=${name# } planned=''
+    place=${place%:*}
+    for other in $masters; do
+      if [ "$(address_of "$other" || true)" = "$place" ]; then planned=$other; fi
+    done
+    case $status$is_learner in
+      ' started false') what=$(tell 'a voting member') ;;
+      ' started true') what=$(tell 'a learner, which does not vote and keeps other masters from joining') ;;
+      *true) what=$(tell 'a learner that has never started, and keeps other masters from joining') ;;
+      *) what=$(tell 'a voting member that has never started, and counts against the quorum') ;;
+    esac
+    if [[ -n $planned && $status$is_learner = ' started false' ]]; then continue; fi
+    if [ -n "$lock_holder$unfinished" ]; then
+      found 75 4 '' 'etcd member %s at %s is %s. %s has not finished: let it finish, or run it again' "$id" "$place" "$what" "${lock_holder:-$unfinished}"
+    elif [ -n "$planned" ]; then
+      found 75 4 "$planned" 'its etcd member is %s. If it is joining, wait two minutes. Otherwise: %s' "$what" "$(for_host "$planned" replace_master)"
+    elif [ -n "$name" ] && grep -q "^node $name|True|" "$work/$host"; then
+      found 75 4 '' 'etcd has a member on the node %s, which is not a master in your program. Add it to the program, or remove it: %s' "$name" "$(runbook scale-masters '' "$(remove_member)")"
+    else
+      found 58 4 '' 'etcd member %s at %s is not in your program. It is %s. %s' "$id" "$place" "$what" "$(for_host '' where_data_is)$(tell 'Remove it: %s' "$(remove_member)")"
+    fi
+  done < <(lines_of "$host" member)
+}
+remove_member() { runbook remove-etcd-member "--id $id" "$(etcdctl_at "${safe[0]-$host}" "member remove $id")"; }

@@ -1,0 +1,101 @@
+# --- findings and advice
+
+folder=$(dirname "$0")
+code=0 lock_holder='' unfinished='' usable='' safe=() serving=''
+# found RANK CODE HOST TEXT VALUE...: a line of the verdict about a host, or about the cluster. It ends with what to do. The lowest rank is done
+# first: it may be the reason of the others.
+found() {
+  local rank=$1 severity=$2 about=$3
+  if [ "$code" != 5 ] && [ "$2" != 0 ]; then code=$2; fi
+  shift 3
+  printf '%s\t%s\t%s\t%s\n' "$rank" "$severity" "${about:--}" "$(tell "$@" | tr -d '\n' | tr '[:cntrl:]' ' ')" >> "$work/findings"
+}
+# has_problem_before RANK: whether a problem with a lower rank has been found, which may explain this one.
+has_problem_before() {
+  [ "$code" != 0 ] && awk -v rank="$1" '$1 < rank && $2 != 0 { is_found = 1 } END { exit !is_found }' "$work/findings"
+}
+# lines_of HOST WORD: the values of a word that the host has printed more than once.
+lines_of() { sed -n "s/^$2 //p" "$work/$1"; }
+# for_host HOST FUNCTION: calls a function that is about `host` for another host.
+for_host() {
+  local host=$1
+  "$2"
+}
+own_kubectl=${KVORUM_KUBECTL:-kubectl}
+# runbook NAME ARGUMENTS OTHERWISE: the command of a runbook if it lies here, or what to do without it.
+runbook() {
+  if [ -e "$folder/$1.sh" ]; then echo "./$1.sh${2:+ $2}"; else echo "$3"; fi
+}
+# at HOST COMMAND [QUOTE]: as somebody types it who reaches the hosts in the same way as this script. In double quotes, $(...) runs here.
+at() {
+  local quote=${3:-"'"} command=$2 escaped="'\\''"
+  # sudo would run only the first of several commands.
+  if [[ -n ${said[$1 root]-} && $command = *'; '* && $command != *[\"\$]* ]]; then command="sh -c \"$command\""; fi
+  if [ "$quote" = "'" ]; then command=${command//"$quote"/"$escaped"}; fi
+  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]:+sudo }$command$quote"
+}
+# words PROGRAM: what it said last on the host.
+words() {
+  local last=${said[$host words-$1]-}
+  echo "${last:+: $last}"
+}
+# last_of_ssh HOST: why nobody reaches it.
+last_of_ssh() {
+  grep -v '^ *$' "$work/ssh-$1" | tail -n 1 | sed -E -e 's/\r//' -e 's/^ssh: connect to host [^ ]+( port [0-9]+)?: //' -e 's/\.$//' || true
+}
+# is_refused SAID: whether the host may well work, and does not let us in.
+is_refused() {
+  case $1 in
+    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | wrong-host:*) ;;
+    *) return 1 ;;
+  esac
+}
+# starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting fixes neither a manifest that the kubelet
+# cannot read nor a damaged log.
+starts() {
+  [ -n "${said[$host starting-$1]-}" ] && [[ ! ${said[$host words-$1]-} =~ manifests/|crc\ mismatch|failed\ to\ read\ WAL ]]
+}
+# repair COMMAND [OPTIONS]: the runbook that restores the files of the host, or else a command that shows the broken one.
+repair() {
+  if has_repair_failed; then
+    tell 'If repair-host has failed and was not interrupted, replace the host. %s' "$(replace_host)"
+  else
+    runbook repair-host "--node $host${2:+ $2}" "$(at "$host" "$1")"
+  fi
+}
+# Whether a repair of the host has failed in the last half hour. It is not advised a second time.
+has_repair_failed() {
+  [ -z "$lock_holder" ] && [ -e "$folder/repair-host.journal" ] && [ -n "$(find "$folder/repair-host.journal" -mmin -30)" ] && awk -v host="$host" '
+    $2 == "repair-host" { is_open = index($0 " ", " --node " host " ") }
+    $1 == "END" { is_open = 0 }
+    END { exit !is_open }' "$folder/repair-host.journal"
+}
+replace_host() {
+  case " $masters " in *" $host "*) replace_master ;; *) lost_worker ;; esac
+}
+# restart_or PROGRAM COMMAND NEXT: the command that restarts a program, or the next step if it was started in the last 15 minutes.
+restart_or() {
+  local age=${said[$host age-$1]:-900}
+  if [ "$age" -lt 900 ]; then
+    tell 'It was started %s s ago, so another restart will not help: %s' "$age" "$3"
+  else
+    tell 'Restart it: %s' "$(at "$host" "$2")"
+  fi
+}
+# is_young PROGRAM: whether a program has been running for less than two minutes, and so may not be ready yet.
+is_young() { [ "${said[$host age-$1]:-120}" -lt 120 ] && [ -z "${said[$host crashes-$1]-}" ]; }
+# wait_for PROGRAM
+wait_for() {
+  found 62 4 "$host" '%s has been starting for %s s. It has two minutes in all. Then check again: %s' "$1" "${said[$host starting-$1]-${said[$host age-$1]-}}" ./status.sh
+}
+# is_uniform: whether all hosts in `values` have the same value.
+is_uniform() {
+  local value first=''
+  for value in "${values[@]}"; do
+    if [ "$value" != "${first:=$value}" ]; then return 1; fi
+  done
+}
+# majority_value: the value that more than half of the hosts in `values` have. Empty if there is none.
+majority_value() {
+  printf '%s\n' "${values[@]}" | awk '{ count[$0]++ } END { for (value in count) if (count[value] * 2 > NR) print value }'
+}

@@ -1,0 +1,52 @@
+# --- backups and journals
+
+last_backup() {
+  find "$backups" -name etcd.db 2> /dev/null | sort | tail -n 1 || true
+}
+
+# A missing backup is a hint: the cluster works without one.
+check_backup() {
+  local last made='' place=$HOSTNAME age
+  last=$(last_backup)
+  if [ -n "$last" ]; then made=$(date -r "$last" +%s); fi
+  for host in $masters; do
+    read -r age file <<< "${said[$host backup]-}" || true
+    if [ "${age:-0}" -gt "${made:-0}" ]; then made=$age last=$file place=$host; fi
+  done
+  if [ -n "$made" ]; then
+    printf -v age '%(%s)T' -1
+    age=$(((age - made) / 3600))
+    if [ "$age" -lt 48 ]; then
+      tell 'last backup: %s hours ago, %s on %s' "$age" "$last" "$place"
+    else
+      tell 'last backup: %s days ago, %s on %s' "$((age / 24))" "$last" "$place"
+    fi
+  fi
+  if [ -z "$serving" ] || [ ! -e "$folder/back-up.sh" ]; then return; fi
+  # @missing_keys@
+  file=$(last_backup)
+  if [ -e "${file%/*}/kubernetes.tar" ] && [ -n "$(missing_keys "${file%/*}")" ]; then
+    found 90 0 '' 'the last backup on this machine lacks keys: %s. Make a new one: %s' "$(missing_keys "${file%/*}")" ./back-up.sh
+    return
+  fi
+  if [ -z "$made" ]; then
+    found 90 0 '' 'there is no backup, neither on this machine nor on a master. Make one: %s' ./back-up.sh
+  elif [ "$age" -ge 168 ]; then
+    found 90 0 '' 'the last backup is %s days old. Make one: %s' "$((age / 24))" ./back-up.sh
+  fi
+}
+
+# A run that was ended goes on where it was. Until then the cluster is between two states.
+check_runs() {
+  local journal name given
+  for journal in "$folder"/*.journal; do
+    if [ ! -e "$journal" ]; then continue; fi
+    name=$(basename "$journal" .journal)
+    if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare|keys)$/ { open = 1 } END { exit !open }' "$journal"; then
+      # Journals of earlier releases do not have the options.
+      given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
+      unfinished=$name
+      found 5 0 '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "./$name.sh${given:+ $given}"
+    fi
+  done
+}

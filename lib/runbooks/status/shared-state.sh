@@ -1,0 +1,76 @@
+# What all masters must share. Only digests of files leave a host, and no value of a flag is printed.
+
+questions() {
+  shared_state() {
+    local program file
+    for program in kube-apiserver kube-controller-manager kube-scheduler; do
+      # The host's own address is not a difference.
+      sed -n -e "s/${address//./\\.}\\b/HOST/g" -e "s/^ *- [\"']\\{0,1\\}--\\([^=]*\\)=\\{0,1\\}/flag $program \\1 /p" "/etc/kubernetes/manifests/$program.yaml"
+    done
+    for file in @pki@/{,front-proxy-,etcd/}ca.{crt,key} @pki@/sa.{key,pub} \
+      $(sed -nE 's/^ *- --(encryption-provider-config|authentication-config|authorization-config|admission-control-config-file)=//p' /etc/kubernetes/manifests/kube-apiserver.yaml); do
+      # Two writers may indent and quote the same content differently.
+      if [ -e "$file" ]; then echo "shared $file $(tr -d "[:space:]\"'" < "$file" | sha256sum | cut -c 1-16)"; else echo "shared $file missing"; fi
+    done
+  }
+  in_background shared_state
+}
+
+verdicts() {
+  # compared: the masters that have answered and have an API server.
+  check_shared_state() {
+    local compared=() file program flag
+    for host in $masters; do
+      if [ -n "${said[$host end]-}" ] && [ -n "${said[$host shared]-}" ]; then compared+=("$work/$host"); fi
+    done
+    if [ "${#compared[@]}" -lt 2 ]; then return; fi
+    while read -r program flag; do
+      if [ "$program" = file ]; then
+        report_difference 48 4 "$flag" "^shared $flag "
+      elif [[ $flag =~ ^(advertise-address|bind-address|etcd-servers)$ ]]; then
+        continue
+      elif [[ $flag =~ ^(service-|api-audiences|.*ca-file|.*cidr|cluster-signing-|authorization-|encryption-|etcd-prefix|requestheader-|proxy-client-|controllers|.*admission-plugins|runtime-config|leader-elect) ]]; then
+        report_difference 66 4 "$program --$flag" "^flag $program $flag " "$program"
+      else
+        report_difference 87 0 "$program --$flag" "^flag $program $flag " "$program"
+      fi
+    done < <(list_differences)
+  }
+  # A file that only some masters name shows as a difference of the flag. A master without a manifest has been reported.
+  list_differences() {
+    awk '
+      $1 == "flag" && !((FILENAME, $2) in has) { has[FILENAME, $2]; hosts[$2]++ }
+      $1 == "flag" { flags[$2 " " $3] = $2; count[$0]++; lines[$0] = $2 " " $3 }
+      $1 == "shared" { if ($2 in digest && digest[$2] != $3) differs["file " $2]; digest[$2] = $3 }
+      END {
+        for (line in count) if (count[line] % hosts[flags[lines[line]]]) differs[lines[line]]
+        for (one in differs) print one
+      }' "${compared[@]}" | sort
+  }
+  # report_difference RANK CODE WHAT PATTERN [PROGRAM]
+  report_difference() {
+    local rank=$1 severity=$2 answers usual
+    declare -A values=()
+    for answers in "${compared[@]}"; do
+      if [ -n "${5-}" ] && ! grep -q "^flag $5 " "$answers"; then continue; fi
+      if [ -n "${5-}" ] || grep -q -e "$4" "$answers"; then values[${answers##*/}]=$({ grep -e "$4" "$answers" || true; } | cksum); fi
+    done
+    usual=$(majority_value)
+    if [ -n "$lock_holder$unfinished" ]; then
+      found 87 0 '' 'the masters differ in %s, which is expected until %s has finished' "$3" "${lock_holder:-$unfinished}"
+      return
+    fi
+    for answers in "${compared[@]}"; do
+      host=${answers##*/}
+      if [ "${values[$host]-$usual}" = "$usual" ]; then continue; fi
+      if [ -z "$usual" ]; then
+        found "$rank" "$severity" '' 'the masters differ in %s, and no majority agrees. Compare them with your program and your secrets folder before you change any: %s' "$3" "$(at "$host" 'ls -lt /etc/kubernetes/manifests @pki@')"
+        return
+      elif [ -n "${5-}" ]; then
+        found "$rank" "$severity" "$host" '%s differs from the other masters. If that is not intended, restore the planned manifest: %s' "$3" "$(restore_manifest "$5")"
+      else
+        found "$rank" "$severity" "$host" '%s differs from the other masters, which must all have the same file. Restore it: %s' "$3" "$(restore_host)"
+      fi
+    done
+  }
+}
