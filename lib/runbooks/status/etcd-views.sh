@@ -120,7 +120,7 @@ hashes() {
   for place in $addresses; do
     {
       if [ -n "$is_large" ]; then set -- get kvorum; else set -- endpoint hashkv; fi
-      answer=$(ETCDCTL_ENDPOINTS=https://$place:@port@ etcdctl "$@" --rev="$revision" --command-timeout=3s -w json 2>&1)
+      answer=$(ETCDCTL_ENDPOINTS=https://$place:@port@ etcdctl "$@" --rev="$revision" -w json 2>&1)
       case $answer in
         *'future revision'*) echo "$place $revision missing" ;;
         *'"hash":'*) echo "$place $revision $(grep -oE '"(hash|compact_revision)":-?[0-9]+' <<< "$answer" | cut -d : -f 2 | tr '\n' ' ')" ;;

@@ -50,8 +50,10 @@ export async function provideAdminConf(platform: StaticPlatform, ca: TestCa): Pr
   return encoded(key);
 }
 
-/** Gives hosts processes with the names of the Kubernetes components, which status.sh looks for. */
-export async function startComponents({ hosts }: StaticPlatform, names: readonly string[]): Promise<void> {
+/** Gives hosts processes with the names of the Kubernetes components, and renews the leases that these would hold. */
+export async function startComponents(platform: StaticPlatform, names: readonly string[]): Promise<void> {
+  const { hosts } = platform;
+  platform.holdLeases();
   for (const name of names) {
     await hosts.shell(
       name,

@@ -56,6 +56,7 @@ export class StaticPlatform extends PlatformObjects {
   private isStopped = false;
   private masters: readonly string[] = [];
   private areWebhooksDown = false;
+  private leasesRenewed: number | undefined;
   private work = Promise.resolve();
 
   protected constructor(
@@ -102,6 +103,11 @@ export class StaticPlatform extends PlatformObjects {
     await this.setStatus(['node', name], { nodeInfo: { kubeletVersion } });
   }
 
+  /** From now on it renews the leases of the controller manager and the scheduler. */
+  public holdLeases(): void {
+    this.leasesRenewed = 0;
+  }
+
   /** Ends everything. */
   public async stop(): Promise<void> {
     this.isStopped = true;
@@ -134,6 +140,8 @@ export class StaticPlatform extends PlatformObjects {
     this.setQueue('empty');
     this.equip('etcd-1');
     await this.addManagers();
+    // A controller manager would create it.
+    await this.apply({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: 'default' } });
     await this.apply({
       apiVersion: 'deckhouse.io/v1alpha1',
       kind: 'ModuleConfig',
@@ -184,10 +192,24 @@ export class StaticPlatform extends PlatformObjects {
     });
   }
 
+  private async renewLeases(): Promise<void> {
+    if (this.leasesRenewed === undefined || Date.now() - this.leasesRenewed < 10_000) return;
+    this.leasesRenewed = Date.now();
+    const spec = { holderIdentity: `${this.voice}_1`, renewTime: new Date().toISOString().replace('Z', '000Z') };
+    const items = ['kube-controller-manager', 'kube-scheduler'].map((name) => ({
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { name, namespace: 'kube-system' },
+      spec,
+    }));
+    await this.apply({ apiVersion: 'v1', kind: 'List', items });
+  }
+
   private async watch(): Promise<void> {
     while (!this.isStopped) {
       await new Promise((resolve) => setTimeout(resolve, 200));
       await this.updateWebhooks();
+      await this.renewLeases();
       // Without etcd it has no API, and does nothing.
       const hasEtcd = await this.hosts.etcdctl(this.voice, 'get', 'x').catch(() => undefined);
       if (hasEtcd === undefined) continue;

@@ -53,8 +53,8 @@ esac
 
 // Certificates are lines that say when they expire.
 const OPENSSL = `'x509 -noout -checkend 0 -in '*) [ "$(/usr/bin/date -d "$(sed -n 's/^ends //p' "$6")" +%s)" -gt "$(/usr/bin/date +%s)" ] ;;`;
-// Clients' requests succeed, unless a file has the error. Lists of objects are files, too.
-const KUBECTL = `
+/** Clients' requests succeed, unless a file has the error. Lists of objects are files, too. */
+export const KUBECTL = `
   *'get configmap kubeadm-config '*) [ ! -e "$LAB/no-api" ] ;;
   *'queue list') [ ! -e "$LAB/no-api" ] && cat "$LAB/queue" ;;
   *'get --raw'*readyz*) [ ! -e "$LAB/no-api" ] && [ ! -e "$DISK/silent-api" ] ;;

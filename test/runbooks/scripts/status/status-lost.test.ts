@@ -53,7 +53,7 @@ describe('for a host that does not respond', () => {
       three,
       () => world.override('etcdctl', CUT_OFF),
       4,
-      [['master-1 cannot reach the etcd on master-3', "ssh 10.0.0.1 'ping -c 3 10.0.0.3'"]],
+      [['master-1 cannot reach the etcd on master-3', "ip route get 10.0.0.3; ip -br link; tc qdisc'"]],
     ],
     [
       'it asks whether it is off, and names the runbook for one that is lost',
@@ -381,7 +381,7 @@ describe('for a running etcd', () => {
         world.showNodes([{ name: 'master-1', ready: 'False', reason: 'container runtime is down' }]);
       },
       4,
-      [['master-1 is not Ready: container runtime is down', "'journalctl -u kubelet -n 20'"], SLOW],
+      [['master-1 is not Ready: container runtime is down', "'systemctl restart kubelet'"], SLOW],
     ],
     ['it says nothing of one slow answer among others', one, () => world.keep('took', '5ms\n1.534s\n6ms\n'), 0, []],
     ['it says nothing of writes on a good disk', one, () => world.keep('seconds-per-write', '0.02\n'), 0, []],

@@ -97,10 +97,10 @@ test.each<Case>([
     ['worker-1 is not Ready and could not be checked: Permission denied (publickey).', "ssh 10.0.0.21 'true'"],
   ],
   [
-    'nothing of that, and its journal may tell',
+    'nothing of that, so its kubelet may hang',
     kubeadm,
     () => undefined,
-    ['worker-1 is not Ready: Kubelet stopped posting node status.', "ssh 10.0.0.21 'journalctl -u kubelet -n 20'"],
+    ['worker-1 is not Ready: Kubelet stopped posting node status.', "ssh 10.0.0.21 'systemctl restart kubelet'"],
   ],
 ])('%s', async (_, shape, change, finding) => {
   world = new StatusHosts(shape);
@@ -110,14 +110,26 @@ test.each<Case>([
     { name: WORKER.name, isMaster: false, ready: 'Unknown', reason },
   ]);
   world.power(WORKER.address, true);
-  world.write(WORKER.address, 'run/.keep');
+  world.write(WORKER.address, 'var/lib/kubelet/.keep');
   change();
   await world.expectVerdict(4, [finding]);
 });
 
-test('a Ready worker is checked, too', async () => {
-  world = new StatusHosts(kubeadm);
-  world.showNodes([...kubeadm.masters.map(({ name }) => ({ name })), { name: WORKER.name, isMaster: false }]);
-  await world.expectVerdict(0, []);
-  expect(world.find('calls')).toContain(WORKER.address);
+describe('a Ready worker', () => {
+  beforeEach(() => {
+    world = new StatusHosts(kubeadm);
+    world.showNodes([...kubeadm.masters.map(({ name }) => ({ name })), { name: WORKER.name, isMaster: false }]);
+    world.write(WORKER.address, 'var/lib/kubelet/.keep');
+  });
+
+  test('is a note without SSH', async () => {
+    await world.expectVerdict(0, [['worker-1: the host was not checked', './status.sh']]);
+  });
+
+  test('is checked, too', async () => {
+    world.power(WORKER.address, true);
+    await world.expectVerdict(0, []);
+    world.write(WORKER.address, 'free', '12');
+    await world.expectVerdict(4, [['worker-1: the disk of /var/lib/ is full', 'sort -h | tail']]);
+  });
 });

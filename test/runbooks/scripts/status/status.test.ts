@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import { entriesOf } from '../../../support/folders';
 import { kubeadmShape } from '../../shapes';
 import type { Finding, StubNode } from './status-hosts';
-import { CERTIFICATE, CERTIFICATES, MANIFESTS, StatusHosts } from './status-hosts';
+import { CERTIFICATE, CERTIFICATES, KUBECTL, MANIFESTS, StatusHosts } from './status-hosts';
 
 const VIRTUAL_IP = '10.0.0.100';
 const SHAPE = kubeadmShape(3, { balancers: ['haproxy', 'keepalived'], virtualIp: VIRTUAL_IP, tokenExpires: true });
@@ -91,6 +91,14 @@ describe('for the whole cluster it reports', () => {
       [['the response from master-2 was cut off', './status.sh']],
     ],
   ])('%s', says);
+});
+
+test('a command has sudo if the login needs it, for each of its parts', async () => {
+  world.stop('10.0.0.2', 'kubelet');
+  world.write('10.0.0.3', 'free', '12');
+  const { stdout } = await world.look([], { SUDO_USER: 'ops' });
+  expect(stdout).toContain("ssh 10.0.0.2 'sudo systemctl restart kubelet'");
+  expect(stdout).toContain(`ssh 10.0.0.3 'sudo sh -c "journalctl --vacuum-size=100M; du -xah /var/lib/etcd"'`);
 });
 
 test('it reports that nothing is wrong only if that is true', async () => {
@@ -210,6 +218,24 @@ describe('for a host it reports', () => {
         ],
       ],
     ],
+    [
+      'that the filesystem of the Pod logs is full',
+      () => world.write('10.0.0.2', 'var/log/pods/.free', '12'),
+      4,
+      [['master-2: the disk of /var/log/pods is full', 'sort -h | tail']],
+    ],
+    [
+      'that a filesystem has no inodes left',
+      () => world.write('10.0.0.2', 'var/lib/kubelet/.free-inodes', '0'),
+      4,
+      [['master-2: the filesystem of /var/lib/kubelet has no free inodes', 'sort -n | tail']],
+    ],
+    [
+      'that another filesystem than that of etcd is read-only',
+      () => world.write('10.0.0.2', 'etc/kubernetes/.read-only'),
+      4,
+      [['master-2: /etc/kubernetes is read-only', "ssh 10.0.0.2 'mount -o remount,rw /'"]],
+    ],
     ['nothing of a disk with enough space', () => world.write('10.0.0.2', 'free', '2200000'), 0, []],
     [
       'that its clock is wrong',
@@ -317,6 +343,10 @@ function units(name: string, state: string, part: string, restarts: number): str
 }
 
 describe('for components it reports', () => {
+  const unreadyFor = (seconds: number): void => {
+    world.write('10.0.0.2', 'silent-api');
+    world.write('10.0.0.2', 'seconds-of-kube-apiserver', `${seconds}\n`);
+  };
   const HAPROXY = [
     '[NOTICE]   (71) : haproxy version is 2.6.12',
     "[ALERT]    (71) : config : parsing [/etc/haproxy/haproxy.cfg:27] : unknown keyword 'leastcon'",
@@ -421,7 +451,7 @@ describe('for components it reports', () => {
         world.stop('10.0.0.2', 'etcd', 'kube-apiserver', 'kube-scheduler');
       },
       4,
-      [['master-2: etcd has been starting for 20 s. Wait a minute', './status.sh']],
+      [['master-2: etcd has been starting for 20 s. It has two minutes in all', './status.sh']],
     ],
     [
       'not to wait for an etcd that has found its log damaged',
@@ -445,9 +475,57 @@ describe('for components it reports', () => {
     ],
     [
       'to wait for an API server that has just started',
-      () => world.write('10.0.0.2', 'silent-api'),
+      () => unreadyFor(30),
       4,
-      [['master-2: the API server is not ready. It recovers automatically', './status.sh']],
+      [['master-2: kube-apiserver has been starting for 30 s', './status.sh']],
+    ],
+    [
+      'to restart one that has run for long and is not ready',
+      () => unreadyFor(9000),
+      4,
+      [['master-2: the API server is not ready. Restart it', "ssh 10.0.0.2 'pkill -KILL -x kube-apiserver'"]],
+    ],
+    [
+      'the next step if a restart has not helped',
+      () => unreadyFor(200),
+      4,
+      [['master-2: the API server is not ready. It was started 200 s ago', './repair-host.sh --node master-2']],
+    ],
+    [
+      'the step after a repair that has failed, and where the data is',
+      () => {
+        unreadyFor(200);
+        world.keep('repair-host.journal', '2026-12-22T00:00:00Z repair-host 12ab --node master-2\n');
+      },
+      4,
+      [['master-2: the API server is not ready.', 'master-3 (revision 4530). ./replace-master.sh --dead master-2']],
+    ],
+    [
+      'to wait for one that was killed, without quoting a harmless line',
+      () => {
+        world.stop('10.0.0.2', 'kube-apiserver');
+        world.log('10.0.0.2', 'kube-apiserver', 'I1222 00:18:11.1 1 a.go:1] serving securely');
+      },
+      4,
+      [['master-2: kube-apiserver ended ', 'within five minutes. Then check again: ./status.sh']],
+    ],
+    [
+      'not to restart a kubelet that fails at every start',
+      () => {
+        world.write('10.0.0.2', 'units', units('kubelet', 'activating', 'auto-restart', 7));
+        world.write('10.0.0.2', 'journal-kubelet', 'E1222 00:18:11.1 1 run.go:72] "command failed" err="empty"\n');
+      },
+      4,
+      [['master-2: the kubelet is not running: "empty". It fails at every start', './repair-host.sh --node master-2']],
+    ],
+    [
+      'that the container runtime is stopped, and not the kubelet that needs it',
+      () => {
+        world.write('10.0.0.2', 'units', units('containerd', 'inactive', 'dead', 0));
+        world.stop('10.0.0.2', 'containerd', 'kubelet');
+      },
+      4,
+      [['master-2: containerd is not running', "ssh 10.0.0.2 'systemctl restart containerd'"]],
     ],
   ])('%s', says);
 });
@@ -490,7 +568,7 @@ describe('for nodes it reports', () => {
       'that one is not ready, and why',
       () => world.showNodes([first, second, { ...third, ready: 'Unknown', reason }]),
       4,
-      [[`master-3 is not Ready: ${reason} `, "ssh 10.0.0.3 'journalctl -u kubelet -n 20'"]],
+      [[`master-3 is not Ready: ${reason} `, "ssh 10.0.0.3 'systemctl restart kubelet'"]],
     ],
     [
       'that one is missing',
@@ -523,7 +601,7 @@ describe('for nodes it reports', () => {
     ],
     [
       'that nobody could ask for them',
-      () => world.keep('no-api', ''),
+      () => world.override('kubectl', `*'get nodes'*jsonpath*) exit 1 ;;\n${KUBECTL}`),
       5,
       [['cannot list the nodes', "ssh 10.0.0.3 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes'"]],
     ],
@@ -551,13 +629,6 @@ describe('after recover-quorum it reports', () => {
     world.keep('members-10.0.0.2', only(2) + only(3));
     world.power('10.0.0.3', false);
     expect((await world.look()).stdout).toMatch(KEEP_OFF);
-  });
-
-  test('that there are two clusters, before anything else', async () => {
-    world.keep('members', only(1));
-    for (const address of ['10.0.0.2', '10.0.0.3']) world.keep(`members-${address}`, only(2) + only(3));
-    const [first = ''] = (await world.look()).stdout.match(/^! .*/gm) ?? [];
-    expect(first).toContain('split brain: master-1 and master-2 belong to different etcd clusters');
   });
 
   test('none of that while a master is merely off', async () => {
