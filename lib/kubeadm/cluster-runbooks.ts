@@ -17,6 +17,7 @@ import { hostsInOtherZones } from './changes/moved-hosts';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
 import { clusterConfiguration, controlPlaneOf } from './configuration/cluster-configuration';
+import { labelsAndTaints } from './configuration/node-configuration';
 import type { ExistingPlan } from './existing/configuration';
 import { auditFile, existingConfiguration } from './existing/configuration';
 import { describeExisting } from './existing/describe';
@@ -252,6 +253,9 @@ function runbooksOf(
     masters: deployed === undefined ? masters : recordedHosts(deployed, 'master'),
     workers: deployed === undefined ? plannedHosts(workersOf(input.hosts)) : recordedHosts(deployed, 'worker'),
     joins,
+    ...(own !== undefined && {
+      labelsAndTaints: Object.fromEntries(own.hosts.map((host) => [host.name, labelsAndTaints(own, host)])),
+    }),
     ...(own !== undefined && usesInstaller(own) && { installer: applyScriptPath(own) }),
     tokenExpires: own !== undefined && own.props.phase !== 'bootstrap' && own.props.acceptJoins !== true,
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,

@@ -94,29 +94,43 @@ function tokenOf(token: string): Document {
 function nodeRegistration({ props }: ClusterPlan, host: PlannedHost): Document {
   const { runtime, mastersSchedulable = false, extraArgs } = props;
   const address = host.address.ifFixed;
-  const labels = Object.entries({ ...host.labels, ...(host.zone && { [ZONE_LABEL]: host.zone }) });
+  const labels = labelsOf(host);
   return {
     name: host.name,
     criSocket: runtime.socket,
     ...taintsOf(host, mastersSchedulable),
     kubeletExtraArgs: [
       ...(address === undefined ? [] : [{ name: 'node-ip', value: address }]),
-      ...(labels.length === 0
-        ? []
-        : [{ name: 'node-labels', value: labels.map(([key, value]) => `${key}=${value}`).join(',') }]),
+      ...(labels.length === 0 ? [] : [{ name: 'node-labels', value: labels.join(',') }]),
       ...toKubeadmFlags(extraArgs?.kubelet),
     ],
   };
 }
 
+function labelsOf({ labels, zone }: PlannedHost): readonly string[] {
+  return Object.entries({ ...labels, ...(zone && { [ZONE_LABEL]: zone }) }).map(([key, value]) => `${key}=${value}`);
+}
+
+/** The labels and taints with which a host registers, as `KEY=VALUE` and `KEY=VALUE:EFFECT`. */
+export function labelsAndTaints({ props }: ClusterPlan, host: PlannedHost): readonly string[] {
+  const isReserved = host.role === 'master' && props.mastersSchedulable !== true;
+  const taints = (host.taints ?? []).map(({ key, value = '', effect }) => `${key}=${value}:${effect}`);
+  const ofRole = isReserved && !hasMasterTaint(host) ? [`${MASTER_TAINT.key}=:${MASTER_TAINT.effect}`] : [];
+  return [...labelsOf(host), ...ofRole, ...taints];
+}
+
+function hasMasterTaint({ taints = [] }: PlannedHost): boolean {
+  return taints.some(({ key, effect }) => key === MASTER_TAINT.key && effect === MASTER_TAINT.effect);
+}
+
 const MASTER_TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
 
 /** kubeadm adds its default master taint only if there is no taint list at all. */
-function taintsOf({ role, taints = [] }: PlannedHost, mastersSchedulable: boolean): Document {
+function taintsOf(host: PlannedHost, mastersSchedulable: boolean): Document {
+  const { role, taints = [] } = host;
   if (role === 'master' && mastersSchedulable) return { taints };
   if (taints.length === 0) return {};
-  const isNamed = taints.some(({ key, effect }) => key === MASTER_TAINT.key && effect === MASTER_TAINT.effect);
-  return { taints: role === 'master' && !isNamed ? [MASTER_TAINT, ...taints] : taints };
+  return { taints: role === 'master' && !hasMasterTaint(host) ? [MASTER_TAINT, ...taints] : taints };
 }
 
 /** The label by which the scheduler spreads Pods. */

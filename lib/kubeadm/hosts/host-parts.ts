@@ -17,6 +17,7 @@ import { kubeletParts } from './kubelet-parts';
 import { rebootParts } from './master-reboots';
 import { NodeFiles } from './node-files';
 import { ADMIN_CONFIG } from './paths';
+import { recordScript } from './record';
 
 /** A host's parts other than the unit that joins it to the cluster: runtime, binaries, kernel, names, files. */
 export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHostParts): readonly IMachinePart[] {
@@ -80,6 +81,7 @@ export function createSharedHostParts(plan: ClusterPlan, controlPlane: ControlPl
     ...KERNEL,
     ...(usesInstaller(plan) ? [NO_UNATTENDED_RESTARTS] : []),
     new HostsEntries({ name: 'cluster-hosts', entries }),
+    recordScript(programs.directory),
   ];
   const ofMasters = [
     new NodeFiles({ plan, isMaster: true, files: componentFiles(controlPlane) }),

@@ -22,6 +22,8 @@ header() {
     config=$2
     shift 2
     kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"
+    # The host works without a record, too.
+    [ ! -e @folder@/record.sh ] || bash @folder@/record.sh start || true
     touch @member_mark@
     sync
     # It contains the bootstrap token. A runbook that joins this host again brings a new one.

@@ -24,6 +24,10 @@ export const TOKEN_FILE = `${FOLDER}/token.yaml`;
 export const NETWORK_FILE = `${FOLDER}/network.yaml`;
 /** The kubeconfig of the administrator on each master. */
 export const ADMIN_CONFIG = '/etc/kubernetes/admin.conf';
+/** The script that keeps `RECORD`. */
+export const RECORD_SCRIPT = `${FOLDER}/record.sh`;
+/** The folder with the record of what was delivered to a host. */
+export const RECORD = `${STATE}/delivered`;
 /** Exists once the host is a member of the cluster. */
 export const MEMBER_MARK = `${STATE}/member`;
 /** Exists once the Pod network has been applied. */

@@ -119,6 +119,7 @@ finish_update() {
   local reason
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
     kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
+    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh add /var/lib/kubelet/{config,instance-config}.yaml
     systemctl restart kubelet.service
   fi
   find_problem() {
@@ -145,6 +146,8 @@ finish_update() {
     fi
     sleep 1
   done
+  # A host that joined with an older machine config has no record yet.
+  [ -e /var/lib/kvorum/delivered/list ] || [ ! -e /etc/kvorum/record.sh ] || bash /etc/kvorum/record.sh start
   rm /var/lib/kvorum/updating
 }
 

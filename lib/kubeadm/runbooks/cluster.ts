@@ -1,6 +1,6 @@
-import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
+import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkProps } from '../../core/schema/props';
-import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
+import { flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
 import type { EtcdVersion } from '../../etcd/version';
@@ -12,6 +12,8 @@ import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } f
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/status/nodes';
+import type { PlannedMarks } from './host-state/node';
+import { hostStatus } from './host-state/status';
 import source from './status.sh';
 
 /** Props of `KubeadmRunbooks`. */
@@ -42,6 +44,13 @@ export interface KubeadmRunbooksProps {
    * @default - the runbooks list no workers
    */
   readonly workers?: readonly RunbookHost[];
+  /**
+   * The labels (`KEY=VALUE`) and taints (`KEY=VALUE:EFFECT`) that nodes must have, by node name. The value may be empty.
+   * `status.sh` reports missing ones, and `repair-host` restores them.
+   *
+   * @default - only the control plane label of the masters
+   */
+  readonly labelsAndTaints?: Readonly<Record<string, readonly string[]>>;
   /**
    * How a new host becomes a member. `kubeadm`: the runbook runs `kubeadm join` on it. `boot`: it joins automatically
    * when it boots, as hosts of the class `Kubeadm` do.
@@ -115,6 +124,12 @@ const PROPS = object<KubeadmRunbooksProps>({
   masters: required(HOSTS),
   externalEtcd: optional(ETCD_SERVERS),
   workers: optional(HOSTS),
+  labelsAndTaints: optional(
+    map(
+      list(text({ pattern: /^[\w./-]+=[\w.-]*(?::[A-Za-z]+)?$/, form: 'KEY=VALUE or KEY=VALUE:EFFECT' })),
+      SUBDOMAIN_PATTERN,
+    ),
+  ),
   joins: optional(oneOf(['kubeadm', 'boot'])),
   installer: optional(text({ pattern: /^[\w-]+(?:\/[\w-]+)*\.sh$/, form: 'a relative path such as apply.sh' })),
   tokenExpires: optional(flag()),
@@ -142,6 +157,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly encryptionKeyNumber: number;
   /** Whether a runbook updates the operating system of its masters. */
   public readonly updatesByRunbook: boolean;
+  /** The labels and taints that its nodes must have. */
+  public readonly marks: PlannedMarks;
 
   /** @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for etcd. */
   public constructor(props: KubeadmRunbooksProps) {
@@ -159,6 +176,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.installer = given.installer;
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;
     this.updatesByRunbook = given.updatesByRunbook ?? false;
+    this.marks = given.labelsAndTaints ?? {};
   }
 
   /** The folder of its certificates. */
@@ -184,6 +202,14 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
   const { kubernetes: planned, workers = [], externalEtcd, joins = 'kubeadm', balancers = [], virtualIp } = props;
   const address = virtualIp ?? '';
   const programs = ['kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', ...balancers];
+  const hosts = hostStatus({
+    pki: props.certificatesDir ?? CERTIFICATES,
+    endpoint: props.endpoint,
+    hasEtcd: externalEtcd === undefined,
+    hasInstaller: props.installer !== undefined,
+    workers: workers.map(({ name }) => name),
+    marks: props.labelsAndTaints ?? {},
+  });
   return {
     notice: newerReleaseNotice('Kubernetes', props.kubernetes, NEWEST_KUBERNETES),
     programs: undefined,
@@ -197,9 +223,16 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
           ask_for_nodes: NODES.lines('ask_for_nodes'),
           programs: [...(externalEtcd === undefined ? ['etcd'] : []), ...programs].join(' '),
         }),
+        hosts.masterQuestions,
       ].join('\n'),
-      verdict:
-        externalEtcd === undefined ? '' : BASH.lines('check_servers', { planned: [...externalEtcd].sort().join(' ') }),
+      verdict: [
+        hosts.verdict,
+        ...(externalEtcd === undefined
+          ? []
+          : [BASH.lines('check_servers', { planned: [...externalEtcd].sort().join(' ') })]),
+      ].join('\n'),
+      workerQuestions: hosts.workerQuestions,
+      workerVerdict: hosts.verdict,
       afterwards: [
         BASH.lines('lost_worker'),
         NODES.lines('unready'),
@@ -211,6 +244,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
           workers: workers.map(({ name }) => name).join(' '),
           joins: BASH.lines(MISSING[joins]).trim(),
         }),
+        hosts.afterwards,
         ...(virtualIp === undefined ? [] : [BASH.lines('check_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('check_token')] : []),
       ].join('\n'),

@@ -24,6 +24,7 @@ import { text } from '../../runbooks/text';
 import { changeEtcdServers } from './change-etcd-servers';
 import type { KubeadmRunbooksProps } from './cluster';
 import { ETCD_SERVERS, KubeadmRunbookCluster } from './cluster';
+import { withRecord } from './host-state/compare';
 import { rebuildMasters, replaceMaster, scaleMasters } from './masters/change-masters';
 import { updateMasters } from './masters/update-masters';
 import { moveHosts } from './move-hosts';
@@ -33,6 +34,7 @@ import { removeNodes } from './remove-nodes';
 import { renewCertificates } from './renew-certificates';
 import { repairApiServer } from './repair-api-server';
 import { repairHost } from './repair-host';
+import { restoreAdminAccess } from './restore-admin-access';
 import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
 import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
 import { withInstaller } from './steps/installer-steps';
@@ -237,6 +239,11 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(repairHost(this._cluster));
   }
 
+  /** Regains administrator access with the CA on the masters. */
+  public restoreAdminAccess(): Plan | Refusal {
+    return this._plan(restoreAdminAccess(this._cluster));
+  }
+
   /** Restores individual objects from a snapshot while the cluster runs. */
   public restoreObjects(): Plan | Refusal {
     if (this._cluster.hasEtcd) return this._plan(restoreObjects(this._cluster));
@@ -281,7 +288,7 @@ export class KubeadmRunbooks extends Runbooks {
     return [
       ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.restoreObjects(), this.backUp()],
       ...[this.restartMasters(), this.rebuildMasters(), this.renewCertificates(), this.freeSpace()],
-      ...[this.renewKubelets(), this.repairApiServer(), this.repairHost()],
+      ...[this.renewKubelets(), this.repairApiServer(), this.repairHost(), this.restoreAdminAccess()],
       ...(this._cluster.updatesByRunbook ? [this.updateMasters()] : []),
     ];
   }
@@ -290,7 +297,9 @@ export class KubeadmRunbooks extends Runbooks {
   public override _plan(procedure: Procedure | Refusal): Plan | Refusal {
     if (isRefusal(procedure)) return super._plan(procedure);
     const steps = this._cluster.hasEtcd ? procedure.steps : withoutMembers(this._cluster, procedure.steps);
-    return super._plan(withInstaller(this._cluster, { ...procedure, steps }));
+    // The repair reads the record while it works, and updates it where needed.
+    const recorded = procedure.name === 'repair-host' || this._cluster.joins !== 'boot' ? steps : steps.map(withRecord);
+    return super._plan(withInstaller(this._cluster, { ...procedure, steps: recorded }));
   }
 
   /** Plans an operation on the etcd members. With an external etcd, that etcd's own runbooks do this instead. */

@@ -1,17 +1,30 @@
 # Shows what is not as planned on the host, before anything is changed.
 show_differences() {
   planned=$(cd "$(dirname "$0")/.." && pwd)/hosts/$node
+  case " $masters " in *" $node "*) role=master ;; *) role=worker ;; esac
+  case $role/$manifest in
+    */) ;;
+    worker/*) refuse "--manifest: $node is not a master" ;;
+    *) if [[ ' @pods@ ' != *" $manifest "* ]]; then refuse "--manifest: $manifest is not one of @pods@"; fi ;;
+  esac
+  # @find_agreed@
   {
     on "$node" 2> "$work/said" << 'HOST' || echo "Its manifests could not be compared: $(tail -n 1 "$work/said")"
+# @compare_files@
+compare_files | sed -n '\#/manifests/#!s/^\([a-z]*\) \(.*\)/\2: \1/p'
 # @copies@
 for file in ${copies[@]+"${copies[@]}"}; do echo "$file is a copy"; done
-if [ ! -e /etc/kubernetes/admin.conf ]; then return; fi
+if [ "$role" != master ]; then return; fi
 # @works@
 # @planned_manifests@
 for pod in @pods@; do
   # People add flags by hand. They stay while what they are for works.
   if as_planned "$pod"; then continue; fi
-  if works "$pod"; then echo "$pod.yaml differs from the planned file. It is left unchanged because $pod works."; else differences "$pod" || true; fi
+  if [ "$pod" != "$manifest" ] && works "$pod"; then
+    echo "$pod.yaml differs from the planned file. It is left unchanged because $pod works. To replace it, add --manifest $pod"
+  else
+    differences "$pod" || true
+  fi
 done
 HOST
     for file in haproxy/haproxy.cfg keepalived/keepalived.conf; do
@@ -41,35 +54,24 @@ do_put_copies_away() {
 HOST
 }
 
-# Lets kubeadm write the manifests to a folder aside. The settings are those of the cluster; the first master has a copy of its own.
+# Lets kubeadm write the manifests to a folder aside.
 planned_manifests() {
   new=/run/kvorum-planned
   rm -rf "$new"
   mkdir -p "$new"
-  settings=''
-  # The balancer of the host may be what is broken: each API server is asked by itself.
-  for one in $addresses; do
-    if [ -n "$settings" ]; then break; fi
-    settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
-      -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
-  done
-  if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-  if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
-  {
-    printf '%s\n---\napiVersion: kubeadm.k8s.io/@api@\nkind: InitConfiguration\n' "$settings"
-    echo "localAPIEndpoint: {advertiseAddress: $address}"
-    echo "nodeRegistration: {name: $host, criSocket: unix:///run/containerd/containerd.sock}"
-    if [ -e /etc/kvorum/patches ]; then echo 'patches: {directory: /etc/kvorum/patches}'; fi
-  } > "$new/kubeadm.conf"
+  # @find_settings@
+  # @write_settings@
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
   # @etcd_too@
+  # kubeadm 1.31 writes them to a subfolder.
+  find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
   # differences POD. A member that has data no longer reads how the first members found each other.
   differences() {
     local file=/etc/kubernetes/manifests/$1.yaml
     diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
   }
   as_planned() {
-    differences "$1" > /dev/null
+    differences "$@" > /dev/null
   }
 }
 
@@ -77,35 +79,26 @@ etcd_too() {
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
 }
 
-# Lines for a master.
-works() {
-  # works POD: whether it answers on this host. etcd may do so without a majority.
-  works() {
-    local url
-    case $1 in
-      etcd) url='http://127.0.0.1:2381/health?serializable=true' ;;
-      kube-apiserver) url=https://$address:6443/readyz ;;
-      kube-controller-manager) url=https://127.0.0.1:10257/healthz ;;
-      kube-scheduler) url=https://127.0.0.1:10259/healthz ;;
-    esac
-    curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"
-  }
-}
-
-# What does not answer has its planned manifest.
+# What does not answer has its planned manifest, and so has what --manifest names.
 is_put_manifests_back() {
   on "$1" << 'HOST'
-if [ ! -e /etc/kubernetes/admin.conf ]; then echo yes && return; fi
+if [ "$role" != master ]; then echo yes && return; fi
 # @works@
-silent=''
+silent='' named=''
 for pod in @pods@; do
+  if [ "$pod" = "$manifest" ]; then named=$pod; fi
   if ! works "$pod"; then silent="$silent $pod"; fi
 done
-if [ -z "$silent" ]; then echo yes && return; fi
+if [ -z "$silent$named" ]; then echo yes && return; fi
 # @unless_needed@
 # @planned_manifests@
-for pod in $silent; do
+for pod in $silent $named; do
   if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
+done
+# @compare_files@
+if [ -n "$named" ] && [[ $(compare_files) = *"/manifests/$named.yaml"* ]]; then echo "no: $named.yaml is not recorded yet" && return; fi
+if [ -z "$silent" ]; then echo yes && return; fi
+for pod in $silent; do
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
 echo "yes: the manifest is correct, but this component still does not answer:$silent"
@@ -118,12 +111,20 @@ do_put_manifests_back() {
 # @only_with_data@
 mkdir -p /var/lib/kvorum/before-repair
 for pod in @pods@; do
-  if works "$pod" || as_planned "$pod"; then continue; fi
-  manifest=/etc/kubernetes/manifests/$pod.yaml
-  if [ -e "$manifest" ]; then mv "$manifest" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
-  while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
-  install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
-  mv "/etc/kubernetes/$pod.new" "$manifest"
+  if [ "$pod" != "$manifest" ] && works "$pod"; then continue; fi
+  file=/etc/kubernetes/manifests/$pod.yaml
+  if ! as_planned "$pod"; then
+    if [ -e "$file" ]; then mv "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
+    # A kubelet that could not read the manifest does not notice that it is gone.
+    for ((i = 0; i < 180; i++)); do
+      if ! pgrep -f "^$pod " > /dev/null; then break; fi
+      sleep 0.5
+    done
+    install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
+    mkdir -p /etc/kubernetes/manifests
+    mv "/etc/kubernetes/$pod.new" "$file"
+  fi
+  if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add "$file"; fi
 done
 # The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
 systemctl restart kubelet
@@ -137,6 +138,12 @@ unless_needed() {
 # An etcd without data would begin a cluster of its own.
 only_with_data() {
   if [ -z "$(ls @data_dir@/member/wal 2> /dev/null)" ]; then echo 'there is no etcd data: use replace-master' >&2 && exit 1; fi
+  # A member that works is stopped only while the others do.
+  if works etcd && [ "$addresses" != "$address" ]; then
+    for one in $addresses; do
+      if [ "$one" != "$address" ] && ! serves "$one"; then echo "the etcd member at $one does not answer: repair it first" >&2 && exit 1; fi
+    done
+  fi
 }
 
 # The program of a balancer runs with its planned configuration.
@@ -160,6 +167,7 @@ mkdir -p /var/lib/kvorum/before-repair
 if [ -e @path@ ]; then cp -a @path@ "/var/lib/kvorum/before-repair/@name@-$(date +%s)"; fi
 # The file keeps its owner and its rights.
 cat /var/lib/kvorum/planned/@name@ > @path@
+if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add @path@; fi
 # Otherwise systemd may refuse another start, and status.sh takes the restarts that it has counted for new ones.
 systemctl reset-failed @program@ || true
 systemctl restart @program@
@@ -170,7 +178,15 @@ HOST
 is_host_answers() {
   on "$1" << 'HOST'
 if [ "$(systemctl is-active kubelet)" != active ]; then echo "no: the kubelet does not run" && return; fi
-if [ ! -e /etc/kubernetes/admin.conf ]; then echo yes && return; fi
+# @compare_host@
+if ! kubelet_answers; then echo 'no: the kubelet does not answer on its health port' && return; fi
+# A kubelet with a bad setting may exit some seconds after its start.
+if pid=$(pgrep -o -x kubelet) && [ "$(ps -o etimes= -p "$pid")" -lt 15 ]; then echo 'no: the kubelet has only just started' && return; fi
+left=$(compare_services && compare_parameters && compare_files | sed '\#^changed .*/manifests/#d')
+if [ -n "$left" ]; then echo "no: ${left//$'\n'/, }" && return; fi
+if [ "$role" != master ]; then echo yes && return; fi
+undecided=$(sed -n 's/^none //p' <<< "$agreed" | xargs)
+if [ -n "$undecided" ]; then echo "no: no majority of the masters agrees on $undecided. Take the right file from the kubernetes.tar of a backup" && return; fi
 # @works@
 for pod in @pods@; do
   if ! works "$pod"; then echo "no: $pod does not answer" && return; fi

@@ -5,9 +5,11 @@ import type { Step } from '../../runbooks/step';
 import { COPIES, MOVE_COPIES } from '../../runbooks/steps/processes';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { COMPARE_FILES, COMPARE_HOST, WORKS } from './host-state/compare';
+import { restoreNode } from './host-state/node';
+import { credentialLines, findAgreedFiles, restartServices, restoreFiles } from './host-state/repair-steps';
 import source from './repair-host.sh';
 import { reinstall } from './steps/installer-steps';
-import { kubeadmApi } from './steps/new-master';
 
 const BASH = new BashFile(source);
 const KEPT = text('the old files are in /var/lib/kvorum/before-repair');
@@ -25,8 +27,8 @@ const BALANCERS: readonly Balancer[] = [
 ];
 
 /**
- * Restores one host's files to their planned content: the control plane manifests and the load balancer configurations.
- * A component that responds keeps its manifest, even if it was edited.
+ * Restores what was delivered to one host: its files, credentials, services and Node. A component that responds keeps
+ * its manifest, even if it was edited, unless `--manifest` names it.
  */
 export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
   const { hasEtcd, masters, workers } = cluster;
@@ -34,12 +36,10 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
   const { planned_manifests, works } = lines;
   return {
     name: 'repair-host',
-    purpose: text(
-      'Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.',
-    ),
+    purpose: text('Restores what was delivered to a host: its files, certificates, services, labels and taints.'),
     notFor: text('For a broken audit policy: `repair-api-server`. For lost etcd data: `replace-master`.'),
     needs: text(
-      'Access to the host. To repair manifests, you also need an API server that answers, unless the host is the first master.',
+      'Access to the host and to most masters. To repair manifests on a host without a record, an API server must answer.',
     ),
     options: [
       {
@@ -48,9 +48,18 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
         hosts: [...masters, ...workers].map(({ name }) => name),
         help: text('the host to repair, one at a time'),
       },
+      {
+        name: 'manifest',
+        type: 'word',
+        help: text('a component whose manifest is replaced even if it answers, for example kube-apiserver'),
+        otherwise: "''",
+      },
     ],
+    variables: ['masters', 'role', 'agreed'],
     opening: BASH.lines('show_differences', {
       copies: COPIES,
+      compare_files: COMPARE_FILES,
+      find_agreed: findAgreedFiles(cluster),
       works,
       planned_manifests,
       pods: lines.pods,
@@ -58,12 +67,15 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
     }),
     steps: [
       moveDuplicatesAway(),
+      ...restoreFiles(cluster),
       // Load balancers come first: the other components reach the API through them.
       ...(cluster.installer === undefined ? BALANCERS.map(restoreConfiguration) : [reinstall()]),
+      restartServices(),
       ...(hasEtcd ? [restoreManifests(lines, 'etcd', ['etcd'])] : []),
       restoreManifests(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
       restoreManifests(lines, 'controllers', ['kube-controller-manager', 'kube-scheduler'], 'kube-apiserver'),
       hostAnswers(lines),
+      ...restoreNode(cluster.marks),
     ],
   };
 }
@@ -73,10 +85,10 @@ type Lines = Readonly<Record<'works' | 'planned_manifests' | 'pods' | 'only_with
 function linesOf(cluster: KubeadmRunbookCluster): Lines {
   const { hasEtcd } = cluster;
   return {
-    works: BASH.lines('works'),
+    works: WORKS,
     only_with_data: BASH.lines('only_with_data', { data_dir: cluster.places.dataDir }),
     planned_manifests: BASH.lines('planned_manifests', {
-      api: kubeadmApi(cluster),
+      ...credentialLines(cluster),
       etcd_too: hasEtcd ? BASH.lines('etcd_too') : '',
     }),
     pods: `${hasEtcd ? 'etcd ' : ''}kube-apiserver kube-controller-manager kube-scheduler`,
@@ -110,6 +122,7 @@ function restoreManifests(lines: Lines, id: string, pods: readonly string[], nee
   const isEtcd = id === 'etcd';
   const values = {
     ...lines,
+    compare_files: COMPARE_FILES,
     pods: pods.join(' '),
     unless_needed: needs === undefined ? '' : BASH.lines('unless_needed', { needs }),
     only_with_data: isEtcd ? lines.only_with_data : '',
@@ -146,7 +159,7 @@ function restoreConfiguration({ program, name, path }: Balancer): Step {
 
 function hostAnswers({ works, pods }: Lines): Step {
   return {
-    ...BASH.step('host_answers', { works, pods }),
+    ...BASH.step('host_answers', { works, pods, compare_host: COMPARE_HOST }),
     id: 'works',
     title: text('Everything on the host answers'),
     hosts: ['$node'],

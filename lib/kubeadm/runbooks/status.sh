@@ -46,7 +46,10 @@ check_node_plan() {
 }
 check_missing() {
   for name in $masters @workers@; do
-    if [ "${#nodes[@]}" != 0 ] && [ -z "${nodes[$name]-}" ] && [ "${state[$name]-answers}" = answers ]; then
+    if [ "${#nodes[@]}" = 0 ] || [ -n "${nodes[$name]-}" ] || [ "${state[$name]-answers}" != answers ]; then continue; fi
+    if [ -n "${said[$name joined]-}" ]; then
+      found 72 4 '' '%s has joined, but its Node is gone. Register it again, with its labels and taints: %s' "$name" "$(runbook repair-host "--node $name" "$(by_hand)")"
+    else
       found 72 4 '' '%s is not registered as a node. %s' "$name" "$(@joins@)"
     fi
   done

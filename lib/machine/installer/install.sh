@@ -256,6 +256,12 @@ start_units() {
   done
 }
 
+# A Kubernetes host keeps a record of what was delivered to it. It gets the changes of this run, however the run ends.
+keep_record() {
+  [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin || return 0
+  trap 'bash /etc/kvorum/record.sh end' EXIT
+}
+
 parse_arguments() {
   local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN]'
   mode=${1:-}
@@ -276,6 +282,7 @@ main() {
     # The installer of an interrupted run may still be at work.
     exec 9> /run/kvorum-install.lock
     flock --timeout 900 9 || fail 'another installer is still running'
+    keep_record
   fi
   # A mirror may need these certificates.
   put_certificates

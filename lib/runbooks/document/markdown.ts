@@ -224,5 +224,8 @@ const VARIABLES: Readonly<Record<string, RunbookText>> = {
   apply: text('the path to `libvirt/apply.sh` in the cluster directory'),
   installer: text('the path of the `apply.sh` that installs the hosts (see `BOOT.md`)'),
   found: text('a file for the objects'),
+  role: text('`master` or `worker`'),
+  masters: text('the names of all masters, separated by spaces'),
+  agreed: text('a line `DIGEST PATH` for each key and CA, as `sha256sum` gives it on most masters; empty for a worker'),
   work: text('an empty folder'),
 };

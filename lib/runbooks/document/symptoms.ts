@@ -50,6 +50,11 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('repair-host', `--node ${master}`),
     },
     {
+      sees: text('`Forbidden` for the administrator, also on the masters'),
+      question: text('Was admin.conf or the binding `kubeadm:cluster-admins` changed?'),
+      ...run('restore-admin-access'),
+    },
+    {
       sees: text('a master stays down, or its etcd does not start'),
       question: text('Is the machine, its disk or its data lost permanently, and do most masters work?'),
       ...run('replace-master', `--dead ${master}`),

@@ -3,16 +3,19 @@ import { runbooksOf } from 'kvorum/operations';
 
 import { entriesOf } from '../../support/folders';
 import { hosts, kubeadmShape } from '../shapes';
+import { recordHost } from './recorded-host';
 import { StubHosts } from './stub-hosts';
 
 const AT = '10.0.0.2';
 const MANIFESTS = 'etc/kubernetes/manifests';
 const BEFORE = 'var/lib/kvorum/before-repair';
+const ROLE = 'node-role.kubernetes.io/control-plane';
 const PODS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** A component answers unless its manifest, or a copy of it, is broken. */
 const CURL = `#!/bin/bash
 case "$*" in
+  *:10248/*) [ ! -e "$DISK/silent-kubelet" ] && exit || exit 1 ;;
   *:2381/*) pod=etcd ;;
   *:6443/*) pod=kube-apiserver ;;
   *:10257/*) pod=kube-controller-manager ;;
@@ -30,7 +33,19 @@ esac
 for pod in $pods; do printf 'planned\\n  name: %s\\n    - --initial-cluster=one\\n' $pod > "$KUBEADM_INIT_DRYRUN_DIR/$pod.yaml"; done
 `;
 const KUBECTL = `#!/bin/bash
-case "$*" in *kubeadm-config*) echo 'kind: ClusterConfiguration' ;; *) exec "$STUBS/kubectl" "$@" ;; esac
+case "$*" in
+  *kubeadm-config*) echo 'kind: ClusterConfiguration' ;;
+  'get node '*'-o name') if [ ! -e "$LAB/node-is-gone" ] || grep -qs 'restart kubelet' "$LAB/changes"; then echo "node/$3"; fi ;;
+  'get nodes '*marks*)
+    echo 'marks master-1|{"${ROLE}":""}|${ROLE}=:NoSchedule '
+    if [ -e "$LAB/node-is-gone" ] && ! grep -q 'label.*${ROLE}' "$LAB/changes"; then echo 'marks master-2|{}|'; else echo 'marks master-2|{"${ROLE}":""}|'; fi
+    ;;
+  'label node '* | 'taint node '*) echo "$*" >> "$LAB/changes" ;;
+  'get node '*podCIDR*) ;;
+  'get node '*Ready*) echo True ;;
+  'get secrets '* | *' get secrets '*) ;;
+  *) exec "$STUBS/kubectl" "$@" ;;
+esac
 `;
 const SYSTEMCTL = `#!/bin/bash
 if [ "$1" = is-active ]; then
@@ -45,6 +60,7 @@ const script = runbooksOf(kubeadmShape(3))
   .text()
   // Hosts of the test have these folders on their disks, and the planned files are beside the script.
   .replace(/\/etc\/(?=haproxy\/|keepalived\/)/g, '$DISK/etc/')
+  .replaceAll('/etc/kvorum/', '$DISK/etc/kvorum/')
   .replace('cat /etc/$file', 'cat \\$DISK/etc/$file')
   .replace('/.." && pwd', '" && pwd');
 let world: StubHosts;
@@ -132,4 +148,67 @@ test('an etcd without data is not restarted', async () => {
   const outcome = await world.run(impatient, ['--node', 'master-2'], undefined, { DISK: '' });
   expect(outcome).toMatchObject({ code: 20 });
   expect(world.read(AT, `${MANIFESTS}/etcd.yaml`)).toMatch(/^broken/);
+});
+
+const impatient = (kind: string): ReturnType<StubHosts['run']> =>
+  world.run(script.replace(`${kind} 180 `, `${kind} 1 `), ['--node', 'master-2'], undefined, { DISK: '' });
+
+test('a kubelet that is active, but does not answer on its health port, is not a success', async () => {
+  world.write(AT, 'silent-kubelet');
+  const { code, stderr } = await impatient('host_answers');
+  expect([code, stderr]).toEqual([10, expect.stringContaining('the kubelet does not answer on its health port')]);
+});
+
+test('--manifest replaces the manifest of a component that answers', async () => {
+  world.write(AT, `${MANIFESTS}/kube-scheduler.yaml`, 'planned\n  name: kube-scheduler\n    - --leader-elect=false\n');
+  expect(await run('--manifest', 'kube-scheduler')).toMatchObject({ code: 0, stderr: '' });
+  expect(world.read(AT, `${MANIFESTS}/kube-scheduler.yaml`)).not.toContain('leader-elect');
+});
+
+test('--manifest rejects an unknown component', async () => {
+  expect(await run('--manifest', 'coredns')).toMatchObject({
+    code: 10,
+    stderr: expect.stringContaining('coredns is not one of etcd kube-apiserver'),
+  });
+});
+
+test('a deleted Node is registered again, and gets its taint before its label', async () => {
+  world.keep('node-is-gone', '');
+  expect(await run()).toMatchObject({ code: 0, stderr: '' });
+  expect(world.changes).toEqual([
+    `${AT}: systemctl restart kubelet`,
+    `taint node master-2 --overwrite ${ROLE}:NoSchedule`,
+    'label node master-2 --overwrite node.kubernetes.io/exclude-from-external-load-balancers=',
+    `label node master-2 --overwrite ${ROLE}=`,
+  ]);
+});
+
+test("the kubelet's files are restored from the record, and a stray drop-in is moved away", async () => {
+  const [config, dropIn] = ['var/lib/kubelet/config.yaml', 'etc/systemd/system/kubelet.service.d/99-debug.conf'];
+  world.write(AT, config, 'kind: KubeletConfiguration\n');
+  recordHost(world, AT, 'start');
+  world.write(AT, config, '');
+  world.write(AT, dropIn, '[Service]\n');
+  expect(await run()).toMatchObject({ code: 0, stderr: '' });
+  expect([world.read(AT, config), world.read(AT, dropIn)]).toEqual(['kind: KubeletConfiguration\n', undefined]);
+  expect(world.changes.at(-1)).toBe(`${AT}: systemctl restart kubelet`);
+});
+
+describe('a key that the masters share', () => {
+  const KEY = 'etc/kubernetes/pki/sa.key';
+  const give = (...keys: readonly string[]): void => keys.forEach((key, i) => world.write(`10.0.0.${i + 1}`, KEY, key));
+
+  test('comes from another master, and is in no output or log', async () => {
+    give('the right key', 'another key', 'the right key');
+    const { code, stdout, stderr } = await run();
+    expect([code, stderr, world.read(AT, KEY)]).toEqual([0, '', 'the right key']);
+    expect(stdout + (world.find('runbook.log') ?? '')).not.toMatch(/right key|dGhlIHJpZ2h0/);
+  });
+
+  test('stays if no majority agrees', async () => {
+    give('one key', 'another key', 'a third key');
+    const { code, stderr } = await impatient('host_answers');
+    expect([code, stderr]).toEqual([10, expect.stringContaining('no majority of the masters agrees on')]);
+    expect(world.read(AT, KEY)).toBe('another key');
+  });
 });

@@ -184,12 +184,12 @@ export const KUBEADM: RunbookCatalogue = {
   '{advice} If the program has created the hosts, the original policy is in `../hosts/$master/$master.bu`.':
     '{advice} Исходная политика — в `../hosts/$master/$master.bu`, если хосты создавала программа.',
   'the old files are in /var/lib/kvorum/before-repair': 'старые файлы лежат в /var/lib/kvorum/before-repair',
-  'Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.':
-    'Возвращает испорченные файлы хоста к исходному виду: манифесты, haproxy.cfg, keepalived.conf.',
+  'Restores what was delivered to a host: its files, certificates, services, labels and taints.':
+    'Восстанавливает то, что было доставлено на хост: файлы, сертификаты, службы, метки и taints.',
   'For a broken audit policy: `repair-api-server`. For lost etcd data: `replace-master`.':
     'Если дело в политике аудита, нужен `repair-api-server`. Если потеряны данные etcd — `replace-master`.',
-  'Access to the host. To repair manifests, you also need an API server that answers, unless the host is the first master.':
-    'Доступ к хосту. Чтобы восстановить манифесты, нужен ещё работающий API-сервер, если только это не первый master-узел.',
+  'Access to the host and to most masters. To repair manifests on a host without a record, an API server must answer.':
+    'Доступ к хосту и к большинству master-узлов. Чтобы восстановить манифесты на хосте без списка доставленного, нужен работающий API-сервер.',
   'the host to repair, one at a time': 'хост, который нужно починить; только один за раз',
   'The manifests directory has no stray copies': 'Среди манифестов нет их копий',
   'One file for each component. The kubelet also runs files that end with `.bak` or `.old`.':

@@ -1,0 +1,47 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Step } from '../../../runbooks/step';
+import { DESCRIBE_FILES } from '../../hosts/record';
+import source from './compare.sh';
+
+const BASH = new BashFile(source);
+
+/** Shell functions for a host that compare its files and kernel parameters with its record. */
+export const COMPARE_FILES = BASH.lines('files', { describe_files: DESCRIBE_FILES });
+
+/** The same, and functions that check its services. */
+export const COMPARE_HOST = `${COMPARE_FILES}\n${BASH.lines('services')}`;
+
+/** The shell function that tells whether a control plane component answers. */
+export const WORKS = BASH.lines('works');
+
+/** What the check of a host's certificates needs to know. */
+export interface CredentialsInput {
+  readonly pki: string;
+  readonly endpoint: string;
+  readonly hasEtcd: boolean;
+}
+
+/** Shell functions for a host that find damaged certificates and kubeconfigs. */
+export function checkCredentials({ pki, endpoint, hasEtcd }: CredentialsInput): string {
+  const certificates = [
+    ...['apiserver', 'apiserver-kubelet-client', 'front-proxy-client'],
+    ...(hasEtcd ? ['apiserver-etcd-client', 'etcd/server', 'etcd/peer', 'etcd/healthcheck-client'] : []),
+  ];
+  return BASH.lines('credentials', { pki, endpoint, certificates: certificates.join(' ') });
+}
+
+/** Commands that may change a recorded file or service. */
+const DELIVERS = /\/etc\/|\/var\/lib\/kubelet\/|\/bin\/|kubeadm (upgrade|init phase)|systemctl (enable|disable)/;
+/** These only move manifests away and back, or renew certificates. */
+const DELIVERS_NOTHING = /^((stop|start)_(api|etcd)|restart_pods|renew_\w+|put_copies_away)$/;
+
+/** Makes a step record what it changes on its hosts, so that `status.sh` does not report that as a difference. */
+export function withRecord(step: Step): Step {
+  if (step.isHarmless === true || DELIVERS_NOTHING.test(step.kind)) return step;
+  const commands = step.commands.map((command) =>
+    'run' in command && command.on === 'host' && DELIVERS.test(command.run)
+      ? { ...command, run: `${BASH.lines('keep_record')}\n${command.run}` }
+      : command,
+  );
+  return { ...step, commands };
+}

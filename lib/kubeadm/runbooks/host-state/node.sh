@@ -1,0 +1,130 @@
+# The Node of a host, with its labels and taints.
+
+missing_marks() {
+  # planned_marks NODE: labels as KEY=VALUE, and taints as KEY=VALUE:EFFECT.
+  planned_marks() {
+    case " $masters " in *" $* "*) printf '%s ' node-role.kubernetes.io/control-plane= ;; esac
+    case $* in
+      # @planned@
+      *) ;;
+    esac
+  }
+  # missing_marks NODE LABELS TAINTS
+  missing_marks() {
+    local name=$1 labels=$2 taints=$3 mark
+    for mark in $(planned_marks "$name"); do
+      case $mark in
+        # A controller removes such a taint once the node is set up.
+        *not-ready*:* | *uninitialized*:* | *unregistered*:* | *startup*:*) ;;
+        *:*) [[ " $taints " = *" $mark "* ]] || echo "$mark" ;;
+        node-role.kubernetes.io/control-plane=) [[ $labels = *"\"${mark%=}\":"* ]] || echo "$mark" ;;
+        *) [[ $labels = *"\"${mark%%=*}\":\"${mark#*=}\""* ]] || echo "$mark" ;;
+      esac
+    done
+  }
+}
+
+# Sets marks to the line of the node, which is empty if there is none, and missing to what it lacks.
+read_marks() {
+  # @missing_marks@
+  all=$(kubectl get nodes --request-timeout=10s -o 'jsonpath=@marks@')
+  marks=$(grep -F "marks $its_name|" <<< "$all" || true)
+  IFS='|' read -r _ labels taints <<< "$marks"
+  missing=$(missing_marks "$its_name" "$labels" "$taints" | xargs)
+}
+
+# The host is registered as a Node
+is_register_node() {
+  on serving << 'HOST'
+found=$(kubectl get node "$its_name" --request-timeout=10s --ignore-not-found -o name)
+if [ -n "$found" ]; then echo yes; else echo "no: there is no Node $its_name"; fi
+HOST
+}
+do_register_node() {
+  on "$1" << 'HOST'
+# A kubelet registers only when it starts.
+systemctl restart kubelet
+HOST
+}
+
+# The Node has its labels and taints
+is_mark_node() {
+  on serving << 'HOST'
+# @read_marks@
+if [ -z "$missing" ]; then echo yes; else echo "no: it lacks $missing"; fi
+HOST
+}
+do_mark_node() {
+  on serving << 'HOST'
+# @read_marks@
+role=node-role.kubernetes.io/control-plane
+if [[ " $missing " = *" $role= "* ]]; then
+  # The Node was registered again. It gets what kubeadm gives to a master, and the taint if the other masters have it.
+  missing="node.kubernetes.io/exclude-from-external-load-balancers= $missing"
+  if [[ $all = *"$role=:NoSchedule"* ]]; then missing="$role=:NoSchedule $missing"; fi
+fi
+for mark in $missing; do
+  case $mark in
+    *:*) kubectl taint node "$its_name" --overwrite "${mark/=:/:}" ;;
+    *) kubectl label node "$its_name" --overwrite "$mark" ;;
+  esac
+done
+HOST
+}
+
+# Sets agents to the DaemonSet Pods of the node that write its CNI configuration, as NAMESPACE/NAME.
+find_agents() {
+  agents=$(kubectl get pods --all-namespaces --request-timeout=10s "--field-selector=spec.nodeName=$its_name" \
+    -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.metadata.ownerReferences[0].kind} {.spec.volumes[*].hostPath.path}{"\n"}{end}' |
+    awk '$2 == "DaemonSet" && / \/etc\/cni/ { print $1 }')
+}
+# A Node that was registered again may have another subnet than the bridge of its earlier Pods.
+find_stale_bridge() {
+  stale=''
+  if [ -n "$subnet" ] && [ -e /sys/class/net/cni0 ] && [ -z "$(ip -o address show dev cni0 to "$subnet")" ]; then
+    stale=$(ip -4 -o address show dev cni0 | awk '{ print $4 }')
+  fi
+}
+
+# The Pod network is set up on the host
+is_reset_network() {
+  subnet=$(on serving << 'HOST'
+kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.spec.podCIDR}'
+HOST
+  )
+  state=$(on "$1" << 'HOST'
+# @find_stale_bridge@
+if [ -n "$stale" ]; then echo "no: the bridge cni0 has $stale, but the Node has the subnet $subnet"; fi
+HOST
+  )
+  if [ -n "$state" ]; then echo "$state" && return; fi
+  on serving << 'HOST'
+reason=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}')
+if [[ $reason != *NetworkPluginNotReady* ]]; then echo yes && return; fi
+# @find_agents@
+if [ -n "$agents" ]; then echo 'no: it has no valid CNI configuration'; else echo 'yes: no Pod network is installed'; fi
+HOST
+}
+do_reset_network() {
+  subnet=$(on serving << 'HOST'
+kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.spec.podCIDR}'
+HOST
+  )
+  on "$1" << 'HOST'
+# @find_stale_bridge@
+# The next Pod creates it again.
+if [ -n "$stale" ]; then ip link delete cni0; fi
+HOST
+  on serving << 'HOST'
+# @find_agents@
+for pod in $agents; do kubectl delete pod --namespace "${pod%/*}" "${pod#*/}" --wait=false; done
+HOST
+}
+
+# The Node is Ready
+is_node_reports() {
+  on serving << 'HOST'
+state=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={range .status.conditions[?(@.type=="Ready")]}{.status} {.message}{end}')
+if [[ $state = True* ]]; then echo yes; else echo "no: ${state#* }"; fi
+HOST
+}

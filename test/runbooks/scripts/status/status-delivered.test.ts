@@ -1,0 +1,92 @@
+/** status.sh compares a kubeadm host with what was delivered to it. */
+import { Operation } from 'kvorum/operations';
+
+import { planOf } from '../../plan-of';
+import { kubeadmShape } from '../../shapes';
+import { recordHost } from '../recorded-host';
+import { MANIFESTS, StatusHosts } from './status-hosts';
+
+const AT = '10.0.0.2';
+const CONFIG = 'var/lib/kubelet/config.yaml';
+const REPAIR = './repair-host.sh --node master-2';
+const ROLE = 'node-role.kubernetes.io/control-plane';
+let world: StatusHosts;
+
+beforeEach(() => {
+  world = new StatusHosts(kubeadmShape(3));
+  world.write(AT, CONFIG, 'containerRuntimeEndpoint: unix:///run/containerd/containerd.sock\n');
+  recordHost(world, AT, 'start');
+});
+afterEach(() => world.end());
+
+/** The exit code, and the findings. */
+async function look(): Promise<readonly (string | number | null)[]> {
+  const { code, stdout } = await world.look();
+  return [code, ...stdout.split('\n').filter((line) => line.startsWith('!'))];
+}
+const finding = (what: string, next = REPAIR): unknown => expect.stringMatching(new RegExp(`${what}.* ${next}$`));
+
+test('recorded changes are not findings', async () => {
+  recordHost(world, AT, 'begin');
+  world.write(AT, CONFIG, 'maxPods: 50\n');
+  world.write(AT, 'etc/kubernetes/audit/policy.yaml', 'rules: []\n');
+  recordHost(world, AT, 'end');
+  expect(await look()).toEqual([0]);
+});
+
+test('changed, missing and added files are problems, also after another change was recorded', async () => {
+  world.write(AT, CONFIG, '');
+  world.remove(`disks/${AT}/etc/kubernetes/pki/sa.pub`);
+  world.write(AT, 'etc/systemd/system/kubelet.service.d/99-debug.conf', '[Service]\n');
+  recordHost(world, AT, 'begin');
+  recordHost(world, AT, 'end');
+  expect(await look()).toEqual(
+    expect.arrayContaining([
+      4,
+      finding('sa.pub was delivered, but is missing'),
+      finding('99-debug.conf changes a service'),
+      finding('config.yaml differs from what was delivered'),
+    ]),
+  );
+});
+
+test('an edited manifest, an interrupted change and a host without a record are notes', async () => {
+  world.write(AT, `${MANIFESTS}/kube-scheduler.yaml`, 'metadata:\n  name: kube-scheduler\n# edited\n');
+  world.write('10.0.0.1', 'etc/kubernetes/kubelet.conf');
+  for (const command of ['start', 'begin']) recordHost(world, '10.0.0.3', command);
+  world.write('10.0.0.3', CONFIG, 'half of a change');
+  expect(await look()).toEqual([
+    0,
+    finding('the manifest of kube-scheduler was edited', `${REPAIR} --manifest kube-scheduler`),
+    expect.stringContaining('master-3: its files were not compared, because a change is in progress'),
+    expect.stringContaining('master-1: its files were not compared, because the host has no record'),
+  ]);
+});
+
+test.each([
+  ['containerd', 'ActiveState=inactive', 'containerd should run, but does not'],
+  ['kubelet', 'ActiveState=activating\nSubState=auto-restart\nNRestarts=9', 'kubelet fails each time'],
+])('%s with %j needs the repair', async (unit, state, what) => {
+  world.write(AT, 'units', `Id=${unit}.service\nLoadState=loaded\n${state}\n`);
+  expect((await look()).slice(0, 2)).toEqual([4, finding(what)]);
+});
+
+test('a host that has joined and has no Node needs the repair', async () => {
+  world.showNodes([{ name: 'master-1' }, { name: 'master-3' }]);
+  expect(await look()).toEqual([4, finding('master-2 has joined, but its Node is gone')]);
+});
+
+test('a master without its label is a problem', async () => {
+  const marks = `marks master-1|{"${ROLE}":""}|${ROLE}=:NoSchedule \nmarks master-2|{}|\n`;
+  world.keep('nodes', world.find('nodes')! + marks);
+  expect(await look()).toEqual([4, finding('master-2: its Node has lost the role of a master')]);
+});
+
+test('an upgrade records what it changes, and a restart of etcd does not', () => {
+  const recording = (operation: Operation): readonly string[] =>
+    planOf(operation, kubeadmShape(3, { joins: 'boot' }))
+      .steps.filter(({ commands }) => JSON.stringify(commands).includes('record.sh begin'))
+      .map(({ kind }) => kind);
+  expect(recording(Operation.upgradeKubernetes({ to: '1.35.1' }))).toContain('upgrade_master');
+  expect(recording(Operation.restoreCluster())).not.toContain('stop_etcd');
+});
