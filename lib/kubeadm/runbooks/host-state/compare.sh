@@ -19,7 +19,7 @@ files() {
       !(path in recorded) { print "added", path; next }
       { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
       END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
-      if [ "$state $path" = 'changed /etc/hosts' ] && [ -z "$(delivered_hosts | grep -vxFf /etc/hosts)" ]; then continue; fi
+      if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
       echo "$state $path"
     done
   }

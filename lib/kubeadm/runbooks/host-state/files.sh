@@ -81,9 +81,13 @@ HOST
     done
     wait_for_jobs || true
     agreed=$(awk -v masters="$(wc -w <<< "$masters")" '
-      $1 == "missing" { if (!votes[$0]++) versions[$2]++; next }
-      { exists[$2]; if (!votes[$0]++) versions[$2]++; if (votes[$0] * 2 > masters) winner[$2] = $1 }
-      END { for (path in exists) if (path in winner) print winner[path], path; else if (versions[path] > 1) print "none", path }' "$work"/votes-* | sort -k 2)
+      { if (!votes[$0]++) versions[$2]++; if (votes[$0] * 2 > masters) winner[$2] = $1 }
+      END {
+        for (path in versions) {
+          if (!(path in winner)) winner[path] = versions[path] > 1 ? "none" : "missing"
+          if (winner[path] != "missing") print winner[path], path
+        }
+      }' "$work"/votes-* | sort -k 2)
     for one in $masters; do
       if [ "$one" != "$node" ] && ! grep -v '^none ' <<< "$agreed" | grep -qvxFf "$work/votes-$one"; then donor=$one; fi
     done

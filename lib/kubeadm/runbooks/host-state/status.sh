@@ -76,7 +76,7 @@ verdict() {
         esac
         # An etcd that cannot run for such a reason still has its data, and the master must not be given up.
         if [ "${said[$host etcd]-}" = silent ] && [[ $item = */etcd/* || $item =~ ^(etcd|containerd|crio|kubelet)$ ]] && [[ $what != edited && $what != disabled ]]; then
-          state[$host]=explained
+          state["$host"]=explained
         fi
       done < <(grep '^differs ' "$work/$host" | LC_ALL=C sort -s -k 3)
     }
