@@ -66,6 +66,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'The scripts missed swap in zram and fstab, and left the bootstrap token on the host.',
   },
   {
+    difference: /\.(bu|ign) 600: \S*\/etc\/kvorum\/record\.sh is new$/,
+    why: 'Hosts record what was delivered to them, so that status.sh can compare them with it.',
+  },
+  {
     difference: /\.(bu|ign) 600: \S*kvorum-network\.service\.contents line 10 /,
     why: 'Large CRDs do not fit a client-side apply.',
   },

@@ -6,7 +6,7 @@
 #   foreign   it has the remains of another cluster
 # SYSTEM is empty for a host without an installer.
 inspect_host() {
-  local address=$1 system=$2 interface=$3 found port
+  local address=$1 system=$2 interface=$3 found port size
   set +eo pipefail
   # sshd answers before cloud-init has finished. Exit code 2 means that it has finished with warnings.
   if command -v cloud-init > /dev/null && [ ! -e /var/lib/kvorum/member ]; then
@@ -29,6 +29,9 @@ inspect_host() {
     echo "kubeadm $(kubeadm version --output short 2> /dev/null)"
     echo "kubelet $(kubelet --version 2> /dev/null | cut -d ' ' -f 2)"
     if kubectl version --client &> /dev/null; then echo 'kubectl works'; fi
+    grep -s '^size:.*/kube[a-z]*$' /var/lib/kvorum/delivered/list | while read -r size _ found; do
+      [ "size:$(stat -c %s "$found" 2> /dev/null)" = "$size" ] || echo 'binaries replaced'
+    done
     if [ -e /var/lib/kvorum/updating ]; then echo 'update unfinished'; fi
     if systemctl is-active --quiet keepalived; then echo 'keepalived running'; fi
     [ -e /etc/kubernetes/admin.conf ] || return 0

@@ -59,12 +59,14 @@ step_balancers() {
   deliver_in_turn "${running[@]}" "${stopped[@]}"
 }
 
-# has_damaged_binaries HOST: a host with another version is left alone, because a repair must not upgrade it.
+# has_damaged_binaries HOST: a host with another version is left alone, because a repair must not upgrade it, unless its record
+# shows that one binary was replaced.
 has_damaged_binaries() {
   ! pending_runbooks | grep -qx upgrade-kubernetes || return 1
   case $(fact "$1" kubeadm)/$(fact "$1" kubelet) in
     / | "$version"/ | /"$version") return 0 ;;
-    "$version/$version") [ -z "$(fact "$1" kubectl)" ] ;;
+    "$version/$version") [ -z "$(fact "$1" kubectl)" ] || [ -n "$(fact "$1" binaries)" ] ;;
+    "$version"/* | */"$version") [ -n "$(fact "$1" binaries)" ] ;;
     *) return 1 ;;
   esac
 }
