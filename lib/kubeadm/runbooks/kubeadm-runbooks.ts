@@ -34,6 +34,7 @@ import { removeNodes } from './remove-nodes';
 import { renewCertificates } from './renew-certificates';
 import { repairApiServer } from './repair-api-server';
 import { repairHost } from './repair-host';
+import { restoreAddon } from './restore-addon';
 import { restoreAdminAccess } from './restore-admin-access';
 import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
 import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
@@ -244,6 +245,11 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(restoreAdminAccess(this._cluster));
   }
 
+  /** Restores CoreDNS, kube-proxy or the Pod network. */
+  public restoreAddon(): Plan | Refusal {
+    return this._plan(restoreAddon(this._cluster));
+  }
+
   /** Restores individual objects from a snapshot while the cluster runs. */
   public restoreObjects(): Plan | Refusal {
     if (this._cluster.hasEtcd) return this._plan(restoreObjects(this._cluster));
@@ -288,7 +294,8 @@ export class KubeadmRunbooks extends Runbooks {
     return [
       ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.restoreObjects(), this.backUp()],
       ...[this.restartMasters(), this.rebuildMasters(), this.renewCertificates(), this.freeSpace()],
-      ...[this.renewKubelets(), this.repairApiServer(), this.repairHost(), this.restoreAdminAccess()],
+      ...[this.renewKubelets(), this.repairApiServer(), this.repairHost(), this.restoreAddon()],
+      this.restoreAdminAccess(),
       ...(this._cluster.updatesByRunbook ? [this.updateMasters()] : []),
     ];
   }

@@ -5,10 +5,12 @@ import { ETCD } from './etcd';
 import { HOST_STATE } from './host-state';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
+import { STATUS } from './status';
 
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
   ...COMMON,
+  ...STATUS,
   ...DECKHOUSE,
   ...KUBEADM,
   ...HOST_STATE,

@@ -125,6 +125,8 @@ HOST
 is_node_reports() {
   on serving << 'HOST'
 state=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={range .status.conditions[?(@.type=="Ready")]}{.status} {.message}{end}')
-if [[ $state = True* ]]; then echo yes; else echo "no: ${state#* }"; fi
+if [[ $state = True* ]]; then echo yes && return; fi
+# @find_agents@
+if [[ $state = *NetworkPluginNotReady* && -z $agents ]]; then echo 'yes: except that the cluster has no Pod network'; else echo "no: ${state#* }"; fi
 HOST
 }

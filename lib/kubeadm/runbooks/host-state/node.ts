@@ -63,7 +63,7 @@ export function restoreNode(marks: PlannedMarks): readonly Step[] {
       expect: text('New Pods start on the host. This is only needed if they do not.'),
     },
     {
-      ...BASH.step('node_reports'),
+      ...BASH.step('node_reports', values),
       ...common,
       id: 'ready',
       title: text('The Node is Ready'),

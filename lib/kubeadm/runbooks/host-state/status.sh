@@ -26,10 +26,7 @@ ask() {
       esac
     done
     compare_parameters | sed 's/^/differs parameter /'
-    compare_services | while read -r state name; do
-      echo "differs $state $name"
-      if [ "$state" = looping ]; then echo "looping-$name yes"; fi
-    done
+    compare_services | sed 's/^/differs /'
   )
 }
 ask_master() {
@@ -65,8 +62,8 @@ verdict() {
           hung) found "$rank" 4 "$host" '%s runs, but does not answer. %s' "$item" "$repair" ;;
           looping | stopped)
             # The check of the programs reports these.
-            case $is_master/$what/$item in yes/*/haproxy | yes/*/keepalived | yes/stopped/kubelet) continue ;; esac
-            if [ "$item" = kubelet ] && [ -n "${said[$host kubelet-ended]-}" ]; then continue; fi
+            if [ "${said[$host runtime]-}" = "$item" ]; then continue; fi
+            if [[ -n ${said[$host stopped-$item]-} && (-n $is_master || $item = kubelet) ]]; then continue; fi
             if [ "$what" = stopped ]; then
               found "$rank" 4 "$host" '%s should run, but does not%s. %s' "$item" "$(words "$item")" "$repair"
             else

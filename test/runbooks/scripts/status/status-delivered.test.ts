@@ -65,7 +65,7 @@ test('an edited manifest, an interrupted change and a host without a record are 
 
 test.each([
   ['containerd', 'ActiveState=inactive', 'containerd should run, but does not'],
-  ['kubelet', 'ActiveState=activating\nSubState=auto-restart\nNRestarts=9', 'kubelet fails each time'],
+  ['kubelet', 'ActiveState=activating\nSubState=auto-restart\nNRestarts=9', 'It fails at every start'],
 ])('%s with %j needs the repair', async (unit, state, what) => {
   world.write(AT, 'units', `Id=${unit}.service\nLoadState=loaded\n${state}\n`);
   expect((await look()).slice(0, 2)).toEqual([4, finding(what)]);
