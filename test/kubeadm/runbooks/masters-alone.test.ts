@@ -42,7 +42,8 @@ describe('masters with an external etcd', () => {
     const files = runbooksOf(mastersAlone(3));
     expect(files.filter(({ name }) => /^[a-z-]+\.sh$/.test(name)).map(({ name }) => name)).toEqual([
       ...['status.sh', 'replace-master.sh', 'restart-masters.sh', 'rebuild-masters.sh', 'renew-certificates.sh'],
-      ...['renew-kubelets.sh', 'repair-api-server.sh', 'repair-host.sh', 'restore-admin-access.sh'],
+      ...['renew-kubelets.sh', 'repair-api-server.sh', 'repair-host.sh', 'restore-addon.sh'],
+      'restore-admin-access.sh',
     ]);
     for (const { name, text } of files) {
       expect([name, /etcdctl |etcdutl|undefined|\[object/.exec(text())]).toEqual([name, null]);

@@ -20,6 +20,9 @@ files() {
       { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
       END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
       if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+      # A member that has data does not read these flags.
+      if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+        [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
       echo "$state $path"
     done
   }
