@@ -132,7 +132,7 @@ export function describeRunbooks(clusterOf: () => KubeadmCluster): void {
           'while pgrep kube-controller; do sleep 1; done',
         ];
         await cluster.lab.shell('master02', `${damage.join('; ')}; true`);
-        await operator.runScript(path, hash, { args: ['--node', 'master02'], killAt: 'haproxy' });
+        await operator.runScript(path, hash, { args: ['--node', 'master02'], killAt: 'delivered' });
         await cluster.lab.settle(100);
       },
       LIMIT,

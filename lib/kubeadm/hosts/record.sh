@@ -87,7 +87,7 @@ script() {
       awk 'FILENAME == ARGV[1] { items[$0]; next } FNR > 1 && !(substr($0, length($1 $2) + 3) in items)' "$record/items" "$record/list" |
         sort -k 3 - "$record/new"
     } > "$record/list.new"
-    sync --file-system "$record/list.new"
+    find "$record" -type f -exec sync {} +
     mv "$record/list.new" "$record/list"
     # kubeadm needs its settings to repair a master, and the API may be down by then.
     if grep -q /manifests/ "$record/new" && kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s --namespace kube-system \

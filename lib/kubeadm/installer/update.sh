@@ -118,8 +118,9 @@ begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 finish_update() {
   local reason
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
+    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh begin
     kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
-    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh add /var/lib/kubelet/{config,instance-config}.yaml
+    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh end
     systemctl restart kubelet.service
   fi
   find_problem() {

@@ -38,9 +38,10 @@ files() {
 
 services() {
   kubelet_answers() {
-    local port
+    local port bound
+    bound=$(sed -n 's/^healthzBindAddress: \([0-9.]*\)$/\1/p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
     port=$(sed -n 's/^healthzPort: //p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
-    [ "$port" = 0 ] || curl --silent --fail --noproxy '*' --max-time 5 --output /dev/null "http://127.0.0.1:${port:-10248}/healthz"
+    [ "$port" = 0 ] || curl --silent --fail --noproxy '*' --max-time 10 --output /dev/null "http://${bound:-127.0.0.1}:${port:-10248}/healthz"
   }
   # compare_services: prints `STATE NAME`: looping, stopped, disabled or hung. Without a record, only the kubelet and its runtime are known.
   compare_services() {
@@ -64,7 +65,7 @@ services() {
         END { flush() }' | while read -r state name; do
       case $state/$name in
         running/kubelet) if [ -e /var/lib/kubelet/config.yaml ] && ! kubelet_answers; then echo "hung $name"; fi ;;
-        running/containerd) if command -v ctr > /dev/null && ! timeout 8 ctr version > /dev/null 2>&1; then echo "hung $name"; fi ;;
+        running/containerd) if command -v ctr > /dev/null && ! timeout 15 ctr version > /dev/null 2>&1; then echo "hung $name"; fi ;;
         running/*) ;;
         *) echo "$state $name" ;;
       esac
@@ -82,7 +83,7 @@ credentials() {
     shift 3
     public=$(printf '%s\n' "$key" | openssl pkey -passin pass: -pubout 2> /dev/null) &&
       [ "$public" = "$(printf '%s\n' "$certificate" | openssl x509 -noout -pubkey 2> /dev/null)" ] &&
-      printf '%s\n' "$certificate" | openssl verify -no_check_time -CAfile "$pki/$ca.crt" "$@" > /dev/null 2>&1
+      printf '%s\n' "$certificate" | openssl verify -partial_chain -no_check_time -CAfile "$pki/$ca.crt" "$@" > /dev/null 2>&1
   }
   # damaged_certificates: prints their names, for a master.
   damaged_certificates() {
@@ -105,11 +106,14 @@ credentials() {
   }
   # damaged_kubeconfigs NAME...
   damaged_kubeconfigs() {
-    local name server authority certificate key
+    local name server authority certificate key ours
     if ! can_verify ca || ! command -v kubectl > /dev/null; then return; fi
+    ours=$(openssl x509 -in "$pki/ca.crt" 2> /dev/null | sed -n 2,4p) || return 0
     for name; do
+      # Other kinds of credentials cannot be verified here.
+      if grep -qsE '^ *(token|tokenFile|exec):' "/etc/kubernetes/$name.conf"; then continue; fi
       read_kubeconfig "$name"
-      if ! is_pair ca "$certificate" "$key" || [[ $authority != *"$(sed -n 2,4p "$pki/ca.crt")"* ]]; then
+      if ! is_pair ca "$certificate" "$key" || [[ $authority != *"$ours"* ]]; then
         echo "$name"
       elif [ -e /var/lib/kvorum/member ] && [ "$server" != 'https://@endpoint@' ] && [ "$server" != "https://$address:6443" ]; then
         echo "$name"

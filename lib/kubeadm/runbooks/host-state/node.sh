@@ -78,10 +78,10 @@ find_agents() {
     -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.metadata.ownerReferences[0].kind} {.spec.volumes[*].hostPath.path}{"\n"}{end}' |
     awk '$2 == "DaemonSet" && / \/etc\/cni/ { print $1 }')
 }
-# A Node that was registered again may have another subnet than the bridge of its earlier Pods.
+# A Node that was registered again may have another subnet than the bridge that flannel has used so far.
 find_stale_bridge() {
   stale=''
-  if [ -n "$subnet" ] && [ -e /sys/class/net/cni0 ] && [ -z "$(ip -o address show dev cni0 to "$subnet")" ]; then
+  if [ -n "$subnet" ] && [ -e /run/flannel/subnet.env ] && [ -e /sys/class/net/cni0 ] && [ -z "$(ip -o address show dev cni0 to "$subnet")" ]; then
     stale=$(ip -4 -o address show dev cni0 | awk '{ print $4 }')
   fi
 }
