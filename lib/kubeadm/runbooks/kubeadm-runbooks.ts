@@ -305,7 +305,7 @@ export class KubeadmRunbooks extends Runbooks {
     if (isRefusal(procedure)) return super._plan(procedure);
     const steps = this._cluster.hasEtcd ? procedure.steps : withoutMembers(this._cluster, procedure.steps);
     // The repair reads the record while it works, and updates it where needed.
-    const recorded = procedure.name === 'repair-host' || this._cluster.joins !== 'boot' ? steps : steps.map(withRecord);
+    const recorded = procedure.name === 'repair-host' ? steps : steps.map(withRecord);
     return super._plan(withInstaller(this._cluster, { ...procedure, steps: recorded }));
   }
 

@@ -192,7 +192,7 @@ find_problems() {
     compare_services
     compare_parameters | sed 's/^/unset /'
     sed 's/^/replaced /' /var/lib/kvorum/repaired-files 2> /dev/null || true
-    if has_record && pid=$(pgrep -o -x kubelet) && [[ $(readlink "/proc/$pid/exe") = *' (deleted)' ]]; then echo 'replaced kubelet'; fi
+    if grep -qs '^size:.*/kubelet$' "$record/list" && pid=$(pgrep -o -x kubelet) && [[ $(readlink "/proc/$pid/exe") = *' (deleted)' ]]; then echo 'replaced kubelet'; fi
   )
 }
 

@@ -1,6 +1,9 @@
 /** status.sh compares a kubeadm host with what was delivered to it. */
+import { execFileSync } from 'node:child_process';
+
 import { Operation } from 'kvorum/operations';
 
+import { withRecord } from '../../../../lib/kubeadm/runbooks/host-state/compare';
 import { planOf } from '../../plan-of';
 import { kubeadmShape } from '../../shapes';
 import { recordHost } from '../recorded-host';
@@ -84,9 +87,22 @@ test('a master without its label is a problem', async () => {
 
 test('an upgrade records what it changes, and a restart of etcd does not', () => {
   const recording = (operation: Operation): readonly string[] =>
-    planOf(operation, kubeadmShape(3, { joins: 'boot' }))
+    planOf(operation, kubeadmShape(3))
       .steps.filter(({ commands }) => JSON.stringify(commands).includes('record.sh begin'))
       .map(({ kind }) => kind);
   expect(recording(Operation.upgradeKubernetes({ to: '1.35.1' }))).toContain('upgrade_master');
   expect(recording(Operation.restoreCluster())).not.toContain('stop_etcd');
+});
+
+test('a step records what it changes, even if it ends early', () => {
+  const [step] = planOf(Operation.repairApiServer(), kubeadmShape(3)).steps;
+  const commands = [{ on: 'host', run: `echo 'maxPods: 50' > /${CONFIG}\nexit` }] as const;
+  const [command] = withRecord({ ...step!, commands }).commands;
+  const lines = command !== undefined && 'run' in command ? command.run : '';
+  execFileSync('bash', ['-s'], { input: lines.replace(/\/(etc|var\/lib)\//g, `${world.path(`disks/${AT}`)}$&`) });
+  const record = 'var/lib/kvorum/delivered';
+  expect([
+    world.read(AT, `${record}/copies${world.path(`disks/${AT}`)}/${CONFIG}`),
+    world.read(AT, `${record}/before`),
+  ]).toEqual(['maxPods: 50\n', undefined]);
 });
