@@ -118,7 +118,9 @@ begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 finish_update() {
   local reason
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
+    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh begin
     kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
+    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh end
     systemctl restart kubelet.service
   fi
   find_problem() {
@@ -145,6 +147,8 @@ finish_update() {
     fi
     sleep 1
   done
+  # A host that joined with an older machine config has no record yet.
+  [ -e /var/lib/kvorum/delivered/list ] || [ ! -e /etc/kvorum/record.sh ] || bash /etc/kvorum/record.sh start
   rm /var/lib/kvorum/updating
 }
 

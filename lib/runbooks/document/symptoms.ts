@@ -50,6 +50,11 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('repair-host', `--node ${master}`),
     },
     {
+      sees: text('`Forbidden` for the administrator, also on the masters'),
+      question: text('Was admin.conf or the binding `kubeadm:cluster-admins` changed?'),
+      ...run('restore-admin-access'),
+    },
+    {
       sees: text('Pods cannot resolve names, or Services do not answer'),
       question: text('Were CoreDNS, kube-proxy or the Pod network changed or deleted?'),
       ...run('restore-addon', '--addon coredns'),

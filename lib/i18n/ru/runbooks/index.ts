@@ -2,6 +2,7 @@ import type { RunbookCatalogue } from '../../catalogue';
 import { COMMON } from './common';
 import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
+import { HOST_STATE } from './host-state';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 import { STATUS } from './status';
@@ -12,6 +13,7 @@ export const RU: RunbookCatalogue = {
   ...STATUS,
   ...DECKHOUSE,
   ...KUBEADM,
+  ...HOST_STATE,
   ...ETCD,
   ...LIBVIRT,
 };
