@@ -4,6 +4,7 @@ export type {
   AuditLogRetention,
   EtcdClientSecrets,
   KubeadmExtraArgs,
+  KubeadmHardening,
   KubeadmProps,
   NodeFailure,
 } from './kubeadm-props';

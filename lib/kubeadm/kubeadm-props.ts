@@ -1,4 +1,4 @@
-import { ANY_LABEL, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
+import { ANY_LABEL, LABEL_PATTERN, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import {
   either,
   flag,
@@ -127,6 +127,17 @@ export interface EtcdClientSecrets {
   readonly key: SecretValue;
 }
 
+/** Options of `KubeadmProps.hardening`. */
+export interface KubeadmHardening {
+  /**
+   * Namespaces to which Pod Security does not apply. `kube-system` and the namespaces of the Pod network's manifest are
+   * always exempt. A label on a namespace does the same without a restart of the API servers.
+   *
+   * @default - none
+   */
+  readonly exemptNamespaces?: readonly string[];
+}
+
 /** Props of `Kubeadm`. */
 export interface KubeadmProps {
   /** The Kubernetes version of new hosts. */
@@ -146,6 +157,14 @@ export interface KubeadmProps {
   readonly runtime: ContainerRuntime;
   /** The Pod network. */
   readonly network: ClusterNetwork;
+  /**
+   * Hardens the cluster: the settings of the CIS Kubernetes Benchmark, kubelet certificates that the API server verifies,
+   * Pod Security `baseline`, and automatic renewal of the control-plane certificates. A running cluster adopts it with the
+   * runbook `harden-cluster`.
+   *
+   * @default false
+   */
+  readonly hardening?: boolean | KubeadmHardening;
   /**
    * The Service network.
    *
@@ -318,6 +337,12 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
   programs: required(KUBERNETES_PROGRAMS),
   runtime: required(CONTAINER_RUNTIME),
   network: required(CLUSTER_NETWORK, { change: 'refused' }),
+  hardening: optional(
+    either(
+      flag(),
+      object<KubeadmHardening>({ exemptNamespaces: optional(list(text(LABEL_PATTERN), { unique: true })) }),
+    ),
+  ),
   serviceSubnet: optional(text(NETWORK_FORM), { platformDefault: '10.96.0.0/12', change: 'refused' }),
   dnsDomain: optional(text(SUBDOMAIN_PATTERN), { platformDefault: 'cluster.local', change: 'refused' }),
   imageRepository: optional(
