@@ -22,6 +22,7 @@ header() {
     config=$2
     shift 2
     kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"
+    # @after_kubeadm@
     touch @member_mark@
     sync
     # It contains the bootstrap token. A runbook that joins this host again brings a new one.
@@ -52,9 +53,32 @@ prepare() {
   done
   # Swap in zram or from /etc/fstab has no unit there.
   ! grep -qs '^/' /proc/swaps || echo 'failSwapOn: false' > @patches@/kubeletconfiguration+merge.yaml
+  # @master_patches@
   touch @state@/begun-@command@
   sync
 
+}
+
+remove_etcd_patch() {
+  # This patch is for a member that has data. The first one could not start with it.
+  [ -d /var/lib/etcd/member/wal ] || rm -f @etcd_patch@
+}
+
+# `kubeadm join` sets the flag of the patch itself. `kubeadm init` cannot.
+restart_first_member() {
+  kubeadm init phase etcd local --config="$config"
+  echo 'waiting for etcd to restart'
+  # The cluster exists, so a slow restart is no reason to run kubeadm init again.
+  deadline=$(($(date +%s) + 300))
+  until pgrep -f '^etcd .*--initial-cluster-state=existing' > /dev/null && ready @url@; do
+    [ "$(date +%s)" -lt "$deadline" ] || break
+    sleep 1
+  done
+}
+
+spread_coredns() {
+  # One CoreDNS Pod waits for a second node. Otherwise both would start on the first one, and stay there.
+  echo '@spread@' > @patches@/corednsdeployment-spread.json
 }
 
 reject_old_data() {

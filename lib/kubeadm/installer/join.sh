@@ -78,9 +78,11 @@ join_hosts() {
 # retry COMMAND...: the API can be away for a moment after etcd has gained a member.
 retry() { "$@" 2> /dev/null || { sleep 5 && "$@"; }; }
 
-# Both CoreDNS Pods start on the first node, and losing it would take DNS down for minutes.
+# A cluster that began with one host has both CoreDNS Pods there, and losing it would take DNS down for minutes.
 spread_coredns() {
   local nodes
+  # In other clusters, the second Pod waits for a second node.
+  if [ "${selected[*]}" = "${masters[0]}" ] && ((${#hosts[@]} > 1)); then return; fi
   kube --namespace kube-system rollout status deployment/coredns "--timeout=${READY_SECONDS}s" > /dev/null || return
   nodes=$(kube --namespace kube-system get pods --selector k8s-app=kube-dns --output 'jsonpath={range .items[*]}{.spec.nodeName}{"\n"}{end}') || return
   ((${#hosts[@]} > 1 && $(sort -u <<< "$nodes" | wc -l) == 1)) || return 0

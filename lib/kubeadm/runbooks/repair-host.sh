@@ -75,6 +75,8 @@ planned_manifests() {
 
 etcd_too() {
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+  # Without this flag, an etcd that loses its data starts a new cluster.
+  sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
 }
 
 # Lines for a master.

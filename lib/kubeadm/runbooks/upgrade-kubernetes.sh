@@ -23,6 +23,7 @@ HOST
 do_upgrade_cluster() {
   on "$1" << 'HOST'
 # @hand_over@
+# @guard_etcd@
 kubeadm upgrade apply v@version@ --yes@flags@
 # @forget_programs@
 HOST
@@ -42,6 +43,7 @@ HOST
 do_upgrade_master() {
   on "$1" << 'HOST'
 # @hand_over@
+# @guard_etcd@
 kubeadm upgrade node@flags@
 # @forget_programs@
 HOST

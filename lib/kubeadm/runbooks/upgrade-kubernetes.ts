@@ -1,3 +1,5 @@
+import { dirname } from 'node:path/posix';
+
 import { etcdOfKubernetes, NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
 import { BashFile } from '../../runbooks/bash-file';
 import { newerReleaseNotice } from '../../runbooks/cluster';
@@ -19,6 +21,7 @@ import {
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { ETCD_PATCH, WRITE_ETCD_PATCH } from './steps/etcd-guard';
 import { downloadCommands } from './steps/installer-steps';
 import source from './upgrade-kubernetes.sh';
 
@@ -32,6 +35,8 @@ export interface NewKubernetes {
   readonly folder: string | undefined;
   /** Flags of `kubeadm upgrade`, each with a space before it. */
   readonly flags: string;
+  /** The folder of the patches that the flags name. kvorum writes only to its own. */
+  readonly patches: string | undefined;
 }
 
 /**
@@ -125,7 +130,7 @@ function keepLeader(cluster: KubeadmRunbookCluster): string {
 function upgradeControlPlane(
   cluster: KubeadmRunbookCluster,
   { name }: RunbookHost,
-  { version, flags }: NewKubernetes,
+  { version, flags, patches }: NewKubernetes,
   hasNewEtcd: boolean,
 ): Step {
   return {
@@ -133,6 +138,7 @@ function upgradeControlPlane(
       version,
       flags,
       hand_over: keepLeader(cluster),
+      guard_etcd: cluster.hasEtcd && patches === dirname(ETCD_PATCH) ? WRITE_ETCD_PATCH : '',
       forget_programs: hasNewEtcd ? BASH.lines('forget_programs') : '',
     }),
     id: `upgrade-${name}`,
