@@ -248,6 +248,11 @@ export class Operation {
     return new Operation('free-space', ({ runbooks }) => runbooks.freeSpace());
   }
 
+  /** Removes an etcd member that is not in the plan. Its ID is given when the script is run: `--id 8e9e05c52164694d`. */
+  public static removeEtcdMember(): Operation {
+    return new Operation('remove-etcd-member', ({ runbooks }) => runbooks.removeEtcdMember());
+  }
+
   /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */
   public static backUp(): Operation {
     return new Operation('back-up', ({ runbooks }) => runbooks.backUp());

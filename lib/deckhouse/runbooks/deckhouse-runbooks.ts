@@ -5,6 +5,7 @@ import type { Plan } from '../../runbooks/plan';
 import { backUpNow } from '../../runbooks/procedures/back-up';
 import { freeSpace } from '../../runbooks/procedures/free-space';
 import { recoverQuorum } from '../../runbooks/procedures/recover-quorum';
+import { removeEtcdMember } from '../../runbooks/procedures/remove-etcd-member';
 import { restartMasters } from '../../runbooks/procedures/restart-masters';
 import { restoreObjects } from '../../runbooks/procedures/restore-objects';
 import type { Refusal } from '../../runbooks/refusal';
@@ -93,6 +94,11 @@ export abstract class DeckhouseRunbooks extends Runbooks {
   /** Makes etcd accept writes again after it has run out of space. */
   public freeSpace(): Plan | Refusal {
     return this._plan(freeSpace(this._cluster));
+  }
+
+  /** Removes an etcd member that is not in the plan. Its ID is given when the script is run: `--id 8e9e05c52164694d`. */
+  public removeEtcdMember(): Plan | Refusal {
+    return this._plan(removeEtcdMember(this._cluster));
   }
 
   /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */

@@ -8,6 +8,7 @@ import type { Plan } from '../../runbooks/plan';
 import { backUpNow } from '../../runbooks/procedures/back-up';
 import { freeSpace } from '../../runbooks/procedures/free-space';
 import { ONE_MASTER_NOW, recoverQuorum } from '../../runbooks/procedures/recover-quorum';
+import { removeEtcdMember } from '../../runbooks/procedures/remove-etcd-member';
 import { restartMasters } from '../../runbooks/procedures/restart-masters';
 import { restoreCluster } from '../../runbooks/procedures/restore-cluster';
 import type { Refusal } from '../../runbooks/refusal';
@@ -105,6 +106,11 @@ export class EtcdRunbooks extends Runbooks {
     return this._plan(freeSpace(this._cluster));
   }
 
+  /** Removes an etcd member that is not in the plan. Its ID is given when the script is run: `--id 8e9e05c52164694d`. */
+  public removeEtcdMember(): Plan | Refusal {
+    return this._plan(removeEtcdMember(this._cluster));
+  }
+
   /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */
   public backUp(): Plan | Refusal {
     return this._plan(backUpNow(this._cluster));
@@ -135,6 +141,7 @@ export class EtcdRunbooks extends Runbooks {
     return [
       ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.backUp()],
       ...[this.restartMasters(), this.rebuildMasters(), this.freeSpace()],
+      this.removeEtcdMember(),
     ];
   }
 }

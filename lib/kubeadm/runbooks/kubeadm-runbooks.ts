@@ -11,6 +11,7 @@ import type { Procedure } from '../../runbooks/procedure';
 import { backUpNow } from '../../runbooks/procedures/back-up';
 import { freeSpace } from '../../runbooks/procedures/free-space';
 import { ONE_MASTER_NOW, recoverQuorum } from '../../runbooks/procedures/recover-quorum';
+import { removeEtcdMember } from '../../runbooks/procedures/remove-etcd-member';
 import { restartMasters } from '../../runbooks/procedures/restart-masters';
 import { restoreCluster } from '../../runbooks/procedures/restore-cluster';
 import { restoreObjects } from '../../runbooks/procedures/restore-objects';
@@ -185,7 +186,7 @@ export class KubeadmRunbooks extends Runbooks {
     const ignored =
       ignorePreflightErrors.length === 0 ? '' : ` --ignore-preflight-errors=${ignorePreflightErrors.join()}`;
     const flags = `${patches === undefined ? '' : ` --patches=${patches}`}${ignored}`;
-    return this._plan(upgradeKubernetes(this._cluster, { version: to, folder: programs, flags }));
+    return this._plan(upgradeKubernetes(this._cluster, { version: to, folder: programs, flags, patches }));
   }
 
   /** Changes the control plane's settings: component flags and the audit policy. */
@@ -249,6 +250,11 @@ export class KubeadmRunbooks extends Runbooks {
     return this.ofEtcd('free-space', () => freeSpace(this._cluster));
   }
 
+  /** Removes an etcd member that is not in the plan. Its ID is given when the script is run: `--id 8e9e05c52164694d`. */
+  public removeEtcdMember(): Plan | Refusal {
+    return this.ofEtcd('remove-etcd-member', () => removeEtcdMember(this._cluster));
+  }
+
   /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */
   public backUp(): Plan | Refusal {
     return this.ofEtcd('back-up', () => backUpNow(this._cluster));
@@ -281,6 +287,7 @@ export class KubeadmRunbooks extends Runbooks {
     return [
       ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.restoreObjects(), this.backUp()],
       ...[this.restartMasters(), this.rebuildMasters(), this.renewCertificates(), this.freeSpace()],
+      this.removeEtcdMember(),
       ...[this.renewKubelets(), this.repairApiServer(), this.repairHost()],
       ...(this._cluster.updatesByRunbook ? [this.updateMasters()] : []),
     ];

@@ -86,6 +86,11 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('free-space'),
     },
     {
+      sees: text('`too many learner members`, or etcd has a member that is not in the plan'),
+      question: text('Is it left over from a join that you do not want to finish?'),
+      ...run('remove-etcd-member', '--id ID'),
+    },
+    {
       sees: text('an API server does not start after a change of its audit policy'),
       question: text('Does its log say `audit policy`?'),
       ...run('repair-api-server', `--master ${master}`),

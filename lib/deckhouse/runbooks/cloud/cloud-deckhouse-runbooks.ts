@@ -96,6 +96,7 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
     return [
       ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.restoreObjects(), this.backUp()],
       ...[this.restartMasters(), this.rebuildMasters(), this.freeSpace()],
+      this.removeEtcdMember(),
       ...[this.renewCertificates(), this.repairApiServer()],
     ];
   }

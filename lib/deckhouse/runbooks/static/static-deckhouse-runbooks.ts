@@ -177,6 +177,7 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
     return [
       ...[this.replaceMaster(), this.replaceArbiter(), this.recoverQuorum(), this.restoreCluster()],
       ...[this.restoreObjects(), this.backUp(), this.backUpArbiter(), this.restartMasters(), this.freeSpace()],
+      this.removeEtcdMember(),
       ...[this.renewCertificates(), this.renewKubelets(), this.repairApiServer()],
       ...[this.removeNodes(), this.adoptNodes()],
     ];

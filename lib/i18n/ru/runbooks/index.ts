@@ -4,6 +4,7 @@ import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
+import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
 
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
@@ -12,4 +13,5 @@ export const RU: RunbookCatalogue = {
   ...KUBEADM,
   ...ETCD,
   ...LIBVIRT,
+  ...MEMBERS_AND_RENEWAL,
 };
