@@ -17,6 +17,7 @@ const SLOW = [
   // Bash, with many processes.
   'deckhouse/dhctl/bootstrap-script',
   'etcd/defragmentation-script',
+  'kubeadm/hosts/certificate-renewal',
   'kubeadm/installer/(apply-script|changes)',
   'libvirt/apply-script',
   'runbooks/scripts/(?:status/)?(?!tools|objects|typed-blocks|status-language)[^/]+',

@@ -12,6 +12,7 @@ import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } f
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
+import renewalSource from './status-renewal.sh';
 import source from './status.sh';
 
 /** Props of `KubeadmRunbooks`. */
@@ -127,6 +128,7 @@ const PROPS = object<KubeadmRunbooksProps>({
 });
 
 const BASH = new BashFile(source);
+const RENEWAL = new BashFile(renewalSource);
 
 /** A kubeadm cluster, created by the library or by hand. Either every master has an etcd member, as a static Pod, or none does. */
 export class KubeadmRunbookCluster extends RunbookCluster {
@@ -193,6 +195,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
       questions: [
         ...(virtualIp === undefined ? [] : [BASH.lines('ask_for_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),
+        ...(joins === 'boot' ? [RENEWAL.lines('ask_for_renewal')] : []),
         BASH.lines('questions', {
           ask_for_nodes: NODES.lines('ask_for_nodes'),
           programs: [...(externalEtcd === undefined ? ['etcd'] : []), ...programs].join(' '),
@@ -213,6 +216,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
         }),
         ...(virtualIp === undefined ? [] : [BASH.lines('check_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('check_token')] : []),
+        ...(joins === 'boot' ? [RENEWAL.lines('check_renewal')] : []),
       ].join('\n'),
       renewal: BASH.lines('renewal', { cert_dir: certificatesFlag(props.certificatesDir) }),
     },

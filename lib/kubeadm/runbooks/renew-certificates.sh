@@ -84,5 +84,7 @@ for pod in @pods@; do
   mv "/etc/kubernetes/stopped/$pod.yaml" /etc/kubernetes/manifests/
   until pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
 done
+# status.sh reports an automatic renewal that is postponed or has failed.
+rm -f /var/lib/kvorum/renewal-status
 HOST
 }

@@ -1,0 +1,15 @@
+# The automatic renewal leaves `postponed REASON` or `failed REASON` in this file until it succeeds.
+ask_for_renewal() {
+  if [ -s /var/lib/kvorum/renewal-status ]; then echo "renewal $(head -n 1 /var/lib/kvorum/renewal-status)"; fi
+}
+
+# These are notes: certificates that expire soon are a finding of their own.
+check_renewal() {
+  for host in $masters; do
+    renewal_state=${said[$host renewal]-}
+    case $renewal_state in
+      postponed\ *) found 88 0 "$host" 'the automatic certificate renewal is postponed: %s. It is retried every hour. To renew now, fix the cause and run %s' "${renewal_state#* }" ./renew-certificates.sh ;;
+      failed\ *) found 88 0 "$host" 'the automatic certificate renewal has failed: %s. Read %s, then run %s' "${renewal_state#* }" "$(at "$host" 'journalctl -u kvorum-renew-certificates -n 30')" ./renew-certificates.sh ;;
+    esac
+  done
+}
