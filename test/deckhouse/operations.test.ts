@@ -22,6 +22,7 @@ const change = (before: Program, after: Program): ClusterApp => changed(after, a
 const ALWAYS = [
   'back-up.sh',
   'free-space.sh',
+  'remove-etcd-member.sh',
   'renew-certificates.sh',
   'repair-api-server.sh',
   'restart-masters.sh',

@@ -11,6 +11,7 @@ const WITHOUT_OPTIONS = [
   Operation.rebuildMasters(),
   Operation.renewCertificates(),
   Operation.freeSpace(),
+  Operation.removeEtcdMember(),
   Operation.backUp(),
   Operation.restoreCluster(),
   Operation.recoverQuorum(),
@@ -37,7 +38,7 @@ describe.each([1, 3, 5, 7])('%i masters', (count) => {
   test('every operation has a plan, or a reason', () => {
     const codes = WITHOUT_OPTIONS.map((operation) => verdict(operation, shape));
     const only = count === 1 ? 'KV8109' : 'plan';
-    expect(codes).toEqual([only, 'plan', only, 'plan', 'plan', 'plan', 'plan', only, 'plan', 'plan']);
+    expect(codes).toEqual([only, 'plan', only, 'plan', 'plan', 'plan', 'plan', 'plan', only, 'plan', 'plan']);
   });
 
   test.each([1, 3, 5, 7].filter((to) => to !== count))('to %i', (to) => {
@@ -51,7 +52,7 @@ describe.each([1, 3, 5, 7])('%i masters', (count) => {
       const isLost = count - dead.length <= count / 2;
       for (const operation of WITHOUT_OPTIONS) {
         if (count === 1 && ['replace-master', 'rebuild-masters', 'recover-quorum'].includes(operation.name)) continue;
-        const helps = isLost ? operation.name === 'recover-quorum' : operation.name === 'back-up';
+        const helps = (isLost ? ['recover-quorum'] : ['back-up', 'remove-etcd-member']).includes(operation.name);
         const replaces = operation.name === 'replace-master' && !isLost;
         const expected =
           helps || replaces ? 'plan' : isLost ? 'KV8105' : operation.name === 'recover-quorum' ? 'KV8106' : 'KV8107';

@@ -18,11 +18,12 @@ test('a cluster with an arbiter has the runbooks of static hosts, and one for th
     runbooksOf(shape).flatMap(({ name }) => (name.endsWith('.sh') ? [name.replace('.sh', '')] : []));
   expect(namesOf(arbiterShape())).toEqual([
     ...['status', 'replace-master', 'replace-arbiter', 'recover-quorum', 'restore-cluster', 'restore-objects'],
-    ...['back-up', 'back-up-arbiter', 'restart-masters', 'free-space'],
+    ...['back-up', 'back-up-arbiter', 'restart-masters', 'free-space', 'remove-etcd-member'],
     ...['renew-certificates', 'renew-kubelets', 'repair-api-server', 'adopt-nodes'],
   ]);
   expect(namesOf(arbiterShape({ machines: 'cloud' }))).toEqual([
-    ...['status', 'back-up', 'restart-masters', 'free-space', 'renew-certificates', 'repair-api-server'],
+    ...['status', 'back-up', 'restart-masters', 'free-space', 'remove-etcd-member'],
+    ...['renew-certificates', 'repair-api-server'],
   ]);
 });
 

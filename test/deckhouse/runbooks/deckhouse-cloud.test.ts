@@ -15,7 +15,7 @@ test('a cloud cluster has the runbooks that apply to it', () => {
     runbooksOf(inCloud(masters)).flatMap(({ name }) => (name.endsWith('.sh') ? [name] : []));
   const all = [
     ...['status.sh', 'replace-master.sh', 'recover-quorum.sh', 'restore-cluster.sh', 'restore-objects.sh'],
-    ...['back-up.sh', 'restart-masters.sh', 'rebuild-masters.sh', 'free-space.sh'],
+    ...['back-up.sh', 'restart-masters.sh', 'rebuild-masters.sh', 'free-space.sh', 'remove-etcd-member.sh'],
     ...['renew-certificates.sh', 'repair-api-server.sh'],
   ];
   const ofSeveral = ['replace-master.sh', 'recover-quorum.sh', 'rebuild-masters.sh'];

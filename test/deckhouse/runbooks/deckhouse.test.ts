@@ -49,7 +49,7 @@ test('a Deckhouse cluster has the runbooks that apply to it', () => {
   const names = runbooksOf(deckhouseShape(3)).map(({ name }) => name);
   expect(names.filter((name) => name.endsWith('.sh'))).toEqual([
     ...['status.sh', 'replace-master.sh', 'recover-quorum.sh', 'restore-cluster.sh', 'restore-objects.sh'],
-    ...['back-up.sh', 'restart-masters.sh', 'free-space.sh'],
+    ...['back-up.sh', 'restart-masters.sh', 'free-space.sh', 'remove-etcd-member.sh'],
     ...['renew-certificates.sh', 'renew-kubelets.sh', 'repair-api-server.sh', 'adopt-nodes.sh'],
   ]);
   expect(Operation.rebuildMasters().plan(deckhouseShape(3))).toMatchObject({ code: 'KV8110' });

@@ -120,6 +120,14 @@ it('restarts CoreDNS if its Pods share a node', () => {
   expect(apply('bootstrap', ['member', 'member', 'member', 'member']).steps).toBe('expire m1, wait m1, spread m1');
 });
 
+it('does not wait for the second CoreDNS Pod while only the first master is selected', () => {
+  writeFileSync(join(hosts(), 'coredns'), 'm1\n\n');
+  expect(apply('bootstrap', ['empty', 'empty', 'empty', 'empty'], 'm1')).toMatchObject({
+    status: 0,
+    steps: 'install m1, create m1, expire m1, wait m1',
+  });
+});
+
 it("keeps the program's token with acceptJoins", () => {
   expect(apply('open', MEMBERS)).toMatchObject({ status: 0, steps: 'wait m1' });
 });
