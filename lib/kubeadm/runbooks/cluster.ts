@@ -16,6 +16,7 @@ import { NETWORK_FILE } from '../hosts/paths';
 import type { PlannedMarks } from './host-state/node';
 import { hostStatus } from './host-state/status';
 import repairs from './status-repairs.sh';
+import renewalSource from './status-renewal.sh';
 import source from './status.sh';
 
 /** Props of `KubeadmRunbooks`. */
@@ -159,6 +160,7 @@ const PROPS = object<KubeadmRunbooksProps>({
 
 const BASH = new BashFile(source);
 const REPAIRS = new BashFile(repairs);
+const RENEWAL = new BashFile(renewalSource);
 
 /** A kubeadm cluster, created by the library or by hand. Either every master has an etcd member, as a static Pod, or none does. */
 export class KubeadmRunbookCluster extends RunbookCluster {
@@ -241,6 +243,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
         ...(virtualIp === undefined ? [] : [BASH.lines('ask_for_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),
         REPAIRS.lines('questions', { network_file: NETWORK_FILE }),
+        ...(joins === 'boot' ? [RENEWAL.lines('ask_for_renewal')] : []),
         BASH.lines('questions', {
           ask_for_nodes: NODES.lines('ask_for_nodes'),
           programs: [...(externalEtcd === undefined ? ['etcd'] : []), ...programs].join(' '),
@@ -269,6 +272,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
         hosts.afterwards,
         ...(virtualIp === undefined ? [] : [BASH.lines('check_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('check_token')] : []),
+        ...(joins === 'boot' ? [RENEWAL.lines('check_renewal')] : []),
       ].join('\n'),
       publicUrl:
         virtualIp === undefined || virtualIpPort === undefined ? undefined : `https://${virtualIp}:${virtualIpPort}`,

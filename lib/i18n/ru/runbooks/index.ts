@@ -6,6 +6,7 @@ import { HOST_STATE } from './host-state';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 import { STATUS } from './status';
+import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
 
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
@@ -16,4 +17,5 @@ export const RU: RunbookCatalogue = {
   ...HOST_STATE,
   ...ETCD,
   ...LIBVIRT,
+  ...MEMBERS_AND_RENEWAL,
 };
