@@ -146,6 +146,7 @@ const CHANGES: Readonly<Record<FieldChange, string>> = {
   'restarts the control plane': 'restarts the control plane',
   'restarts the control plane and kubelet': 'restarts the control plane, and kubelet if it reads the value',
   'restarts the control plane, for new Pods': 'restarts the control plane; restart Pods afterwards',
+  'hardens the cluster': 'needs a runbook',
   'rotates the encryption key': 'needs a runbook',
   'changes the members of etcd': 'needs a runbook',
   'is set when the cluster is made': 'not applied automatically',

@@ -11,6 +11,7 @@ import type { ClusterPlan } from './cluster-plan';
 import { findUnmountedFiles } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { findAddressesOfOneHost } from './configuration/host-flags';
+import { findRejectedJobs, hardeningAdvice } from './hardening/validate';
 import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from './hosts/host-software';
 import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
@@ -38,6 +39,7 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
     ...imageAdvice(plan),
     ...containerdAdvice(plan.props),
     ...versionAdvice(plan.props),
+    ...hardeningAdvice(plan),
     ...findPossiblyNewNames(plan),
     ...findUnmountedFiles(plan.props, apiServer),
     ...findAddressesOfOneHost(plan, {
@@ -50,6 +52,7 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
     Findings.of(chart).report(type, details);
   }
   Findings.of(chart).addCheck(() => checkMachines(chart, plan));
+  Findings.of(chart).addCheck(() => findRejectedJobs(chart, plan));
   claimSecrets(chart, plan.props.secrets.source);
 }
 

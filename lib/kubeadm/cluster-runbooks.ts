@@ -3,16 +3,18 @@ import { hasOtherMasters, movedMasters } from '../changes/compare/changed-master
 import { changedFields } from '../changes/compare/recorded-fields';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { toYaml } from '../core/output/yaml';
+import type { FieldChange } from '../core/schema/schema';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { MachineChanges } from '../roles/machine-changes';
 import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
+import { OPERATIONS } from '../runbooks/codes';
 import type { RunbookFile } from '../runbooks/file';
 import type { RunbookHost } from '../runbooks/host';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
-import { isRefusal } from '../runbooks/refusal';
+import { createRejection, isRefusal } from '../runbooks/refusal';
 import { balancerFiles } from './balancers';
-import { describeCluster, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
+import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
 import { hostsInOtherZones } from './changes/moved-hosts';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
@@ -21,12 +23,14 @@ import type { ExistingPlan } from './existing/configuration';
 import { auditFile, existingConfiguration } from './existing/configuration';
 import { describeExisting } from './existing/describe';
 import { deployedFolders } from './existing/folders';
+import { adoptionOf } from './hardening/adoption';
 import { isUpdatedByRunbook } from './hosts/master-reboots';
 import { PATCHES } from './hosts/paths';
 import { applyScriptPath } from './installer/apply-script';
 import { usesInstaller } from './installer/installed-hosts';
 import { KubernetesVersion } from './kubernetes/kubernetes-version';
 import type { KubeadmRunbooksProps } from './runbooks/cluster';
+import { hardenCluster } from './runbooks/hardening/harden-cluster';
 import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from './runbooks/reconfigure-control-plane';
@@ -58,7 +62,7 @@ export function changePlans(
   const runbooks = runbooksOf(plan, 'boot', deployed);
   return [
     ...versionPlans(plan, deployed, runbooks),
-    ...settingsPlans(plan, deployed, runbooks),
+    ...(hardeningPlans(plan, deployed, runbooks) ?? settingsPlans(plan, deployed, runbooks)),
     ...(plan.formerKey === undefined
       ? []
       : [runbooks.rotateEncryptionKey({ to: plan.props.encryptionKeyNumber ?? 1 })]),
@@ -169,6 +173,40 @@ function settingsPlans(
   };
   return reconfigurePlans(plan, describeCluster(plan), settings, deployed, runbooks);
 }
+
+/** The runbook for the option `hardening`. Undefined if that has not changed. */
+function hardeningPlans(
+  plan: ClusterPlan,
+  deployed: ClusterRecord,
+  runbooks: KubeadmRunbooks,
+): readonly (Plan | Refusal)[] | undefined {
+  const { fields = {}, tracked } = describeCluster(plan);
+  const changed = changedFields(deployed, { fields, tracked });
+  if (!changed.some((key) => key.startsWith(HARDENING_FIELD))) return undefined;
+  // The comparison with the lock rejects turning it off.
+  if (plan.hardening === undefined) return [];
+  // The new manifests would have these changes, but the masters would lack their files or binaries.
+  const other = changed.find((key) => IN_CONFIGURATION.includes((fields[key] ?? deployed.fields[key])!.change));
+  if (other !== undefined) {
+    const reason = `hardening cannot change together with ${other.replace('kubeadm ', '')}`;
+    return [createRejection(OPERATIONS.notServed, reason, 'make these changes one at a time')];
+  }
+  const controlPlane = controlPlaneOf(plan);
+  const procedure = hardenCluster(runbooks._cluster, {
+    ...adoptionOf(plan, controlPlane),
+    configuration: toYaml(clusterConfiguration(plan, controlPlane)),
+    patches: PATCHES,
+    isHardened: Object.hasOwn(deployed.fields, HARDENING_FIELD),
+  });
+  return [runbooks._plan(procedure)];
+}
+
+/** The changes that other runbooks make to the kubeadm configuration. */
+const IN_CONFIGURATION: readonly FieldChange[] = [
+  'is set when the cluster is made',
+  'upgrades Kubernetes',
+  'changes the members of etcd',
+];
 
 /** The runbook for changed settings, if it can apply all of them to the masters. */
 function reconfigurePlans(

@@ -23,6 +23,8 @@ import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { etcdQuota } from './configuration/etcd-flags';
 import { addEtcdBackup } from './etcd-backup';
+import { hardeningOf } from './hardening/hardening';
+import { addPlannedHosts } from './hardening/kubelet-certificates';
 import { createSharedHostParts, hostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
@@ -80,6 +82,7 @@ export class Kubeadm implements IDistribution {
     throwIfProblems(context.chart, validateCluster(plan, controlPlane));
     reportCluster(context.chart, plan, controlPlane);
     addEtcdBackup(context.chart, input, this.props);
+    addPlannedHosts(context.chart, plan);
     const ca = this.props.secrets.kubernetesCa.certificate;
     return {
       machines: this.machines(context, plan, controlPlane),
@@ -113,6 +116,7 @@ export class Kubeadm implements IDistribution {
     const given = withVerifiableCa(this.props.secrets, layout);
     const plan = {
       ...layout,
+      hardening: hardeningOf(context, input, this.props),
       props: { ...this.props, secrets: requireKnownKeys(given, deployed?.keys, encryptionKeyNumber) },
     };
     const number = deployed && recordedKeyNumber(deployed);

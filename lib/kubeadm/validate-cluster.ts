@@ -18,6 +18,7 @@ import { findUnknownEtcdFlags, validateEtcdFlag } from './configuration/etcd-fla
 import { validateKubelet } from './configuration/kubelet-settings';
 import { validateFlag } from './configuration/owned-flags';
 import { validateUnknownFlag } from './configuration/unknown-flags';
+import { validateHardening } from './hardening/validate';
 import { validateInstalledHosts } from './installer/installed-hosts';
 import type { KubeadmProps } from './kubeadm-props';
 import { OLDEST_EXTERNAL_ETCD } from './kubernetes/kubernetes-facts';
@@ -36,6 +37,7 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...validateNodeMask(props),
     ...(input.etcd?.external === undefined ? validateEtcdFlag(props.extraArgs?.etcd ?? {}, ETCD_FLAGS) : []),
     ...validateKubelet(plan),
+    ...validateHardening(plan),
     ...idleOptions(plan),
     ...validateInstalledHosts(plan),
     ...hosts.flatMap(validateName),

@@ -27,7 +27,7 @@ export interface Settings {
   readonly release: LabRelease;
   readonly masters: 1 | 3 | 5;
   readonly workers: readonly HostName[];
-  readonly kubeadm: Pick<KubeadmProps, 'phase' | 'kubelet'>;
+  readonly kubeadm: Pick<KubeadmProps, 'phase' | 'kubelet' | 'hardening'>;
   readonly checksums?: KubernetesReleaseOptions['amd64'];
   readonly stats?: HaproxyStats;
 }

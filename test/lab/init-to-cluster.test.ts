@@ -12,6 +12,7 @@ import { EmptyRepo } from '../package/empty-repo';
 import { modeOf, pathsBelow } from '../support/folders';
 import { tell } from '../support/stderr';
 import { link } from './files';
+import { expectHardened } from './hardening';
 import { PRINT_STATE } from './host-state';
 import { Lab } from './lab';
 import { labJudges } from './releases';
@@ -130,6 +131,10 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   it('Pods reach each other across nodes, a Service and DNS', async () => {
     await deployEcho(lab, kubeconfig);
     await waitForTraffic(lab, kubeconfig, NODES);
+  });
+
+  it('is hardened: file permissions, flags, verified kubelets, seccomp and Pod Security', async () => {
+    await expectHardened(lab, kubeconfig, { masters: NODES.slice(0, 3), workers: ['worker-0'] });
   });
 
   it('CoreDNS runs on two nodes', async () => {

@@ -150,6 +150,7 @@ const CHANGES: readonly FieldChange[] = [
   ...(['restarts the control plane and kubelet', 'restarts the control plane, for new Pods'] as const),
   'changes the members of etcd',
   'rotates the encryption key',
+  'hardens the cluster',
   'is set when the cluster is made',
   ...(['upgrades Deckhouse on LTS', 'scales masters', 'taints nodes', 'needs reboots'] as const),
   ...(['new clusters only', 'new machines only', 'by hand', 'unknown'] as const),

@@ -191,6 +191,7 @@ export interface AnyField extends Availability {
  * - `restarts the control plane and kubelet`: the same, and kubelet on each node where it reads the value.
  * - `restarts the control plane, for new Pods`: the same, and existing Pods keep the old value until they are restarted.
  * - `rotates the encryption key`: all API servers get the new key, and every Secret is written again.
+ * - `hardens the cluster`: a runbook changes the kubelets and the control plane. It cannot be undone.
  * - `changes the members of etcd`: the API servers get the new list, one at a time.
  * - `is set when the cluster is made`: nothing applies a later change automatically.
  * - `new clusters only`: an existing cluster never reads it again.
@@ -230,6 +231,7 @@ export type FieldChange =
   | 'restarts the control plane, for new Pods'
   | 'changes the members of etcd'
   | 'rotates the encryption key'
+  | 'hardens the cluster'
   | 'is set when the cluster is made'
   | 'new clusters only'
   | 'new machines only'

@@ -36,12 +36,26 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
     network: network.podSubnet,
     certSANs: certSANs.length === 0 ? undefined : [...certSANs].sort(),
   };
-  const description = describeBySchema(plan, KUBEADM_PROPS, given);
+  const ofSchema = describeBySchema(plan, KUBEADM_PROPS, given);
+  const description = { ...ofSchema, fields: { ...ofSchema.fields, ...hardeningFields(plan) } };
   if (!usesInstaller(plan)) return description;
   return {
     ...description,
     tracked: { kubeadm: [...(description.tracked?.kubeadm ?? []), 'installer'] },
     fields: { ...description.fields, [INSTALLER_FIELD]: { value: true, change: 'new machines only' } },
+  };
+}
+
+/** The key of the option `hardening` in a record. */
+export const HARDENING_FIELD = 'kubeadm hardening';
+
+/** The exempt namespaces are recorded as the API servers get them, because other options add to them. */
+function hardeningFields({ hardening }: ClusterPlan): Readonly<Record<string, RecordedField>> {
+  if (hardening === undefined) return {};
+  const change = 'hardens the cluster';
+  return {
+    [HARDENING_FIELD]: { value: true, change },
+    [`${HARDENING_FIELD}.exemptNamespaces`]: { value: hardening.exemptNamespaces, change },
   };
 }
 

@@ -16,6 +16,10 @@ export const KUBEADM_RULES = {
   fieldEffects: {
     'changes the members of etcd': needsRunbook('change-etcd-servers'),
     'rotates the encryption key': needsRunbook('rotate-encryption-key'),
+    'hardens the cluster': (_, after) =>
+      after === undefined
+        ? { effect: 'refused', note: 'hardening cannot be turned off; override single settings instead' }
+        : needsRunbook('harden-cluster'),
     'is set when the cluster is made': needsRunbook('reconfigure-control-plane'),
   },
   diffHosts,

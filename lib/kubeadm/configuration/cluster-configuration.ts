@@ -1,4 +1,5 @@
 import type { ClusterPlan } from '../cluster-plan';
+import { hardenedSettings } from '../hardening/components';
 import { apiServerSettings } from './api-server';
 import type { ComponentFile, ComponentSettings, Flag } from './component';
 import { mergeSettings, plainFlags } from './component';
@@ -29,12 +30,15 @@ export interface ControlPlane {
 export function controlPlaneOf(plan: ClusterPlan): ControlPlane {
   const { kubernetesVersion, nodeFailure } = plan.props;
   return {
-    apiServer: apiServerSettings(plan),
-    controllerManager: plainFlags({
-      'flex-volume-plugin-dir': kubernetesVersion.mountsFlexVolumes ? VOLUME_PLUGINS : undefined,
-      'node-monitor-grace-period': nodeFailure?.grace,
-    }),
-    scheduler: schedulerSettings(plan),
+    apiServer: mergeSettings([apiServerSettings(plan), hardenedSettings(plan, 'apiServer')]),
+    controllerManager: mergeSettings([
+      plainFlags({
+        'flex-volume-plugin-dir': kubernetesVersion.mountsFlexVolumes ? VOLUME_PLUGINS : undefined,
+        'node-monitor-grace-period': nodeFailure?.grace,
+      }),
+      hardenedSettings(plan, 'controllerManager'),
+    ]),
+    scheduler: mergeSettings([schedulerSettings(plan), hardenedSettings(plan, 'scheduler')]),
   };
 }
 

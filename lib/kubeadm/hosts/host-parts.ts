@@ -11,6 +11,7 @@ import { balancerServices } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
+import { hardeningParts } from '../hardening/parts';
 import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../installer/installed-hosts';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
 import { kubeletParts } from './kubelet-parts';
@@ -37,6 +38,7 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
         ]),
     ...(isMaster ? [...shared.ofMasters, ...rebootParts(plan, host.name)] : shared.ofWorkers),
     ...kubeletParts(plan.props, host),
+    ...hardeningParts(plan, host),
     ...(isFirst && (network.path ?? network.text) !== undefined ? [new NetworkManifest(plan)] : []),
   ];
 }

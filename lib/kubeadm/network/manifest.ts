@@ -1,3 +1,4 @@
+import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { YamlError } from '../../yaml/error';
 import type { RawNode } from '../../yaml/node';
 import { parseYaml } from '../../yaml/parser';
@@ -7,14 +8,35 @@ import { parseYaml } from '../../yaml/parser';
  * name.
  */
 export function manifestProblem(text: string): string | undefined {
-  // kubectl splits the text before parsing it, at every line that begins with three dashes.
-  const documents = text.split(/^---.*$/m).filter((document) => /^[^#\s]/m.test(document));
+  const documents = splitDocuments(text);
   if (documents.length === 0) return 'it has no object';
   for (const [i, document] of documents.entries()) {
     const problem = documentProblem(document);
     if (problem !== undefined) return `${problem}, in document ${i + 1}`;
   }
   return undefined;
+}
+
+const WORKLOADS = ['Pod', 'DaemonSet', 'Deployment', 'StatefulSet', 'ReplicaSet', 'Job', 'CronJob'];
+
+/** The namespaces in which a valid manifest runs Pods, and those that it creates for an operator's Pods. */
+export function workloadNamespaces(text: string): readonly string[] {
+  return splitDocuments(text).flatMap((document) => namespacesOf(parseYaml(document, { dialect: 'v2' }).root));
+}
+
+function namespacesOf(object: RawNode | undefined): readonly string[] {
+  const kind = scalarText(child(object, 'kind')) ?? '';
+  const items = child(object, 'items');
+  if (kind.endsWith('List') && items !== undefined && 'children' in items) return items.children.flatMap(namespacesOf);
+  if (kind !== 'Namespace' && !WORKLOADS.includes(kind)) return [];
+  const name = scalarText(child(child(object, 'metadata'), kind === 'Namespace' ? 'name' : 'namespace')) ?? 'default';
+  // kubectl rejects other names, but in the list of exemptions they would keep the API server from starting.
+  return LABEL_PATTERN.pattern.test(name) && name.length <= 63 ? [name] : [];
+}
+
+/** kubectl splits the text before parsing it, at every line that begins with three dashes. */
+function splitDocuments(text: string): readonly string[] {
+  return text.split(/^---.*$/m).filter((document) => /^[^#\s]/m.test(document));
 }
 
 function documentProblem(text: string): string | undefined {

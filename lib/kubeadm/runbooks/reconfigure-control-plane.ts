@@ -61,36 +61,61 @@ export const RECONFIGURE = object<ReconfigureControlPlaneProps>({
   newCertificates: optional(flag()),
 });
 
+/** The parts of a reconfiguration, between which other runbooks put their own steps. */
+export interface Reconfiguration {
+  readonly opening: string;
+  readonly variables: readonly string[];
+  /** The checks and the backup. */
+  readonly checks: readonly Step[];
+  /** The step that stores the settings in the cluster. */
+  readonly store: Step;
+  /** The steps that apply them, one master at a time. */
+  readonly restarts: readonly Step[];
+}
+
 /** Changes the control plane settings of a kubeadm cluster, one master at a time. */
 export function reconfigureControlPlane(
   cluster: KubeadmRunbookCluster,
-  { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
+  props: ReconfigureControlPlaneProps,
 ): Procedure {
+  const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props);
   return {
     name: 'reconfigure-control-plane',
     purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
     notFor: text('To change the version, use `upgrade-kubernetes`. If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(ONLY_ACCESS),
+    opening,
+    variables,
+    steps: [...checks, store, ...restarts],
+  };
+}
+
+/** The parts of `reconfigureControlPlane`. */
+export function reconfigurationOf(
+  cluster: KubeadmRunbookCluster,
+  { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
+): Reconfiguration {
+  return {
     opening: [
       BASH.lines('read_replaced'),
       `configuration=${quoteBashWord(configuration.trimEnd())}`,
       ...(auditPolicy === undefined ? [] : [`policy=${quoteBashWord(auditPolicy.content.trimEnd())}`]),
     ].join('\n'),
     variables: ['configuration', 'replaced', ...(auditPolicy === undefined ? [] : ['policy'])],
-    steps: [
+    checks: [
       checkMembers(cluster),
       findTools(['serving']),
       backUp(cluster, 24),
       checkKubectlTarget(),
       ...cluster.masters.map((host) => confirmEdits(host, patches)),
-      keepConfiguration(),
-      ...cluster.masters.flatMap((host) => [
-        checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
-        applySettings(cluster, host, auditPolicy?.path, patches),
-        ...(newCertificates ? [certificateNames(cluster, host)] : []),
-        checkMasterHealth(cluster, host),
-      ]),
     ],
+    store: keepConfiguration(),
+    restarts: cluster.masters.flatMap((host) => [
+      checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
+      applySettings(cluster, host, auditPolicy?.path, patches),
+      ...(newCertificates ? [certificateNames(cluster, host)] : []),
+      checkMasterHealth(cluster, host),
+    ]),
   };
 }
 

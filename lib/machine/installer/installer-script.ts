@@ -6,7 +6,7 @@ import accountFunctions from './accounts.sh';
 import { renderDiskCommands } from './disks';
 import diskFunctions from './disks.sh';
 import source from './install.sh';
-import type { Download, InstallerProxy } from './requests';
+import type { Download, InstallerProxy, PrivatePaths } from './requests';
 import { readRequests } from './requests';
 
 /** Where Debian and Ubuntu look for additional CA certificates. */
@@ -26,7 +26,7 @@ const UNITS = '/etc/systemd/system';
 export function renderInstaller(config: ButaneConfig, title: string): string {
   const { files = [], directories = [], links = [] } = config.storage ?? {};
   const units = config.systemd?.units ?? [];
-  const { packages, downloads, proxy } = readRequests(files);
+  const { packages, downloads, proxy, privatePaths } = readRequests(files);
   const isCertificate = ({ path }: ButaneFile): boolean => path.startsWith(`${CA_DIRECTORY}/`);
   const unitNames = (enabled: boolean): readonly string[] =>
     units.filter((unit) => unit.enabled === enabled && unit.mask !== true).map(({ name }) => name);
@@ -38,11 +38,11 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
     renderHostSetup(config),
     renderFunction('put_certificates', files.filter(isCertificate).map(renderFile)),
     renderFunction('put_files', [
-      ...directories.map((directory) => `put_directory ${attributes(directory, 0o755)}`),
+      ...directories.map((directory) => renderDirectory(directory, privatePaths)),
       ...downloads.map(renderDownload),
       ...files.filter((file) => !isCertificate(file)).map(renderFile),
       ...links.map(({ path, target = '' }) => `put_link ${quoteBashWord(path)} ${quoteBashWord(target)}`),
-      ...units.flatMap(renderUnit),
+      ...units.flatMap((unit) => renderUnit(unit, privatePaths)),
       // The download lists are files, so `diff` has already reported any change.
       ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT)
         ? [`[ "$mode" = diff ] || ! is_selected ${DOWNLOAD_SCRIPT} || bash ${DOWNLOAD_SCRIPT}`]
@@ -90,11 +90,18 @@ function renderDownload({ path, architecture, url, sha256 }: Download): string {
   return `put_download ${attributes({ path }, 0o755)} ${[architecture, url, digest].map(quoteBashWord).join(' ')}`;
 }
 
-function renderUnit({ name, contents, mask, dropins = [] }: ButaneUnit): readonly string[] {
+/** A private directory may be a bind mount of this one, so the paths are compared on the host. */
+function renderDirectory(directory: ButaneDirectory, { directories }: PrivatePaths): string {
+  const tests = directories.map((path) => `[ ${quoteBashWord(directory.path)} -ef ${quoteBashWord(path)} ]`);
+  return [...tests, `put_directory ${attributes(directory, 0o755)}`].join(' || ');
+}
+
+function renderUnit({ name, contents, mask, dropins = [] }: ButaneUnit, { units }: PrivatePaths): readonly string[] {
+  const mode = units.includes(name) ? 0o600 : 0o644;
   const path = `${UNITS}/${name}`;
   if (mask === true) return [`put_link ${quoteBashWord(path)} /dev/null`];
   return [
-    ...(contents === undefined ? [] : [renderFile({ path, contents: { inline: contents } })]),
+    ...(contents === undefined ? [] : [renderFile({ path, mode, contents: { inline: contents } })]),
     ...dropins.map((dropIn) =>
       renderFile({ path: `${path}.d/${dropIn.name}`, contents: { inline: dropIn.contents ?? '' } }),
     ),

@@ -7,6 +7,7 @@ import type { IMachine } from '../config/machine';
 const PACKAGES = '/etc/kvorum/installer/packages/';
 const DOWNLOADS = '/etc/kvorum/installer/downloads/';
 const PROXY = '/etc/kvorum/installer/proxy.json';
+const PRIVATE = '/etc/kvorum/installer/private.json';
 
 /** A processor architecture, by its name in Debian and Kubernetes. */
 export type Architecture = 'amd64' | 'arm64';
@@ -26,11 +27,20 @@ export interface InstallerProxy {
   readonly noProxy: string;
 }
 
+/** What a part restricts on the host, and the installer must not make readable again. */
+export interface PrivatePaths {
+  /** Units whose files get the mode 0600. */
+  readonly units: readonly string[];
+  /** Directories that keep their mode and owner once they exist. */
+  readonly directories: readonly string[];
+}
+
 /** What the parts of a machine request from its installer. */
 export interface InstallerRequests {
   readonly packages: readonly string[];
   readonly downloads: readonly Download[];
   readonly proxy: InstallerProxy | undefined;
+  readonly privatePaths: PrivatePaths;
 }
 
 /**
@@ -58,6 +68,11 @@ export function requestProxy(machine: IMachine, proxy: InstallerProxy): void {
   if (machine.os.setup === 'installer') addJson(machine, PROXY, proxy);
 }
 
+/** Keeps paths private. It does nothing on a system without an installer, whose files are written only once. */
+export function requestPrivatePaths(machine: IMachine, paths: PrivatePaths): void {
+  if (machine.os.setup === 'installer') addJson(machine, PRIVATE, paths);
+}
+
 /** Collects the requests from the files of a machine config. */
 export function readRequests(files: readonly ButaneFile[]): InstallerRequests {
   const below = (prefix: string): readonly ButaneFile[] => files.filter(({ path }) => path.startsWith(prefix));
@@ -66,6 +81,7 @@ export function readRequests(files: readonly ButaneFile[]): InstallerRequests {
     packages: below(PACKAGES).map(({ path }) => path.slice(PACKAGES.length)),
     downloads: below(DOWNLOADS).flatMap((file) => parse(file) as readonly Download[]),
     proxy: below(PROXY).map((file) => parse(file) as InstallerProxy)[0],
+    privatePaths: below(PRIVATE).map((file) => parse(file) as PrivatePaths)[0] ?? { units: [], directories: [] },
   };
 }
 

@@ -78,6 +78,8 @@ function distribution({ release, os }: Choices): Part {
   programs: ${kubernetes},
   runtime: ${runtime},
   network: ClusterNetwork.flannel({ podSubnet: '10.244.0.0/16' }),
+  // The CIS benchmark, verified kubelets, Pod Security baseline, and automatic certificate renewal.
+  hardening: true,
 ${props}  // For the etcd backups: any image with a shell and curl.
   toolImage: 'docker.io/curlimages/curl:8.14.1',
 }),

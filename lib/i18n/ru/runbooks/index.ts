@@ -2,6 +2,7 @@ import type { RunbookCatalogue } from '../../catalogue';
 import { COMMON } from './common';
 import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
+import { HARDENING } from './hardening';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 
@@ -10,6 +11,7 @@ export const RU: RunbookCatalogue = {
   ...COMMON,
   ...DECKHOUSE,
   ...KUBEADM,
+  ...HARDENING,
   ...ETCD,
   ...LIBVIRT,
 };

@@ -1,0 +1,126 @@
+# Sets files and units to those of the host. A line of files has a path, a mode, and the content in base64.
+of_host() {
+  # In the lists, * stands for all workers.
+  if [ -e /etc/kubernetes/admin.conf ]; then key=$host; else key='*'; fi
+  own_lines() { awk -v key=",$key," 'index("," $1 ",", key) { sub(/^[^ ]* /, ""); print }'; }
+  files=$(own_lines <<< "$all_files")
+  units=$(own_lines <<< "$all_units")
+  if [ -z "$files" ]; then echo "$host is a master, but not in the program" >&2 && exit 1; fi
+}
+
+# The host has the files and timers of the hardening
+is_hardening_files() {
+  on "$1" << 'HOST'
+# @of_host@
+while read -r path _ content; do
+  if ! base64 -d <<< "$content" | cmp -s - "$path"; then echo "no: $path differs on $host" && return; fi
+done <<< "$files"
+for unit in $units; do
+  if ! systemctl is-active --quiet "$unit"; then echo "no: $unit does not run on $host" && return; fi
+done
+echo yes
+HOST
+}
+do_hardening_files() {
+  on "$1" << 'HOST'
+# @of_host@
+while read -r path mode content; do
+  if base64 -d <<< "$content" | cmp -s - "$path"; then continue; fi
+  mkdir -p "${path%/*}"
+  # kubeadm would read a temporary file among its patches.
+  base64 -d <<< "$content" > /etc/kvorum/hardening.part
+  chmod "$mode" /etc/kvorum/hardening.part
+  sync /etc/kvorum/hardening.part
+  mv /etc/kvorum/hardening.part "$path"
+  if command -v restorecon > /dev/null; then restorecon "$path"; fi
+done <<< "$files"
+systemctl daemon-reload
+for unit in $units; do systemctl enable --now "$unit"; done
+HOST
+}
+
+# The kubelet has a serving certificate from the CA of the cluster
+is_kubelet_certificate() {
+  on "$1" << 'HOST'
+if curl --silent --noproxy '*' --cacert @pki@/ca.crt --max-time 5 --output /dev/null "https://$address:10250/healthz"; then
+  answer grep -q '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml
+elif grep -q '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml; then
+  echo "no: $host has none yet. If this lasts, run on a master: journalctl -u kvorum-approve-kubelets"
+else
+  echo no
+fi
+HOST
+}
+do_kubelet_certificate() {
+  on "$1" << 'HOST'
+kubeadm upgrade node phase kubelet-config --patches @patches@
+systemctl daemon-reload
+systemctl restart kubelet
+HOST
+}
+
+# The kubelets of all nodes can be verified
+is_kubelets_verified() {
+  on serving << 'HOST'
+nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}')
+while read -r name place _; do
+  if ! curl --silent --noproxy '*' --cacert @pki@/ca.crt --max-time 5 --output /dev/null "https://$place:10250/healthz"; then
+    echo "no: the kubelet of $name at $place cannot be verified. Delete the node, or add it to the program before you turn on hardening" && return
+  fi
+done <<< "$nodes"
+echo yes
+HOST
+}
+
+# Pod Security is set to warn
+is_warn_of_pods() {
+  on "$1" << 'HOST'
+case $(cat @path@ 2> /dev/null || true) in "$warning" | "$enforcing") echo yes ;; *) echo no ;; esac
+HOST
+}
+do_warn_of_pods() {
+  on "$1" << 'HOST'
+# @write_warning@
+HOST
+}
+
+# Pod Security is set to enforce baseline
+is_enforce_baseline() {
+  on "$1" << 'HOST'
+if [ "$(cat @path@ 2> /dev/null || true)" = "$enforcing" ]; then echo yes && return; fi
+# @list_rejected@
+echo "no: baseline will be enforced in namespaces without a label of their own, except in @exempt@."
+printf '%s\n' "$rejected" | sed 's/^/        /'
+HOST
+}
+do_enforce_baseline() {
+  on "$1" << 'HOST'
+# @write_enforcing@
+HOST
+}
+
+# The API server reads the file only when it starts.
+write_pod_security() {
+  mkdir -p @folder@
+  echo @content@ > @path@.part
+  chmod 644 @path@.part
+  sync @path@.part
+  mv @path@.part @path@
+}
+
+# A dry run of the label makes the API server check the running Pods of a namespace.
+list_rejected() {
+  label=pod-security.kubernetes.io/enforce
+  said=$(kubectl label namespaces --selector='!'"$label,kubernetes.io/metadata.name notin (@exempt@)" "$label=baseline" --dry-run=server 2>&1) ||
+    { echo "$said" >&2 && exit 1; }
+  rejected=$(sed -n 's/^Warning: //p' <<< "$said")
+  if [ -z "$rejected" ]; then
+    rejected='No running Pod would be rejected. CronJobs and workloads without Pods were not checked.'
+  else
+    rejected+=$'\n'"These Pods keep running, but cannot be created again. To allow them: kubectl label namespace NAME $label=privileged"
+  fi
+}
+# The API server does not check the Pods of a namespace that is still exempt.
+list_nothing() {
+  rejected='The Pods of namespaces that lose their exemption were not checked.'
+}
