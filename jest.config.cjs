@@ -34,6 +34,7 @@ const SLOW = [
   // Many whole clusters, or the compiler.
   'app/secrets',
   'changes/rows',
+  'kubeadm/hardening/hardening',
   'cli/(plan-of-update|adopt)',
   'plan/(ordinary|delivered)-changes',
   'cluster/(many-hosts|mistakes|changes|held-changes|foreign-strategies|step-order)',
