@@ -77,13 +77,12 @@ describe('a new cluster', () => {
 
   it('has installers that leave the kubelet unit and the etcd disk private', () => {
     const app = ClusterApp.forTesting();
-    const parts = [
-      new DataDisk({ name: 'etcd', device: BlockDevice.byId('virtio-etcd'), mountPoint: '/var/lib/etcd' }),
-    ];
+    const bindings = [{ from: 'etcd', to: '/var/lib/etcd', mode: 0o700 }];
+    const parts = [new DataDisk({ device: BlockDevice.byId('virtio-data'), mountPoint: '/var/data', bindings })];
     debianCluster(app, { hardening: true }, { parts });
     const installer = fileOf(app, 'm1/install.sh');
     expect(installer).toContain('put_text /etc/systemd/system/kubelet.service 600 root root');
-    expect(installer).toContain('[ /var/lib/etcd -ef /var/lib/etcd ] || put_directory /var/lib/etcd');
+    expect(installer).toContain('[ /var/data/etcd -ef /var/lib/etcd ] || put_directory /var/data/etcd 700');
   });
 });
 
