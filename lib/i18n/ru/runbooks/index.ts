@@ -2,11 +2,12 @@ import type { RunbookCatalogue } from '../../catalogue';
 import { COMMON } from './common';
 import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
+import { HARDENING } from './hardening';
 import { HOST_STATE } from './host-state';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
-import { STATUS } from './status';
 import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
+import { STATUS } from './status';
 
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
@@ -15,6 +16,7 @@ export const RU: RunbookCatalogue = {
   ...DECKHOUSE,
   ...KUBEADM,
   ...HOST_STATE,
+  ...HARDENING,
   ...ETCD,
   ...LIBVIRT,
   ...MEMBERS_AND_RENEWAL,
