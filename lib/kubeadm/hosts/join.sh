@@ -67,6 +67,8 @@ remove_etcd_patch() {
 # `kubeadm join` sets the flag of the patch itself. `kubeadm init` cannot.
 restart_first_member() {
   kubeadm init phase etcd local --config="$config"
+  # kubeadm init has just restarted the kubelet, and one that is starting can miss a changed manifest.
+  systemctl restart kubelet.service
   echo 'waiting for etcd to restart'
   # The cluster exists, so a slow restart is no reason to run kubeadm init again.
   deadline=$(($(date +%s) + 300))
