@@ -92,7 +92,9 @@ describeConformance('status.sh on a broken cluster', { judges: labJudges() }, ()
 
   it('finds a webhook that blocks Pods', async () => {
     await create(WEBHOOK);
-    await repair(/^! Pods cannot be created, because of the ValidatingWebhookConfiguration guard: .*: (kubectl get .*)/);
+    await repair(
+      /^! Pods cannot be created, because of the ValidatingWebhookConfiguration guard: .*: (kubectl get .*)/,
+    );
   });
 
   it('finds an aggregated API without a backend', async () => {
@@ -106,7 +108,9 @@ describeConformance('status.sh on a broken cluster', { judges: labJudges() }, ()
   });
 
   it('finds a Corefile for another domain', async () => {
-    await site.kubectl('-n kube-system get cm coredns -o yaml | sed s/cluster.local/other.local/ | kubectl replace -f -');
+    await site.kubectl(
+      '-n kube-system get cm coredns -o yaml | sed s/cluster.local/other.local/ | kubectl replace -f -',
+    );
     await site.kubectl('-n kube-system delete pods -l k8s-app=kube-dns');
     await repair(/^! (?:CoreDNS answers|.*DNS Pod).*: (\.\/restore-addon.*)/, 'coredns');
   });
@@ -156,7 +160,8 @@ describeConformance('status.sh on a broken cluster', { judges: labJudges() }, ()
   });
 
   describe('when the first master has lost its etcd data', () => {
-    const removeMember = () => on('m2', `${ETCDCTL} member remove $(${ETCDCTL} member list | awk -F ', ' '$3 == "m1" { print $1 }')`);
+    const removeMember = () =>
+      on('m2', `${ETCDCTL} member remove $(${ETCDCTL} member list | awk -F ', ' '$3 == "m1" { print $1 }')`);
     const REPLACE = /^! m1: .*The data is safe on m2 m3 .*(\.\/replace-master\.sh --dead m1)$/;
 
     it('names the side to stop if that master has started a second cluster', async () => {

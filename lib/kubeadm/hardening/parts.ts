@@ -6,6 +6,7 @@ import type { PlannedHost } from '../../roles/plans';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdDropIn } from '../../systemd/unit';
 import type { ClusterPlan } from '../cluster-plan';
+import { CertificateRenewal } from '../hosts/certificate-renewal';
 import { FOLDER, PATCHES } from '../hosts/paths';
 import { KubeletApproval } from './kubelet-certificates';
 import restrictFiles from './restrict-files.sh';
@@ -26,7 +27,8 @@ const OF_WORKERS = markSameOnAllHosts(hardenedKubelet([]));
 export function hardeningParts(plan: ClusterPlan, host: Pick<PlannedHost, 'name' | 'role'>): readonly IMachinePart[] {
   if (plan.hardening === undefined) return [];
   if (host.role !== 'master') return [OF_WORKERS];
-  return [hardenedKubelet(plan.input.etcd?.external === undefined ? [ETCD_DATA] : []), new KubeletApproval(plan)];
+  const etcdData = plan.input.etcd?.external === undefined ? [ETCD_DATA] : [];
+  return [hardenedKubelet(etcdData), new KubeletApproval(plan), new CertificateRenewal(plan, host.name)];
 }
 
 /** @param etcdData The data directory of etcd, if the host has one. */

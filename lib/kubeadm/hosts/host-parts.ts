@@ -13,7 +13,6 @@ import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import { hardeningParts } from '../hardening/parts';
 import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../installer/installed-hosts';
-import { CertificateRenewal } from './certificate-renewal';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
 import { kubeletParts } from './kubelet-parts';
 import { rebootParts } from './master-reboots';
@@ -23,7 +22,7 @@ import { recordScript } from './record';
 
 /** A host's parts other than the unit that joins it to the cluster: runtime, binaries, kernel, names, files. */
 export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHostParts): readonly IMachinePart[] {
-  const { network, imageArchives, phase, runtime, hardening = false } = plan.props;
+  const { network, imageArchives, phase, runtime } = plan.props;
   const isMaster = host.role === 'master';
   const isFirst = isMaster && host.name === plan.firstMaster.name && phase === 'bootstrap';
   return [
@@ -39,7 +38,6 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
           }),
         ]),
     ...(isMaster ? [...shared.ofMasters, ...rebootParts(plan, host.name)] : shared.ofWorkers),
-    ...(isMaster && hardening !== false ? [new CertificateRenewal(plan, host.name)] : []),
     ...kubeletParts(plan.props, host),
     ...hardeningParts(plan, host),
     ...(isFirst && (network.path ?? network.text) !== undefined ? [new NetworkManifest(plan)] : []),

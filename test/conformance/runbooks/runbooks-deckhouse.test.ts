@@ -110,7 +110,9 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
         stdout
           .split('\n')
           .filter((line) =>
-            /^! (?!.*(a certificate expires in 0 days|the kubelet is not running|there is no backup|(DNS|Pod network) was not checked))/.test(line),
+            /^! (?!.*(a certificate expires in 0 days|the kubelet is not running|there is no backup|(DNS|Pod network) was not checked))/.test(
+              line,
+            ),
           ),
       ).toEqual([]);
     }

@@ -170,7 +170,11 @@ describe('what masters must share', () => {
   const KEY = 'etc/kubernetes/pki/sa.key';
   const flags = (...values: readonly string[]): void =>
     world.addresses.forEach((address, i) =>
-      world.write(address, `${MANIFESTS}/kube-apiserver.yaml`, `    - --advertise-address=${address}\n    - ${values[i]}\n`),
+      world.write(
+        address,
+        `${MANIFESTS}/kube-apiserver.yaml`,
+        `    - --advertise-address=${address}\n    - ${values[i]}\n`,
+      ),
     );
   test.each<Case>([
     [

@@ -125,7 +125,11 @@ test('a port on which nothing listens is not blamed on the network', async () =>
 });
 
 test.each([
-  ['is a note', '', [['master-1: if its etcd data is lost, it will start a new, empty cluster', "etcd.yaml'"] as const]],
+  [
+    'is a note',
+    '',
+    [['master-1: if its etcd data is lost, it will start a new, empty cluster', "etcd.yaml'"] as const],
+  ],
   ['is gone with the flag', '    - --initial-cluster-state=existing\n', []],
 ])('the risk of a second cluster %s', async (_, flag, expected) => {
   world.write(FIRST, `${MANIFESTS}/etcd.yaml`, `    - --initial-cluster=master-1=https://${FIRST}:2380\n${flag}`);
