@@ -158,7 +158,7 @@ cluster() {
   "template": {"metadata": {"labels": {"app": "a"}}, "spec": {"containers": [{"name": "pause", "image": "registry.k8s.io/pause:3.10"}]}}}}
 OBJECTS
   }
-  # A policy may reject the test Pod for good reasons. If it also rejects a copy of a running Pod, that Pod could not be replaced.
+  # A policy may reject the test Pod on purpose. If it also rejects a copy of a running Pod, that Pod could not be replaced.
   create_copy() {
     local namespace name
     read -r namespace name < <(own get pods --all-namespaces --field-selector=status.phase=Running \

@@ -2,8 +2,7 @@
 
 # Members belong to one cluster if they have the same cluster ID and at least one knows the other. The ID alone is not enough: it survives
 # --force-new-cluster, and a first master that starts again from an empty directory computes the same one.
-# is_apart MASTER OTHER
-is_apart() {
+are_apart() {
   if [ -z "${said[$1 members]-}" ] || [ -z "${said[$2 members]-}" ]; then return 1; fi
   [ "${said[$1 cluster-id]-}" != "${said[$2 cluster-id]-}" ] && [ -n "${said[$1 cluster-id]-}" ] && [ -n "${said[$2 cluster-id]-}" ] && return
   knows "$1" "$1" && knows "$2" "$2" && ! knows "$1" "$2" && ! knows "$2" "$1"
@@ -16,7 +15,7 @@ has_two_clusters() {
   for host in $masters; do
     if [ -z "${said[$host members]-}" ]; then continue; fi
     for first in "${firsts[@]}"; do
-      if ! is_apart "$first" "$host"; then sides[$first]+=" $host" && continue 2; fi
+      if ! are_apart "$first" "$host"; then sides[$first]+=" $host" && continue 2; fi
     done
     firsts+=("$host") sides[$host]=$host
   done

@@ -122,7 +122,7 @@ check_programs() {
     found 70 4 "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
-# was_killed PROGRAM: reports a program that has ended without an error, and that the kubelet has not yet restarted.
+# was_killed PROGRAM: reports a program that has exited without an error, and that the kubelet has not yet restarted.
 was_killed() {
   [[ -z ${said[$host words-$1]-}${said[$host crashes-$1]-} && ${said[$host quiet-$1]:-360} -lt 360 ]] &&
     found 62 4 "$host" '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s' "$1" "${said[$host quiet-$1]}" ./status.sh

@@ -106,7 +106,10 @@ check_marks() {
     fi
     for taint in $taints; do
       if [[ $taint =~ ^node(-role)?\.(cloudprovider\.)?kubernetes\.io/ || " $(planned_marks "$host") " = *" $taint "* ]]; then continue; fi
-      found 89 0 "$host" 'its Node has the taint %s, which is not in the program. If that is not deliberate: %s' "$taint" "${KVORUM_KUBECTL:-kubectl} taint node $host ${taint%%=*}:${taint##*:}-"
+      rank=89 severity=0
+      # If every worker has it, no ordinary Pod can be scheduled.
+      if [[ $taint != *:PreferNoSchedule && -n $workers && $(grep -E "^marks (${workers// /|})\|" <<< "$marks" | grep -cvF "$taint") = 0 ]]; then rank=76 severity=4; fi
+      found "$rank" "$severity" "$host" 'its Node has the taint %s, which is not in the program. If that is not deliberate: %s' "$taint" "${KVORUM_KUBECTL:-kubectl} taint node $host ${taint%%=*}:${taint##*:}-"
     done
   done <<< "$marks"
 }

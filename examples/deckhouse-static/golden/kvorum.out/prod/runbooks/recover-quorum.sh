@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=recover-quorum
-plan=94d5092eaae81fc1
+plan=6b41d55d6266e0e1
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -959,6 +959,8 @@ HOST
 do_end_recovery() {
 about "$1"
 on "$1" << 'HOST'
+# If the old masters come back, status.sh knows by this ID which cluster to keep.
+etcdctl endpoint status -w fields | sed -n 's/^"ClusterID" : //p' > /var/lib/kvorum/recovered
 rm /var/lib/kvorum/recovery
 HOST
 }

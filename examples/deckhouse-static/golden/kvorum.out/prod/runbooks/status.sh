@@ -1,10 +1,13 @@
 #!/usr/bin/env bash
-# Checks the masters of prod and changes nothing.
+# Checks the cluster prod and changes nothing.
 #
-# A line that begins with ! reports a problem and ends with what to do about it.
+#   --json           print the result as JSON, for monitoring
+#   --report [FILE]  also write an archive of the findings and the logs of all hosts, without secrets
+#   --lang ru        print messages in Russian (the default if LANG is Russian)
+#
+# A line that begins with ! reports a problem or a note, and ends with what to do about it.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
-# Messages are in Russian if LANG is Russian, or with --lang ru.
-# Exit codes: 0 no problems, 4 problems found, 5 a master could not be checked.
+# Exit codes: 0 no problems, 4 problems found, 5 something could not be checked.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -217,13 +220,17 @@ in_russian() {
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    '%s has been starting for %s s. Wait a minute and check again: %s') printf '%s\n' '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s' ;;
+    'If repair-host has failed and was not interrupted, replace the host. %s') printf '%s\n' 'Если repair-host завершился ошибкой, а не был прерван, замените хост. %s' ;;
+    'It was started %s s ago, so another restart will not help: %s') printf '%s\n' 'Он запущен %s с назад, поэтому ещё один перезапуск не поможет: %s' ;;
+    'Restart it: %s') printf '%s\n' 'Перезапустите его: %s' ;;
+    '%s has been starting for %s s. It has two minutes in all. Then check again: %s') printf '%s\n' '%s запускается уже %s с. Всего на это отводится две минуты. Затем проверьте снова: %s' ;;
     'its address is unknown. Check that kubectl points to this cluster and works: %s') printf '%s\n' 'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s' ;;
     'no output from ssh') printf '%s\n' 'ssh ничего не сообщил' ;;
     '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s') printf '%s\n' 'зайти на %s не удалось: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s' ;;
     'the response from %s was cut off%s. Run again: %s') printf '%s\n' 'ответ от %s оборвался%s. Запустите ещё раз: %s' ;;
     'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s') printf '%s\n' 'в очереди Deckhouse есть задачи. После изменений это нормально: подождите, затем %s. Если очередь не пустеет: %s' ;;
     'cannot read the Deckhouse queue. See why: %s') printf '%s\n' 'не удалось получить очередь Deckhouse. Причину покажет %s' ;;
+    'bashible.timer is off, so Deckhouse does not configure this node. Start it: %s') printf '%s\n' 'bashible.timer выключен, поэтому Deckhouse не настраивает этот узел. Запустите его: %s' ;;
     'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s') printf '%s\n' 'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
     'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s') printf '%s\n' 'часы отстают на %s с от остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
     '%s expired on %s. %s') printf '%s\n' 'сертификат %s истёк %s. %s' ;;
@@ -235,87 +242,181 @@ in_russian() {
     'Compact and defragment etcd') printf '%s\n' 'Выполните compaction и дефрагментацию etcd' ;;
     'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s' ;;
     'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s') printf '%s\n' 'диск с %s заполнен. Старые журналы можно удалить сразу, затем уберите лишнее, и всё остальное поднимется само: %s' ;;
+    'the filesystem of %s has no free inodes. Find the directory with the most files, and remove those that are not needed: %s') printf '%s\n' 'в файловой системе каталога %s закончились inode. Найдите каталог с наибольшим числом файлов и удалите ненужные: %s' ;;
+    '%s is read-only. If the kernel log shows disk errors, replace the disk. Otherwise make it writable: %s') printf '%s\n' '%s доступен только для чтения. Если в журнале ядра есть ошибки диска, замените диск. Иначе разрешите запись: %s' ;;
     'only %s MB are left for %s. Check with %s') printf '%s\n' 'осталось всего %s МБ для %s. Что занимает диск, покажет %s' ;;
     'cannot read the free disk space on %s. Check with %s') printf '%s\n' 'не удалось узнать, сколько места осталось на %s. Посмотрите: %s' ;;
     'etcd is not running: %s. Fix its manifest or unit file: %s') printf '%s\n' 'etcd не запущен: %s. Исправьте его манифест или unit-файл: %s' ;;
     'cannot list the processes on %s. Check with %s') printf '%s\n' 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s' ;;
     'its kubelet certificate expired on %s. %s') printf '%s\n' 'сертификат kubelet истёк %s. %s' ;;
-    'the kubelet is not running%s. Start it: %s') printf '%s\n' 'kubelet не запущен%s. Запустите его: %s' ;;
     '%s is not running%s. If its config is broken, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s' ;;
     '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s') printf '%s\n' '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s' ;;
     '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
+    '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s') printf '%s\n' '%s завершился без ошибки %s с назад. kubelet перезапустит его в течение пяти минут. Затем проверьте снова: %s' ;;
+    'the kubelet is not running%s') printf '%s\n' 'kubelet не работает%s' ;;
+    '%s is not running%s') printf '%s\n' '%s не работает%s' ;;
+    '%s. It fails at every start, so a restart will not help. Restore its files: %s') printf '%s\n' '%s. Он падает при каждом запуске, поэтому перезапуск не поможет. Восстановите его файлы: %s' ;;
+    '%s. Start it: %s') printf '%s\n' '%s. Запустите его: %s' ;;
     'the API server rejects its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
     'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
     'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s') printf '%s\n' 'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s' ;;
-    'the API server is not ready%s. It recovers automatically: wait a minute, then %s') printf '%s\n' 'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s' ;;
+    'the API server is not ready%s. %s') printf '%s\n' 'API-сервер не готов%s. %s' ;;
+    '%s cannot connect to %s on port %s (%s), although a program listens there. Look on both hosts for a firewall rule, a route or a traffic limit, and remove it: %s; %s') printf '%s\n' '%s не может подключиться к %s на порт %s (%s), хотя порт там открыт. Найдите на обоих хостах правило файрвола, маршрут или ограничение трафика и удалите: %s; %s' ;;
+    'Deckhouse should have renewed it. See why it has not: %s') printf '%s\n' 'Deckhouse должен был обновить его сам. Почему не обновил, покажет %s' ;;
+    'Deckhouse owns its manifest, so never empty its data directory by hand. Use %s') printf '%s\n' 'Его манифестом управляет Deckhouse, поэтому не очищайте каталог данных вручную. Используйте %s' ;;
     'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s') printf '%s\n' 'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s' ;;
     'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s') printf '%s\n' 'etcd работает медленно на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Проверьте: %s' ;;
     'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s') printf '%s\n' 'этот master-узел больше не входит в кластер etcd. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s' ;;
-    '%s does not answer: %s. If it is off, power it on and it will recover. %s') printf '%s\n' '%s не отвечает: %s. Если он выключен, включите: он восстановится. %s' ;;
+    '%s does not answer: %s. If it is off, power it on and it will recover within five minutes. %s') printf '%s\n' '%s не отвечает: %s. Если он выключен, включите его, и он восстановится в течение пяти минут. %s' ;;
     'Lost permanently?') printf '%s\n' 'Потерян безвозвратно?' ;;
-    'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s') printf '%s\n' 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s' ;;
-    'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s') printf '%s\n' 'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s' ;;
+    'etcd is running but does not answer%s. %s') printf '%s\n' 'etcd запущен, но не отвечает%s. %s' ;;
     'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
     'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:') printf '%s\n' 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:' ;;
     'etcd is not running%s. Is its data or disk damaged?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
     'Are this master and %s lost permanently?') printf '%s\n' 'Этот master-узел и %s потеряны безвозвратно?' ;;
     'Check again when the others are healthy: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
+    'The data is safe on %s (revision %s).') printf '%s\n' 'Данные сохранены на %s (ревизия %s).' ;;
     'Follow the documentation of your release') printf '%s\n' 'Действуйте по документации вашей версии' ;;
-    'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s') printf '%s\n' 'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s' ;;
+    'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover within five minutes. If they are lost permanently, set up new ones, then %s') printf '%s\n' 'ни один master-узел не отвечает: %s. Проверьте свою сеть. Если они выключены, включите их, и кластер восстановится в течение пяти минут. Если они потеряны окончательно, подготовьте новые, затем %s' ;;
     'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s') printf '%s\n' 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s' ;;
     '%s does not answer (%s)') printf '%s\n' '%s не отвечает (%s)' ;;
     'etcd is not running on %s%s') printf '%s\n' 'etcd не запущен на %s%s' ;;
     'All lost permanently?') printf '%s\n' 'Все потеряны безвозвратно?' ;;
     'All lost permanently, and can you accept losing the last writes?') printf '%s\n' 'Все потеряны безвозвратно, и последние записи можно потерять?' ;;
     'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s') printf '%s\n' 'Все потеряны безвозвратно? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые master-узлы и запустите %s' ;;
-    'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s') printf '%s\n' 'у etcd нет кворума: %s. По возможности включите или почините хотя бы один из них, и кластер восстановится. %s' ;;
+    'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover within five minutes. %s') printf '%s\n' 'у etcd нет кворума: %s. Если можете, включите или почините один из этих узлов, и кластер восстановится в течение пяти минут. %s' ;;
     'API server') printf '%s\n' 'API-сервер' ;;
-    '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again') printf '%s\n' '%s. Если ранбук выполняется, дождитесь завершения. Если он был прерван, запустите его ещё раз' ;;
     '%s did not report the state of the masters. Run again: %s') printf '%s\n' '%s не сообщил, всё ли в порядке с master-узлами. Запустите ещё раз: %s' ;;
-    'etcd has no space left and rejects writes. %s') printf '%s\n' 'в базе etcd кончилось место, записи отклоняются. %s' ;;
-    'etcd: %s. One member has inconsistent data. Find its name with %s') printf '%s\n' 'etcd: %s. У одного из участников данные расходятся с остальными. Какой это участник, покажет %s' ;;
-    'etcd uses %s MB of its %s MB quota. %s') printf '%s\n' 'база etcd занимает %s МБ из разрешённых %s МБ. %s' ;;
     '%s cannot reach the %s on %s, which is running. Check the network between them: %s') printf '%s\n' '%s не видит %s на %s, хотя там всё работает. Между ними нет связи? Проверьте: %s' ;;
+    '%s: %s members, revision %s, %s keys, kube-system UID %s') printf '%s\n' '%s: участников: %s, ревизия %s, ключей: %s, UID kube-system %s' ;;
+    'split brain: there are separate etcd clusters (%s). The figures do not show which has the data that you need, so remove nothing. Save the data of each, and decide which side to keep: %s') printf '%s\n' 'split brain: работают отдельные кластеры etcd (%s). По этим данным не видно, в каком из них нужные вам данные, поэтому ничего не удаляйте. Сохраните данные каждого и решите, какой оставить: %s' ;;
+    'split brain: there are separate etcd clusters (%s). Keep %s: %s. Power off %s without erasing anything, then %s') printf '%s\n' 'split brain: работают отдельные кластеры etcd (%s). Оставьте %s: %s. Выключите %s, ничего не стирая, затем %s' ;;
+    'the other side has started from an empty directory, and has none of your objects') printf '%s\n' 'другая сторона запустилась с пустым каталогом, и ваших объектов в ней нет' ;;
+    'recover-quorum has kept this side') printf '%s\n' 'эту сторону сохранил recover-quorum' ;;
+    'it has most of the masters and the higher revision. Writes that only the other side has accepted will be lost') printf '%s\n' 'на этой стороне большинство master-узлов и более высокая ревизия. Записи, принятые только другой стороной, будут потеряны' ;;
+    'etcd on %s has started a new, empty cluster. Your data can only be on %s: do not replace or erase these. Power off %s, make sure that the others are on, then %s') printf '%s\n' 'etcd на %s создал новый пустой кластер. Ваши данные могут быть только на %s: не заменяйте и не очищайте эти узлы. Выключите %s, убедитесь, что остальные включены, затем %s' ;;
+    'etcd on %s has started a new, empty cluster, and has none of your objects. Restore a backup: %s') printf '%s\n' 'etcd на %s создал новый пустой кластер, ваших объектов в нём нет. Восстановите резервную копию: %s' ;;
+    'its etcd data could not be compared with that of the other members. Run again: %s') printf '%s\n' 'его данные etcd не удалось сравнить с данными других участников. Запустите снова: %s' ;;
+    'the etcd members have different data at revision %s, and no majority agrees. Remove nothing. Save the data of each before you choose one: %s') printf '%s\n' 'у участников etcd разные данные на ревизии %s, и большинства нет. Ничего не удаляйте. Сохраните данные каждого, прежде чем выбирать: %s' ;;
+    'its etcd data differs from that of the majority at revision %s (hash: %s, theirs: %s). %s') printf '%s\n' 'его данные etcd отличаются от данных большинства на ревизии %s (хеш: %s, у остальных: %s). %s' ;;
+    'if its etcd data is lost, it will start a new, empty cluster. %s') printf '%s\n' 'при потере данных etcd он создаст новый пустой кластер. %s' ;;
+    'etcd has no space left and rejects writes. %s') printf '%s\n' 'в базе etcd кончилось место, записи отклоняются. %s' ;;
+    'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s && %s. Then replace it. %s') printf '%s\n' 'etcd обнаружил повреждение данных этого участника и отклоняет запись. Остановите участника и снимите тревогу: %s && %s. Затем замените его. %s' ;;
+    'etcd has an alarm that names none of the masters that answer: %s. If that member was replaced, clear it: %s') printf '%s\n' 'в etcd есть тревога, не относящаяся ни к одному из отвечающих master-узлов: %s. Если тот участник уже заменён, снимите её: %s' ;;
+    'etcd uses %s MB of its %s MB quota. %s') printf '%s\n' 'база etcd занимает %s МБ из разрешённых %s МБ. %s' ;;
+    'a voting member') printf '%s\n' 'голосующий участник' ;;
+    'a learner, which does not vote and keeps other masters from joining') printf '%s\n' 'learner, который не голосует и не даёт присоединиться другим master-узлам' ;;
+    'a learner that has never started, and keeps other masters from joining') printf '%s\n' 'learner, который ни разу не запускался и не даёт присоединиться другим master-узлам' ;;
+    'a voting member that has never started, and counts against the quorum') printf '%s\n' 'голосующий участник, который ни разу не запускался и учитывается в кворуме' ;;
+    'etcd member %s at %s is %s. %s has not finished: let it finish, or run it again') printf '%s\n' 'участник etcd %s по адресу %s: %s. %s не завершён: дождитесь завершения или запустите его снова' ;;
+    'its etcd member is %s. If it is joining, wait two minutes. Otherwise: %s') printf '%s\n' 'его участник etcd: %s. Если узел присоединяется, подождите две минуты. Иначе: %s' ;;
+    'etcd has a member on the node %s, which is not a master in your program. Add it to the program, or remove it: %s') printf '%s\n' 'в etcd есть участник на узле %s, который не является master-узлом в вашей программе. Добавьте его в программу или удалите: %s' ;;
+    'etcd member %s at %s is not in your program. It is %s. %s') printf '%s\n' 'участника etcd %s по адресу %s нет в вашей программе. Это %s. %s' ;;
+    'Remove it: %s') printf '%s\n' 'Удалите его: %s' ;;
+    'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s') printf '%s\n' 'его API-сервер не проходит проверку по admin.conf: %s. Восстановите его сертификаты: %s' ;;
+    'the API server does not answer an administrator') printf '%s\n' 'API-сервер не отвечает администратору' ;;
+    'administrator access with admin.conf fails: %s. Restore it: %s') printf '%s\n' 'доступ администратора через admin.conf не работает: %s. Восстановите его: %s' ;;
+    'its API server works, but a request through the endpoint %s fails: %s. %s') printf '%s\n' 'его API-сервер работает, но запрос через адрес %s не проходит: %s. %s' ;;
+    'a request through the virtual address fails: %s. Check the network to the master that holds it, then: %s') printf '%s\n' 'запрос через виртуальный адрес не проходит: %s. Проверьте сеть до master-узла, на котором находится адрес, затем: %s' ;;
+    'a service account cannot authenticate') printf '%s\n' 'сервисный аккаунт не проходит аутентификацию' ;;
+    'Secrets cannot be read') printf '%s\n' 'секреты не читаются' ;;
+    'Pods cannot be created') printf '%s\n' 'поды не создаются' ;;
+    'the API rejects requests of %s: %s. %s') printf '%s\n' 'API отклоняет запросы %s: %s. %s' ;;
+    '%s: %s. etcd is slow, or the API server has just started. Check again in two minutes: %s') printf '%s\n' '%s: %s. etcd работает медленно, или API-сервер только что запущен. Проверьте снова через две минуты: %s' ;;
+    '%s: %s. Is a client flooding the API, or does a FlowSchema send requests to a priority level without capacity? Check with %s') printf '%s\n' '%s: %s. Не перегружает ли API какой-то клиент? Не направляет ли FlowSchema запросы на уровень приоритета без ёмкости? Проверьте: %s' ;;
+    '%s: %s. The controller manager creates it within a minute, if it works. Then check again: %s') printf '%s\n' '%s: %s. Работающий controller manager создаст его за минуту. Затем проверьте снова: %s' ;;
+    '%s: %s. Restore the files of its API server: %s') printf '%s\n' '%s: %s. Восстановите файлы его API-сервера: %s' ;;
+    'Was a built-in role or binding changed? An API server restores them when it starts, except those with the annotation autoupdate=false: %s') printf '%s\n' 'Не изменена ли встроенная роль или привязка? API-сервер восстанавливает их при запуске, кроме имеющих аннотацию autoupdate=false: %s' ;;
+    'the API server on %s cannot connect to its kubelet, so kubectl logs and exec fail: %s. Look on both hosts for a firewall rule or a route, and remove it: %s; %s') printf '%s\n' 'API-сервер на %s не может подключиться к его kubelet, поэтому kubectl logs и exec не работают: %s. Найдите на обоих хостах правило файрвола или маршрут и удалите: %s; %s' ;;
+    'kubelets do not authorize the API server, so kubectl logs and exec fail: %s. Give its client certificate the role: %s') printf '%s\n' 'kubelet не авторизует API-сервер, поэтому kubectl logs и exec не работают: %s. Выдайте роль его клиентскому сертификату: %s' ;;
+    'the API server on %s and its kubelet do not accept each other, so kubectl logs and exec fail: %s. Restore its files: %s') printf '%s\n' 'API-сервер на %s и его kubelet не принимают друг друга, поэтому kubectl logs и exec не работают: %s. Восстановите файлы узла: %s' ;;
+    'To go on without it, save and delete it (%s puts it back): %s') printf '%s\n' 'Чтобы работать без этого объекта, сохраните и удалите его (вернуть: %s): %s' ;;
+    'the API %s is unavailable, which stops namespace deletion and garbage collection. Repair the Service of its APIService. %s') printf '%s\n' 'API %s недоступен, из-за чего не удаляются пространства имён и не работает сборка мусора. Почините Service его APIService. %s' ;;
+    'API discovery fails') printf '%s\n' 'обнаружение API не работает' ;;
+    '%s: %s. A webhook may hang. Find it in the log of the API server, then save and delete its configuration: %s') printf '%s\n' '%s: %s. Возможно, завис вебхук. Найдите его в журнале API-сервера, затем сохраните и удалите его конфигурацию: %s' ;;
+    'a policy rejects the test object of this script, so writing it was not checked: %s. If that is not intended, see %s') printf '%s\n' 'политика отклоняет тестовый объект этого скрипта, поэтому его запись не проверена: %s. Если так не задумано, см. %s' ;;
+    '%s, because of the %s %s: %s. %s') printf '%s\n' '%s из-за %s %s: %s. %s' ;;
+    '%s: %s. Check the limits and labels of the namespace: %s') printf '%s\n' '%s: %s. Проверьте ограничения и метки пространства имён: %s' ;;
+    'no master has tried the requests of clients. Run again: %s') printf '%s\n' 'ни один master-узел не выполнил клиентские запросы. Запустите снова: %s' ;;
+    'the objects of the cluster could not be checked: %s. Run again: %s') printf '%s\n' 'не удалось проверить объекты кластера: %s. Запустите снова: %s' ;;
+    'objects cannot be created') printf '%s\n' 'объекты не создаются' ;;
+    'the %s %s rejects the requests that it covers, because its Service %s has no ready Pod. %s') printf '%s\n' '%s %s отклоняет все подпадающие под него запросы, потому что у его Service %s нет готовых подов. %s' ;;
+    'no %s is active: its lease was last renewed %s s ago, by %s. Delete the lease, so that a master takes it within a minute: %s. If none does: %s') printf '%s\n' 'нет активного %s: его lease последний раз продлён %s с назад, владелец: %s. Удалите lease, чтобы один из master-узлов взял его в течение минуты: %s. Если никто не возьмёт: %s' ;;
+    '%s on %s holds the lease, but has not handled the %s. Restart it: %s. If that does not help within two minutes: %s') printf '%s\n' '%s на %s владеет lease, но не обработал %s. Перезапустите его: %s. Если за две минуты это не поможет: %s' ;;
+    'no worker accepts new Pods, because these nodes are cordoned: %s. %s') printf '%s\n' 'ни один worker-узел не принимает новые поды, потому что для этих узлов выполнен cordon: %s. %s' ;;
+    'these nodes are cordoned: %s. If their maintenance is over: %s') printf '%s\n' 'для этих узлов выполнен cordon: %s. Если их обслуживание закончено: %s' ;;
+    'the DaemonSet %s has ready Pods on %s of %s nodes. See why: %s. If it was changed: %s') printf '%s\n' 'у DaemonSet %s готовы поды на %s из %s узлов. Узнайте причину: %s. Если он был изменён: %s' ;;
+    'the DaemonSet kube-proxy is missing, so changes of Services have no effect. Create it again: %s') printf '%s\n' 'DaemonSet kube-proxy отсутствует, поэтому изменения сервисов не применяются. Создайте его заново: %s' ;;
+    'the nodes use flannel, but its DaemonSet is missing. Create it again: %s') printf '%s\n' 'узлы используют flannel, но его DaemonSet отсутствует. Создайте его заново: %s' ;;
+    'the Pod network was not checked, because no DaemonSet of a known one exists. If it was deleted: %s') printf '%s\n' 'сеть подов не проверена: нет DaemonSet ни одной из известных сетей. Если он был удалён: %s' ;;
+    'DNS was not checked, because the cluster has no CoreDNS. See %s') printf '%s\n' 'DNS не проверен, потому что в кластере нет CoreDNS. См. %s' ;;
+    'no DNS Pod is ready, so Pods cannot resolve names. See why: %s. If CoreDNS was changed or deleted: %s') printf '%s\n' 'нет ни одного готового пода DNS, поэтому поды не могут разрешать имена. Узнайте причину: %s. Если CoreDNS был изменён или удалён: %s' ;;
+    'all DNS Pods are on %s. If it fails, names do not resolve for six minutes. Spread them: %s') printf '%s\n' 'все поды DNS находятся на %s. При его отказе имена не будут разрешаться шесть минут. Распределите их: %s' ;;
+    'CoreDNS answers %s for the name kubernetes.default. Check its Corefile and its rights, or restore it: %s') printf '%s\n' 'CoreDNS отвечает %s на имя kubernetes.default. Проверьте его Corefile и права или восстановите его: %s' ;;
+    'the DNS Pod on %s does not answer it, so the Pod network between them is broken. Remove any firewall rule or NetworkPolicy that blocks it: %s; %s; %s. If there is none, restart the network Pods: %s') printf '%s\n' 'под DNS на %s не отвечает этому узлу: сеть подов между ними не работает. Удалите мешающее правило файрвола или NetworkPolicy: %s; %s; %s. Если таких нет, перезапустите сетевые поды: %s' ;;
+    'the DNS Pods answer, but the Service kube-dns is missing or selects none of them. Restore it: %s') printf '%s\n' 'поды DNS отвечают, но Service kube-dns отсутствует или не выбирает ни один из них. Восстановите его: %s' ;;
+    'the DNS Pods answer it, but the DNS Service at %s does not. Compare that address and the ports with %s. If they are right, restart the network Pods: %s') printf '%s\n' 'поды DNS отвечают этому узлу, а Service DNS по адресу %s не отвечает. Сравните этот адрес и порты с выводом %s. Если они верны, перезапустите сетевые поды: %s' ;;
+    'the masters differ in %s, which is expected until %s has finished') printf '%s\n' 'на master-узлах различается %s: это ожидаемо, пока не завершится %s' ;;
+    'the masters differ in %s, and no majority agrees. Compare them with your program and your secrets folder before you change any: %s') printf '%s\n' 'на master-узлах различается %s, и большинства нет. Прежде чем что-то менять, сравните их с программой и каталогом секретов: %s' ;;
+    '%s differs from the other masters. If that is not intended, restore the planned manifest: %s') printf '%s\n' '%s отличается от остальных master-узлов. Если так не задумано, восстановите манифест из плана: %s' ;;
+    '%s differs from the other masters, which must all have the same file. Restore it: %s') printf '%s\n' '%s отличается от остальных master-узлов, а должен совпадать на всех. Восстановите его: %s' ;;
     'last backup: %s hours ago, %s on %s') printf '%s\n' 'последняя резервная копия: %s ч назад, %s на %s' ;;
     'last backup: %s days ago, %s on %s') printf '%s\n' 'последняя резервная копия: %s дн. назад, %s на %s' ;;
     'the last backup on this machine lacks keys: %s. Make a new one: %s') printf '%s\n' 'в последней резервной копии на этой машине не хватает ключей: %s. Сделайте новую: %s' ;;
     'there is no backup, neither on this machine nor on a master. Make one: %s') printf '%s\n' 'резервных копий нет ни на этом компьютере, ни на master-узлах. Сделайте копию: %s' ;;
     'the last backup is %s days old. Make one: %s') printf '%s\n' 'последней резервной копии уже %s дн. Сделайте новую: %s' ;;
     '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s') printf '%s\n' '%s запущен, но не завершён. Если он выполняется в другом терминале, дождитесь завершения. Иначе продолжите той же командой: %s' ;;
-    'Deckhouse should have renewed it. See why it has not: %s') printf '%s\n' 'Deckhouse должен был обновить его сам. Почему не обновил, покажет %s' ;;
+    'No problems found. Still to do:') printf '%s\n' 'Неисправностей не найдено. Осталось сделать:' ;;
+    'No problems found.') printf '%s\n' 'Неисправностей не найдено.' ;;
+    'Fix the first problem, then check again: %s') printf '%s\n' 'Устраните первую проблему и проверьте ещё раз: %s' ;;
+    'The report is in %s. Known forms of secrets are removed. Read it before you share it.') printf '%s\n' 'Отчёт сохранён в %s. Секреты известных форматов удалены. Прочитайте его, прежде чем передавать.' ;;
+    '%s is not an option, and is ignored. --help names the options') printf '%s\n' 'параметр %s неизвестен и пропущен. Список параметров выводит --help' ;;
     'no answer within a minute') printf '%s\n' 'нет ответа в течение минуты' ;;
     '%s is not Ready: its kubelet certificate expired on %s. %s') printf '%s\n' '%s не Ready: сертификат kubelet истёк %s. %s' ;;
     '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s') printf '%s\n' '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s' ;;
     '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s') printf '%s\n' '%s не Ready: haproxy не запущен%s. Если повреждена конфигурация, восстановите исходную: %s' ;;
-    '%s is not Ready: the kubelet is not running%s. Start it: %s') printf '%s\n' '%s не Ready: kubelet не запущен%s. Запустите его: %s' ;;
+    '%s is not Ready: %s') printf '%s\n' '%s не в состоянии Ready: %s' ;;
     'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s') printf '%s\n' 'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s' ;;
-    '%s is not Ready: %s. Check with %s') printf '%s\n' '%s не Ready: %s. Подробности покажет %s' ;;
-    '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s') printf '%s\n' '%s не Ready: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s' ;;
+    '%s is not Ready: %s. The Pod network writes its configuration when its Pod starts: %s') printf '%s\n' '%s не в состоянии Ready: %s. Сеть подов записывает свою конфигурацию при запуске её пода: %s' ;;
+    '%s is not Ready: %s%s. %s') printf '%s\n' '%s не в состоянии Ready: %s%s. %s' ;;
+    '%s is not Ready: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s') printf '%s\n' '%s не в состоянии Ready: %s. Если он выключен, включите его, и он восстановится в течение пяти минут. Потерян окончательно? %s' ;;
     '%s is not Ready and could not be checked: %s. Try %s') printf '%s\n' '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s' ;;
-    '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s') printf '%s\n' '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s' ;;
+    '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s') printf '%s\n' '%s не в состоянии Ready и не отвечает: %s. Если он выключен, включите его, и он восстановится в течение пяти минут. Потерян окончательно? %s' ;;
     'cannot list the nodes: kubectl fails on every master. See why: %s') printf '%s\n' 'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s' ;;
     '%s is low on disk space and is evicting Pods. Check with %s') printf '%s\n' 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s' ;;
+    'it lacks the %s %s of its NodeGroup. Deckhouse should set it within a minute. If it does not: %s') printf '%s\n' 'на узле нет %s %s из его NodeGroup. Deckhouse должен исправить это за минуту. Если нет: %s' ;;
+    'some nodes of the NodeGroup %s do not have its latest configuration. They may wait for an approval. See %s') printf '%s\n' 'у части узлов NodeGroup %s не последняя конфигурация. Возможно, они ждут подтверждения. См. %s' ;;
     'Deckhouse may not use %s until you finish remove-nodes or adopt-nodes') printf '%s\n' 'Deckhouse не может использовать %s, пока не завершён remove-nodes или adopt-nodes' ;;
+    'the host was not checked, because it cannot be reached over SSH. The node is Ready. To check it, give this machine access, then %s') printf '%s\n' 'хост не проверен, потому что недоступен по SSH. Узел в состоянии Ready. Чтобы проверить его, дайте этой машине доступ, затем %s' ;;
     'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s') printf '%s\n' 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с master-узла, он даёт полные права: %s' ;;
-    'No problems found. Still to do:') printf '%s\n' 'Неисправностей не найдено. Осталось сделать:' ;;
-    'No problems found.') printf '%s\n' 'Неисправностей не найдено.' ;;
-    'Fix the first problem, then check again: %s') printf '%s\n' 'Устраните первую проблему и проверьте ещё раз: %s' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
 
-# --- what the answers mean
+# --- findings and advice
 
 folder=$(dirname "$0")
-code=0
+code=0 lock_holder='' unfinished='' usable='' safe=() serving=''
 # found RANK CODE HOST TEXT VALUE...: a line of the verdict about a host, or about the cluster. It ends with what to do. The lowest rank is done
 # first: it may be the reason of the others.
 found() {
-  local rank=$1 about=${3:+$3: }
+  local rank=$1 severity=$2 about=$3
   if [ "$code" != 5 ] && [ "$2" != 0 ]; then code=$2; fi
   shift 3
-  echo "$rank ! $about$(tell "$@")" >> "$work/findings"
+  printf '%s\t%s\t%s\t%s\n' "$rank" "$severity" "${about:--}" "$(tell "$@" | tr -d '\n' | tr '[:cntrl:]' ' ')" >> "$work/findings"
 }
+# has_problem_before RANK: whether a problem with a lower rank has been found, which may explain this one.
+has_problem_before() {
+  [ "$code" != 0 ] && awk -v rank="$1" '$1 < rank && $2 != 0 { is_found = 1 } END { exit !is_found }' "$work/findings"
+}
+# lines_of HOST WORD: the values of a word that the host has printed more than once.
+lines_of() { sed -n "s/^$2 //p" "$work/$1"; }
+# for_host HOST FUNCTION: calls a function that is about `host` for another host.
+for_host() {
+  local host=$1
+  "$2"
+}
+own_kubectl=${KVORUM_KUBECTL:-kubectl}
 # runbook NAME ARGUMENTS OTHERWISE: the command of a runbook if it lies here, or what to do without it.
 runbook() {
   if [ -e "$folder/$1.sh" ]; then echo "./$1.sh${2:+ $2}"; else echo "$3"; fi
@@ -323,8 +424,10 @@ runbook() {
 # at HOST COMMAND [QUOTE]: as somebody types it who reaches the hosts in the same way as this script. In double quotes, $(...) runs here.
 at() {
   local quote=${3:-"'"} command=$2 escaped="'\\''"
+  # sudo would run only the first of several commands.
+  if [[ -n ${said[$1 root]-} && $command = *'; '* && $command != *[\"\$]* ]]; then command="sh -c \"$command\""; fi
   if [ "$quote" = "'" ]; then command=${command//"$quote"/"$escaped"}; fi
-  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]-}$command$quote"
+  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]:+sudo }$command$quote"
 }
 # words PROGRAM: what it said last on the host.
 words() {
@@ -347,10 +450,52 @@ is_refused() {
 starts() {
   [ -n "${said[$host starting-$1]-}" ] && [[ ! ${said[$host words-$1]-} =~ manifests/|crc\ mismatch|failed\ to\ read\ WAL ]]
 }
+# repair COMMAND [OPTIONS]: the runbook that restores the files of the host, or else a command that shows the broken one.
+repair() {
+  if has_repair_failed; then
+    tell 'If repair-host has failed and was not interrupted, replace the host. %s' "$(replace_host)"
+  else
+    runbook repair-host "--node $host${2:+ $2}" "$(at "$host" "$1")"
+  fi
+}
+# Whether a repair of the host has failed in the last half hour. It is not advised a second time.
+has_repair_failed() {
+  [ -z "$lock_holder" ] && [ -e "$folder/repair-host.journal" ] && [ -n "$(find "$folder/repair-host.journal" -mmin -30)" ] && awk -v host="$host" '
+    $2 == "repair-host" { is_open = index($0 " ", " --node " host " ") }
+    $1 == "END" { is_open = 0 }
+    END { exit !is_open }' "$folder/repair-host.journal"
+}
+replace_host() {
+  case " $masters " in *" $host "*) replace_master ;; *) lost_worker ;; esac
+}
+# restart_or PROGRAM COMMAND NEXT: the command that restarts a program, or the next step if it was started in the last 15 minutes.
+restart_or() {
+  local age=${said[$host age-$1]:-900}
+  if [ "$age" -lt 900 ]; then
+    tell 'It was started %s s ago, so another restart will not help: %s' "$age" "$3"
+  else
+    tell 'Restart it: %s' "$(at "$host" "$2")"
+  fi
+}
+# is_young PROGRAM: whether a program has been running for less than two minutes, and so may not be ready yet.
+is_young() { [ "${said[$host age-$1]:-120}" -lt 120 ] && [ -z "${said[$host crashes-$1]-}" ]; }
 # wait_for PROGRAM
 wait_for() {
-  found 62 4 "$host" '%s has been starting for %s s. Wait a minute and check again: %s' "$1" "${said[$host starting-$1]}" ./status.sh
+  found 62 4 "$host" '%s has been starting for %s s. It has two minutes in all. Then check again: %s' "$1" "${said[$host starting-$1]-${said[$host age-$1]-}}" ./status.sh
 }
+# is_uniform: whether all hosts in `values` have the same value.
+is_uniform() {
+  local value first=''
+  for value in "${values[@]}"; do
+    if [ "$value" != "${first:=$value}" ]; then return 1; fi
+  done
+}
+# majority_value: the value that more than half of the hosts in `values` have. Empty if there is none.
+majority_value() {
+  printf '%s\n' "${values[@]}" | awk '{ count[$0]++ } END { for (value in count) if (count[value] * 2 > NR) print value }'
+}
+
+# --- what the answers of a host mean
 
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
@@ -359,7 +504,7 @@ check_master() {
   last=$(last_of_ssh "$host")
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
-    found 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
+    found 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "$own_kubectl get nodes"
   elif [ -z "${said[$host reached]-}" ]; then
     why[$host]=${last:-$(tell 'no output from ssh')}
     if is_refused "$last"; then
@@ -382,6 +527,9 @@ check_master() {
     ready/busy) found 75 4 '' 'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s' ./status.sh "kubectl $queue" ;;
     *) found 10 5 '' 'cannot read the Deckhouse queue. See why: %s' "kubectl $queue" ;;
   esac
+  if [ -n "${said[$host no-bashible]-}" ]; then
+    found 78 4 "$host" 'bashible.timer is off, so Deckhouse does not configure this node. Start it: %s' "$(at "$host" 'systemctl unmask bashible.timer; systemctl enable --now bashible.timer')"
+  fi
   fi
 }
 
@@ -415,8 +563,8 @@ check_reasons() {
 
 check_space() {
   local place=${said[$host full]-} size file
+  if [[ -n $place${said[$host no-inodes]-}${said[$host unwritable]-} && -n ${state[$host]-} ]]; then state[$host]=explained; fi
   if [ -n "$place" ]; then
-    state[$host]=explained
     if [ -n "${said[$host beside]-}" ]; then
       read -r size file <<< "${said[$host beside]}"
       found 20 4 "$host" 'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
@@ -427,6 +575,12 @@ check_space() {
     else
       found 20 4 "$host" 'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s' "$place" "$(at "$host" "journalctl --vacuum-size=100M; du -xah $place") | sort -h | tail"
     fi
+  elif [ -n "${said[$host no-inodes]-}" ]; then
+    place=${said[$host no-inodes]}
+    found 20 4 "$host" 'the filesystem of %s has no free inodes. Find the directory with the most files, and remove those that are not needed: %s' "$place" "$(at "$host" "du -x --inodes ${said[$host no-inodes-mount]-$place}") | sort -n | tail"
+  elif [ -n "${said[$host unwritable]-}" ]; then
+    place=${said[$host unwritable]}
+    found 20 4 "$host" '%s is read-only. If the kernel log shows disk errors, replace the disk. Otherwise make it writable: %s' "$place" "$(at "$host" "${said[$host make-writable]-}")"
   elif [ -n "${said[$host little]-}" ]; then
     read -r size place <<< "${said[$host little]}"
     found 80 4 "$host" 'only %s MB are left for %s. Check with %s' "$size" "$place" "$(at "$host" 'du -xh --max-depth=3 /var') | sort -h | tail"
@@ -451,9 +605,9 @@ check_programs() {
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
     found 45 4 "$host" 'its kubelet certificate expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
-  elif [ -n "${said[$host stopped-kubelet]-}" ]; then
+  elif [ -n "${said[$host stopped-kubelet]-}${said[$host runtime]-}" ]; then
     state[$host]=explained
-    found 45 4 "$host" 'the kubelet is not running%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+    found 45 4 "$host" '%s' "$(why_no_kubelet)"
   fi
   for program in haproxy keepalived; do
     if [ -n "${said[$host stopped-$program]-}" ]; then
@@ -465,16 +619,30 @@ check_programs() {
   for program in kube-controller-manager kube-scheduler; do
     if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
     if starts "$program"; then wait_for "$program" && continue; fi
-    if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* ]]; then
+    if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* && ${said[$host quiet-$program]:-0} -lt 360 ]]; then
       found 85 4 "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" ./status.sh
       continue
     fi
+    if was_killed "$program"; then continue; fi
     found 70 4 "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
-# repair COMMAND: what puts the files of the host back as they are planned, or else what shows the broken one.
-repair() {
-  runbook repair-host "--node $host" "$(at "$host" "$1")"
+# was_killed PROGRAM: reports a program that has exited without an error, and that the kubelet has not yet restarted.
+was_killed() {
+  [[ -z ${said[$host words-$1]-}${said[$host crashes-$1]-} && ${said[$host quiet-$1]:-360} -lt 360 ]] &&
+    found 62 4 "$host" '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s' "$1" "${said[$host quiet-$1]}" ./status.sh
+}
+# Why the kubelet or the container runtime of the host does not run, and what to do.
+why_no_kubelet() {
+  local unit=${said[$host runtime]-kubelet} what
+  if [ "$unit" = kubelet ]; then what=$(tell 'the kubelet is not running%s' "$(words kubelet)"); else what=$(tell '%s is not running%s' "$unit" "$(words "$unit")"); fi
+  if [ -n "${said[$host crashes-$unit]-}" ]; then
+    tell '%s. It fails at every start, so a restart will not help. Restore its files: %s' "$what" "$(restore_host)"
+  elif [ -n "${said[$host masked-$unit]-}" ]; then
+    tell '%s. Start it: %s' "$what" "$(at "$host" "systemctl unmask $unit; systemctl enable --now $unit")"
+  else
+    tell '%s. Start it: %s' "$what" "$(at "$host" "systemctl restart $unit")"
+  fi
 }
 
 check_api() {
@@ -483,13 +651,101 @@ check_api() {
   if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
     found 65 4 "$host" 'the API server rejects its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
+    if was_killed kube-apiserver; then return; fi
     found 65 4 "$host" 'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
     found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(words kube-apiserver)" ./status.sh
+  elif is_young kube-apiserver; then
+    wait_for kube-apiserver
   else
-    found 65 4 "$host" 'the API server is not ready%s. It recovers automatically: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
+    found 65 4 "$host" 'the API server is not ready%s. %s' "${said[$host failing-checks]:+ (${said[$host failing-checks]})}$(words kube-apiserver)" \
+      "$(restart_or kube-apiserver 'pkill -KILL -x kube-apiserver' "$(put_back kube-apiserver)")"
   fi
 }
+
+# Every master connects to every master. A port counts only if its own host can connect to it, which shows that a program listens there.
+declare -A blocked=()
+check_connections() {
+  local other port reason pair
+  declare -A ports=() reasons=()
+  for host in $masters; do
+    if [ -z "${said[$host end]-}" ]; then continue; fi
+    for other in $masters; do
+      while read -r port reason; do
+        if [ "$other" = "$host" ] || ! grep -q "^connects $(address_of "$other") $port ok" "$work/$other"; then continue; fi
+        # A TLS error of a host with a known problem says nothing about the network.
+        if [[ $reason = TLS* && ${state[$host]}${state[$other]} != answersanswers ]]; then continue; fi
+        ports[$host $other]+=", $port" reasons[$host $other]=$reason blocked[$host]=yes blocked[$other]=yes
+      done < <(lines_of "$host" "connects $(address_of "$other" || echo -)" | grep -v ' ok$' || true)
+    done
+  done
+  for pair in "${!ports[@]}"; do echo "$pair"; done | sort > "$work/blocked"
+  while read -r host other; do
+    found 52 4 '' '%s cannot connect to %s on port %s (%s), although a program listens there. Look on both hosts for a firewall rule, a route or a traffic limit, and remove it: %s; %s' \
+      "$host" "$other" "${ports[$host $other]#, }" "${reasons[$host $other]}" "$(show_network "$host" "$other")" "$(show_network "$other" "$host")"
+  done < "$work/blocked"
+}
+# show_network HOST OTHER
+show_network() {
+  at "$1" "iptables-save | grep -e DROP -e REJECT | grep -v KUBE-; nft list ruleset | grep -B 3 -w -e drop -e reject; ip route get $(address_of "$2" || true); ip -br link; tc qdisc"
+}
+
+# A clock is compared with most of the others, and with that of this machine where there are only two.
+declare -A off=() why=()
+check_clocks() {
+  local clock asked answered all usual ahead limit
+  right_time='date +%s'
+  all=$(for host in $masters; do
+    clock=${said[$host clock]-}
+    read -r asked answered <<< "${said[$host asked]-}"
+    if [ -n "$clock" ]; then echo "$((clock - (asked + answered) / 2)) $((answered - asked + 5)) $host"; fi
+  done)
+  case $(wc -l <<< "$all") in
+    1) return ;;
+    2) all+=$'\n0 5 -' ;;
+  esac
+  read -r usual _ host <<< "$(sort -n <<< "$all" | awk '{ all[NR] = $0 } END { print all[int((NR + 1) / 2)] }')"
+  # Then it is the clock of this machine that is wrong.
+  if [ "${usual#-}" -gt 30 ]; then right_time=$(at "$host" 'date +%s'); fi
+  while read -r ahead limit host; do
+    ahead=$((ahead - usual))
+    if [ "${ahead#-}" -gt "$limit" ]; then off[$host]=$ahead; fi
+  done <<< "$all"
+}
+
+# The repairs that depend on the platform.
+renewal() {
+  if [ -n "${said[$host ended]-}${said[$host kubelet-ended]-}" ]; then
+    runbook renew-certificates '' "$(by_hand)"
+  else
+    tell 'Deckhouse should have renewed it. See why it has not: %s' 'kubectl -n kube-system logs -l app=d8-control-plane-manager --tail=20'
+  fi
+}
+put_back() {
+  if [ "$1" = kube-apiserver ] && [[ ${said[$host words-$1]-} = *flag* ]]; then runbook repair-api-server "--master $host" "$(by_hand)" && return; fi
+  local one
+  for one in $masters; do
+    if [ "${said[$one api]-}" = ready ]; then
+      echo "$(at "$host" "find /etc/kubernetes/manifests/ -name $1.yaml -exec mv {} /etc/kubernetes/$1.old \;") && kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host" && return
+    fi
+  done
+  at "$host" "cat /etc/kubernetes/manifests/$1.yaml"
+}
+# control-plane-manager writes the certificates, keys and kubeconfigs of a master from the Secret d8-pki when it starts. bashible writes the rest.
+restore_host() {
+  local node_files
+  node_files=$(at "$host" 'rm -f /var/lib/bashible/configuration_checksum; systemctl restart bashible')
+  case " $masters " in *" $host "*) echo "$node_files && $(restore_admin)" ;; *) echo "$node_files" ;; esac
+}
+restore_admin() { echo "$own_kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host"; }
+restore_manifest() { put_back "$1"; }
+# Deckhouse applies the objects of all modules again when it starts.
+restore_addon() { echo "$own_kubectl -n d8-system delete pod -l app=deckhouse"; }
+prevent_bootstrap() {
+  tell 'Deckhouse owns its manifest, so never empty its data directory by hand. Use %s' "$(runbook replace-master "--dead $host" "$(by_hand)")"
+}
+
+# --- masters that are lost, slow or cut off
 
 # Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too. It explains a member that
 # is silent, but no broken file: while all members answer, it comes after those.
@@ -515,10 +771,11 @@ check_speed() {
 check_etcd() {
   local gone=() broken=() waits=() given_up=() others='' lost whole=${#state[@]}
   serving=''
-  if two_clusters; then return; fi
   for host in $masters; do
+    if [ -n "${said[$host empty]-}" ]; then others=yes && continue; fi
     case ${state[$host]}/${said[$host etcd]-} in
-      */leader | */member | answers/) serving=yes && continue ;;
+      */leader | */member) serving=yes safe+=("$host") && continue ;;
+      answers/) serving=yes && continue ;;
     esac
     if is_given_up; then given_up+=("$host") && continue; fi
     case ${state[$host]}/${said[$host etcd]-} in
@@ -544,14 +801,17 @@ check_etcd() {
     found 60 4 "$host" 'this master is no longer an etcd member. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
-    found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
+    found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover within five minutes. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
   done
   for host in "${broken[@]}"; do found 60 4 "$host" '%s %s' "$(why_broken)" "$(for_good)"; done
   # Without a majority the others wait for those that are lost.
   if [ -z "$serving" ] && { [ -n "$others" ] || [ "$lost" != 0 ]; }; then return; fi
   for host in "${waits[@]}"; do
     if [ -n "${said[$host stopped-etcd]-}" ]; then wait_for etcd && continue; fi
-    found 62 4 "$host" 'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s' "$(words etcd)" ./status.sh
+    # The cause has been reported.
+    if [ -n "${blocked[$host]-}" ]; then continue; fi
+    if is_young etcd; then wait_for etcd && continue; fi
+    found 62 4 "$host" 'etcd is running but does not answer%s. %s' "$(words etcd)" "$(restart_or etcd 'pkill -KILL -x etcd' "$(put_back etcd)")"
   done
 }
 # knows MASTER OTHER: whether the etcd of a master has the other one among its members.
@@ -563,21 +823,7 @@ knows() {
 is_given_up() {
   local other
   for other in $masters; do
-    if knows "$other" "$other" && ! knows "$other" "$host"; then return 0; fi
-  done
-  return 1
-}
-# two_clusters: after recover-quorum, two masters with their old disks are the old cluster, and both clusters take writes.
-two_clusters() {
-  local one other
-  for one in $masters; do
-    for other in $masters; do
-      if [ "${said[$one members]-}" = "${said[$other members]-}" ]; then continue; fi
-      if knows "$one" "$one" && knows "$other" "$other" && ! knows "$one" "$other" && ! knows "$other" "$one"; then
-        found 20 4 '' 'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s' "$one" "$other" ./status.sh
-        return
-      fi
-    done
+    if [ -z "${said[$other empty]-}" ] && knows "$other" "$other" && ! knows "$other" "$host"; then return 0; fi
   done
   return 1
 }
@@ -605,10 +851,27 @@ for_good() {
   if [ -z "$serving" ]; then
     tell 'Check again when the others are healthy: %s' ./status.sh
   elif [ "$host" = '' ]; then
-    echo "$question$(runbook replace-arbiter '' "$(by_hand)")"
+    echo "$(where_data_is)$question$(runbook replace-arbiter '' "$(by_hand)")"
   else
-    echo "$question$(runbook replace-master "--dead $host${also:+ --lost ${also#,}}" "$(by_hand)")"
+    echo "$(where_data_is)$question$(runbook replace-master "--dead $host${also:+ --lost ${also#,}}" "$(by_hand)")"
   fi
+}
+# The evidence for giving up the host: the other members that have a quorum, and the data.
+where_data_is() {
+  local other keepers=() revision=''
+  for other in "${safe[@]}"; do
+    if [ "$other" != "$host" ]; then keepers+=("$other") revision=${said[$other revision]-?}; fi
+  done
+  if [ "${#keepers[@]}" != 0 ]; then echo "$(tell 'The data is safe on %s (revision %s).' "${keepers[*]}" "$revision") "; fi
+}
+# The advice to replace the host, for a problem that is found after check_etcd, or before it has run.
+replace_master() {
+  local other gone=() broken=() safe=() serving=''
+  for other in $masters; do
+    if [ "$other" = "$host" ] || [ -n "${said[$other empty]-}" ]; then continue; fi
+    case ${said[$other etcd]-}/${said[$other api]-} in leader/* | member/*) safe+=("$other") serving=yes ;; /ready) serving=yes ;; esac
+  done
+  if [ "$masters" = "$host" ]; then by_hand; else for_good; fi
 }
 by_hand() { tell 'Follow the documentation of your release'; }
 check_lost_majority() {
@@ -617,7 +880,7 @@ check_lost_majority() {
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
   if [ "${#gone[@]}" = "$whole" ]; then
     host=${gone[0]}
-    found 60 5 '' 'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found 60 5 '' 'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover within five minutes. If they are lost permanently, set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
     return
   fi
   # The data of a running member with the newest ones are kept, before those of one that does not run. Nothing can be restored to a failed disk.
@@ -648,15 +911,12 @@ check_lost_majority() {
   else
     cure=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
   fi
-  found 60 "$all" '' 'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s' "${what#, }" "$cure"
-}
-last_backup() {
-  find "$backups" -name etcd.db 2> /dev/null | sort | tail -n 1 || true
+  found 60 "$all" '' 'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover within five minutes. %s' "${what#, }" "$cure"
 }
 
-# What etcd says of its members and of itself. Each master says the same.
-check_members() {
-  local order=${said[$host order]-} alarms=${said[$host alarms]-} size quota other
+# Whether the host reaches the other members, or the other API servers.
+check_peers() {
+  local order=${said[$host order]-} other
   if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
   if [ -n "${said[$host silent-member]-}" ]; then
     # A problem on that host itself is already reported.
@@ -670,48 +930,740 @@ check_members() {
     if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
   else
     case $order in
-      yes | slow) ;;
-      'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
+      yes | slow | 'no: '*) ;;
       *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
     esac
   fi
+}
+# cut_off WHAT: the host does not reach something on another one that works.
+cut_off() {
+  if [ -z "$slowest${blocked[$host]-}" ]; then
+    found 66 4 '' '%s cannot reach the %s on %s, which is running. Check the network between them: %s' "$host" "$1" "$other" "$(show_network "$host" "$other")"
+  fi
+}
+
+# --- whether the etcd members agree
+
+# Members belong to one cluster if they have the same cluster ID and at least one knows the other. The ID alone is not enough: it survives
+# --force-new-cluster, and a first master that starts again from an empty directory computes the same one.
+are_apart() {
+  if [ -z "${said[$1 members]-}" ] || [ -z "${said[$2 members]-}" ]; then return 1; fi
+  [ "${said[$1 cluster-id]-}" != "${said[$2 cluster-id]-}" ] && [ -n "${said[$1 cluster-id]-}" ] && [ -n "${said[$2 cluster-id]-}" ] && return
+  knows "$1" "$1" && knows "$2" "$2" && ! knows "$1" "$2" && ! knows "$2" "$1"
+}
+
+# A side is a group of masters that agree with each other. It is named by its first master.
+declare -A sides=()
+has_two_clusters() {
+  local firsts=() first kept='' stopped=() shown='' saves='' reason
+  for host in $masters; do
+    if [ -z "${said[$host members]-}" ]; then continue; fi
+    for first in "${firsts[@]}"; do
+      if ! are_apart "$first" "$host"; then sides[$first]+=" $host" && continue 2; fi
+    done
+    firsts+=("$host") sides[$host]=$host
+  done
+  if [ "${#firsts[@]}" -lt 2 ]; then return 1; fi
+  for first in "${firsts[@]}"; do ask_side "$first" & done
+  wait
+  for first in "${firsts[@]}"; do
+    hear "$first"
+    shown+="; $(tell '%s: %s members, revision %s, %s keys, kube-system UID %s' "${sides[$first]}" "$(wc -w <<< "${said[$first members]}")" \
+      "${said[$first revision]:-?}" "${said[$first keys]:-?}" "${said[$first uid]:-?}")"
+    saves+="; $(at "$first" 'cat /var/lib/etcd/member/snap/db') > $first.db"
+  done
+  for first in "${firsts[@]}"; do
+    if reason=$(why_kept "$first"); then kept=$first && break; fi
+  done
+  if [ -z "$kept" ]; then
+    found 8 4 '' 'split brain: there are separate etcd clusters (%s). The figures do not show which has the data that you need, so remove nothing. Save the data of each, and decide which side to keep: %s' "${shown#; }" "${saves#; }"
+    return
+  fi
+  for first in "${firsts[@]}"; do
+    if [ "$first" != "$kept" ]; then stopped+=("${sides[$first]}"); fi
+  done
+  found 8 4 '' 'split brain: there are separate etcd clusters (%s). Keep %s: %s. Power off %s without erasing anything, then %s' "${shown#; }" "${sides[$kept]}" "$reason" "${stopped[*]}" ./status.sh
+}
+ask_side() {
+  ask_host "$1" << 'HOST'
+etcdctl get /registry/ --prefix --count-only -w fields | sed -n 's/^"Count" : /keys /p'
+echo "uid $(etcdctl get /registry/namespaces/kube-system --print-value-only | grep -aoE '[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}' | head -n 1)"
+HOST
+}
+# why_kept SIDE: prints the evidence that this side is the one to keep. Fails if another side may be.
+why_kept() {
+  local other reason
+  if [ -n "${said[$1 empty]-}" ]; then return 1; fi
+  for other in "${firsts[@]}"; do
+    if [ "$other" = "$1" ]; then continue; fi
+    if [ -n "${said[$other empty]-}" ]; then
+      reason=$(tell 'the other side has started from an empty directory, and has none of your objects')
+    elif was_recovered "$other"; then
+      return 1
+    elif was_recovered "$1"; then
+      reason=$(tell 'recover-quorum has kept this side')
+    elif has_majority_and_latest_data "$1" "$other"; then
+      reason=$(tell 'it has most of the masters and the higher revision. Writes that only the other side has accepted will be lost')
+    else
+      return 1
+    fi
+  done
+  echo "$reason"
+}
+# was_recovered SIDE: recover-quorum leaves the ID of the cluster that it has made.
+was_recovered() {
+  local one
+  for one in ${sides[$1]}; do
+    if [ "${said[$one recovered]:--}" = "${said[$one cluster-id]-}" ]; then return 0; fi
+  done
+  return 1
+}
+# With different cluster IDs, somebody has restored one side on purpose, and its revision says nothing.
+has_majority_and_latest_data() {
+  [ "${said[$1 cluster-id]-1}" = "${said[$2 cluster-id]-2}" ] && [ $(($(wc -w <<< "${sides[$1]}") * 2)) -gt "$(wc -w <<< "$masters")" ] &&
+    [ "${said[$1 revision]:-0}" -gt "${said[$2 revision]:-0}" ]
+}
+
+check_etcd_data() {
+  check_empty
+  check_hashes
+  for host in $masters; do check_members; done
+}
+
+# A member that has started a new cluster answers like a healthy one. No other master is given up on its word.
+check_empty() {
+  local empty=() others=() last
+  for host in $masters; do
+    if [ -n "${said[$host empty]-}" ]; then empty+=("$host"); else others+=("$host"); fi
+  done
+  if [ "${#empty[@]}" = 0 ]; then return; fi
+  if [ "${#others[@]}" != 0 ]; then
+    found 8 4 '' 'etcd on %s has started a new, empty cluster. Your data can only be on %s: do not replace or erase these. Power off %s, make sure that the others are on, then %s' "${empty[*]}" "${others[*]}" "${empty[*]}" ./status.sh
+  else
+    last=$(last_backup)
+    found 8 4 '' 'etcd on %s has started a new, empty cluster, and has none of your objects. Restore a backup: %s' "${empty[*]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+  fi
+}
+
+# ask_hashes: all members hash their data at one revision. It is the median, so that a member that is behind lacks it.
+# Hashing reads the whole database, so for a large one the members only show that they have the revision.
+ask_hashes() {
+  local revisions size asked='' shared="$shared revision is_large" revision is_large=''
+  revisions=$(for name in $masters; do
+    if [ -n "${said[$name revision]-}" ] && [ -n "${said[$name members]-}" ]; then echo "${said[$name revision]} $name"; fi
+  done | sort -n)
+  if [[ $revisions != *$'\n'* ]]; then return; fi
+  read -r revision asked <<< "$(awk '{ all[NR] = $0 } END { print all[int((NR + 1) / 2)] }' <<< "$revisions")"
+  read -r size _ <<< "${said[$asked size]-0}"
+  if [ "$size" -gt 512 ]; then is_large=yes; fi
+  on "$asked" > "$work/hashes" 2> /dev/null << 'HOST' || true
+set +e
+hashes() {
+  local place answer
+  for place in $addresses; do
+    {
+      if [ -n "$is_large" ]; then set -- get kvorum; else set -- endpoint hashkv; fi
+      answer=$(ETCDCTL_ENDPOINTS=https://$place:2379 etcdctl "$@" --rev="$revision" -w json 2>&1)
+      case $answer in
+        *'future revision'*) echo "$place $revision missing" ;;
+        *'"hash":'*) echo "$place $revision $(grep -oE '"(hash|compact_revision)":-?[0-9]+' <<< "$answer" | cut -d : -f 2 | tr '\n' ' ')" ;;
+        *'"header":'*) echo "$place $revision present" ;;
+      esac
+    } &
+  done
+  wait
+}
+found=$(hashes)
+# A member may be in the middle of a compaction, or a moment behind.
+if [ "$(cut -d ' ' -f 3- <<< "$found" | sort -u | wc -l)" -gt 1 ]; then sleep 2 && found=$(hashes); fi
+echo "$found"
+HOST
+}
+check_hashes() {
+  local place revision hash compacted usual
+  declare -A values=() compactions=()
+  if [ ! -e "$work/hashes" ] || [ -n "$slowest" ]; then return; fi
+  for host in "${safe[@]}"; do
+    read -r place revision hash compacted <<< "$(awk -v place="$(address_of "$host")" '$1 == place' "$work/hashes")"
+    if [ -z "$hash" ]; then
+      found 89 0 "$host" 'its etcd data could not be compared with that of the other members. Run again: %s' ./status.sh
+      continue
+    fi
+    values[$host]=$hash
+    if [ -n "$compacted" ]; then compactions[$compacted]=yes; fi
+  done
+  # Hashes of members that have compacted different revisions cannot be compared.
+  if [ "${#compactions[@]}" -gt 1 ] || is_uniform; then return; fi
+  read -r _ revision _ < "$work/hashes"
+  usual=$(majority_value)
+  if [ -z "$usual" ] || [ "$usual" = missing ]; then
+    found 54 4 '' 'the etcd members have different data at revision %s, and no majority agrees. Remove nothing. Save the data of each before you choose one: %s' "$revision" \
+      "$(for name in "${safe[@]}"; do printf '%s > %s.db; ' "$(at "$name" 'cat /var/lib/etcd/member/snap/db')" "$name"; done)./status.sh --report"
+    return
+  fi
+  for host in "${!values[@]}"; do
+    if [ "${values[$host]}" = "$usual" ]; then continue; fi
+    found 54 4 "$host" 'its etcd data differs from that of the majority at revision %s (hash: %s, theirs: %s). %s' "$revision" "${values[$host]}" "$usual" "$(replace_master)"
+  done
+}
+
+# Until the flag is set, an empty data directory makes this member start a second cluster.
+check_bootstrap_flag() {
+  for host in $masters; do
+    # The repair restarts a member, so it is advised for one master at a time, and only in a healthy cluster.
+    if [ -n "${said[$host may-bootstrap]-}" ] && [ "$code" = 0 ]; then
+      found 92 0 "$host" 'if its etcd data is lost, it will start a new, empty cluster. %s' "$(prevent_bootstrap)"
+      return
+    fi
+  done
+}
+
+# --- what etcd reports about its members and its space
+
+# Each master says the same.
+check_members() {
+  local alarms=${said[$host alarms]-} size quota other
+  if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ] || [ -n "${said[$host empty]-}" ]; then return; fi
+  check_member_list
   case $alarms in
     *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
-    *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
+    *"memberID:${said[$host member-id]-} alarm:CORRUPT"*)
+      found 55 4 "$host" 'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s && %s. Then replace it. %s' \
+        "$(at "$host" 'mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/')" "$(etcdctl_elsewhere 'alarm disarm')" "$(replace_master)"
+      ;;
+    *[a-zA-Z]*)
+      if ! is_alarm_of_a_master; then found 55 4 '' 'etcd has an alarm that names none of the masters that answer: %s. If that member was replaced, clear it: %s' "$alarms" "$(etcdctl_at "${safe[0]-$host}" 'alarm disarm')"; fi
+      ;;
   esac
   read -r size quota <<< "${said[$host size]-}" || true
   if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
     found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
   fi
 }
-# cut_off WHAT: the host does not reach something on another one that works.
-cut_off() {
-  if [ -z "$slowest" ]; then
-    found 66 4 '' '%s cannot reach the %s on %s, which is running. Check the network between them: %s' "$host" "$1" "$other" "$(at "$host" "ping -c 3 $(address_of "$other")")"
+is_alarm_of_a_master() {
+  local other
+  for other in $masters; do
+    if [[ $alarms = *"memberID:${said[$other member-id]-} "* ]]; then return 0; fi
+  done
+  return 1
+}
+# etcdctl_at HOST ARGUMENTS: the command that runs etcdctl against the member of a host.
+etcdctl_at() {
+  at "$1" "${said[$1 etcdctl]:-etcdctl} --endpoints=https://$(address_of "$1"):2379 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt --key /etc/kubernetes/pki/etcd/healthcheck-client.key $2"
+}
+# etcdctl_elsewhere ARGUMENTS: the same against another member than that of the host.
+etcdctl_elsewhere() {
+  local other
+  for other in "${safe[@]}"; do
+    if [ "$other" != "$host" ]; then etcdctl_at "$other" "$1" && return; fi
+  done
+  etcdctl_at "$host" "$1"
+}
+# The members that are not planned, do not vote, or have never started.
+check_member_list() {
+  local id status name url is_learner place other planned what
+  while IFS=, read -r id status name url _ is_learner; do
+    place=${url# https://} name=${name# } planned=''
+    place=${place%:*}
+    for other in $masters; do
+      if [ "$(address_of "$other" || true)" = "$place" ]; then planned=$other; fi
+    done
+    case $status$is_learner in
+      ' started false') what=$(tell 'a voting member') ;;
+      ' started true') what=$(tell 'a learner, which does not vote and keeps other masters from joining') ;;
+      *true) what=$(tell 'a learner that has never started, and keeps other masters from joining') ;;
+      *) what=$(tell 'a voting member that has never started, and counts against the quorum') ;;
+    esac
+    if [[ -n $planned && $status$is_learner = ' started false' ]]; then continue; fi
+    if [ -n "$lock_holder$unfinished" ]; then
+      found 75 4 '' 'etcd member %s at %s is %s. %s has not finished: let it finish, or run it again' "$id" "$place" "$what" "${lock_holder:-$unfinished}"
+    elif [ -n "$planned" ]; then
+      found 75 4 "$planned" 'its etcd member is %s. If it is joining, wait two minutes. Otherwise: %s' "$what" "$(for_host "$planned" replace_master)"
+    elif [ -n "$name" ] && grep -q "^node $name|True|" "$work/$host"; then
+      found 75 4 '' 'etcd has a member on the node %s, which is not a master in your program. Add it to the program, or remove it: %s' "$name" "$(runbook scale-masters '' "$(remove_member)")"
+    else
+      found 58 4 '' 'etcd member %s at %s is not in your program. It is %s. %s' "$id" "$place" "$what" "$(for_host '' where_data_is)$(tell 'Remove it: %s' "$(remove_member)")"
+    fi
+  done < <(lines_of "$host" member)
+}
+remove_member() { runbook remove-etcd-member "--id $id" "$(etcdctl_at "${safe[0]-$host}" "member remove $id")"; }
+
+# --- whether the cluster does what clients need
+
+# ask_cluster: asks the first master that has administrator access about the objects of the cluster. It sets `usable` to that master.
+ask_cluster() {
+  local shared="$shared is_pod_rejected ready_workers" is_pod_rejected='' ready_workers
+  for host in $masters; do
+    if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-} ]]; then usable=$host && break; fi
+  done
+  if [ -z "$usable" ]; then return; fi
+  if [ "${said[$usable pod]-ok}" != ok ]; then is_pod_rejected=yes; fi
+  # A sample is enough for a large cluster.
+  ready_workers=$(for name in $workers; do
+    if grep -q "^node $name|True|" "$work/$usable"; then echo "$name"; fi
+  done | sed -n 1,10p)
+  ask_host "$usable" << 'HOST'
+# What cannot be answered is left out, and the errors that arrive are those of ssh alone.
+set +e
+exec 2> /dev/null
+unwell='' pending=()
+# in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
+in_background() {
+  local output
+  exec {output}< <("$@")
+  pending+=("$output")
+}
+# Without the last line, the connection has closed too early.
+finish() {
+  local output
+  for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+  echo 'end yes'
+}
+# word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
+word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
+# try WORD COMMAND...: prints the word, and `ok` or the last line of the error.
+try() {
+  local error
+  if error=$("${@:2}" 2>&1 > /dev/null); then echo "$1 ok" && return; fi
+  error=$(grep -v -e '^Warning: ' -e '^See ' -e '^$' <<< "$error" | tail -n 1)
+  error=${error#error: }
+  error=${error#Error from server*: }
+  error=${error#error when creating \"STDIN\": }
+  error=${error:0:400}
+  echo "$1 ${error:-failed}"
+}
+server=https://$address:6443
+own() { kubectl --server="$server" --request-timeout=8s "$@"; }
+# A webhook has ten seconds by default, and only then does the error name it.
+dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f -; }
+# list WORD TEMPLATE ARGUMENT...: prints a line for each object, and then whether the list is complete.
+list() { try "listed-$1" list_to_output "$@"; } 3>&1
+list_to_output() { own get "${@:3}" -o "go-template={{range .items}}$2{{end}}" >&3; }
+ready='{{range .status.conditions}}{{if eq .type "Ready"}}{{.status}}{{end}}{{end}}' end='{{"\n"}}'
+flannel='{{with .metadata.annotations}}{{if index . "flannel.alpha.coreos.com/backend-type"}}flannel-node yes{{"\n"}}{{end}}{{end}}'
+leases() {
+  local name holder renewed
+  own -n kube-system get lease kube-controller-manager kube-scheduler --ignore-not-found \
+    -o "go-template={{range .items}}{{.metadata.name}} {{or .spec.holderIdentity \"-\"}} {{.spec.renewTime}}$end{{end}}" |
+    while read -r name holder renewed; do echo "lease-$name $(($(date +%s) - $(date -d "$renewed" +%s || echo 0))) ${holder%_*}"; done >&3
+}
+webhooks() {
+  local lines services
+  lines=$(list webhook "{{\$kind := .kind}}{{\$name := .metadata.name}}{{range .webhooks}}webhook {{\$kind}} {{\$name}} {{.name}} {{.failurePolicy}} {{with .clientConfig.service}}{{.namespace}}/{{.name}}{{else}}-{{end}}$end{{end}}" \
+    validatingwebhookconfigurations,mutatingwebhookconfigurations)
+  echo "$lines"
+  services=$(awk '$5 == "Fail" && sub(/.*\//, "", $6) { printf ",%s", $6 }' <<< "$lines")
+  list backend "{{\$service := printf \"%s/%s\" .metadata.namespace (index .metadata.labels \"kubernetes.io/service-name\")}}{{range .endpoints}}{{if .conditions.ready}}backend {{\$service}} {{index .addresses 0}}$end{{end}}{{end}}" \
+    endpointslices --all-namespaces --selector="kubernetes.io/service-name in (kubernetes,kube-dns,d8-kube-dns$services)"
+}
+create_others() {
+  dry_run << 'OBJECTS'
+{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "kvorum-status", "namespace": "default"}}
+{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "kvorum-status", "namespace": "default"}}
+{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kvorum-status"}}
+{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "kvorum-status", "namespace": "default"}, "spec": {"ports": [{"port": 80}]}}
+{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "kvorum-status", "namespace": "default"}, "spec": {"selector": {"matchLabels": {"app": "a"}},
+  "template": {"metadata": {"labels": {"app": "a"}}, "spec": {"containers": [{"name": "pause", "image": "registry.k8s.io/pause:3.10"}]}}}}
+OBJECTS
+}
+# A policy may reject the test Pod on purpose. If it also rejects a copy of a running Pod, that Pod could not be replaced.
+create_copy() {
+  local namespace name
+  read -r namespace name < <(own get pods --all-namespaces --field-selector=status.phase=Running \
+    -o "go-template={{range .items}}{{if .metadata.generateName}}{{.metadata.namespace}} {{.metadata.name}}$end{{end}}{{end}}" |
+    awk '{ last = $0 } $1 !~ /^(kube-|d8-)/ && !own { own = $0 } END { print own ? own : last }')
+  if [ -z "$name" ]; then return 0; fi
+  own -n "$namespace" get pod "$name" -o yaml | sed -E -e '/^  (uid|resourceVersion|nodeName):/d' -e 's/^  name: .*/  name: kvorum-status/' | dry_run
+}
+# Controllers act within seconds, so a Deployment that waits in two looks has none.
+unobserved() {
+  local lines
+  look() {
+    own get deployments --all-namespaces \
+      -o "go-template={{range .items}}{{if ne (print .metadata.generation) (print .status.observedGeneration)}}unobserved {{.metadata.namespace}}/{{.metadata.name}} {{.status.observedGeneration}}$end{{end}}{{end}}"
+  }
+  lines=$(look)
+  if [ -n "$lines" ]; then sleep 5 && look | grep -xF -e "$lines"; fi
+}
+list_leases() { try listed-lease leases; } 3>&1
+in_background list_leases
+in_background webhooks
+in_background list dns-pod "dns-pod {{.metadata.name}} {{or .spec.nodeName \"-\"}} {{or .status.podIP \"-\"}} $ready$end" pods -n kube-system --selector=k8s-app=kube-dns
+in_background list daemon-set "daemon-set {{.metadata.namespace}} {{.metadata.name}} {{.status.desiredNumberScheduled}} {{.status.numberReady}}$end" daemonsets --all-namespaces
+in_background list unscheduled "{{if and (eq .spec.schedulerName \"default-scheduler\") (not .status.conditions)}}unscheduled {{.metadata.creationTimestamp}} {{.metadata.namespace}}/{{.metadata.name}}$end{{end}}" \
+  pods --all-namespaces --field-selector=spec.nodeName=,status.phase=Pending
+in_background list open-node "{{if not .spec.unschedulable}}open-node {{.metadata.name}}$end{{else}}cordoned-node {{.metadata.name}}$end{{end}}$flannel" nodes
+in_background list config-map "config-map {{.metadata.name}}$end" configmaps kube-proxy coredns -n kube-system --ignore-not-found
+in_background unobserved
+in_background try others create_others
+if [ -n "$is_pod_rejected" ]; then in_background try copy create_copy; fi
+for node in $ready_workers; do in_background try "worker-logs $node" own get --raw "/api/v1/nodes/$node/proxy/healthz"; done
+echo "two-minutes-ago $(date -u -d '2 minutes ago' +%FT%TZ)"
+finish
+HOST
+  hear "$usable"
+}
+
+# has_failed WORD: whether a request from the host has failed. It sets `error`.
+has_failed() {
+  error=${said[$host $1]-ok}
+  error=${error%.}
+  [ "$error" != ok ]
+}
+check_clients() {
+  local error program
+  if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != ready ] || [ -n "${said[$host empty]-}" ]; then return; fi
+  if has_failed admin; then
+    case $error in
+      *x509* | *'tls: '*) found 64 4 "$host" 'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s' "$error" "$(restore_host)" ;;
+      *imeout* | *deadline* | *'oo many requests'*) report_request "$(tell 'the API server does not answer an administrator')" ;;
+      *) found 64 4 "$host" 'administrator access with admin.conf fails: %s. Restore it: %s' "$error" "$(restore_admin)" ;;
+    esac
+    return
+  fi
+  if has_failed through-endpoint && [ -z "${said[$host stopped-haproxy]-}" ]; then
+    found 71 4 "$host" 'its API server works, but a request through the endpoint %s fails: %s. %s' "${said[$host endpoint]-}" "$error" "$(repair 'systemctl status haproxy')"
+  elif has_failed through-public && ! has_problem_before 72; then
+    found 72 4 "$host" 'a request through the virtual address fails: %s. Check the network to the master that holds it, then: %s' "$error" "$(repair 'systemctl status keepalived')"
+  fi
+  if has_failed token; then report_request "$(tell 'a service account cannot authenticate')"; fi
+  if has_failed secret; then report_request "$(tell 'Secrets cannot be read')"; fi
+  if has_failed discovery; then report_discovery; fi
+  if has_failed pod; then report_write "$(tell 'Pods cannot be created')" "${said[$usable copy]-ok}"; fi
+  if has_failed logs && grep -q "^node $host|True|" "$work/$host" && grep -q "^connects $(address_of "$host") 10250 ok" "$work/$host"; then
+    report_kubelet_request "$host"
+  fi
+  for program in kube-controller-manager kube-scheduler; do
+    if ! has_failed "rejected-$program" || is_young kube-apiserver; then continue; fi
+    case $error in
+      *forbidden*) found 68 4 "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_default_roles)" ;;
+      *) found 68 4 "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_host)" ;;
+    esac
+  done
+}
+# report_request WHAT: a request that depends only on the API server, its files and its default roles has failed with `error`.
+report_request() {
+  if [ -n "$slowest" ] || is_young kube-apiserver; then
+    found 74 4 "$host" '%s: %s. etcd is slow, or the API server has just started. Check again in two minutes: %s' "$1" "$error" ./status.sh
+  elif [[ $error = *imeout* || $error = *deadline* || $error = *'oo many requests'* || $error = *'ask again later'* ]]; then
+    found 67 4 "$host" '%s: %s. Is a client flooding the API, or does a FlowSchema send requests to a priority level without capacity? Check with %s' "$1" "$error" \
+      "$own_kubectl get flowschemas && $own_kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels"
+  elif [[ $error = *orbidden* ]]; then
+    found 67 4 "$host" '%s: %s. %s' "$1" "$error" "$(restore_default_roles)"
+  elif [[ $error = *'"default" not found'* ]]; then
+    found 76 4 '' '%s: %s. The controller manager creates it within a minute, if it works. Then check again: %s' "$1" "$error" ./status.sh
+  else
+    found 67 4 "$host" '%s: %s. Restore the files of its API server: %s' "$1" "$error" "$(restore_host)"
+  fi
+}
+restore_default_roles() {
+  tell 'Was a built-in role or binding changed? An API server restores them when it starts, except those with the annotation autoupdate=false: %s' \
+    "$own_kubectl annotate clusterrole,clusterrolebinding -l kubernetes.io/bootstrapping=rbac-defaults --overwrite rbac.authorization.kubernetes.io/autoupdate=true > /dev/null && $(at "$usable" 'pkill -x kube-apiserver')"
+}
+# report_kubelet_request NODE: kubectl logs and exec need this request.
+report_kubelet_request() {
+  if [[ $error = *'dial tcp'* || $error = *imeout* || $error = *deadline* ]]; then
+    found 77 4 "$1" 'the API server on %s cannot connect to its kubelet, so kubectl logs and exec fail: %s. Look on both hosts for a firewall rule or a route, and remove it: %s; %s' \
+      "$host" "$error" "$(show_network "$1" "$host")" "$(show_network "$host" "$1")"
+  elif [[ $error = *orbidden* ]]; then
+    found 77 4 '' 'kubelets do not authorize the API server, so kubectl logs and exec fail: %s. Give its client certificate the role: %s' "$error" \
+      "$own_kubectl create clusterrolebinding kube-apiserver-kubelet-client --clusterrole=system:kubelet-api-admin --user=kube-apiserver-kubelet-client"
+  else
+    found 77 4 "$1" 'the API server on %s and its kubelet do not accept each other, so kubectl logs and exec fail: %s. Restore its files: %s' "$host" "$error" "$(for_host "$1" restore_host)"
+  fi
+}
+# set_aside KIND NAME [NAMESPACE]
+set_aside() {
+  local object="${3:+-n $3 }$1 $2"
+  tell 'To go on without it, save and delete it (%s puts it back): %s' "kubectl create -f $2.yaml" \
+    "$own_kubectl get $object -o yaml > $2.yaml && $own_kubectl delete $object"
+}
+report_discovery() {
+  if [[ $error =~ APIs:\ ([a-z0-9.-]+)/([a-z0-9]+): ]]; then
+    found 69 4 '' 'the API %s is unavailable, which stops namespace deletion and garbage collection. Repair the Service of its APIService. %s' \
+      "${BASH_REMATCH[1]}/${BASH_REMATCH[2]}" "$(set_aside apiservice "${BASH_REMATCH[2]}.${BASH_REMATCH[1]}")"
+  else
+    report_request "$(tell 'API discovery fails')"
+  fi
+}
+# report_write WHAT COPY: a dry run has failed with `error`. If the same write of a running Pod's copy is `ok`, a rejection may be intended.
+declare -A reported=()
+report_write() {
+  local kind name namespace='' severity=4 rank=63
+  if [[ $error =~ webhook\ \"([a-z0-9.-]+)\" ]]; then
+    read -r kind name _ <<< "$(lines_of "$usable" webhook | awk -v name="${BASH_REMATCH[1]}" '$3 == name')"
+  elif [[ $error =~ ValidatingAdmissionPolicy\ .*\ with\ binding\ \'([a-z0-9.-]+)\' ]]; then
+    kind=ValidatingAdmissionPolicyBinding name=${BASH_REMATCH[1]}
+  elif [[ $error =~ (exceeded|failed|for)\ quota:\ ([a-z0-9.-]+) ]]; then
+    kind=ResourceQuota name=${BASH_REMATCH[2]} namespace=default
+  elif [[ $error = *imeout* || $error = *deadline* ]] && [ -z "$slowest" ] && grep -q '^webhook ' "$work/$usable"; then
+    found 63 4 '' '%s: %s. A webhook may hang. Find it in the log of the API server, then save and delete its configuration: %s' "$1" "$error" \
+      "$own_kubectl -n kube-system logs kube-apiserver-$host | grep -i 'calling webhook' | tail"
+    return
+  elif [[ $error != *'is forbidden'* || $error = *'"default" not found'* ]]; then
+    report_request "$1"
+    return
+  fi
+  if [[ $2 = ok && $error != *'failed calling webhook'* ]]; then severity=0 rank=89; fi
+  if [ -n "${reported[$kind $name]-}" ]; then return; fi
+  reported[$kind $name]=yes
+  if [ "$severity" = 0 ]; then
+    found "$rank" 0 '' 'a policy rejects the test object of this script, so writing it was not checked: %s. If that is not intended, see %s' "$error" \
+      "$own_kubectl get ${namespace:+-n $namespace }${kind:-limitranges} ${name:+$name }-o yaml"
+  elif [ -n "$name" ]; then
+    found "$rank" 4 '' '%s, because of the %s %s: %s. %s' "$1" "$kind" "$name" "$error" "$(set_aside "${kind,,}" "$name" "$namespace")"
+  else
+    found "$rank" 4 '' '%s: %s. Check the limits and labels of the namespace: %s' "$1" "$error" "$own_kubectl describe namespace default"
   fi
 }
 
-# A clock is compared with most of the others, and with that of this machine where there are only two.
-declare -A off=() why=()
-check_clocks() {
-  local clock asked answered all usual ahead limit
-  right_time='date +%s'
-  all=$(for host in $masters; do
-    clock=${said[$host clock]-}
-    read -r asked answered <<< "${said[$host asked]-}"
-    if [ -n "$clock" ]; then echo "$((clock - (asked + answered) / 2)) $((answered - asked + 5)) $host"; fi
-  done)
-  case $(wc -l <<< "$all") in
-    1) return ;;
-    2) all+=$'\n0 5 -' ;;
+check_cluster() {
+  local error word node
+  if [ -z "$usable" ]; then
+    if [ "$code" = 0 ]; then found 10 5 '' 'no master has tried the requests of clients. Run again: %s' ./status.sh; fi
+    return
+  fi
+  host=$usable
+  for word in lease webhook backend dns-pod daemon-set unscheduled open-node config-map; do
+    if [ "${said[$host listed-$word]-}" = ok ]; then continue; fi
+    # With another problem, that one is the likely cause.
+    if [ "$code" = 0 ]; then found 10 5 '' 'the objects of the cluster could not be checked: %s. Run again: %s' "${said[$host listed-$word]-$(last_of_ssh "$host")}" ./status.sh; fi
+    return
+  done
+  if has_failed others; then report_write "$(tell 'objects cannot be created')" ok; fi
+  while read -r node error; do
+    # A worker that this script cannot reach may be out of the masters' reach on purpose, too.
+    if [[ $error != ok && -n ${said[$node end]-} && -z ${said[$node stopped-kubelet]-} ]]; then report_kubelet_request "$node"; fi
+  done < <(lines_of "$host" worker-logs)
+  check_webhooks
+  check_controllers
+  check_pod_network
+  check_dns
+}
+
+check_webhooks() {
+  local kind name policy service place
+  while read -r kind name _ policy service; do
+    if [[ $policy != Fail || $service = - || -n ${reported[$kind $name]-} ]] || grep -q "^backend $service " "$work/$usable"; then continue; fi
+    reported[$kind $name]=yes
+    found 69 4 '' 'the %s %s rejects the requests that it covers, because its Service %s has no ready Pod. %s' "$kind" "$name" "$service" "$(set_aside "${kind,,}" "$name")"
+  done < <(lines_of "$usable" webhook)
+}
+
+check_controllers() {
+  local program age holder runners name waiting
+  for program in kube-controller-manager kube-scheduler; do
+    runners=()
+    for host in $masters; do
+      if [[ ${state[$host]}/${said[$host api]-} = answers/ready && -z ${said[$host stopped-$program]-} ]]; then runners+=("$host"); fi
+    done
+    if [ "${#runners[@]}" = 0 ]; then continue; fi
+    read -r age holder <<< "${said[$usable lease-$program]-}"
+    host=${runners[0]}
+    for name in "${runners[@]}"; do
+      if [ "${name%%.*}" = "${holder%%.*}" ]; then host=$name; fi
+    done
+    if [ -z "$age" ] || [ "${age#-}" -gt 60 ]; then
+      if has_problem_before 69; then continue; fi
+      found 69 4 '' 'no %s is active: its lease was last renewed %s s ago, by %s. Delete the lease, so that a master takes it within a minute: %s. If none does: %s' "$program" "${age:-?}" "${holder:--}" \
+        "$own_kubectl -n kube-system delete lease $program" "$(restore_manifest "$program")"
+      continue
+    fi
+    if [ "$program" = kube-scheduler ]; then
+      waiting=$(lines_of "$usable" unscheduled | awk -v before="${said[$usable two-minutes-ago]-}" '$1 < before && !seen++ { print "Pod", $2 }')
+    else
+      waiting=$(lines_of "$usable" unobserved | awk 'NR == 1 { print "Deployment", $1 }')
+    fi
+    if [ -n "$waiting" ] && ! has_problem_before 69; then
+      found 69 4 '' '%s on %s holds the lease, but has not handled the %s. Restart it: %s. If that does not help within two minutes: %s' "$program" "$holder" "$waiting" \
+        "$(at "$host" "pkill -KILL -x ${program:0:15}")" "$(restore_manifest "$program")"
+    fi
+  done
+  name=$(lines_of "$usable" cordoned-node | xargs)
+  if [ -n "$name" ] && [ -z "$lock_holder$unfinished" ]; then
+    # Masters usually have a taint, so they do not count as a place for Pods while there are workers.
+    waiting=$(lines_of "$usable" open-node | grep -vxF -e "${masters// /$'\n'}" || true)
+    if [[ -z $waiting && -n $workers ]] || ! grep -q '^open-node ' "$work/$usable"; then
+      found 76 4 '' 'no worker accepts new Pods, because these nodes are cordoned: %s. %s' "$name" "$own_kubectl uncordon $name"
+    else
+      found 91 0 '' 'these nodes are cordoned: %s. If their maintenance is over: %s' "$name" "$own_kubectl uncordon $name"
+    fi
+  fi
+}
+
+check_pod_network() {
+  local namespace name desired ready unready all network='' proxy=''
+  all=$(grep -c '^node ' "$work/$usable" || true) unready=$(lines_of "$usable" node | grep -vc '^[^|]*|True|' || true)
+  while read -r namespace name desired ready; do
+    case $namespace/$name in
+      *windows*) continue ;;
+      */kube-proxy | */d8-kube-proxy) proxy=yes ;;
+      */*flannel*) network=${network:-flannel} ;;
+      d8-cni-*/agent | d8-cni-*/simple-bridge | */cilium | */calico-node | */canal | */weave-net | */kube-router | */antrea-agent | */kube-ovn-cni) network=other ;;
+      *) continue ;;
+    esac
+    # Nodes that are not Ready have been reported.
+    if [ $((desired - ready)) -gt "$unready" ] || { [ "$desired" -lt 2 ] && [ "$desired" -lt "$all" ]; }; then
+      found 73 4 '' 'the DaemonSet %s has ready Pods on %s of %s nodes. See why: %s. If it was changed: %s' "$namespace/$name" "$ready" "$all" \
+        "$own_kubectl -n $namespace get pods -o wide" "$(restore_addon "$name" "$own_kubectl -n $namespace rollout undo daemonset $name")"
+    fi
+  done < <(lines_of "$usable" daemon-set)
+  # Other Pod networks can replace kube-proxy.
+  if [[ -z $proxy && $network != other ]] && grep -q '^config-map kube-proxy$' "$work/$usable"; then
+    found 73 4 '' 'the DaemonSet kube-proxy is missing, so changes of Services have no effect. Create it again: %s' "$(restore_addon kube-proxy "$(by_hand)")"
+  fi
+  if [[ -z $network && -n ${said[$usable flannel-node]-} ]]; then
+    found 73 4 '' 'the nodes use flannel, but its DaemonSet is missing. Create it again: %s' "$(restore_addon network "$(by_hand)")"
+  elif [ -z "$network" ]; then
+    found 93 0 '' 'the Pod network was not checked, because no DaemonSet of a known one exists. If it was deleted: %s' "$(restore_addon network "$own_kubectl get daemonsets -A")"
+  fi
+}
+
+check_dns() {
+  local places failing=() restart="$own_kubectl -n kube-system rollout restart deployment -l k8s-app=kube-dns"
+  places=$(lines_of "$usable" dns-pod | awk '$4 == "True" { print $2 }' | sort -u | xargs)
+  if ! grep -q -e '^dns-pod ' -e '^config-map coredns$' "$work/$usable"; then
+    found 93 0 '' 'DNS was not checked, because the cluster has no CoreDNS. See %s' "$own_kubectl -n kube-system get pods"
+  elif [ -z "$places" ]; then
+    found 73 4 '' 'no DNS Pod is ready, so Pods cannot resolve names. See why: %s. If CoreDNS was changed or deleted: %s' \
+      "$own_kubectl -n kube-system logs -l k8s-app=kube-dns --tail=5" "$(restore_addon coredns "$restart")"
+  else
+    for host in $masters $workers; do
+      if [ "${said[$host dns]-ok}" != ok ] && grep -q "^node $host|True|" "$work/$usable"; then failing+=("$host"); fi
+    done
+    if [ "${#failing[@]}" != 0 ]; then report_dns; fi
+    if [[ $places != *' '* ]] && [ "$(grep -c '^node [^|]*|True|' "$work/$usable")" -gt 1 ]; then
+      found 88 0 '' 'all DNS Pods are on %s. If it fails, names do not resolve for six minutes. Spread them: %s' "$places" "$restart"
+    fi
+  fi
+}
+# Asking each DNS Pod directly tells the Service, the Pod network and CoreDNS apart.
+report_dns() {
+  local shared="$shared dns_pods" dns_pods node result silent
+  dns_pods=$(lines_of "$usable" dns-pod | awk '$4 == "True" { print $2 "=" $3 }')
+  for host in "${failing[@]}"; do ask_dns_pods "$host" & done
+  wait
+  for host in "${failing[@]}"; do
+    silent='' result=$(lines_of "$host" direct | grep -v -e ' ok$' -e ' timeout$' | tail -n 1 || true)
+    while read -r node _; do silent=$node; done < <(lines_of "$host" direct | grep ' timeout$' || true)
+    if [ -n "$result" ]; then
+      found 73 4 '' 'CoreDNS answers %s for the name kubernetes.default. Check its Corefile and its rights, or restore it: %s' "${result#* }" "$(restore_addon coredns "$own_kubectl -n kube-system edit configmap coredns")"
+    elif [ -n "$silent" ]; then
+      found 73 4 "$host" 'the DNS Pod on %s does not answer it, so the Pod network between them is broken. Remove any firewall rule or NetworkPolicy that blocks it: %s; %s; %s. If there is none, restart the network Pods: %s' \
+        "$silent" "$(show_network "$host" "$silent")" "$(show_network "$silent" "$host")" "$own_kubectl -n kube-system get networkpolicies" "$(restart_network "$host" "$silent")"
+    elif ! grep -qE '^backend kube-system/(d8-)?kube-dns ' "$work/$usable"; then
+      found 73 4 '' 'the DNS Pods answer, but the Service kube-dns is missing or selects none of them. Restore it: %s' "$(restore_addon coredns "$own_kubectl -n kube-system describe service kube-dns")"
+    else
+      found 73 4 "$host" 'the DNS Pods answer it, but the DNS Service at %s does not. Compare that address and the ports with %s. If they are right, restart the network Pods: %s' \
+        "${said[$host dns-address]}" "$own_kubectl -n kube-system get service kube-dns" "$(restart_network "$host")"
+    fi
+  done
+}
+ask_dns_pods() {
+  ask_host "$1" << 'HOST'
+set +e
+exec 2> /dev/null
+# resolve ADDRESS: `ok`, `timeout`, or the DNS response code.
+resolve() {
+  local label name='' reply code answers
+  for label in kubernetes default svc ${domain//./ }; do printf -v name '%s\\x%02x%s' "$name" "${#label}" "$label"; done
+  # dd sends the query as one packet: printf would end one at each byte that is a newline.
+  reply=$({
+    printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
+    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+  } 3<> "/dev/udp/$1/53")
+  read -r code _ _ _ answers <<< "$reply"
+  case ${code:+$((code % 16))} in
+    '') echo timeout ;;
+    0) if [ "$answers" != 0 ]; then echo ok; else echo 'no record'; fi ;;
+    2) echo SERVFAIL ;;
+    3) echo NXDOMAIN ;;
+    *) echo REFUSED ;;
   esac
-  read -r usual _ host <<< "$(sort -n <<< "$all" | awk '{ all[NR] = $0 } END { print all[int((NR + 1) / 2)] }')"
-  # Then it is the clock of this machine that is wrong.
-  if [ "${usual#-}" -gt 30 ]; then right_time=$(at "$host" 'date +%s'); fi
-  while read -r ahead limit host; do
-    ahead=$((ahead - usual))
-    if [ "${ahead#-}" -gt "$limit" ]; then off[$host]=$ahead; fi
-  done <<< "$all"
+}
+read -r dns_address domain < <(awk '
+  { gsub(/["[\],]/, "") }
+  is_next { address = $2; is_next = 0 }
+  /^clusterDNS:/ { address = $2; is_next = NF == 1 }
+  /^clusterDomain:/ { domain = $2 }
+  END { if (address && domain) print address, domain }' /var/lib/kubelet/config.yaml)
+for pod in $dns_pods; do
+  result=$(resolve "${pod#*=}")
+  if [ "$result" != ok ]; then result=$(resolve "${pod#*=}"); fi
+  echo "direct ${pod%=*} $result"
+done
+HOST
+}
+# restart_network NODE...: the command that deletes the Pods of kube-proxy and of the Pod network on these nodes.
+restart_network() {
+  local node commands=''
+  for node; do
+    commands+="; $own_kubectl delete pods -A --field-selector=spec.nodeName=$node -l 'k8s-app in (kube-proxy,flannel,cilium,calico-node)'"
+  done
+  echo "${commands#; }"
+}
+
+# compared: the masters that have answered and have an API server.
+check_shared_state() {
+  local compared=() file program flag
+  for host in $masters; do
+    if [ -n "${said[$host end]-}" ] && [ -n "${said[$host shared]-}" ]; then compared+=("$work/$host"); fi
+  done
+  if [ "${#compared[@]}" -lt 2 ]; then return; fi
+  while read -r program flag; do
+    if [ "$program" = file ]; then
+      report_difference 48 4 "$flag" "^shared $flag "
+    elif [[ $flag =~ ^(advertise-address|bind-address|etcd-servers)$ ]]; then
+      continue
+    elif [[ $flag =~ ^(service-|api-audiences|.*ca-file|.*cidr|cluster-signing-|authorization-|encryption-|etcd-prefix|requestheader-|proxy-client-|controllers|.*admission-plugins|runtime-config|leader-elect) ]]; then
+      report_difference 66 4 "$program --$flag" "^flag $program $flag " "$program"
+    else
+      report_difference 87 0 "$program --$flag" "^flag $program $flag " "$program"
+    fi
+  done < <(list_differences)
+}
+# A file that only some masters name shows as a difference of the flag. A master without a manifest has been reported.
+list_differences() {
+  awk '
+    $1 == "flag" && !((FILENAME, $2) in has) { has[FILENAME, $2]; hosts[$2]++ }
+    $1 == "flag" { flags[$2 " " $3] = $2; count[$0]++; lines[$0] = $2 " " $3 }
+    $1 == "shared" { if ($2 in digest && digest[$2] != $3) differs["file " $2]; digest[$2] = $3 }
+    END {
+      for (line in count) if (count[line] % hosts[flags[lines[line]]]) differs[lines[line]]
+      for (one in differs) print one
+    }' "${compared[@]}" | sort
+}
+# report_difference RANK CODE WHAT PATTERN [PROGRAM]
+report_difference() {
+  local rank=$1 severity=$2 answers usual
+  declare -A values=()
+  for answers in "${compared[@]}"; do
+    if [ -n "${5-}" ] && ! grep -q "^flag $5 " "$answers"; then continue; fi
+    if [ -n "${5-}" ] || grep -q -e "$4" "$answers"; then values[${answers##*/}]=$({ grep -e "$4" "$answers" || true; } | cksum); fi
+  done
+  usual=$(majority_value)
+  if [ -n "$lock_holder$unfinished" ]; then
+    found 87 0 '' 'the masters differ in %s, which is expected until %s has finished' "$3" "${lock_holder:-$unfinished}"
+    return
+  fi
+  for answers in "${compared[@]}"; do
+    host=${answers##*/}
+    if [ "${values[$host]-$usual}" = "$usual" ]; then continue; fi
+    if [ -z "$usual" ]; then
+      found "$rank" "$severity" '' 'the masters differ in %s, and no majority agrees. Compare them with your program and your secrets folder before you change any: %s' "$3" "$(at "$host" 'ls -lt /etc/kubernetes/manifests /etc/kubernetes/pki')"
+      return
+    elif [ -n "${5-}" ]; then
+      found "$rank" "$severity" "$host" '%s differs from the other masters. If that is not intended, restore the planned manifest: %s' "$3" "$(restore_manifest "$5")"
+    else
+      found "$rank" "$severity" "$host" '%s differs from the other masters, which must all have the same file. Restore it: %s' "$3" "$(restore_host)"
+    fi
+  done
+}
+
+# --- backups and journals
+
+last_backup() {
+  find "$backups" -name etcd.db 2> /dev/null | sort | tail -n 1 || true
 }
 
 # A missing backup is a hint: the cluster works without one.
@@ -766,68 +1718,190 @@ check_runs() {
     if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare|keys)$/ { open = 1 } END { exit !open }' "$journal"; then
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
+      unfinished=$name
       found 5 0 '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "./$name.sh${given:+ $given}"
     fi
   done
 }
 
-# renewal: what to do about the certificates of the host. put_back PROGRAM: what starts it as it is planned.
-renewal() {
-  if [ -n "${said[$host ended]-}${said[$host kubelet-ended]-}" ]; then
-    runbook renew-certificates '' "$(by_hand)"
-  else
-    tell 'Deckhouse should have renewed it. See why it has not: %s' 'kubectl -n kube-system logs -l app=d8-control-plane-manager --tail=20'
-  fi
+# --- output
+
+# The findings, most urgent first: code, hosts or `-`, and message, separated by tabs. What is true of several hosts is one line.
+merged_findings() {
+  if [ ! -s "$work/findings" ]; then return; fi
+  sort -s -n -k 1,1 "$work/findings" | awk -F '\t' -v OFS='\t' '
+    !($4 in hosts) { order[++count] = $4; codes[$4] = $2; hosts[$4] = $3; next }
+    !index(", " hosts[$4] ", ", ", " $3 ", ") { hosts[$4] = hosts[$4] ", " $3 }
+    END { for (i = 1; i <= count; i++) print codes[order[i]], hosts[order[i]], order[i] }'
 }
-put_back() {
-  if [ "$1" = kube-apiserver ] && [[ ${said[$host words-$1]-} = *flag* ]]; then runbook repair-api-server "--master $host" "$(by_hand)" && return; fi
-  local one
-  for one in $masters; do
-    if [ "${said[$one api]-}" = ready ]; then
-      echo "$(at "$host" "find /etc/kubernetes/manifests/ -name $1.yaml -exec mv {} /etc/kubernetes/$1.old \;") && kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host" && return
-    fi
+
+print_text() {
+  local column value
+  printf '%-24s' master etcd version api kubelet queue days
+  echo
+  for host in $masters; do
+    printf '%-24s' "$host"
+    for column in etcd version api kubelet queue days; do
+      value=${said[$host $column]-}
+      printf '%-24s' "${value:--}"
+    done
+    echo
   done
-  at "$host" "cat /etc/kubernetes/manifests/$1.yaml"
+  echo
+  cat "$work/last-backup"
+  if [ "$code" = 0 ] && [ -s "$work/findings" ]; then
+    tell 'No problems found. Still to do:'
+  elif [ "$code" = 0 ]; then
+    tell 'No problems found.'
+  fi
+  merged_findings | awk -F '\t' '{ print "! " ($2 == "-" ? "" : $2 ": ") $3 } END { exit NR < 2 }' && [ "$code" != 0 ] &&
+    tell 'Fix the first problem, then check again: %s' ./status.sh
+  return 0
 }
+
+# json_string TEXT
+json_string() {
+  local text=${1//[[:cntrl:]]/ }
+  text=${text//\\/\\\\}
+  printf '"%s"' "${text//\"/\\\"}"
+}
+print_json() {
+  local column severity hosts message separator=''
+  declare -A words=([0]=note [4]=problem [5]=unknown)
+  printf '{\n  "cluster": %s,\n  "exitCode": %s,\n  "masters": [' "$(json_string prod)" "$code"
+  for host in $masters; do
+    printf '%s\n    { "name": "%s"' "$separator" "$host"
+    for column in etcd version api kubelet queue days; do
+      printf ', "%s": ' "$column"
+      if [ -n "${said[$host $column]-}" ]; then json_string "${said[$host $column]}"; else printf null; fi
+    done
+    printf ' }'
+    separator=,
+  done
+  printf '\n  ],\n  "findings": ['
+  separator=''
+  while IFS=$'\t' read -r severity hosts message; do
+    if [ "$hosts" = - ]; then hosts=''; else hosts="\"${hosts//, /\", \"}\""; fi
+    printf '%s\n    { "severity": "%s", "hosts": [%s], "message": %s }' "$separator" "${words[$severity]}" "$hosts" "$(json_string "$message")"
+    separator=,
+  done < <(merged_findings)
+  printf '\n  ]\n}\n'
+}
+
+# The archive has logs and findings. It has no configuration file, no command line and no object of the cluster.
+write_report() {
+  local into=$work/report/${report##*/} file
+  into=${into%.tar.gz}
+  mkdir -p "$into"
+  print_text > "$into/status.txt"
+  print_json > "$into/status.json"
+  for file in "$folder"/*.journal; do
+    if [ -e "$file" ]; then cp "$file" "$into/"; fi
+  done
+  for host in $masters $workers; do
+    if [ -n "${said[$host end]-}" ] && [ -z "${said[$host stranger]-}" ]; then collect_logs "$host" > "$into/$host.log" 2>&1 & fi
+  done
+  wait
+  for file in "$into"/*; do redact < "$file" > "$work/redacted" && mv "$work/redacted" "$file"; done
+  tar -czf - -C "$work/report" -- "${into##*/}" > "$report" || exit 5
+  tell 'The report is in %s. Known forms of secrets are removed. Read it before you share it.' "$report" >&2
+}
+collect_logs() {
+  on "$1" << 'HOST' || true
+set +e
+show() { printf '\n=== %s\n' "$*" && "$@" 2>&1; }
+show df -Ph
+show ip -br address
+show ip route
+show systemctl list-units --failed --no-pager
+for unit in kubelet 'containerd*' haproxy keepalived 'kvorum-*' bashible ; do show journalctl --unit="$unit" --lines=500 --no-pager --quiet; done
+for file in /var/log/pods/kube-system_{etcd,kube-apiserver,kube-controller-manager,kube-scheduler}-*/*/*.log; do
+  if [ -e "$file" ]; then show tail -n 500 "$file"; fi
+done
+HOST
+}
+# Removes private keys, tokens, passwords in URLs, the values of secret-looking names, and long base64 strings.
+redact() {
+  sed -E -e 's/-----BEGIN [A-Z ]*PRIVATE KEY-----.*-----END [A-Z ]*PRIVATE KEY-----/[removed]/' \
+    -e '/-----BEGIN [A-Z ]*PRIVATE KEY-----/,/-----END [A-Z ]*PRIVATE KEY-----/s/.*/[removed]/' \
+    -e 's/eyJ[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+\.[A-Za-z0-9_-]*/[removed]/g' \
+    -e 's/(^|[^a-z0-9])[a-z0-9]{6}\.[a-z0-9]{16}($|[^a-z0-9])/\1[removed]\2/g' \
+    -e 's#(://[^/:@ ]*:)[^/@ ]+@#\1[removed]@#g' \
+    -e 's/([Bb]earer |Basic |auth_pass |stats auth )[^ "\\]+/\1[removed]/g' \
+    -e 's/(([Pp]assword|PASSWORD|[Ss]ecret|SECRET|[Tt]oken|TOKEN|[_-][Kk]ey|_KEY)\\?"?(=|: ?)\\?"?)[^ ",\\]+/\1[removed]/g' \
+    -e 's#[A-Za-z0-9+/]{42,}=+|[A-Za-z0-9+]{100,}#[removed]#g'
+}
+
+# --- options
+
+format=text report=''
+while [ $# -gt 0 ]; do
+  case $1 in
+    --lang) language=${2-} && shift $(($# > 1)) ;;
+    --json) format=json ;;
+    --report)
+      printf -v report 'status-%s-%(%Y%m%d-%H%M%S)T.tar.gz' prod -1
+      if [[ ${2--} != -* ]]; then report=$2 && shift; fi
+      ;;
+    *) tell '%s is not an option, and is ignored. --help names the options' "$1" >&2 ;;
+  esac
+  shift
+done
 
 # --- the questions
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 exec < /dev/null
-# ask_host HOST: keeps what it says to the questions on standard input, and what ssh says.
+# ask_host HOST: adds what it says to the questions on standard input to its answers, and keeps what ssh says.
 ask_host() {
-  local begin status=0
+  local status=0
   touch "$work/$1" "$work/ssh-$1"
   # In a cloud, the API may not know a host any more.
   if ! address_of "$1" > /dev/null; then return; fi
-  printf -v begin '%(%s)T' -1
-  on "$1" > "$work/$1" 2> "$work/ssh-$1" || status=$?
+  on "$1" >> "$work/$1" 2> "$work/ssh-$1" || status=$?
   if [ "$status" = 124 ]; then tell 'no answer within a minute' > "$work/ssh-$1"; fi
-  printf '\nasked %s %(%s)T\n' "$begin" -1 >> "$work/$1"
 }
 ask_master() {
+  local begin
+  printf -v begin '%(%s)T' -1
   ask_host "$1" << 'HOST'
 # What cannot be answered is left out, and the errors that arrive are those of ssh alone.
 set +e
 exec 2> /dev/null
-echo 'reached yes'
-echo "clock $(date +%s)"
-echo "root ${SUDO_USER:+sudo }"
-echo "stranger $(stranger)"
-unwell=''
+unwell='' pending=()
+# in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
+in_background() {
+  local output
+  exec {output}< <("$@")
+  pending+=("$output")
+}
+# Without the last line, the connection has closed too early.
+finish() {
+  local output
+  for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+  echo 'end yes'
+}
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
 word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
+echo 'reached yes'
+echo "clock $(date +%s)"
+echo "root ${SUDO_USER:+sudo}"
+echo "stranger $(stranger)"
 # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
 manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
+newest_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1; }
 # last_log PROGRAM: the end of the newest log of a static Pod.
-last_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1 | xargs -r tail -n 60; }
+last_log() { newest_log "$1" | xargs -r tail -n 60; }
 # last_words PROGRAM: the last line that tells of an error. A kubelet that cannot read a manifest says so itself.
 last_words() {
   local lines='' unit=$1 since errors='\[ALERT\].*:[0-9]+\]|[Ll]ine [0-9]+|"level":"(error|fatal|panic)"|^[^ ]* std... . [EF][0-9]{4} |[Ee]rror: |^panic'
   if [ "$1" = etcd ]; then unit=; fi
   case $unit in
-    haproxy | keepalived | kubelet | *.service) lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto') ;;
+    haproxy | keepalived | kubelet | containerd* | *.service)
+      lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto')
+      errors+='|^[EF][0-9]{4} |level=(error|fatal)|^containerd: '
+      ;;
     *)
       if [ ! -e "/etc/kubernetes/manifests/$1.yaml" ]; then
         # The second line is a separate answer, for the checks.
@@ -841,7 +1915,8 @@ last_words() {
       if [ -z "$lines" ]; then lines=$(last_log "$1"); fi
       ;;
   esac
-  (grep -E "$errors" <<< "$lines" || echo "$lines") | tail -n 1 |
+  # A line of ordinary progress is not a cause.
+  (grep -E "$errors" <<< "$lines" || grep -v -E '"level":"(info|debug)"|level=info|(^| )I[0-9]{4} ' <<< "${lines##*$'\n'}") | tail -n 1 |
     sed -E -e 's/^[0-9T:.Z+-]+ std(out|err) [FP] //' -e 's/^[IWEF][0-9]{4} [^]]*\] //' \
       -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
       -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
@@ -853,7 +1928,9 @@ failing_units() {
       function flush() {
         is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
         is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
-        if (of["LoadState"] == "loaded" && (is_off || of["NRestarts"] > 0 && is_new)) print of["Id"]
+        is_looping = of["SubState"] == "auto-restart" || of["ActiveState"] == "failed" || of["NRestarts"] > 0 && is_new
+        if (of["LoadState"] == "masked" && is_off) print of["Id"], "masked"
+        if (of["LoadState"] ~ /^(loaded|bad-setting)$/ && (is_off || is_looping)) print of["Id"], (is_looping ? "crashes" : "stopped")
         split("", of)
       }
       { if ($0 == "") flush(); else of[$1] = $2 }
@@ -868,7 +1945,13 @@ look_for() {
   local running failing program seconds
   running=" $(ps -eo args= | sed -E 's#^([^ ]*/)?([^ /:]*).*#\2#' | sort -u | tr '\n' ' ')"
   if [ "$running" = '  ' ]; then echo 'programs unknown' && return; fi
-  failing=" $(failing_units haproxy.service keepalived.service kubelet.service  | tr '\n' ' ')"
+  failing=" $(failing_units {haproxy,keepalived,kubelet,containerd,containerd-deckhouse}.service  | tr '\n' ' ')"
+  # A host may have a second runtime that it does not use.
+  if [[ $running != *' containerd '* && " $* " = *' kubelet '* && $failing =~ \ (containerd-deckhouse|containerd)\.service ]]; then
+    if [[ $failing = *' containerd-deckhouse.'* ]]; then program=containerd-deckhouse; else program=containerd; fi
+    echo "runtime $program"
+    unwell="$unwell $program"
+  fi
   for program; do
     case "$running/$failing" in
       *" $program "*/*" $program.service "*) ;;
@@ -879,8 +1962,49 @@ look_for() {
     seconds=$(since_begin "$program")
     if [ "$seconds" -ge 0 ] && [ "$seconds" -lt 60 ]; then echo "starting-$program $((seconds))"; fi
   done
-  for program in $unwell; do echo "words-$program $(last_words "$program")"; done
+  # A kubelet that runs may still be unable to reach the API.
+  if [[ " $* " = *' kubelet '* && $unwell != *kubelet* ]]; then
+    printf 'words-kubelet %s\n' "$(journalctl --unit=kubelet --since=-1min --output=cat | grep -E 'rror updating node status|nable to register node' | tail -n 1 | sed -E 's/.*err="(.{1,200}).*/\1/; s/[\\"]//g')"
+    show_age kubelet
+  fi
+  for program in $unwell; do
+    if [[ $failing =~ \ $program\.service\ (crashes|masked) ]]; then echo "${BASH_REMATCH[1]}-$program yes"; fi
+    echo "words-$program $(last_words "$program")"
+    show_age "$program"
+  done
 }
+# show_age PROGRAM: for how long it has run, for how long its log has been quiet, and whether the kubelet has started it twice in three minutes.
+show_age() {
+  local log
+  ps -o etimes= -C "${1:0:15}" | awk -v program="$1" 'NR == 1 { print "age-" program, $1 }'
+  log=$(newest_log "$1")
+  if [ -z "$log" ]; then return; fi
+  echo "quiet-$1 $(($(date +%s) - $(stat -c %Y "$log")))"
+  if [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ] && [[ ! $log =~ /[0-2]\.log$ ]]; then echo "crashes-$1 yes"; fi
+}
+try_port() {
+  local result=ok
+  if [ "$2" != 6443 ] && [ "$2" != 10250 ]; then set -- "$1" "$2" --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt --key /etc/kubernetes/pki/etcd/healthcheck-client.key; fi
+  curl --silent --insecure --output /dev/null --connect-timeout 3 --max-time 4 "${@:3}" "https://$1:$2/version"
+  case $? in
+    7) result='connection refused' ;;
+    28) result='timed out' ;;
+    35 | 55 | 56 | 58) result='TLS error' ;;
+    127) result='no curl' ;;
+  esac
+  echo "connects $1 $2 $result"
+}
+# One lost packet or one slow moment is not a broken network.
+try_twice() {
+  local line
+  line=$(try_port "$@")
+  if [[ $line = *'timed out' ]]; then try_port "$@"; else echo "$line"; fi
+}
+for place in $addresses; do
+  for port in 2379 2380 6443 10250; do in_background try_twice "$place" "$port"; done
+done
+# The lock of the runbooks is looked up, not taken: that could make a runbook stop.
+if [ -s /run/kvorum.lock ] && grep -q ":$(stat -c %i /run/kvorum.lock) " /proc/locks; then echo "lock $(cut -d ' ' -f 3 /run/kvorum.lock)"; fi
 metrics() { curl --silent --max-time 5 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt --key /etc/kubernetes/pki/etcd/healthcheck-client.key "https://$address:2379/metrics"; }
 # writes: how many seconds the writes of the database and of its log have taken so far, and how many there were.
 writes() { metrics | awk '/^etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(sum|count) / { printf "%s ", $2 }'; }
@@ -903,6 +2027,12 @@ per_answer() {
     / took = / { print ($NF ~ /ms$/ ? int($NF) : $NF ~ /[0-9]s$/ ? int($NF * 1000) : 0) }
   ' | sort -n | awk '{ all[NR] = $1 } END { printf "%d", all[int((NR + 1) / 2)] }'
 }
+list_members() { etcdctl member list -w simple | sed 's/^/member /'; }
+# An API server creates cluster-admin and the bindings named system:*. Every installer adds others.
+look_for_objects() {
+  etcdctl get /registry/clusterrolebindings/ --prefix --keys-only |
+    awk -F / '$4 == "cluster-admin" { is_used = 1; next } NF && $4 !~ /^system:/ { has_own = 1 } END { if (is_used && !has_own) print "empty yes" }'
+}
 status='' before=''
 # One that is slow may need a second question.
 if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
@@ -910,9 +2040,13 @@ if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
   if [ "$took" -ge 300 ]; then echo "slow $took"; else before=$(writes); fi
   status=$(etcdctl endpoint status -w fields)
   # field NAME
-  field() { sed -n "s/^\"$1\" : \"*\([^\"]*\)\"*\$/\1/p" <<< "$status"; }
+  field() { if [[ $status =~ \"$1\"\ :\ \"?([^\"[:space:]]*) ]]; then echo "${BASH_REMATCH[1]}"; fi; }
   if [ -n "$status" ] && [ "$(field MemberID)" = "$(field Leader)" ]; then echo 'etcd leader'; else echo 'etcd member'; fi
-  echo "version $(field Version)"
+  printf '%s %s\n' version "$(field Version)" cluster-id "$(field ClusterID)" member-id "$(field MemberID)" revision "$(field Revision)"
+  echo "etcdctl $(command -v etcdctl)"
+  if [ -e /var/lib/kvorum/recovered ]; then echo "recovered $(< /var/lib/kvorum/recovered)"; fi
+  in_background list_members
+  in_background look_for_objects
   size=$(field DBSize) quota=$(field DBSizeQuota) used=$(field DBSizeInUse)
   # Before 3.6 only the metrics tell.
   if [ -z "$quota" ]; then quota=$(metrics | awk '$1 == "etcd_server_quota_backend_bytes" { printf "%.0f", $2 }'); fi
@@ -936,16 +2070,25 @@ else
     if last_log etcd | grep -q -e 'slow fdatasync' -e 'likely from slow disk'; then echo 'slow 5000'; fi
   fi
 fi
-for place in /var/lib/etcd /var/lib; do
-  if [ -e "$place" ] && [ ! -w "$place" ]; then
-    echo "read-only $place"
-    echo 'space known'
-    continue
-  fi
-  read -r all free mount <<< "$(df -Pk "$place" | awk 'NR == 2 { print $2, $4, $6 }')"
-  if [ -z "$free" ]; then break; fi
-  if [ "$free" -lt 65536 ]; then
-    echo "full $place"
+places=()
+# Flags may name more places: the audit log, and the log of etcd.
+for place in /var/lib/etcd /var/lib/ /var/lib/kubelet /var/lib/containerd /var/log/ /var/log/pods /etc/kubernetes /run/ $(sed -n -e 's#^ *- --audit-log-path=\(/.*\)/[^/]*$#\1#p' -e 's#^ *- --wal-dir=##p' /etc/kubernetes/manifests/*.yaml); do
+  if [ -e "$place" ]; then places+=("$place"); fi
+done
+check_places() {
+  local i=0 sizes inodes all free mount
+  mapfile -t sizes < <(df -Pk "$@" | awk 'NR > 1 { print $2, $4, $6 }')
+  mapfile -t inodes < <(df -Pi "$@" | awk 'NR > 1 { print $2, $4 }')
+  if [ "${#sizes[@]}" != $# ]; then return; fi
+  echo 'space known'
+  for place; do
+    read -r all free mount <<< "${sizes[i]}"
+    if [ ! -w "$place" ]; then
+      if [ "$place" = /var/lib/etcd ]; then echo "read-only $place" && return; fi
+      if [[ $(lsattr -d "$place") = ????i* ]]; then echo "make-writable chattr -i $place"; else echo "make-writable mount -o remount,rw $mount"; fi
+      echo "unwritable $place" && return
+    elif [ "$free" -lt 65536 ] && [[ $place = /var/lib/etcd || $((free * 20)) -lt $all ]]; then
+      echo "full $place"
     if [ "$place" = /var/lib/etcd ]; then
       beside=("$place"/*)
       if ! (runs_etcd); then beside+=("$place"/member/snap/db.tmp.*); fi
@@ -960,13 +2103,17 @@ for place in /var/lib/etcd /var/lib; do
       done | sort -n -k 2,2 | tail -n 1
       if [ "$mount" = "$place" ]; then echo 'alone yes'; fi
     fi
-    break
-  elif [ "$free" -lt 1048576 ] && [ $((free * 10)) -lt "$all" ]; then
-    echo "little $((free / 1024)) $place"
-    break
-  fi
-  echo 'space known'
-done
+      return
+    elif [[ ${inodes[i]-} =~ ^[1-9][0-9]*\ [0-9]$ ]]; then
+      printf '%s\n' "no-inodes $place" "no-inodes-mount $mount" && return
+    elif [ "$free" -lt 1048576 ] && [ $((free * 10)) -lt "$all" ]; then
+      : "${little:=$((free / 1024)) $place}"
+    fi
+    i=$((i + 1))
+  done
+  if [ -n "${little-}" ]; then echo "little $little"; fi
+}
+check_places "${places[@]}"
 # inside FILE: its certificates.
 inside() {
   case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) awk 1 "$1" ;; esac
@@ -1023,6 +2170,9 @@ if [ -n "$before" ]; then
 fi
 timeout 5 find /var/lib/ /var/lib/etcd/ /var/backups /srv -maxdepth 4 \( -path /var/lib/containerd -o -path /var/lib/kubelet \) -prune -o \
   \( -path '*/etcd-[0-9]*Z/manifest.json' -o -name etcd-backup.tar.gz \) -printf 'backup %Ts %p\n' | sort -n -k 2,2 | tail -n 1
+if grep -q -e '- --initial-cluster=[^,]*$' /etc/kubernetes/manifests/etcd.yaml && ! grep -q -e '- --initial-cluster-state=existing' /etc/kubernetes/manifests/etcd.yaml; then
+  echo 'may-bootstrap yes'
+fi
 if kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz > /dev/null; then
   echo 'api ready'
 kubectl get nodes --server="https://$address:6443" --request-timeout=5s -o 'jsonpath={range .items[*]}node {.metadata.name}|{.status.conditions[?(@.type=="Ready")].status}|{.status.conditions[?(@.type=="DiskPressure")].status}|{.status.nodeInfo.kubeletVersion}|{.metadata.labels}|{.status.conditions[?(@.type=="Ready")].message}{"\n"}{end}'
@@ -1033,33 +2183,182 @@ fi
 look_for etcd kubelet kube-apiserver kube-controller-manager kube-scheduler
 queue=$(kubectl --request-timeout=15s -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
 case $queue in *'no tasks to handle'*) echo 'queue empty' ;; '') echo 'queue unknown' ;; *) echo 'queue busy' ;; esac
+list_groups() {
+  local end='{{"\n"}}' group='{{or (index .metadata.labels "node.deckhouse.io/group") "-"}}'
+  kubectl --request-timeout=8s get nodegroups,nodes -o "go-template={{range .items}}{{\$name := .metadata.name}}{{if eq .kind \"Node\"}}node-group {{\$name}} $group$end\
+{{range \$key, \$value := .metadata.labels}}node-has {{\$name}} label {{\$key}}={{\$value}}$end{{end}}\
+{{range .spec.taints}}node-has {{\$name}} taint {{.key}}={{or .value \"\"}}:{{.effect}}$end{{end}}{{else}}{{with .spec.nodeTemplate}}\
+{{range \$key, \$value := .labels}}group-has {{\$name}} label {{\$key}}={{\$value}}$end{{end}}\
+{{range .taints}}group-has {{\$name}} taint {{.key}}={{or .value \"\"}}:{{.effect}}$end{{end}}{{end}}\
+{{with .status}}{{if .nodes}}{{if ne (print .nodes) (print .upToDate)}}group-behind {{\$name}}$end{{end}}{{end}}{{end}}{{end}}{{end}}"
+}
+if [[ $unwell != *kube-apiserver* ]]; then in_background list_groups; fi
+if [[ $(failing_units bashible.timer) = bashible.timer* ]]; then echo 'no-bashible yes'; fi
 reserve=$(kubectl --request-timeout=5s get staticinstances -l kvorum/in-reserve -o name || true)
 echo "reserve $(cut -d/ -f2 <<< "$reserve" | tr '\n' ' ')"
-echo "end yes"
+shared_state() {
+  local program file
+  for program in kube-apiserver kube-controller-manager kube-scheduler; do
+    # The host's own address is not a difference.
+    sed -n -e "s/${address//./\\.}\\b/HOST/g" -e "s/^ *- [\"']\\{0,1\\}--\\([^=]*\\)=\\{0,1\\}/flag $program \\1 /p" "/etc/kubernetes/manifests/$program.yaml"
+  done
+  for file in /etc/kubernetes/pki/{,front-proxy-,etcd/}ca.{crt,key} /etc/kubernetes/pki/sa.{key,pub} \
+    $(sed -nE 's/^ *- --(encryption-provider-config|authentication-config|authorization-config|admission-control-config-file)=//p' /etc/kubernetes/manifests/kube-apiserver.yaml); do
+    # Two writers may indent and quote the same content differently.
+    if [ -e "$file" ]; then echo "shared $file $(tr -d "[:space:]\"'" < "$file" | sha256sum | cut -c 1-16)"; else echo "shared $file missing"; fi
+  done
+}
+in_background shared_state
+# resolve ADDRESS: `ok`, `timeout`, or the DNS response code.
+resolve() {
+  local label name='' reply code answers
+  for label in kubernetes default svc ${domain//./ }; do printf -v name '%s\\x%02x%s' "$name" "${#label}" "$label"; done
+  # dd sends the query as one packet: printf would end one at each byte that is a newline.
+  reply=$({
+    printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
+    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+  } 3<> "/dev/udp/$1/53")
+  read -r code _ _ _ answers <<< "$reply"
+  case ${code:+$((code % 16))} in
+    '') echo timeout ;;
+    0) if [ "$answers" != 0 ]; then echo ok; else echo 'no record'; fi ;;
+    2) echo SERVFAIL ;;
+    3) echo NXDOMAIN ;;
+    *) echo REFUSED ;;
+  esac
+}
+read -r dns_address domain < <(awk '
+  { gsub(/["[\],]/, "") }
+  is_next { address = $2; is_next = 0 }
+  /^clusterDNS:/ { address = $2; is_next = NF == 1 }
+  /^clusterDomain:/ { domain = $2 }
+  END { if (address && domain) print address, domain }' /var/lib/kubelet/config.yaml)
+ask_dns() {
+  local failures
+  failures=$(for _ in 1 2 3 4; do resolve "$dns_address" & done | grep -v '^ok$')
+  if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$'); fi
+  printf '%s\n' "dns-address $dns_address" "dns $(tail -n 1 <<< "${failures:-ok}")"
+}
+if [ -n "$dns_address" ]; then in_background ask_dns; fi
+# try WORD COMMAND...: prints the word, and `ok` or the last line of the error.
+try() {
+  local error
+  if error=$("${@:2}" 2>&1 > /dev/null); then echo "$1 ok" && return; fi
+  error=$(grep -v -e '^Warning: ' -e '^See ' -e '^$' <<< "$error" | tail -n 1)
+  error=${error#error: }
+  error=${error#Error from server*: }
+  error=${error#error when creating \"STDIN\": }
+  error=${error:0:400}
+  echo "$1 ${error:-failed}"
+}
+server=https://$address:6443
+own() { kubectl --server="$server" --request-timeout=8s "$@"; }
+# A webhook has ten seconds by default, and only then does the error name it.
+dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f -; }
+is_admin() {
+  local answer
+  answer=$(kubectl --request-timeout=8s "$@" auth can-i '*' '*' --all-namespaces) && return
+  if [ -n "$answer" ]; then echo 'Forbidden: admin.conf has no administrator rights' >&2; fi
+  return 1
+}
+# The token is that of a service account without rights, and expires in ten minutes. It is in no argument.
+use_token() {
+  local token file status=0
+  token=$(own -n default create token default --duration=10m) && file=$(mktemp /run/kvorum-status.XXXXXX) || return
+  token=$token awk '/client-certificate/ { next } /^ *(client-key(-data)?|token):/ { sub(/[^ ].*/, ""); $0 = $0 "token: " ENVIRON["token"] } 1' "$KUBECONFIG" > "$file"
+  own --kubeconfig="$file" get --raw /api || status=1
+  if [ "${endpoint_works-}" = yes ]; then kubectl --request-timeout=8s --kubeconfig="$file" get --raw /api || status=1; fi
+  rm -f "$file"
+  return "$status"
+}
+# A list may come from a cache. One Secret by its name is read from etcd, and decrypted.
+read_secret() {
+  local path
+  path=$(own get --raw '/api/v1/secrets?limit=50' | sed -nE '1s#^[^[]*\[\{"metadata":\{"name":"([^"]*)"[^}]*"namespace":"([^"]*)".*#\2/secrets/\1#p') || return
+  if [ -n "$path" ]; then own get --raw "/api/v1/namespaces/$path"; fi
+}
+# It passes the Pod Security Standard `restricted`, and quotas that demand limits.
+create_pod() {
+  dry_run << 'POD'
+{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "kvorum-status", "namespace": "default"}, "spec": {
+  "securityContext": {"runAsNonRoot": true, "runAsUser": 65534, "seccompProfile": {"type": "RuntimeDefault"}},
+  "containers": [{"name": "pause", "image": "registry.k8s.io/pause:3.10", "resources": {"limits": {"cpu": "10m", "memory": "16Mi"}},
+    "securityContext": {"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}}}]}}
+POD
+}
+try_endpoints() {
+  local result
+  result=$(try through-endpoint is_admin)
+  printf '%s\n' "$result" "endpoint $(sed -n 's/^ *server: //p' "$KUBECONFIG" | head -n 1)"
+  if [ "$result" = 'through-endpoint ok' ]; then endpoint_works=yes; fi
+  try token use_token
+}
+if [[ $unwell != *kube-apiserver* ]]; then
+  admin=$(try admin is_admin --server="$server")
+  echo "$admin"
+  if [ "$admin" = 'admin ok' ]; then
+    in_background try_endpoints
+    in_background try discovery own api-resources -o name
+    in_background try secret read_secret
+    in_background try pod create_pod
+    in_background try logs own get --raw "/api/v1/nodes/$host/proxy/healthz"
+  fi
+else
+  echo "failing-checks $(own get --raw '/readyz?verbose' 2>&1 | grep -oE '\[-\][^ ]+' | cut -c 4- | head -n 5 | xargs)"
+fi
+# A component whose requests are rejected keeps running, and stays healthy. Right after a start, that is normal.
+rejections() {
+  local program
+  for program in kube-controller-manager kube-scheduler; do
+    last_log "$program" | awk -v program="$program" -v since="$(date -d '1 minute ago' +%FT%T)" '
+      $1 > since && / [EW][0-9]+ .*(is forbidden: User \\?"system:(kube-|serviceaccount:kube-system:)|Unauthorized|x509: )/ { count++; last = $0 }
+      END { if (count > 1) { sub(/^[^]]*\] /, "", last); gsub(/\\/, "", last); print "rejected-" program, substr(last, 1, 400) } }'
+  done
+  show_age kube-apiserver
+}
+in_background rejections
+finish
 HOST
+  printf '\nasked %s %(%s)T\n' "$begin" -1 >> "$work/$1"
 }
 ask_worker() {
   ask_host "$1" << 'HOST'
 # What cannot be answered is left out, and the errors that arrive are those of ssh alone.
 set +e
 exec 2> /dev/null
-echo 'reached yes'
-echo "clock $(date +%s)"
-echo "root ${SUDO_USER:+sudo }"
-echo "stranger $(stranger)"
-unwell=''
+unwell='' pending=()
+# in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
+in_background() {
+  local output
+  exec {output}< <("$@")
+  pending+=("$output")
+}
+# Without the last line, the connection has closed too early.
+finish() {
+  local output
+  for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+  echo 'end yes'
+}
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
 word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
+echo 'reached yes'
+echo "clock $(date +%s)"
+echo "root ${SUDO_USER:+sudo}"
+echo "stranger $(stranger)"
 # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
 manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
+newest_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1; }
 # last_log PROGRAM: the end of the newest log of a static Pod.
-last_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1 | xargs -r tail -n 60; }
+last_log() { newest_log "$1" | xargs -r tail -n 60; }
 # last_words PROGRAM: the last line that tells of an error. A kubelet that cannot read a manifest says so itself.
 last_words() {
   local lines='' unit=$1 since errors='\[ALERT\].*:[0-9]+\]|[Ll]ine [0-9]+|"level":"(error|fatal|panic)"|^[^ ]* std... . [EF][0-9]{4} |[Ee]rror: |^panic'
   if [ "$1" = etcd ]; then unit=; fi
   case $unit in
-    haproxy | keepalived | kubelet | *.service) lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto') ;;
+    haproxy | keepalived | kubelet | containerd* | *.service)
+      lines=$(journalctl --unit="$unit" --lines=60 --output=cat | grep -v -e '^[a-z-]*.service: ' -e '^Sta' -e '^Sto')
+      errors+='|^[EF][0-9]{4} |level=(error|fatal)|^containerd: '
+      ;;
     *)
       if [ ! -e "/etc/kubernetes/manifests/$1.yaml" ]; then
         # The second line is a separate answer, for the checks.
@@ -1073,7 +2372,8 @@ last_words() {
       if [ -z "$lines" ]; then lines=$(last_log "$1"); fi
       ;;
   esac
-  (grep -E "$errors" <<< "$lines" || echo "$lines") | tail -n 1 |
+  # A line of ordinary progress is not a cause.
+  (grep -E "$errors" <<< "$lines" || grep -v -E '"level":"(info|debug)"|level=info|(^| )I[0-9]{4} ' <<< "${lines##*$'\n'}") | tail -n 1 |
     sed -E -e 's/^[0-9T:.Z+-]+ std(out|err) [FP] //' -e 's/^[IWEF][0-9]{4} [^]]*\] //' \
       -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
       -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
@@ -1085,7 +2385,9 @@ failing_units() {
       function flush() {
         is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
         is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
-        if (of["LoadState"] == "loaded" && (is_off || of["NRestarts"] > 0 && is_new)) print of["Id"]
+        is_looping = of["SubState"] == "auto-restart" || of["ActiveState"] == "failed" || of["NRestarts"] > 0 && is_new
+        if (of["LoadState"] == "masked" && is_off) print of["Id"], "masked"
+        if (of["LoadState"] ~ /^(loaded|bad-setting)$/ && (is_off || is_looping)) print of["Id"], (is_looping ? "crashes" : "stopped")
         split("", of)
       }
       { if ($0 == "") flush(); else of[$1] = $2 }
@@ -1100,7 +2402,13 @@ look_for() {
   local running failing program seconds
   running=" $(ps -eo args= | sed -E 's#^([^ ]*/)?([^ /:]*).*#\2#' | sort -u | tr '\n' ' ')"
   if [ "$running" = '  ' ]; then echo 'programs unknown' && return; fi
-  failing=" $(failing_units haproxy.service keepalived.service kubelet.service  | tr '\n' ' ')"
+  failing=" $(failing_units {haproxy,keepalived,kubelet,containerd,containerd-deckhouse}.service  | tr '\n' ' ')"
+  # A host may have a second runtime that it does not use.
+  if [[ $running != *' containerd '* && " $* " = *' kubelet '* && $failing =~ \ (containerd-deckhouse|containerd)\.service ]]; then
+    if [[ $failing = *' containerd-deckhouse.'* ]]; then program=containerd-deckhouse; else program=containerd; fi
+    echo "runtime $program"
+    unwell="$unwell $program"
+  fi
   for program; do
     case "$running/$failing" in
       *" $program "*/*" $program.service "*) ;;
@@ -1111,25 +2419,87 @@ look_for() {
     seconds=$(since_begin "$program")
     if [ "$seconds" -ge 0 ] && [ "$seconds" -lt 60 ]; then echo "starting-$program $((seconds))"; fi
   done
-  for program in $unwell; do echo "words-$program $(last_words "$program")"; done
+  # A kubelet that runs may still be unable to reach the API.
+  if [[ " $* " = *' kubelet '* && $unwell != *kubelet* ]]; then
+    printf 'words-kubelet %s\n' "$(journalctl --unit=kubelet --since=-1min --output=cat | grep -E 'rror updating node status|nable to register node' | tail -n 1 | sed -E 's/.*err="(.{1,200}).*/\1/; s/[\\"]//g')"
+    show_age kubelet
+  fi
+  for program in $unwell; do
+    if [[ $failing =~ \ $program\.service\ (crashes|masked) ]]; then echo "${BASH_REMATCH[1]}-$program yes"; fi
+    echo "words-$program $(last_words "$program")"
+    show_age "$program"
+  done
 }
-for place in /var/lib; do
-  if [ -e "$place" ] && [ ! -w "$place" ]; then
-    echo "read-only $place"
-    echo 'space known'
-    continue
-  fi
-  read -r all free mount <<< "$(df -Pk "$place" | awk 'NR == 2 { print $2, $4, $6 }')"
-  if [ -z "$free" ]; then break; fi
-  if [ "$free" -lt 65536 ]; then
-    echo "full $place"
-    break
-  elif [ "$free" -lt 1048576 ] && [ $((free * 10)) -lt "$all" ]; then
-    echo "little $((free / 1024)) $place"
-    break
-  fi
-  echo 'space known'
+# show_age PROGRAM: for how long it has run, for how long its log has been quiet, and whether the kubelet has started it twice in three minutes.
+show_age() {
+  local log
+  ps -o etimes= -C "${1:0:15}" | awk -v program="$1" 'NR == 1 { print "age-" program, $1 }'
+  log=$(newest_log "$1")
+  if [ -z "$log" ]; then return; fi
+  echo "quiet-$1 $(($(date +%s) - $(stat -c %Y "$log")))"
+  if [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ] && [[ ! $log =~ /[0-2]\.log$ ]]; then echo "crashes-$1 yes"; fi
+}
+# resolve ADDRESS: `ok`, `timeout`, or the DNS response code.
+resolve() {
+  local label name='' reply code answers
+  for label in kubernetes default svc ${domain//./ }; do printf -v name '%s\\x%02x%s' "$name" "${#label}" "$label"; done
+  # dd sends the query as one packet: printf would end one at each byte that is a newline.
+  reply=$({
+    printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
+    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+  } 3<> "/dev/udp/$1/53")
+  read -r code _ _ _ answers <<< "$reply"
+  case ${code:+$((code % 16))} in
+    '') echo timeout ;;
+    0) if [ "$answers" != 0 ]; then echo ok; else echo 'no record'; fi ;;
+    2) echo SERVFAIL ;;
+    3) echo NXDOMAIN ;;
+    *) echo REFUSED ;;
+  esac
+}
+read -r dns_address domain < <(awk '
+  { gsub(/["[\],]/, "") }
+  is_next { address = $2; is_next = 0 }
+  /^clusterDNS:/ { address = $2; is_next = NF == 1 }
+  /^clusterDomain:/ { domain = $2 }
+  END { if (address && domain) print address, domain }' /var/lib/kubelet/config.yaml)
+ask_dns() {
+  local failures
+  failures=$(for _ in 1 2 3 4; do resolve "$dns_address" & done | grep -v '^ok$')
+  if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$'); fi
+  printf '%s\n' "dns-address $dns_address" "dns $(tail -n 1 <<< "${failures:-ok}")"
+}
+if [ -n "$dns_address" ]; then in_background ask_dns; fi
+places=()
+# Flags may name more places: the audit log, and the log of etcd.
+for place in /var/lib/ /var/lib/kubelet /var/lib/containerd /var/log/ /var/log/pods /etc/kubernetes /run/ $(sed -n -e 's#^ *- --audit-log-path=\(/.*\)/[^/]*$#\1#p' -e 's#^ *- --wal-dir=##p' /etc/kubernetes/manifests/*.yaml); do
+  if [ -e "$place" ]; then places+=("$place"); fi
 done
+check_places() {
+  local i=0 sizes inodes all free mount
+  mapfile -t sizes < <(df -Pk "$@" | awk 'NR > 1 { print $2, $4, $6 }')
+  mapfile -t inodes < <(df -Pi "$@" | awk 'NR > 1 { print $2, $4 }')
+  if [ "${#sizes[@]}" != $# ]; then return; fi
+  echo 'space known'
+  for place; do
+    read -r all free mount <<< "${sizes[i]}"
+    if [ ! -w "$place" ]; then
+      if [ "$place" = /var/lib/etcd ]; then echo "read-only $place" && return; fi
+      if [[ $(lsattr -d "$place") = ????i* ]]; then echo "make-writable chattr -i $place"; else echo "make-writable mount -o remount,rw $mount"; fi
+      echo "unwritable $place" && return
+    elif [ "$free" -lt 65536 ] && [[ $place = /var/lib/etcd || $((free * 20)) -lt $all ]]; then
+      echo "full $place"
+      return
+    elif [[ ${inodes[i]-} =~ ^[1-9][0-9]*\ [0-9]$ ]]; then
+      printf '%s\n' "no-inodes $place" "no-inodes-mount $mount" && return
+    elif [ "$free" -lt 1048576 ] && [ $((free * 10)) -lt "$all" ]; then
+      : "${little:=$((free / 1024)) $place}"
+    fi
+    i=$((i + 1))
+  done
+  if [ -n "${little-}" ]; then echo "little $little"; fi
+}
+check_places "${places[@]}"
 # inside FILE: its certificates.
 inside() {
   case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) awk 1 "$1" ;; esac
@@ -1158,11 +2528,19 @@ if [ -z "$end" ]; then
 fi
 if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
 look_for kubelet
-if [ -n "$(failing_units haproxy.service)" ]; then echo "stopped-haproxy yes"; echo "words-haproxy $(last_words haproxy)"; fi
-echo "end yes"
+# With a node-local endpoint, the kubelet reaches the API through haproxy.
+if [ -n "$(failing_units haproxy.service)" ]; then printf '%s\n' 'stopped-haproxy yes' "words-haproxy $(last_words haproxy)"; fi
+if [[ $(failing_units bashible.timer) = bashible.timer* ]]; then echo 'no-bashible yes'; fi
+finish
 HOST
 }
+workers='worker-0 worker-1 frontend-0 frontend-1'
 for host in $masters; do ask_master "$host" & done
+running=0
+for host in $workers; do
+  if [ $((++running)) -gt 32 ]; then wait -n || true; fi
+  ask_worker "$host" &
+done
 wait
 
 # --- the answers
@@ -1183,18 +2561,15 @@ hear() {
     esac
   done < "$work/$1"
 }
-for host in $masters; do hear "$host"; done
-printf '%-24s' master etcd version api kubelet queue days
-echo
-for host in $masters; do
-  printf '%-24s' "$host"
-  for column in etcd version api kubelet queue days; do
-    value=${said[$host $column]-}
-    printf '%-24s' "${value:--}"
-  done
-  echo
+for host in $masters $workers; do
+  hear "$host"
+  lock_holder=${said[$host lock]-$lock_holder}
 done
-echo
+# These questions need the first answers.
+has_etcd='yes'
+if [ -n "$has_etcd" ]; then ask_hashes & fi
+ask_cluster
+wait
 
 # --- the verdict
 
@@ -1202,11 +2577,17 @@ check_runs
 check_clocks
 for host in $masters; do check_master; done
 check_speed
-check_etcd
-for host in $masters; do
-  check_members
-  check_api
-done
+check_connections
+# With two clusters, everything else is a consequence, and advice about it could harm the side that has the data.
+if [ -z "$has_etcd" ] || ! has_two_clusters; then
+  check_etcd
+  if [ -n "$has_etcd" ]; then check_etcd_data; fi
+  for host in $masters; do
+    check_peers
+    check_api
+  done
+check_shared_state
+for host in $masters; do check_clients; done
 lost_worker() {
   echo "kubectl delete node $host && ./remove-nodes.sh --node $host"
 }
@@ -1224,23 +2605,27 @@ check_unready() {
     found 72 4 '' '%s is not Ready: its kubelet certificate expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
   elif [ -n "${said[$host full]-}" ]; then
     found 72 4 '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
+  elif [ -n "${said[$host no-inodes]-}${said[$host unwritable]-}" ]; then
+    check_space
   elif [ -n "${said[$host stopped-haproxy]-}" ]; then
     found 72 4 '' '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
-  elif [ -n "${said[$host stopped-kubelet]-}" ]; then
-    found 72 4 '' '%s is not Ready: the kubelet is not running%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+  elif [ -n "${said[$host stopped-kubelet]-}${said[$host runtime]-}" ]; then
+    found 72 4 '' '%s is not Ready: %s' "$host" "$(why_no_kubelet)"
   elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
     # A kubelet that says False has reported, and its reason is its own.
     if [ "$ready" = Unknown ] && etcd_ails; then
       found 74 4 "$host" 'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s' ./status.sh
+    elif [[ $reason = *NetworkPluginNotReady* ]]; then
+      found 72 4 '' '%s is not Ready: %s. The Pod network writes its configuration when its Pod starts: %s' "$host" "${reason%.}" "$(restart_network "$host")"
     else
-      found 72 4 '' '%s is not Ready: %s. Check with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+      found 72 4 '' '%s is not Ready: %s%s. %s' "$host" "${reason%.}" "$(words kubelet)" "$(restart_or kubelet 'systemctl restart kubelet' "$(restore_host)")"
     fi
   elif ! address_of "$host" > /dev/null; then
-    found 72 4 '' '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
+    found 72 4 '' '%s is not Ready: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
   elif is_refused "$last"; then
     found 72 4 '' '%s is not Ready and could not be checked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
   else
-    found 72 4 '' '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
+    found 72 4 '' '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover within five minutes. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
   fi
 }
 declare -A nodes=()
@@ -1250,29 +2635,52 @@ for host in $masters; do
   if [ "${#nodes[@]}" != 0 ]; then continue; fi
   while IFS='|' read -r name node; do nodes[${name#node }]=$node; done < <(grep '^node .*|' "$work/$host")
 done
-if [ "${#nodes[@]}" = 0 ] && [ -n "$answers" ]; then
+if [ "${#nodes[@]}" = 0 ] && [ -n "$answers" ] && ! has_problem_before 65; then
   found 10 5 '' 'cannot list the nodes: kubectl fails on every master. See why: %s' "$(at "$answers" 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes')"
 fi
-# A worker that is not Ready is asked for the reason.
-for name in worker-0 worker-1 frontend-0 frontend-1; do
-  case ${nodes[$name]-True} in True*) ;; *) ask_worker "$name" & ;; esac
-done
-wait
 for name in "${!nodes[@]}"; do
   IFS='|' read -r ready pressure version labels reason <<< "${nodes[$name]}"
   case " $masters worker-0 worker-1 frontend-0 frontend-1 " in *" $name "*) ;; *) continue ;; esac
   # What is wrong with a master itself was said before.
-  case ${state[$name]-answers}${said[$name stopped-kubelet]-} in answers) ;; *) continue ;; esac
+  if [ "${state[$name]-answers}" != answers ]; then continue; fi
   if [ "$ready" != True ]; then
-    if [ -e "$work/$name" ]; then hear "$name"; fi
     host=$name
     check_unready
   elif [ "$pressure" = True ]; then
     found 72 4 '' '%s is low on disk space and is evicting Pods. Check with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
   fi
 done
+if [[ -n $usable && -z $lock_holder$unfinished ]]; then
+  while read -r name kind value; do
+    found 76 4 "$name" 'it lacks the %s %s of its NodeGroup. Deckhouse should set it within a minute. If it does not: %s' "$kind" "$value" "$own_kubectl $kind node $name $value --overwrite"
+  done < <(awk '
+    $1 == "node-group" { group[$2] = $3 }
+    $1 == "node-has" { has[$2, $3 " " $4] }
+    $1 == "group-has" { planned[$2 SUBSEP $3 " " $4] }
+    END { for (node in group) for (one in planned) { split(one, part, SUBSEP); if (part[1] == group[node] && !((node, part[2]) in has)) print node, part[2] } }' "$work/$usable" | sort)
+  for name in $(lines_of "$usable" group-behind); do
+    found 89 0 '' 'some nodes of the NodeGroup %s do not have its latest configuration. They may wait for an approval. See %s' "$name" "$own_kubectl describe nodegroup $name"
+  done
+fi
 reserve=$(sed -n 's/^reserve \([^ ].*\)/\1/p' "$work"/* | head -n 1)
 if [ -n "$reserve" ]; then found 75 4 '' 'Deckhouse may not use %s until you finish remove-nodes or adopt-nodes' "${reserve% }"; fi
+for host in worker-0 worker-1 frontend-0 frontend-1; do
+  if [[ ${nodes[$host]-} != True* ]]; then continue; fi
+  if [ -z "${said[$host end]-}" ]; then
+    found 94 0 "$host" 'the host was not checked, because it cannot be reached over SSH. The node is Ready. To check it, give this machine access, then %s' ./status.sh
+    continue
+  fi
+  check_space
+  # Kubernetes notices only after a minute.
+  if [ -n "${said[$host stopped-kubelet]-}${said[$host runtime]-}" ]; then found 72 4 "$host" '%s' "$(why_no_kubelet)"; fi
+done
+for host in worker-0 worker-1 frontend-0 frontend-1; do
+  if [ -z "${said[$host end]-}" ]; then continue; fi
+  if [ -n "${said[$host no-bashible]-}" ]; then
+    found 78 4 "$host" 'bashible.timer is off, so Deckhouse does not configure this node. Start it: %s' "$(at "$host" 'systemctl unmask bashible.timer; systemctl enable --now bashible.timer')"
+  fi
+done
+check_cluster
 # has_ended KUBECONFIG: where it cannot be told, it is good.
 has_ended() {
   sed -n 's/.*client-certificate-data: //p' "$1" | head -n 1 | base64 -d > "$work/own.crt"
@@ -1284,19 +2692,10 @@ if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/ow
   found 88 0 '' 'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s' \
     "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf"
 fi
-check_backup
-if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No problems found. Still to do:'
-elif [ "$code" = 0 ]; then tell 'No problems found.'; fi
-if [ -s "$work/findings" ]; then
-  # What is true of several hosts is one line.
-  sort -s -n -k 1,1 "$work/findings" | cut -d ' ' -f 2- | awk -v more="$(tell 'Fix the first problem, then check again: %s' ./status.sh)" '
-    { whole = $0; host = "" }
-    $2 ~ /:$/ { host = substr($2, 1, length($2) - 1); whole = substr($0, length($2) + 3) }
-    !(whole in hosts) { order[++count] = whole; hosts[whole] = host; next }
-    host != "" { hosts[whole] = hosts[whole] ", " host }
-    END {
-      for (i = 1; i <= count; i++) print (hosts[order[i]] == "" ? "" : "! " hosts[order[i]] ":") order[i]
-      if (count > 1) print more
-    }'
+  if [ -n "$has_etcd" ]; then check_bootstrap_flag; fi
 fi
+check_backup > "$work/last-backup"
+
+"print_$format"
+if [ -n "$report" ]; then write_report; fi
 exit "$code"

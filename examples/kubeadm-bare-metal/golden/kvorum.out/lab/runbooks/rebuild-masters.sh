@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=rebuild-masters
-plan=642182497e475d95
+plan=8898c4b57fbf192f
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -744,6 +744,7 @@ HOST
 do_stop_balancer_of_member() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 if systemctl cat keepalived > /dev/null 2>&1; then systemctl disable --now keepalived; fi
 HOST
 }
@@ -770,6 +771,7 @@ HOST
 do_stop_api_of_member() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
 copies=()
@@ -872,6 +874,7 @@ if [ "$state" = absent ]; then echo "no: $left"; else echo yes; fi
 do_clear_host() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 for unit in kvorum-init kvorum-join; do
   if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
 done
@@ -915,6 +918,7 @@ echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, context
 HOST
 )
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 if [ -e /var/lib/kvorum/member ]; then return; fi
 (umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
 if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then

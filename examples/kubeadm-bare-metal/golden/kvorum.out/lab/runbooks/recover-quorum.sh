@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=recover-quorum
-plan=60dab372566dab23
+plan=e1e84556e7d6f198
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -633,6 +633,7 @@ HOST
 do_fence() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 systemctl stop kubelet
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
@@ -664,6 +665,7 @@ HOST
 do_stop_api_to_recover() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 mkdir -p /var/lib/kvorum
 echo "$identity" > /var/lib/kvorum/recovery
 mkdir -p /etc/kubernetes/stopped
@@ -721,6 +723,7 @@ HOST
 do_salvage() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 umask 077
 rm -rf /var/lib/kvorum/salvage
 mkdir -p /var/lib/kvorum/salvage/data
@@ -854,6 +857,8 @@ HOST
 do_end_recovery() {
 about "$1"
 on "$1" << 'HOST'
+# If the old masters come back, status.sh knows by this ID which cluster to keep.
+etcdctl endpoint status -w fields | sed -n 's/^"ClusterID" : //p' > /var/lib/kvorum/recovered
 rm /var/lib/kvorum/recovery
 HOST
 }

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-certificates
-plan=93aeb6b7e8ccf575
+plan=d36c3dfeab1ffd48
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -834,6 +834,8 @@ for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   mv "/etc/kubernetes/stopped/$pod.yaml" /etc/kubernetes/manifests/
   until pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
 done
+# status.sh reports an automatic renewal that is postponed or has failed.
+rm -f /var/lib/kvorum/renewal-status
 HOST
 }
 

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-api-server
-plan=03e42c531548be7e
+plan=788ae5cfa9397d71
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -556,6 +556,7 @@ HOST
 do_replace_audit_policy() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 mkdir -p /etc/kubernetes/stopped
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 if [ -e "$manifest" ]; then mv "$manifest" /etc/kubernetes/stopped/; fi

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf. Cluster: lab.
+# Restores what was delivered to a host: its files, certificates, services, labels and taints. Cluster: lab.
 #
-#   repair-host.sh --node HOST
+#   repair-host.sh --node HOST [--manifest WORD]
 #
 #   --node       the host to repair, one at a time
+#   --manifest   a component whose manifest is replaced even if it answers, for example kube-apiserver
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
@@ -46,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-host
-plan=82f918d709813fcf
+plan=1680427d167faef2
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -65,7 +66,7 @@ address_of() {
   esac
 }
 # Hosts get these variables.
-shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES node'
+shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES node manifest masters role agreed needed originals kubeconfig subnet'
 IFS= read -r -d '' host_functions << 'FUNCTIONS' || true
 set -euo pipefail
 shopt -s inherit_errexit
@@ -309,13 +310,22 @@ in_russian() {
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The manifests directory has no stray copies') printf '%s\n' 'Среди манифестов нет их копий' ;;
     'the old files are in /var/lib/kvorum/before-repair') printf '%s\n' 'старые файлы лежат в /var/lib/kvorum/before-repair' ;;
+    'The master has the keys and CAs that most masters have') printf '%s\n' 'На master-узле те же ключи и CA, что у большинства' ;;
+    'The host has the files that were delivered to it') printf '%s\n' 'Файлы хоста совпадают с доставленными' ;;
+    'The certificates and kubeconfigs of the master are intact') printf '%s\n' 'Сертификаты и файлы kubeconfig master-узла в порядке' ;;
+    'The kubeconfig of the worker is intact') printf '%s\n' 'Файл kubeconfig worker-узла в порядке' ;;
     'haproxy runs with its planned configuration') printf '%s\n' 'haproxy работает с исходной конфигурацией' ;;
     'keepalived runs with its planned configuration') printf '%s\n' 'keepalived работает с исходной конфигурацией' ;;
+    'The services run with the restored files') printf '%s\n' 'Службы работают с восстановленными файлами' ;;
     'No manifest is broken: etcd') printf '%s\n' 'Испорченных манифестов нет: etcd' ;;
     'No manifest is broken: kube-apiserver') printf '%s\n' 'Испорченных манифестов нет: kube-apiserver' ;;
     'No manifest is broken: kube-controller-manager, kube-scheduler') printf '%s\n' 'Испорченных манифестов нет: kube-controller-manager, kube-scheduler' ;;
     'Everything on the host answers') printf '%s\n' 'На хосте всё отвечает' ;;
     'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods') printf '%s\n' 'причину ищите в journalctl -u kubelet или в конце логов в /var/log/pods' ;;
+    'The host is registered as a Node') printf '%s\n' 'Хост зарегистрирован как Node' ;;
+    'The Node has its labels and taints') printf '%s\n' 'У объекта Node есть его метки и taints' ;;
+    'The Pod network is set up on the host') printf '%s\n' 'Сеть подов на хосте настроена' ;;
+    'The Node is Ready') printf '%s\n' 'Объект Node в состоянии Ready' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -566,6 +576,885 @@ for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-r
 HOST
 }
 
+# The master has the keys and CAs that most masters have
+is_restore_shared() {
+about "$1"
+state=$(on "$1" << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+odd=$(while read -r digest path; do
+  if [ -z "$path" ]; then continue; fi
+  delivered=$(recorded_digest "$path")
+  if [ "$(describe_files <<< "$path" | cut -d ' ' -f 1)" != "$digest" ]; then echo "$digest $path"; elif [ "${delivered:-$digest}" != "$digest" ]; then echo "$digest $path"; fi
+done <<< "$agreed")
+while read -r digest path; do
+  if [ "$digest" = none ]; then
+    undecided="${undecided-} $path"
+  elif [ -n "$path" ]; then
+    echo "no: $path differs" && return
+  fi
+done <<< "$odd"
+echo "yes${undecided+: left unchanged, because no majority of the masters agrees on:$undecided}"
+HOST
+)
+# The command for any healthy master has to run on the donor.
+if [[ $state = no* ]]; then echo "${donor:-$1}" > "$work/serving"; else rm -f "$work/serving"; fi
+echo "$state"
+}
+do_restore_shared() {
+about "$1"
+needed=$(on "$1" << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+odd=$(while read -r digest path; do
+  if [ -z "$path" ]; then continue; fi
+  delivered=$(recorded_digest "$path")
+  if [ "$(describe_files <<< "$path" | cut -d ' ' -f 1)" != "$digest" ]; then echo "$digest $path"; elif [ "${delivered:-$digest}" != "$digest" ]; then echo "$digest $path"; fi
+done <<< "$agreed")
+while read -r digest path; do
+  if [ -n "$path" ] && [ "$digest" != none ] && [ -z "$(find_original "$digest" "$path")" ]; then echo "$digest $path"; fi
+done <<< "$odd"
+HOST
+)
+originals=$(on serving << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+while read -r digest path; do
+  if [ -z "$path" ]; then continue; fi
+  original=$(find_original "$digest" "$path")
+  if [ -z "$original" ]; then echo "$host does not have the right $path either. Take it from the kubernetes.tar of a backup" >&2 && exit 1; fi
+  echo "$digest $(base64 -w 0 "$original")"
+done <<< "$needed"
+HOST
+)
+on "$1" << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+odd=$(while read -r digest path; do
+  if [ -z "$path" ]; then continue; fi
+  delivered=$(recorded_digest "$path")
+  if [ "$(describe_files <<< "$path" | cut -d ' ' -f 1)" != "$digest" ]; then echo "$digest $path"; elif [ "${delivered:-$digest}" != "$digest" ]; then echo "$digest $path"; fi
+done <<< "$agreed")
+while read -r digest path; do
+  if [ -z "$path" ] || [ "$digest" = none ]; then continue; fi
+  case $path in *.crt | *.pub) mode=644 ;; *) mode=600 ;; esac
+  original=$(find_original "$digest" "$path")
+  if [ -z "$original" ]; then
+    content=$(printf '%s\n' "$originals" | sed -n "s/^$digest //p" | tail -n 1)
+    if [ "$(printf %s "$content" | base64 -d | sha256sum)" != "$digest  -" ]; then echo "$path did not arrive intact" >&2 && exit 1; fi
+    printf %s "$content" | base64 -d | put_back "$path" "$mode"
+  elif [ "$original" != "$path" ]; then
+    put_back "$path" "$mode" < "$original"
+  fi
+  if has_record; then bash /etc/kvorum/record.sh add "$path"; fi
+done <<< "$odd"
+HOST
+}
+
+# The host has the files that were delivered to it
+is_restore_files() {
+about "$1"
+on "$1" << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+restorable=$(compare_files | while read -r state path; do
+  if [[ $path = /etc/kubernetes/manifests/* || $'\n'$agreed$'\n' = *" $path"$'\n'* ]]; then continue; fi
+  if [ "$state" = added ] || [ -n "$(find_original "$(recorded_digest "$path")" "$path")" ]; then echo "$state $path"; fi
+done)
+if [ -n "$restorable" ]; then echo "no: ${restorable//$'\n'/, }"; elif has_record; then echo yes; else echo 'yes: it has no record of them'; fi
+HOST
+}
+do_restore_files() {
+about "$1"
+on "$1" << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+restorable=$(compare_files | while read -r state path; do
+  if [[ $path = /etc/kubernetes/manifests/* || $'\n'$agreed$'\n' = *" $path"$'\n'* ]]; then continue; fi
+  if [ "$state" = added ] || [ -n "$(find_original "$(recorded_digest "$path")" "$path")" ]; then echo "$state $path"; fi
+done)
+while read -r state path; do
+  if [ -z "$path" ]; then continue; fi
+  if [ "$state" = added ]; then
+    put_away "$path"
+    rm "$path"
+    continue
+  fi
+  original=$(find_original "$(recorded_digest "$path")" "$path")
+  mode=$(awk -v path="$path" 'substr($0, length($1 $2) + 3) == path { print $2 }' "$record/list")
+  if [[ $path = */hosts ]] && grep -q ' # kvorum$' "$original" && [ -s "$path" ]; then
+    lines=$(sed '/ # kvorum$/d' "$path" && delivered_hosts)
+    put_back "$path" "$mode" <<< "$lines"
+  else
+    put_back "$path" "$mode" < "$original"
+  fi
+  if [ -e "$record/copies$path" ]; then chown --reference="$record/copies$path" "$path"; fi
+done <<< "$restorable"
+systemctl daemon-reload
+HOST
+}
+
+# The certificates and kubeconfigs of the master are intact
+is_recreate_credentials() {
+about "$1"
+if [ "$role" != master ]; then echo yes && return; fi
+on "$1" << 'HOST'
+pki=/etc/kubernetes/pki
+can_verify() { command -v openssl > /dev/null && grep -qs 'BEGIN CERTIFICATE' "$pki/$*.crt"; }
+# is_pair CA CERTIFICATE KEY [OPTION...]: whether the CA has signed the certificate, and the key belongs to it. The last two are PEM text.
+is_pair() {
+  local ca=$1 certificate=$2 key=$3 public
+  shift 3
+  public=$(printf '%s\n' "$key" | openssl pkey -passin pass: -pubout 2> /dev/null) &&
+    [ "$public" = "$(printf '%s\n' "$certificate" | openssl x509 -noout -pubkey 2> /dev/null)" ] &&
+    printf '%s\n' "$certificate" | openssl verify -partial_chain -no_check_time -CAfile "$pki/$ca.crt" "$@" > /dev/null 2>&1
+}
+# damaged_certificates: prints their names, for a master.
+damaged_certificates() {
+  local name ca options
+  for name in apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client; do
+    options=()
+    case $name in front-proxy-client) ca=front-proxy-ca ;; *etcd*) ca=etcd/ca ;; *) ca=ca ;; esac
+    case $name in apiserver | etcd/server | etcd/peer) if [[ $address != *[a-z]* ]]; then options=(-verify_ip "$address"); fi ;; esac
+    if ! can_verify "$ca" || [ ! -e "$pki/$ca.key" ]; then continue; fi
+    # A cluster may use other files.
+    if [ "$name" != etcd/healthcheck-client ] && ! grep -qsF "=$pki/$name.crt" /etc/kubernetes/manifests/*.yaml; then continue; fi
+    is_pair "$ca" "$(cat "$pki/$name.crt" 2> /dev/null)" "$(cat "$pki/$name.key" 2> /dev/null)" "${options[@]}" || echo "$name"
+  done
+}
+# read_kubeconfig NAME: sets server, authority, certificate and key.
+read_kubeconfig() {
+  local fields='{.clusters[0].cluster.server}|{.clusters[0].cluster.certificate-authority-data}|{.users[0].user.client-certificate-data}|{.users[0].user.client-key-data}'
+  IFS='|' read -r server authority certificate key < <(kubectl config view "--kubeconfig=/etc/kubernetes/$*.conf" --raw --flatten --minify -o "jsonpath=$fields" 2> /dev/null) || true
+  authority=$(printf %s "$authority" | base64 -d) certificate=$(printf %s "$certificate" | base64 -d) key=$(printf %s "$key" | base64 -d)
+}
+# damaged_kubeconfigs NAME...
+damaged_kubeconfigs() {
+  local name server authority certificate key ours
+  if ! can_verify ca || ! command -v kubectl > /dev/null; then return; fi
+  ours=$(openssl x509 -in "$pki/ca.crt" 2> /dev/null | sed -n 2,4p) || return 0
+  for name; do
+    # Other kinds of credentials cannot be verified here.
+    if grep -qsE '^ *(token|tokenFile|exec):' "/etc/kubernetes/$name.conf"; then continue; fi
+    read_kubeconfig "$name"
+    if ! is_pair ca "$certificate" "$key" || [[ $authority != *"$ours"* ]]; then
+      echo "$name"
+    elif [ -e /var/lib/kvorum/member ] && [ "$server" != 'https://api.lab.internal:8443' ] && [ "$server" != "https://$address:6443" ]; then
+      echo "$name"
+    fi
+  done
+}
+damaged=$(damaged_certificates && damaged_kubeconfigs admin controller-manager scheduler kubelet | sed 's/$/.conf/')
+if [ -z "$damaged" ]; then echo yes; else echo "no: missing or damaged: ${damaged//$'\n'/, }"; fi
+HOST
+}
+do_recreate_credentials() {
+about "$1"
+on "$1" << 'HOST'
+pki=/etc/kubernetes/pki
+can_verify() { command -v openssl > /dev/null && grep -qs 'BEGIN CERTIFICATE' "$pki/$*.crt"; }
+# is_pair CA CERTIFICATE KEY [OPTION...]: whether the CA has signed the certificate, and the key belongs to it. The last two are PEM text.
+is_pair() {
+  local ca=$1 certificate=$2 key=$3 public
+  shift 3
+  public=$(printf '%s\n' "$key" | openssl pkey -passin pass: -pubout 2> /dev/null) &&
+    [ "$public" = "$(printf '%s\n' "$certificate" | openssl x509 -noout -pubkey 2> /dev/null)" ] &&
+    printf '%s\n' "$certificate" | openssl verify -partial_chain -no_check_time -CAfile "$pki/$ca.crt" "$@" > /dev/null 2>&1
+}
+# damaged_certificates: prints their names, for a master.
+damaged_certificates() {
+  local name ca options
+  for name in apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client; do
+    options=()
+    case $name in front-proxy-client) ca=front-proxy-ca ;; *etcd*) ca=etcd/ca ;; *) ca=ca ;; esac
+    case $name in apiserver | etcd/server | etcd/peer) if [[ $address != *[a-z]* ]]; then options=(-verify_ip "$address"); fi ;; esac
+    if ! can_verify "$ca" || [ ! -e "$pki/$ca.key" ]; then continue; fi
+    # A cluster may use other files.
+    if [ "$name" != etcd/healthcheck-client ] && ! grep -qsF "=$pki/$name.crt" /etc/kubernetes/manifests/*.yaml; then continue; fi
+    is_pair "$ca" "$(cat "$pki/$name.crt" 2> /dev/null)" "$(cat "$pki/$name.key" 2> /dev/null)" "${options[@]}" || echo "$name"
+  done
+}
+# read_kubeconfig NAME: sets server, authority, certificate and key.
+read_kubeconfig() {
+  local fields='{.clusters[0].cluster.server}|{.clusters[0].cluster.certificate-authority-data}|{.users[0].user.client-certificate-data}|{.users[0].user.client-key-data}'
+  IFS='|' read -r server authority certificate key < <(kubectl config view "--kubeconfig=/etc/kubernetes/$*.conf" --raw --flatten --minify -o "jsonpath=$fields" 2> /dev/null) || true
+  authority=$(printf %s "$authority" | base64 -d) certificate=$(printf %s "$certificate" | base64 -d) key=$(printf %s "$key" | base64 -d)
+}
+# damaged_kubeconfigs NAME...
+damaged_kubeconfigs() {
+  local name server authority certificate key ours
+  if ! can_verify ca || ! command -v kubectl > /dev/null; then return; fi
+  ours=$(openssl x509 -in "$pki/ca.crt" 2> /dev/null | sed -n 2,4p) || return 0
+  for name; do
+    # Other kinds of credentials cannot be verified here.
+    if grep -qsE '^ *(token|tokenFile|exec):' "/etc/kubernetes/$name.conf"; then continue; fi
+    read_kubeconfig "$name"
+    if ! is_pair ca "$certificate" "$key" || [[ $authority != *"$ours"* ]]; then
+      echo "$name"
+    elif [ -e /var/lib/kvorum/member ] && [ "$server" != 'https://api.lab.internal:8443' ] && [ "$server" != "https://$address:6443" ]; then
+      echo "$name"
+    fi
+  done
+}
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+# sign_kubeconfig SERVER OPTION...: prints a new kubeconfig.
+sign_kubeconfig() {
+  local server=$1 settings
+  shift
+  settings=$(printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: %s\ncertificatesDir: /etc/kubernetes/pki\n' "$(kubeadm version -o short)"
+    printf -- '---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: %s}\n' "$address"
+    echo "nodeRegistration: {criSocket: unix:///run/containerd/containerd.sock}")
+  kubeadm kubeconfig user --config=<(echo "$settings") "$@" | sed "s#server: .*#server: $server#"
+}
+for name in $(damaged_kubeconfigs admin controller-manager scheduler kubelet); do
+  case $name in
+    admin) kubeconfig=$(sign_kubeconfig 'https://api.lab.internal:8443' --client-name=kubernetes-admin --org=kubeadm:cluster-admins) ;;
+    kubelet) kubeconfig=$(sign_kubeconfig 'https://api.lab.internal:8443' "--client-name=system:node:$host" --org=system:nodes) ;;
+    *) kubeconfig=$(sign_kubeconfig "https://$address:6443" "--client-name=system:kube-$name") ;;
+  esac
+  if [ "$name" != kubelet ]; then
+    printf '%s\n' "$kubeconfig" | put_back "/etc/kubernetes/$name.conf" 600
+    continue
+  fi
+pem=/var/lib/kubelet/pki/kubelet-client-current.pem
+new=${pem%current.pem}$(date +%Y-%m-%d-%H-%M-%S).pem
+mkdir -p "${pem%/*}"
+(umask 077 && printf '%s\n' "$kubeconfig" | sed -n 's/^ *client-\(certificate\|key\)-data: //p' | while read -r part; do printf %s "$part" | base64 -d; done > "$new")
+grep -q 'PRIVATE KEY' "$new"
+ln -sfn "$new" "$pem"
+printf '%s\n' "$kubeconfig" | sed -E "s#(client-(certificate|key))-data: .*#\1: $pem#" | put_back /etc/kubernetes/kubelet.conf 600
+done
+damaged=$(damaged_certificates)
+if [ -z "$damaged" ]; then return; fi
+settings=''
+for one in $addresses; do
+  if [ -n "$settings" ]; then break; fi
+  settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
+    -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
+done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
+if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
+# kubeadm creates a certificate only in a folder that does not have it yet.
+new=$(mktemp -d /run/kvorum-certificate.XXXXXX)
+trap 'rm -rf "$new"' EXIT
+mkdir "$new/etcd"
+for file in {ca,front-proxy-ca,etcd/ca}.{crt,key}; do ln -s "$pki/$file" "$new/$file"; done
+settings="$(grep -v '^certificatesDir:' <<< "$settings")"$'\n'"certificatesDir: $new"
+{
+  printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
+  echo "localAPIEndpoint: {advertiseAddress: $address}"
+  echo "nodeRegistration: {name: $host, criSocket: unix:///run/containerd/containerd.sock}"
+  if [ -e /etc/kvorum/patches ]; then echo 'patches: {directory: /etc/kvorum/patches}'; fi
+} > "$new/kubeadm.conf"
+for name in $damaged; do
+  kubeadm init phase certs "${name/\//-}" --config="$new/kubeadm.conf"
+  put_back "$pki/$name.key" 600 < "$new/$name.key"
+  put_back "$pki/$name.crt" 644 < "$new/$name.crt"
+done
+HOST
+}
+
+# The kubeconfig of the worker is intact
+is_recreate_kubeconfig() {
+about "$1"
+if [ "$role" = master ]; then echo yes && return; fi
+on "$1" << 'HOST'
+pki=/etc/kubernetes/pki
+can_verify() { command -v openssl > /dev/null && grep -qs 'BEGIN CERTIFICATE' "$pki/$*.crt"; }
+# is_pair CA CERTIFICATE KEY [OPTION...]: whether the CA has signed the certificate, and the key belongs to it. The last two are PEM text.
+is_pair() {
+  local ca=$1 certificate=$2 key=$3 public
+  shift 3
+  public=$(printf '%s\n' "$key" | openssl pkey -passin pass: -pubout 2> /dev/null) &&
+    [ "$public" = "$(printf '%s\n' "$certificate" | openssl x509 -noout -pubkey 2> /dev/null)" ] &&
+    printf '%s\n' "$certificate" | openssl verify -partial_chain -no_check_time -CAfile "$pki/$ca.crt" "$@" > /dev/null 2>&1
+}
+# damaged_certificates: prints their names, for a master.
+damaged_certificates() {
+  local name ca options
+  for name in apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client; do
+    options=()
+    case $name in front-proxy-client) ca=front-proxy-ca ;; *etcd*) ca=etcd/ca ;; *) ca=ca ;; esac
+    case $name in apiserver | etcd/server | etcd/peer) if [[ $address != *[a-z]* ]]; then options=(-verify_ip "$address"); fi ;; esac
+    if ! can_verify "$ca" || [ ! -e "$pki/$ca.key" ]; then continue; fi
+    # A cluster may use other files.
+    if [ "$name" != etcd/healthcheck-client ] && ! grep -qsF "=$pki/$name.crt" /etc/kubernetes/manifests/*.yaml; then continue; fi
+    is_pair "$ca" "$(cat "$pki/$name.crt" 2> /dev/null)" "$(cat "$pki/$name.key" 2> /dev/null)" "${options[@]}" || echo "$name"
+  done
+}
+# read_kubeconfig NAME: sets server, authority, certificate and key.
+read_kubeconfig() {
+  local fields='{.clusters[0].cluster.server}|{.clusters[0].cluster.certificate-authority-data}|{.users[0].user.client-certificate-data}|{.users[0].user.client-key-data}'
+  IFS='|' read -r server authority certificate key < <(kubectl config view "--kubeconfig=/etc/kubernetes/$*.conf" --raw --flatten --minify -o "jsonpath=$fields" 2> /dev/null) || true
+  authority=$(printf %s "$authority" | base64 -d) certificate=$(printf %s "$certificate" | base64 -d) key=$(printf %s "$key" | base64 -d)
+}
+# damaged_kubeconfigs NAME...
+damaged_kubeconfigs() {
+  local name server authority certificate key ours
+  if ! can_verify ca || ! command -v kubectl > /dev/null; then return; fi
+  ours=$(openssl x509 -in "$pki/ca.crt" 2> /dev/null | sed -n 2,4p) || return 0
+  for name; do
+    # Other kinds of credentials cannot be verified here.
+    if grep -qsE '^ *(token|tokenFile|exec):' "/etc/kubernetes/$name.conf"; then continue; fi
+    read_kubeconfig "$name"
+    if ! is_pair ca "$certificate" "$key" || [[ $authority != *"$ours"* ]]; then
+      echo "$name"
+    elif [ -e /var/lib/kvorum/member ] && [ "$server" != 'https://api.lab.internal:8443' ] && [ "$server" != "https://$address:6443" ]; then
+      echo "$name"
+    fi
+  done
+}
+if [ -z "$(damaged_kubeconfigs kubelet)" ]; then echo yes; else echo 'no: kubelet.conf or its certificate is missing or damaged'; fi
+HOST
+}
+do_recreate_kubeconfig() {
+about "$1"
+kubeconfig=$(on serving << 'HOST'
+# sign_kubeconfig SERVER OPTION...: prints a new kubeconfig.
+sign_kubeconfig() {
+  local server=$1 settings
+  shift
+  settings=$(printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: %s\ncertificatesDir: /etc/kubernetes/pki\n' "$(kubeadm version -o short)"
+    printf -- '---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: %s}\n' "$address"
+    echo "nodeRegistration: {criSocket: unix:///run/containerd/containerd.sock}")
+  kubeadm kubeconfig user --config=<(echo "$settings") "$@" | sed "s#server: .*#server: $server#"
+}
+sign_kubeconfig 'https://api.lab.internal:8443' "--client-name=system:node:$its_name" --org=system:nodes
+HOST
+)
+on "$1" << 'HOST'
+# put_away PATH: keeps the old file, and notes that its readers have to restart.
+put_away() {
+  local path=$1 kept=/var/lib/kvorum/before-repair
+  mkdir -p "$kept" "${path%/*}"
+  chmod 700 "$kept"
+  echo "$path" >> /var/lib/kvorum/repaired-files
+  if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
+}
+# put_back PATH MODE: the file gets the standard input.
+put_back() {
+  local path=$1 mode=$2
+  put_away "$path"
+  (umask 077 && cat > "$path.kvorum-new")
+  chmod "$mode" "$path.kvorum-new"
+  sync "$path.kvorum-new"
+  if [ -d "$path" ] && [ ! -L "$path" ]; then rm -r "$path"; fi
+  mv -T "$path.kvorum-new" "$path"
+}
+# find_original DIGEST PATH: prints a file of this host that has the digest.
+find_original() {
+  local digest=$1 path=$2
+  printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#/etc/kubernetes/pki/}" "/etc/kubernetes/pki/${path#/etc/kvorum/pki/}" | describe_files |
+    awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
+}
+pem=/var/lib/kubelet/pki/kubelet-client-current.pem
+new=${pem%current.pem}$(date +%Y-%m-%d-%H-%M-%S).pem
+mkdir -p "${pem%/*}"
+(umask 077 && printf '%s\n' "$kubeconfig" | sed -n 's/^ *client-\(certificate\|key\)-data: //p' | while read -r part; do printf %s "$part" | base64 -d; done > "$new")
+grep -q 'PRIVATE KEY' "$new"
+ln -sfn "$new" "$pem"
+printf '%s\n' "$kubeconfig" | sed -E "s#(client-(certificate|key))-data: .*#\1: $pem#" | put_back /etc/kubernetes/kubelet.conf 600
+HOST
+}
+
 # haproxy runs with its planned configuration
 is_put_haproxy_back() {
 about "$1"
@@ -589,6 +1478,7 @@ mkdir -p /var/lib/kvorum/before-repair
 if [ -e /etc/haproxy/haproxy.cfg ]; then cp -a /etc/haproxy/haproxy.cfg "/var/lib/kvorum/before-repair/haproxy.cfg-$(date +%s)"; fi
 # The file keeps its owner and its rights.
 cat /var/lib/kvorum/planned/haproxy.cfg > /etc/haproxy/haproxy.cfg
+if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add /etc/haproxy/haproxy.cfg; fi
 # Otherwise systemd may refuse another start, and status.sh takes the restarts that it has counted for new ones.
 systemctl reset-failed haproxy || true
 systemctl restart haproxy
@@ -618,9 +1508,249 @@ mkdir -p /var/lib/kvorum/before-repair
 if [ -e /etc/keepalived/keepalived.conf ]; then cp -a /etc/keepalived/keepalived.conf "/var/lib/kvorum/before-repair/keepalived.conf-$(date +%s)"; fi
 # The file keeps its owner and its rights.
 cat /var/lib/kvorum/planned/keepalived.conf > /etc/keepalived/keepalived.conf
+if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add /etc/keepalived/keepalived.conf; fi
 # Otherwise systemd may refuse another start, and status.sh takes the restarts that it has counted for new ones.
 systemctl reset-failed keepalived || true
 systemctl restart keepalived
+HOST
+}
+
+# The services run with the restored files
+is_restart_services() {
+about "$1"
+on "$1" << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+kubelet_answers() {
+  local port bound
+  bound=$(sed -n 's/^healthzBindAddress: \([0-9.]*\)$/\1/p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
+  port=$(sed -n 's/^healthzPort: //p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
+  [ "$port" = 0 ] || curl --silent --fail --noproxy '*' --max-time 10 --output /dev/null "http://${bound:-127.0.0.1}:${port:-10248}/healthz"
+}
+# compare_services: prints `STATE NAME`: looping, stopped, disabled or hung. Without a record, only the kubelet and its runtime are known.
+compare_services() {
+  local wanted=kubelet enabled='' state name
+  if grep -qs containerd.sock /var/lib/kubelet/{kubeadm-flags.env,*config.yaml}; then wanted="containerd $wanted"; fi
+  if has_record; then enabled=$(sed -n 's/^enabled - //p' "$record/list" | xargs); fi
+  systemctl show --property=Id,LoadState,ActiveState,SubState,Result,NRestarts,UnitFileState,StateChangeTimestampMonotonic "${services[@]/%/.service}" |
+    awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" -v wanted=" $wanted $enabled " -v enabled=" $enabled " '
+      function flush(name, age) {
+        name = of["Id"]
+        sub(/\.service$/, "", name)
+        age = now - of["StateChangeTimestampMonotonic"] / 1000000
+        if (name == "" || !index(wanted, " " name " ")) name = ""
+        else if (of["Result"] == "start-limit-hit" || of["SubState"] == "auto-restart" || of["NRestarts"] > 1 && age < 10) print "looping", name
+        else if (of["ActiveState"] ~ /^(inactive|failed)$/) print "stopped", name
+        else if (index(enabled, " " name " ") && of["UnitFileState"] ~ /^(disabled|masked)/) print "disabled", name
+        else if (age > 60) print "running", name
+        split("", of)
+      }
+      { if ($0 == "") flush(); else of[$1] = $2 }
+      END { flush() }' | while read -r state name; do
+    case $state/$name in
+      running/kubelet) if [ -e /var/lib/kubelet/config.yaml ] && ! kubelet_answers; then echo "hung $name"; fi ;;
+      running/containerd) if command -v ctr > /dev/null && ! timeout 15 ctr version > /dev/null 2>&1; then echo "hung $name"; fi ;;
+      running/*) ;;
+      *) echo "$state $name" ;;
+    esac
+  done
+}
+problems=$(
+  compare_services
+  compare_parameters | sed 's/^/unset /'
+  sed 's/^/replaced /' /var/lib/kvorum/repaired-files 2> /dev/null || true
+  if grep -qs '^size:.*/kubelet$' "$record/list" && pid=$(pgrep -o -x kubelet) && [[ $(readlink "/proc/$pid/exe") = *' (deleted)' ]]; then echo 'replaced kubelet'; fi
+)
+if [ -z "$problems" ]; then echo yes; else echo "no: ${problems//$'\n'/, }"; fi
+HOST
+}
+do_restart_services() {
+about "$1"
+on "$1" << 'HOST'
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+kubelet_answers() {
+  local port bound
+  bound=$(sed -n 's/^healthzBindAddress: \([0-9.]*\)$/\1/p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
+  port=$(sed -n 's/^healthzPort: //p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
+  [ "$port" = 0 ] || curl --silent --fail --noproxy '*' --max-time 10 --output /dev/null "http://${bound:-127.0.0.1}:${port:-10248}/healthz"
+}
+# compare_services: prints `STATE NAME`: looping, stopped, disabled or hung. Without a record, only the kubelet and its runtime are known.
+compare_services() {
+  local wanted=kubelet enabled='' state name
+  if grep -qs containerd.sock /var/lib/kubelet/{kubeadm-flags.env,*config.yaml}; then wanted="containerd $wanted"; fi
+  if has_record; then enabled=$(sed -n 's/^enabled - //p' "$record/list" | xargs); fi
+  systemctl show --property=Id,LoadState,ActiveState,SubState,Result,NRestarts,UnitFileState,StateChangeTimestampMonotonic "${services[@]/%/.service}" |
+    awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" -v wanted=" $wanted $enabled " -v enabled=" $enabled " '
+      function flush(name, age) {
+        name = of["Id"]
+        sub(/\.service$/, "", name)
+        age = now - of["StateChangeTimestampMonotonic"] / 1000000
+        if (name == "" || !index(wanted, " " name " ")) name = ""
+        else if (of["Result"] == "start-limit-hit" || of["SubState"] == "auto-restart" || of["NRestarts"] > 1 && age < 10) print "looping", name
+        else if (of["ActiveState"] ~ /^(inactive|failed)$/) print "stopped", name
+        else if (index(enabled, " " name " ") && of["UnitFileState"] ~ /^(disabled|masked)/) print "disabled", name
+        else if (age > 60) print "running", name
+        split("", of)
+      }
+      { if ($0 == "") flush(); else of[$1] = $2 }
+      END { flush() }' | while read -r state name; do
+    case $state/$name in
+      running/kubelet) if [ -e /var/lib/kubelet/config.yaml ] && ! kubelet_answers; then echo "hung $name"; fi ;;
+      running/containerd) if command -v ctr > /dev/null && ! timeout 15 ctr version > /dev/null 2>&1; then echo "hung $name"; fi ;;
+      running/*) ;;
+      *) echo "$state $name" ;;
+    esac
+  done
+}
+problems=$(
+  compare_services
+  compare_parameters | sed 's/^/unset /'
+  sed 's/^/replaced /' /var/lib/kvorum/repaired-files 2> /dev/null || true
+  if grep -qs '^size:.*/kubelet$' "$record/list" && pid=$(pgrep -o -x kubelet) && [[ $(readlink "/proc/$pid/exe") = *' (deleted)' ]]; then echo 'replaced kubelet'; fi
+)
+if grep -qE '^unset |/sysctl\.d/|/modules-load\.d/' <<< "$problems"; then
+  systemctl restart systemd-modules-load.service || true
+  for parameter in $(compare_parameters); do sysctl --write "$parameter"; done
+fi
+# The kubelet starts them again, and a new container gets the new files.
+for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+  while read -r path; do
+    if grep -qsF "=$path" "/etc/kubernetes/manifests/$pod.yaml" && pid=$(pgrep -o -f "^$pod "); then
+      # etcd reads its own certificates for each connection.
+      if [[ $pod != etcd || $path = */ca.crt ]]; then kill "$pid" && break; fi
+    fi
+  done < <(sed -n 's/^replaced //p' <<< "$problems")
+done
+systemctl daemon-reload
+for service in "${services[@]}"; do
+  case $service in
+    # It also waits longer and longer for a Pod that fails again and again, until it is started itself.
+    kubelet) reads='kubelet|/kubernetes/' ;;
+    haproxy) reads='haproxy|/pki/ca\.crt' ;;
+    *) reads=$service ;;
+  esac
+  if grep -qx "disabled $service" <<< "$problems"; then systemctl unmask "$service" && systemctl enable "$service"; fi
+  if grep -qE "^(looping|stopped|hung) $service$" <<< "$problems"; then
+    systemctl unmask "$service"
+    if grep -qsx "enabled - $service" "$record/list"; then systemctl enable "$service"; fi
+    systemctl reset-failed "$service" || true
+    systemctl restart "$service"
+  elif grep -qE "^replaced .*($reads)" <<< "$problems" && systemctl --quiet is-active "$service"; then
+    systemctl restart "$service"
+  fi
+done
+rm -f /var/lib/kvorum/repaired-files
 HOST
 }
 
@@ -628,7 +1758,7 @@ HOST
 is_put_manifests_back_etcd() {
 about "$1"
 on "$1" << 'HOST'
-if [ ! -e /etc/kubernetes/admin.conf ]; then echo yes && return; fi
+if [ "$role" != master ]; then echo yes && return; fi
 # works POD: whether it answers on this host. etcd may do so without a majority.
 works() {
   local url
@@ -640,21 +1770,22 @@ works() {
   esac
   curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"
 }
-silent=''
+silent='' named=''
 for pod in etcd; do
+  if [ "$pod" = "$manifest" ]; then named=$pod; fi
   if ! works "$pod"; then silent="$silent $pod"; fi
 done
-if [ -z "$silent" ]; then echo yes && return; fi
+if [ -z "$silent$named" ]; then echo yes && return; fi
 new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
 settings=''
-# The balancer of the host may be what is broken: each API server is asked by itself.
 for one in $addresses; do
   if [ -n "$settings" ]; then break; fi
   settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
 if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
@@ -665,16 +1796,81 @@ if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm setting
 } > "$new/kubeadm.conf"
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+# Without this flag, an etcd that loses its data starts a new cluster.
+sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
+# kubeadm 1.31 writes them to a subfolder.
+find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
 # differences POD. A member that has data no longer reads how the first members found each other.
 differences() {
   local file=/etc/kubernetes/manifests/$1.yaml
   diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
 }
 as_planned() {
-  differences "$1" > /dev/null
+  differences "$@" > /dev/null
 }
-for pod in $silent; do
+for pod in $silent $named; do
   if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
+done
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+if [ -n "$named" ] && [[ $(compare_files) = *"/manifests/$named.yaml"* ]]; then echo "no: $named.yaml is not recorded yet" && return; fi
+if [ -z "$silent" ]; then echo yes && return; fi
+for pod in $silent; do
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
 echo "yes: the manifest is correct, but this component still does not answer:$silent"
@@ -698,12 +1894,12 @@ new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
 settings=''
-# The balancer of the host may be what is broken: each API server is asked by itself.
 for one in $addresses; do
   if [ -n "$settings" ]; then break; fi
   settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
 if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
@@ -714,23 +1910,41 @@ if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm setting
 } > "$new/kubeadm.conf"
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+# Without this flag, an etcd that loses its data starts a new cluster.
+sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
+# kubeadm 1.31 writes them to a subfolder.
+find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
 # differences POD. A member that has data no longer reads how the first members found each other.
 differences() {
   local file=/etc/kubernetes/manifests/$1.yaml
   diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
 }
 as_planned() {
-  differences "$1" > /dev/null
+  differences "$@" > /dev/null
 }
 if [ -z "$(ls /var/lib/etcd/member/wal 2> /dev/null)" ]; then echo 'there is no etcd data: use replace-master' >&2 && exit 1; fi
+# A member that works is stopped only while the others do.
+if works etcd && [ "$addresses" != "$address" ]; then
+  for one in $addresses; do
+    if [ "$one" != "$address" ] && ! serves "$one"; then echo "the etcd member at $one does not answer: repair it first" >&2 && exit 1; fi
+  done
+fi
 mkdir -p /var/lib/kvorum/before-repair
 for pod in etcd; do
-  if works "$pod" || as_planned "$pod"; then continue; fi
-  manifest=/etc/kubernetes/manifests/$pod.yaml
-  if [ -e "$manifest" ]; then mv "$manifest" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
-  while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
-  install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
-  mv "/etc/kubernetes/$pod.new" "$manifest"
+  if [ "$pod" != "$manifest" ] && works "$pod"; then continue; fi
+  file=/etc/kubernetes/manifests/$pod.yaml
+  if ! as_planned "$pod"; then
+    if [ -e "$file" ]; then mv "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
+    # A kubelet that could not read the manifest does not notice that it is gone.
+    for ((i = 0; i < 180; i++)); do
+      if ! pgrep -f "^$pod " > /dev/null; then break; fi
+      sleep 0.5
+    done
+    install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
+    mkdir -p /etc/kubernetes/manifests
+    mv "/etc/kubernetes/$pod.new" "$file"
+  fi
+  if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add "$file"; fi
 done
 # The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
 systemctl restart kubelet
@@ -741,7 +1955,7 @@ HOST
 is_put_manifests_back_api_server() {
 about "$1"
 on "$1" << 'HOST'
-if [ ! -e /etc/kubernetes/admin.conf ]; then echo yes && return; fi
+if [ "$role" != master ]; then echo yes && return; fi
 # works POD: whether it answers on this host. etcd may do so without a majority.
 works() {
   local url
@@ -753,22 +1967,23 @@ works() {
   esac
   curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"
 }
-silent=''
+silent='' named=''
 for pod in kube-apiserver; do
+  if [ "$pod" = "$manifest" ]; then named=$pod; fi
   if ! works "$pod"; then silent="$silent $pod"; fi
 done
-if [ -z "$silent" ]; then echo yes && return; fi
+if [ -z "$silent$named" ]; then echo yes && return; fi
 if ! works etcd; then echo "yes: etcd does not answer and must be fixed first" && return; fi
 new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
 settings=''
-# The balancer of the host may be what is broken: each API server is asked by itself.
 for one in $addresses; do
   if [ -n "$settings" ]; then break; fi
   settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
 if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
@@ -779,16 +1994,81 @@ if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm setting
 } > "$new/kubeadm.conf"
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+# Without this flag, an etcd that loses its data starts a new cluster.
+sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
+# kubeadm 1.31 writes them to a subfolder.
+find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
 # differences POD. A member that has data no longer reads how the first members found each other.
 differences() {
   local file=/etc/kubernetes/manifests/$1.yaml
   diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
 }
 as_planned() {
-  differences "$1" > /dev/null
+  differences "$@" > /dev/null
 }
-for pod in $silent; do
+for pod in $silent $named; do
   if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
+done
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+if [ -n "$named" ] && [[ $(compare_files) = *"/manifests/$named.yaml"* ]]; then echo "no: $named.yaml is not recorded yet" && return; fi
+if [ -z "$silent" ]; then echo yes && return; fi
+for pod in $silent; do
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
 echo "yes: the manifest is correct, but this component still does not answer:$silent"
@@ -812,12 +2092,12 @@ new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
 settings=''
-# The balancer of the host may be what is broken: each API server is asked by itself.
 for one in $addresses; do
   if [ -n "$settings" ]; then break; fi
   settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
 if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
@@ -828,22 +2108,34 @@ if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm setting
 } > "$new/kubeadm.conf"
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+# Without this flag, an etcd that loses its data starts a new cluster.
+sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
+# kubeadm 1.31 writes them to a subfolder.
+find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
 # differences POD. A member that has data no longer reads how the first members found each other.
 differences() {
   local file=/etc/kubernetes/manifests/$1.yaml
   diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
 }
 as_planned() {
-  differences "$1" > /dev/null
+  differences "$@" > /dev/null
 }
 mkdir -p /var/lib/kvorum/before-repair
 for pod in kube-apiserver; do
-  if works "$pod" || as_planned "$pod"; then continue; fi
-  manifest=/etc/kubernetes/manifests/$pod.yaml
-  if [ -e "$manifest" ]; then mv "$manifest" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
-  while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
-  install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
-  mv "/etc/kubernetes/$pod.new" "$manifest"
+  if [ "$pod" != "$manifest" ] && works "$pod"; then continue; fi
+  file=/etc/kubernetes/manifests/$pod.yaml
+  if ! as_planned "$pod"; then
+    if [ -e "$file" ]; then mv "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
+    # A kubelet that could not read the manifest does not notice that it is gone.
+    for ((i = 0; i < 180; i++)); do
+      if ! pgrep -f "^$pod " > /dev/null; then break; fi
+      sleep 0.5
+    done
+    install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
+    mkdir -p /etc/kubernetes/manifests
+    mv "/etc/kubernetes/$pod.new" "$file"
+  fi
+  if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add "$file"; fi
 done
 # The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
 systemctl restart kubelet
@@ -854,7 +2146,7 @@ HOST
 is_put_manifests_back_controllers() {
 about "$1"
 on "$1" << 'HOST'
-if [ ! -e /etc/kubernetes/admin.conf ]; then echo yes && return; fi
+if [ "$role" != master ]; then echo yes && return; fi
 # works POD: whether it answers on this host. etcd may do so without a majority.
 works() {
   local url
@@ -866,22 +2158,23 @@ works() {
   esac
   curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"
 }
-silent=''
+silent='' named=''
 for pod in kube-controller-manager kube-scheduler; do
+  if [ "$pod" = "$manifest" ]; then named=$pod; fi
   if ! works "$pod"; then silent="$silent $pod"; fi
 done
-if [ -z "$silent" ]; then echo yes && return; fi
+if [ -z "$silent$named" ]; then echo yes && return; fi
 if ! works kube-apiserver; then echo "yes: kube-apiserver does not answer and must be fixed first" && return; fi
 new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
 settings=''
-# The balancer of the host may be what is broken: each API server is asked by itself.
 for one in $addresses; do
   if [ -n "$settings" ]; then break; fi
   settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
 if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
@@ -892,16 +2185,81 @@ if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm setting
 } > "$new/kubeadm.conf"
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+# Without this flag, an etcd that loses its data starts a new cluster.
+sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
+# kubeadm 1.31 writes them to a subfolder.
+find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
 # differences POD. A member that has data no longer reads how the first members found each other.
 differences() {
   local file=/etc/kubernetes/manifests/$1.yaml
   diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
 }
 as_planned() {
-  differences "$1" > /dev/null
+  differences "$@" > /dev/null
 }
-for pod in $silent; do
+for pod in $silent $named; do
   if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
+done
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+if [ -n "$named" ] && [[ $(compare_files) = *"/manifests/$named.yaml"* ]]; then echo "no: $named.yaml is not recorded yet" && return; fi
+if [ -z "$silent" ]; then echo yes && return; fi
+for pod in $silent; do
   if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
 done
 echo "yes: the manifest is correct, but this component still does not answer:$silent"
@@ -925,12 +2283,12 @@ new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
 settings=''
-# The balancer of the host may be what is broken: each API server is asked by itself.
 for one in $addresses; do
   if [ -n "$settings" ]; then break; fi
   settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
 if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
@@ -941,22 +2299,34 @@ if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm setting
 } > "$new/kubeadm.conf"
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+# Without this flag, an etcd that loses its data starts a new cluster.
+sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
+# kubeadm 1.31 writes them to a subfolder.
+find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
 # differences POD. A member that has data no longer reads how the first members found each other.
 differences() {
   local file=/etc/kubernetes/manifests/$1.yaml
   diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
 }
 as_planned() {
-  differences "$1" > /dev/null
+  differences "$@" > /dev/null
 }
 mkdir -p /var/lib/kvorum/before-repair
 for pod in kube-controller-manager kube-scheduler; do
-  if works "$pod" || as_planned "$pod"; then continue; fi
-  manifest=/etc/kubernetes/manifests/$pod.yaml
-  if [ -e "$manifest" ]; then mv "$manifest" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
-  while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
-  install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
-  mv "/etc/kubernetes/$pod.new" "$manifest"
+  if [ "$pod" != "$manifest" ] && works "$pod"; then continue; fi
+  file=/etc/kubernetes/manifests/$pod.yaml
+  if ! as_planned "$pod"; then
+    if [ -e "$file" ]; then mv "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
+    # A kubelet that could not read the manifest does not notice that it is gone.
+    for ((i = 0; i < 180; i++)); do
+      if ! pgrep -f "^$pod " > /dev/null; then break; fi
+      sleep 0.5
+    done
+    install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
+    mkdir -p /etc/kubernetes/manifests
+    mv "/etc/kubernetes/$pod.new" "$file"
+  fi
+  if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add "$file"; fi
 done
 # The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
 systemctl restart kubelet
@@ -968,7 +2338,105 @@ is_host_answers() {
 about "$1"
 on "$1" << 'HOST'
 if [ "$(systemctl is-active kubelet)" != active ]; then echo "no: the kubelet does not run" && return; fi
-if [ ! -e /etc/kubernetes/admin.conf ]; then echo yes && return; fi
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+kubelet_answers() {
+  local port bound
+  bound=$(sed -n 's/^healthzBindAddress: \([0-9.]*\)$/\1/p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
+  port=$(sed -n 's/^healthzPort: //p' /var/lib/kubelet/config.yaml 2> /dev/null || true)
+  [ "$port" = 0 ] || curl --silent --fail --noproxy '*' --max-time 10 --output /dev/null "http://${bound:-127.0.0.1}:${port:-10248}/healthz"
+}
+# compare_services: prints `STATE NAME`: looping, stopped, disabled or hung. Without a record, only the kubelet and its runtime are known.
+compare_services() {
+  local wanted=kubelet enabled='' state name
+  if grep -qs containerd.sock /var/lib/kubelet/{kubeadm-flags.env,*config.yaml}; then wanted="containerd $wanted"; fi
+  if has_record; then enabled=$(sed -n 's/^enabled - //p' "$record/list" | xargs); fi
+  systemctl show --property=Id,LoadState,ActiveState,SubState,Result,NRestarts,UnitFileState,StateChangeTimestampMonotonic "${services[@]/%/.service}" |
+    awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" -v wanted=" $wanted $enabled " -v enabled=" $enabled " '
+      function flush(name, age) {
+        name = of["Id"]
+        sub(/\.service$/, "", name)
+        age = now - of["StateChangeTimestampMonotonic"] / 1000000
+        if (name == "" || !index(wanted, " " name " ")) name = ""
+        else if (of["Result"] == "start-limit-hit" || of["SubState"] == "auto-restart" || of["NRestarts"] > 1 && age < 10) print "looping", name
+        else if (of["ActiveState"] ~ /^(inactive|failed)$/) print "stopped", name
+        else if (index(enabled, " " name " ") && of["UnitFileState"] ~ /^(disabled|masked)/) print "disabled", name
+        else if (age > 60) print "running", name
+        split("", of)
+      }
+      { if ($0 == "") flush(); else of[$1] = $2 }
+      END { flush() }' | while read -r state name; do
+    case $state/$name in
+      running/kubelet) if [ -e /var/lib/kubelet/config.yaml ] && ! kubelet_answers; then echo "hung $name"; fi ;;
+      running/containerd) if command -v ctr > /dev/null && ! timeout 15 ctr version > /dev/null 2>&1; then echo "hung $name"; fi ;;
+      running/*) ;;
+      *) echo "$state $name" ;;
+    esac
+  done
+}
+if ! kubelet_answers; then echo 'no: the kubelet does not answer on its health port' && return; fi
+# A kubelet with a bad setting may exit some seconds after its start.
+if pid=$(pgrep -o -x kubelet) && [ "$(ps -o etimes= -p "$pid")" -lt 15 ]; then echo 'no: the kubelet has only just started' && return; fi
+left=$(compare_services && compare_parameters && compare_files | sed '\#^changed .*/manifests/#d')
+if [ -n "$left" ]; then echo "no: ${left//$'\n'/, }" && return; fi
+if [ "$role" != master ]; then echo yes && return; fi
+undecided=$(sed -n 's/^none //p' <<< "$agreed" | xargs)
+if [ -n "$undecided" ]; then echo "no: no majority of the masters agrees on $undecided. Take the right file from the kubernetes.tar of a backup" && return; fi
 # works POD: whether it answers on this host. etcd may do so without a majority.
 works() {
   local url
@@ -987,6 +2455,157 @@ echo yes
 HOST
 }
 
+# The host is registered as a Node
+is_register_node() {
+about "$1"
+on serving << 'HOST'
+found=$(kubectl get node "$its_name" --request-timeout=10s --ignore-not-found -o name)
+if [ -n "$found" ]; then echo yes; else echo "no: there is no Node $its_name"; fi
+HOST
+}
+do_register_node() {
+about "$1"
+on "$1" << 'HOST'
+# A kubelet registers only when it starts.
+systemctl restart kubelet
+HOST
+}
+
+# The Node has its labels and taints
+is_mark_node() {
+about "$1"
+on serving << 'HOST'
+# planned_marks NODE: labels as KEY=VALUE, and taints as KEY=VALUE:EFFECT.
+planned_marks() {
+  case " $masters " in *" $* "*) printf '%s ' node-role.kubernetes.io/control-plane= ;; esac
+  case $* in
+    'master01' | 'master02' | 'master03') echo 'node-role.kubernetes.io/control-plane=:NoSchedule' ;;
+    *) ;;
+  esac
+}
+# missing_marks NODE LABELS TAINTS
+missing_marks() {
+  local name=$1 labels=$2 taints=$3 mark
+  for mark in $(planned_marks "$name"); do
+    case $mark in
+      # A controller removes such a taint once the node is set up.
+      *not-ready*:* | *uninitialized*:* | *unregistered*:* | *startup*:*) ;;
+      *:*) [[ " $taints " = *" $mark "* ]] || echo "$mark" ;;
+      node-role.kubernetes.io/control-plane=) [[ $labels = *"\"${mark%=}\":"* ]] || echo "$mark" ;;
+      *) [[ $labels = *"\"${mark%%=*}\":\"${mark#*=}\""* ]] || echo "$mark" ;;
+    esac
+  done
+}
+all=$(kubectl get nodes --request-timeout=10s -o 'jsonpath={range .items[*]}marks {.metadata.name}|{.metadata.labels}|{range .spec.taints[*]}{.key}={.value}:{.effect} {end}{"\n"}{end}')
+marks=$(grep -F "marks $its_name|" <<< "$all" || true)
+IFS='|' read -r _ labels taints <<< "$marks"
+missing=$(missing_marks "$its_name" "$labels" "$taints" | xargs)
+if [ -z "$missing" ]; then echo yes; else echo "no: it lacks $missing"; fi
+HOST
+}
+do_mark_node() {
+about "$1"
+on serving << 'HOST'
+# planned_marks NODE: labels as KEY=VALUE, and taints as KEY=VALUE:EFFECT.
+planned_marks() {
+  case " $masters " in *" $* "*) printf '%s ' node-role.kubernetes.io/control-plane= ;; esac
+  case $* in
+    'master01' | 'master02' | 'master03') echo 'node-role.kubernetes.io/control-plane=:NoSchedule' ;;
+    *) ;;
+  esac
+}
+# missing_marks NODE LABELS TAINTS
+missing_marks() {
+  local name=$1 labels=$2 taints=$3 mark
+  for mark in $(planned_marks "$name"); do
+    case $mark in
+      # A controller removes such a taint once the node is set up.
+      *not-ready*:* | *uninitialized*:* | *unregistered*:* | *startup*:*) ;;
+      *:*) [[ " $taints " = *" $mark "* ]] || echo "$mark" ;;
+      node-role.kubernetes.io/control-plane=) [[ $labels = *"\"${mark%=}\":"* ]] || echo "$mark" ;;
+      *) [[ $labels = *"\"${mark%%=*}\":\"${mark#*=}\""* ]] || echo "$mark" ;;
+    esac
+  done
+}
+all=$(kubectl get nodes --request-timeout=10s -o 'jsonpath={range .items[*]}marks {.metadata.name}|{.metadata.labels}|{range .spec.taints[*]}{.key}={.value}:{.effect} {end}{"\n"}{end}')
+marks=$(grep -F "marks $its_name|" <<< "$all" || true)
+IFS='|' read -r _ labels taints <<< "$marks"
+missing=$(missing_marks "$its_name" "$labels" "$taints" | xargs)
+role=node-role.kubernetes.io/control-plane
+if [[ " $missing " = *" $role= "* ]]; then
+  # The Node was registered again. It gets what kubeadm gives to a master, and the taint if the other masters have it.
+  missing="node.kubernetes.io/exclude-from-external-load-balancers= $missing"
+  if [[ $all = *"$role=:NoSchedule"* ]]; then missing="$role=:NoSchedule $missing"; fi
+fi
+for mark in $missing; do
+  case $mark in
+    *:*) kubectl taint node "$its_name" --overwrite "${mark/=:/:}" ;;
+    *) kubectl label node "$its_name" --overwrite "$mark" ;;
+  esac
+done
+HOST
+}
+
+# The Pod network is set up on the host
+is_reset_network() {
+about "$1"
+subnet=$(on serving << 'HOST'
+kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.spec.podCIDR}'
+HOST
+)
+state=$(on "$1" << 'HOST'
+stale=''
+if [ -n "$subnet" ] && [ -e /run/flannel/subnet.env ] && [ -e /sys/class/net/cni0 ] && [ -z "$(ip -o address show dev cni0 to "$subnet")" ]; then
+  stale=$(ip -4 -o address show dev cni0 | awk '{ print $4 }')
+fi
+if [ -n "$stale" ]; then echo "no: the bridge cni0 has $stale, but the Node has the subnet $subnet"; fi
+HOST
+)
+if [ -n "$state" ]; then echo "$state" && return; fi
+on serving << 'HOST'
+reason=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}')
+if [[ $reason != *NetworkPluginNotReady* ]]; then echo yes && return; fi
+agents=$(kubectl get pods --all-namespaces --request-timeout=10s "--field-selector=spec.nodeName=$its_name" \
+  -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.metadata.ownerReferences[0].kind} {.spec.volumes[*].hostPath.path}{"\n"}{end}' |
+  awk '$2 == "DaemonSet" && / \/etc\/cni/ { print $1 }')
+if [ -n "$agents" ]; then echo 'no: it has no valid CNI configuration'; else echo 'yes: no Pod network is installed'; fi
+HOST
+}
+do_reset_network() {
+about "$1"
+subnet=$(on serving << 'HOST'
+kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.spec.podCIDR}'
+HOST
+)
+on "$1" << 'HOST'
+stale=''
+if [ -n "$subnet" ] && [ -e /run/flannel/subnet.env ] && [ -e /sys/class/net/cni0 ] && [ -z "$(ip -o address show dev cni0 to "$subnet")" ]; then
+  stale=$(ip -4 -o address show dev cni0 | awk '{ print $4 }')
+fi
+# The next Pod creates it again.
+if [ -n "$stale" ]; then ip link delete cni0; fi
+HOST
+on serving << 'HOST'
+agents=$(kubectl get pods --all-namespaces --request-timeout=10s "--field-selector=spec.nodeName=$its_name" \
+  -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.metadata.ownerReferences[0].kind} {.spec.volumes[*].hostPath.path}{"\n"}{end}' |
+  awk '$2 == "DaemonSet" && / \/etc\/cni/ { print $1 }')
+for pod in $agents; do kubectl delete pod --namespace "${pod%/*}" "${pod#*/}" --wait=false; done
+HOST
+}
+
+# The Node is Ready
+is_node_reports() {
+about "$1"
+on serving << 'HOST'
+state=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={range .status.conditions[?(@.type=="Ready")]}{.status} {.message}{end}')
+if [[ $state = True* ]]; then echo yes && return; fi
+agents=$(kubectl get pods --all-namespaces --request-timeout=10s "--field-selector=spec.nodeName=$its_name" \
+  -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.metadata.ownerReferences[0].kind} {.spec.volumes[*].hostPath.path}{"\n"}{end}' |
+  awk '$2 == "DaemonSet" && / \/etc\/cni/ { print $1 }')
+if [[ $state = *NetworkPluginNotReady* && -z $agents ]]; then echo 'yes: except that the cluster has no Pod network'; else echo "no: ${state#* }"; fi
+HOST
+}
+
 
 # --- options
 
@@ -994,6 +2613,7 @@ mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 node=''
+manifest=''
 # What an operator types again to go on with this run.
 typed='' word_of=''
 for word; do
@@ -1011,6 +2631,7 @@ while [ $# -gt 0 ]; do
     --lang) value "$@" && language=$2 && shift ;;
     --until) value "$@" && last_step=$2 && shift ;;
     --node) value "$@" && node=$2 && shift ;;
+    --manifest) value "$@" && manifest=$2 && shift ;;
     *) refuse "$1 is not an option. --help names them" ;;
   esac
   shift
@@ -1021,8 +2642,10 @@ command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$node" ]; then refuse '--node is missing'; fi
 if [[ " master01 master02 master03 worker01 worker02 worker03 " != *" $node "* ]]; then refuse "--node: $node is not one of master01 master02 master03 worker01 worker02 worker03"; fi
+if [ -z "$manifest" ]; then manifest=''; fi
+if [[ ! $manifest =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--manifest: only letters, digits and . _ - are allowed"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
-ids='copies haproxy keepalived etcd api-server controllers works'
+ids='copies shared delivered certificates kubeconfig haproxy keepalived services etcd api-server controllers works registered role network ready'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
 trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
@@ -1032,8 +2655,169 @@ command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 planned=$(cd "$(dirname "$0")/.." && pwd)/hosts/$node
+case " $masters " in *" $node "*) role=master ;; *) role=worker ;; esac
+case $role/$manifest in
+  */) ;;
+  worker/*) refuse "--manifest: $node is not a master" ;;
+  *) if [[ ' etcd kube-apiserver kube-controller-manager kube-scheduler ' != *" $manifest "* ]]; then refuse "--manifest: $manifest is not one of etcd kube-apiserver kube-controller-manager kube-scheduler"; fi ;;
+esac
+agreed='' donor=''
+if [ "$role" = master ]; then
+  for one in $masters; do
+    on "$one" > "$work/votes-$one" 2> /dev/null << 'HOST' &
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+is_usable() {
+  local path=$1
+  case $path in
+    */sa.*) [ "$(openssl pkey -passin pass: -pubout -in "${path%.*}.key")" = "$(openssl pkey -pubin -in "${path%.*}.pub")" ] && grep -q BEGIN "$path" ;;
+    *.crt) openssl x509 -noout -in "$path" ;;
+    *.key) [ "$(openssl pkey -passin pass: -pubout -in "$path")" = "$(openssl x509 -noout -pubkey -in "${path%.*}.crt")" ] ;;
+    *) grep -q providers "$path" ;;
+  esac
+}
+encryption=$({ cat /etc/kubernetes/manifests/kube-apiserver.yaml "$record/copies"/etc/kubernetes/manifests/kube-apiserver.yaml 2> /dev/null || true; } |
+  sed -n 's/^ *- --encryption-provider-config=//p' | tail -n 1)
+for path in /etc/kubernetes/pki/{{ca,front-proxy-ca,etcd/ca}.{crt,key},sa.key,sa.pub} $encryption; do
+  own=$(describe_files <<< "$path" | cut -d ' ' -f 1) delivered=$(recorded_digest "$path")
+  if [ -n "$delivered" ] && [ "$own" != "$delivered" ]; then
+    if { [ "$addresses" = "$address" ] && [ "$path" != "$encryption" ]; } || ! is_usable "$path" > /dev/null ||
+      ! kubectl "--server=https://$address:6443" --request-timeout=10s get secrets --all-namespaces -o name > /dev/null; then
+      own=$delivered
+    fi
+  fi
+  echo "${own:-missing} $path"
+done
+HOST
+  done
+  wait_for_jobs || true
+  agreed=$(awk -v masters="$(wc -w <<< "$masters")" '
+    { if (!votes[$0]++) versions[$2]++; if (votes[$0] * 2 > masters) winner[$2] = $1 }
+    END {
+      for (path in versions) {
+        if (!(path in winner)) winner[path] = versions[path] > 1 ? "none" : "missing"
+        if (winner[path] != "missing") print winner[path], path
+      }
+    }' "$work"/votes-* | sort -k 2)
+  for one in $masters; do
+    if [ "$one" != "$node" ] && ! grep -v '^none ' <<< "$agreed" | grep -qvxFf "$work/votes-$one"; then donor=$one; fi
+  done
+fi
 {
   on "$node" 2> "$work/said" << 'HOST' || echo "Its manifests could not be compared: $(tail -n 1 "$work/said")"
+record=/var/lib/kvorum/delivered
+# describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
+describe_files() {
+  local paths
+  mapfile -t paths
+  if [ "${#paths[@]}" = 0 ]; then return; fi
+  {
+    find -L "${paths[@]}" -maxdepth 0 -type f -size -1025k -exec sha256sum {} + || true
+    find -L "${paths[@]}" -maxdepth 0 -type f -printf 'size:%s %m %p\n' || true
+  } 2> /dev/null | awk '
+    !/^size:/ { digest[substr($0, 67)] = $1; next }
+    { path = substr($0, length($1 $2) + 3); print (path in digest ? digest[path] : $1), $2, path }'
+}
+services=(containerd crio kubelet haproxy keepalived)
+# list_overrides: the files that change a service merely by existing.
+list_overrides() {
+  local service file
+  for service in "${services[@]}"; do
+    for file in /etc/systemd/system{,.control}/"$service".service{,.d/*.conf}; do
+      if [ -f "$file" ]; then echo "$file"; fi
+    done
+  done
+  for file in /etc/{default,sysconfig}/kubelet; do
+    if grep -qsE '^KUBELET_[A-Z_]*=.*-' "$file"; then echo "$file"; fi
+  done
+}
+# has_record: while `before` exists, files are being delivered, and the record may be behind.
+has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
+# delivered_hosts: our lines of /etc/hosts. Others may add their own.
+delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
+# compare_files: prints `missing PATH`, `changed PATH` and `added PATH`. Of the mode, only the right to execute counts.
+compare_files() {
+  local state path
+  if ! has_record; then return; fi
+  { tail -n +2 "$record/list" | cut -d ' ' -f 3- | grep '^/' || true; list_overrides; } | sort -u | describe_files | awk '
+    function state() { return $1 " " int($2 / 100) % 2 }
+    { path = substr($0, length($1 $2) + 3) }
+    FILENAME != "-" { if (path ~ /^\//) recorded[path] = state(); next }
+    !(path in recorded) { print "added", path; next }
+    { if (recorded[path] != state()) print "changed", path; delete recorded[path] }
+    END { for (path in recorded) print "missing", path }' "$record/list" - | sort -k 2 | while read -r state path; do
+    if [ "$state $path" = 'changed /etc/hosts' ] && ! grep -qvxFf /etc/hosts <<< "$(delivered_hosts)"; then continue; fi
+    # A member that has data does not read these flags.
+    if [[ $state$path = changed*/manifests/etcd.yaml ]] &&
+      [ "$(grep -v -e --initial-cluster "$path")" = "$(grep -v -e --initial-cluster "$record/copies$path")" ]; then continue; fi
+    echo "$state $path"
+  done
+}
+# compare_parameters: prints the kernel parameters of Kubernetes that have another value now.
+compare_parameters() {
+  local name value
+  if ! has_record; then return; fi
+  { cat "$record"/copies/etc/sysctl.d/90-kube{rnetes,let}-parameters.conf 2> /dev/null || true; } | while read -r name _ value; do
+    if [[ $name = [a-z]* ]] && [ "$(cat "/proc/sys/${name//.//}" 2> /dev/null)" != "$value" ]; then echo "$name=$value"; fi
+  done
+}
+compare_files | sed -n '\#/manifests/#!s/^\([a-z]*\) \(.*\)/\2: \1/p'
 copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
@@ -1043,7 +2827,7 @@ for file in /etc/kubernetes/manifests/*; do
   fi
 done
 for file in ${copies[@]+"${copies[@]}"}; do echo "$file is a copy"; done
-if [ ! -e /etc/kubernetes/admin.conf ]; then return; fi
+if [ "$role" != master ]; then return; fi
 # works POD: whether it answers on this host. etcd may do so without a majority.
 works() {
   local url
@@ -1059,12 +2843,12 @@ new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
 settings=''
-# The balancer of the host may be what is broken: each API server is asked by itself.
 for one in $addresses; do
   if [ -n "$settings" ]; then break; fi
   settings=$(kubectl --server="https://$one:6443" --request-timeout=5s -n kube-system get configmap kubeadm-config \
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
+if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
 if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
@@ -1075,18 +2859,26 @@ if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm setting
 } > "$new/kubeadm.conf"
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
 KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase etcd local --dry-run --config="$new/kubeadm.conf" > /dev/null
+# Without this flag, an etcd that loses its data starts a new cluster.
+sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
+# kubeadm 1.31 writes them to a subfolder.
+find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
 # differences POD. A member that has data no longer reads how the first members found each other.
 differences() {
   local file=/etc/kubernetes/manifests/$1.yaml
   diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
 }
 as_planned() {
-  differences "$1" > /dev/null
+  differences "$@" > /dev/null
 }
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   # People add flags by hand. They stay while what they are for works.
   if as_planned "$pod"; then continue; fi
-  if works "$pod"; then echo "$pod.yaml differs from the planned file. It is left unchanged because $pod works."; else differences "$pod" || true; fi
+  if [ "$pod" != "$manifest" ] && works "$pod"; then
+    echo "$pod.yaml differs from the planned file. It is left unchanged because $pod works. To replace it, add --manifest $pod"
+  else
+    differences "$pod" || true
+  fi
 done
 HOST
   for file in haproxy/haproxy.cfg keepalived/keepalived.conf; do
@@ -1119,12 +2911,21 @@ fi
 
 all_steps() {
 step copies put_copies_away 60 "$node" 'The manifests directory has no stray copies' 'the old files are in /var/lib/kvorum/before-repair'
+step shared restore_shared 120 "$node" 'The master has the keys and CAs that most masters have' 'the old files are in /var/lib/kvorum/before-repair'
+step delivered restore_files 120 "$node" 'The host has the files that were delivered to it' 'the old files are in /var/lib/kvorum/before-repair'
+step certificates recreate_credentials 120 "$node" 'The certificates and kubeconfigs of the master are intact' 'the old files are in /var/lib/kvorum/before-repair'
+step kubeconfig recreate_kubeconfig 120 "$node" 'The kubeconfig of the worker is intact' 'the old files are in /var/lib/kvorum/before-repair'
 step haproxy put_haproxy_back 60 "$node" 'haproxy runs with its planned configuration' 'the old files are in /var/lib/kvorum/before-repair'
 step keepalived put_keepalived_back 60 "$node" 'keepalived runs with its planned configuration' 'the old files are in /var/lib/kvorum/before-repair'
+step services restart_services 120 "$node" 'The services run with the restored files' 'the old files are in /var/lib/kvorum/before-repair'
 step etcd put_manifests_back_etcd 180 "$node" 'No manifest is broken: etcd' 'the old files are in /var/lib/kvorum/before-repair'
 step api-server put_manifests_back_api_server 180 "$node" 'No manifest is broken: kube-apiserver' 'the old files are in /var/lib/kvorum/before-repair'
 step controllers put_manifests_back_controllers 180 "$node" 'No manifest is broken: kube-controller-manager, kube-scheduler' 'the old files are in /var/lib/kvorum/before-repair'
 step works host_answers 180 "$node" 'Everything on the host answers' 'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods'
+step registered register_node 180 "$node" 'The host is registered as a Node' 'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods'
+step role mark_node 180 "$node" 'The Node has its labels and taints' 'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods'
+step network reset_network 180 "$node" 'The Pod network is set up on the host' 'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods'
+step ready node_reports 180 "$node" 'The Node is Ready' 'look for the cause in journalctl -u kubelet, or at the end of a log in /var/log/pods'
 }
 again=yes
 while [ -n "$again" ]; do

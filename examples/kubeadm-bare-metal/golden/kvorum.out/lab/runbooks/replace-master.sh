@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=8c3c6d08691daa96
+plan=25519f18145e077b
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -782,6 +782,7 @@ if [ "$state" = absent ]; then echo "no: $left"; else echo yes; fi
 do_clear_host() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 for unit in kvorum-init kvorum-join; do
   if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
 done
@@ -825,6 +826,7 @@ echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, context
 HOST
 )
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 if [ -e /var/lib/kvorum/member ]; then return; fi
 (umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
 if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then

@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-objects
-plan=65f58d6b4eecf08a
+plan=95ceda3d9f870c20
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -633,6 +633,7 @@ do_serve_snapshot() {
 about "$1"
 send "$snapshot" "$1" /var/lib/kvorum/objects/snapshot.db
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 umask 077
 cd /var/lib/kvorum/objects
 systemctl stop kvorum-objects-api kvorum-objects-etcd 2> /dev/null || true

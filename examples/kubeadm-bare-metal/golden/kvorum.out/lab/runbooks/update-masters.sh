@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=update-masters
-plan=1e0a36608ed08a2e
+plan=4b136b3bd90fc8f2
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -564,6 +564,7 @@ HOST
 do_no_own_reboots() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 if command -v update_engine_client > /dev/null; then
   systemctl mask --now locksmithd.service
 else
@@ -735,6 +736,7 @@ HOST
 do_boot_update() {
 about "$1"
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 # Another member leads from here on: an election would stop all writes.
 other=$(etcdctl member list -w simple | awk -F ', ' -v name="$host" '$2 == "started" && $3 != name && $6 != "true" { print $1; exit }')
 if [ -n "$other" ]; then (etcdctl move-leader "$other" 2>&1 || true) | grep -E 'transferred|no leader endpoint'; fi

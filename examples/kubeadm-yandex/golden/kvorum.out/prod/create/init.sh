@@ -19,6 +19,20 @@ run_kubeadm() {
   config=$2
   shift 2
   kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"
+  # An etcd without data must not start a new cluster.
+  echo '[{"op": "add", "path": "/spec/containers/0/command/-", "value": "--initial-cluster-state=existing"}]' > /etc/kvorum/patches/etcd-existing+json.json
+  kubeadm init phase etcd local --config="$config"
+  # kubeadm init has just restarted the kubelet, and one that is starting can miss a changed manifest.
+  systemctl restart kubelet.service
+  echo 'waiting for etcd to restart'
+  # The cluster exists, so a slow restart is no reason to run kubeadm init again.
+  deadline=$(($(date +%s) + 300))
+  until pgrep -f '^etcd .*--initial-cluster-state=existing' > /dev/null && ready https://10.10.0.10:6443; do
+    [ "$(date +%s)" -lt "$deadline" ] || break
+    sleep 1
+  done
+  # The host works without a record, too.
+  [ ! -e /etc/kvorum/record.sh ] || bash /etc/kvorum/record.sh start || true
   touch /var/lib/kvorum/member
   sync
   # It contains the bootstrap token. A runbook that joins this host again brings a new one.
@@ -61,6 +75,10 @@ for unit in /etc/systemd/system/*.swap; do
 done
 # Swap in zram or from /etc/fstab has no unit there.
 ! grep -qs '^/' /proc/swaps || echo 'failSwapOn: false' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
+# This patch is for a member that has data. The first one could not start with it.
+[ -d /var/lib/etcd/member/wal ] || rm -f /etc/kvorum/patches/etcd-existing+json.json
+# One CoreDNS Pod waits for a second node. Otherwise both would start on the first one, and stay there.
+echo '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"kubernetes.io/hostname","maxSkew":1,"minDomains":2,"whenUnsatisfiable":"DoNotSchedule","nodeTaintsPolicy":"Honor","labelSelector":{"matchLabels":{"k8s-app":"kube-dns"}},"matchLabelKeys":["pod-template-hash"]}]}}}}' > /etc/kvorum/patches/corednsdeployment-spread.json
 touch /var/lib/kvorum/begun-init
 sync
 

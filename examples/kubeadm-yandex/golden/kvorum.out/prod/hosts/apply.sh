@@ -166,7 +166,7 @@ verify_host_keys() {
 #   foreign   it has the remains of another cluster
 # SYSTEM is empty for a host without an installer.
 inspect_host() {
-  local address=$1 system=$2 interface=$3 found port
+  local address=$1 system=$2 interface=$3 found port size
   set +eo pipefail
   # sshd answers before cloud-init has finished. Exit code 2 means that it has finished with warnings.
   if command -v cloud-init > /dev/null && [ ! -e /var/lib/kvorum/member ]; then
@@ -189,6 +189,9 @@ inspect_host() {
     echo "kubeadm $(kubeadm version --output short 2> /dev/null)"
     echo "kubelet $(kubelet --version 2> /dev/null | cut -d ' ' -f 2)"
     if kubectl version --client &> /dev/null; then echo 'kubectl works'; fi
+    grep -s '^size:.*/kube[a-z]*$' /var/lib/kvorum/delivered/list | while read -r size _ found; do
+      [ "size:$(stat -c %s "$found" 2> /dev/null)" = "$size" ] || echo 'binaries replaced'
+    done
     if [ -e /var/lib/kvorum/updating ]; then echo 'update unfinished'; fi
     if systemctl is-active --quiet keepalived; then echo 'keepalived running'; fi
     [ -e /etc/kubernetes/admin.conf ] || return 0
@@ -450,9 +453,11 @@ join_hosts() {
 # retry COMMAND...: the API can be away for a moment after etcd has gained a member.
 retry() { "$@" 2> /dev/null || { sleep 5 && "$@"; }; }
 
-# Both CoreDNS Pods start on the first node, and losing it would take DNS down for minutes.
+# A cluster that began with one host has both CoreDNS Pods there, and losing it would take DNS down for minutes.
 spread_coredns() {
   local nodes
+  # In other clusters, the second Pod waits for a second node.
+  if [ "${selected[*]}" = "${masters[0]}" ] && ((${#hosts[@]} > 1)); then return; fi
   kube --namespace kube-system rollout status deployment/coredns "--timeout=${READY_SECONDS}s" > /dev/null || return
   nodes=$(kube --namespace kube-system get pods --selector k8s-app=kube-dns --output 'jsonpath={range .items[*]}{.spec.nodeName}{"\n"}{end}') || return
   ((${#hosts[@]} > 1 && $(sort -u <<< "$nodes" | wc -l) == 1)) || return 0
@@ -654,7 +659,9 @@ begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 finish_update() {
   local reason
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
+    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh begin
     kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
+    [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh end
     systemctl restart kubelet.service
   fi
   find_problem() {
@@ -681,6 +688,8 @@ finish_update() {
     fi
     sleep 1
   done
+  # A host that joined with an older machine config has no record yet.
+  [ -e /var/lib/kvorum/delivered/list ] || [ ! -e /etc/kvorum/record.sh ] || bash /etc/kvorum/record.sh start
   rm /var/lib/kvorum/updating
 }
 
@@ -768,12 +777,14 @@ step_balancers() {
   deliver_in_turn "${running[@]}" "${stopped[@]}"
 }
 
-# has_damaged_binaries HOST: a host with another version is left alone, because a repair must not upgrade it.
+# has_damaged_binaries HOST: a host with another version is left alone, because a repair must not upgrade it, unless its record
+# shows that one binary was replaced.
 has_damaged_binaries() {
   ! pending_runbooks | grep -qx upgrade-kubernetes || return 1
   case $(fact "$1" kubeadm)/$(fact "$1" kubelet) in
     / | "$version"/ | /"$version") return 0 ;;
-    "$version/$version") [ -z "$(fact "$1" kubectl)" ] ;;
+    "$version/$version") [ -z "$(fact "$1" kubectl)" ] || [ -n "$(fact "$1" binaries)" ] ;;
+    "$version"/* | */"$version") [ -n "$(fact "$1" binaries)" ] ;;
     *) return 1 ;;
   esac
 }

@@ -1,0 +1,723 @@
+#!/usr/bin/env bash
+# Restores CoreDNS, kube-proxy or the Pod network after their objects were changed or deleted. Cluster: lab.
+#
+#   restore-addon.sh --addon WORD [--master MASTER]
+#
+#   --addon      coredns, kube-proxy or network
+#   --master     the master to work on. For the network, one that has its manifest (default: the first)
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
+#
+# restore-addon.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
+# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
+
+# Hosts get variables by their names.
+# shellcheck disable=SC2034
+for word; do
+  case $word in
+    -h | --help)
+      sed -n '2,/^$/s/^# \{0,1\}//p' "$0"
+      exit 0
+      ;;
+  esac
+done
+
+if [ "${BASH_VERSINFO[0]}${BASH_VERSINFO[1]}" -lt 44 ]; then
+  echo 'bash 4.4 or later is needed' >&2
+  exit 10
+fi
+set -euo pipefail
+shopt -s inherit_errexit
+# Programs speak English, whatever the operator does.
+# shellcheck disable=SC2034
+language=${LC_ALL:-${LC_MESSAGES:-${LANG-}}}
+export LC_ALL=C
+umask 077
+
+# is_known FILE: whether this script knows the format that its first line names. One without a number is the first.
+is_known() {
+  local number
+  number=$(sed -nE '1s/^format ([0-9]+)$/\1/p' "$1" 2> /dev/null || true)
+  [ "${number:-1}" -le 1 ]
+}
+
+# --- the cluster
+
+cluster=lab operation=restore-addon
+plan=bf0b25b0e6c6764c
+etcd=3.6 tools='etcdctl etcdutl'
+masters='master01 master02 master03'
+addresses='10.150.0.161 10.150.0.162 10.150.0.163'
+backups=$HOME/.kvorum/backups/lab
+address_of() {
+  # A new machine may have another address.
+  if [ "$1" = "${dead-}" ] && [ -n "${new_address-}" ]; then echo "$new_address" && return; fi
+  case $1 in
+    master01) echo 10.150.0.161 ;;
+    master02) echo 10.150.0.162 ;;
+    master03) echo 10.150.0.163 ;;
+    worker01) echo 10.150.0.171 ;;
+    worker02) echo 10.150.0.172 ;;
+    worker03) echo 10.150.0.173 ;;
+    *) return 1 ;;
+  esac
+}
+# Hosts get these variables.
+shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES addon master'
+IFS= read -r -d '' host_functions << 'FUNCTIONS' || true
+set -euo pipefail
+shopt -s inherit_errexit
+export LC_ALL=C
+unset ETCDCTL_API
+export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+# A host may have the etcd binaries only inside the etcd container.
+export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin
+export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s
+export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
+export ETCDCTL_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
+export ETCDCTL_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
+export KUBECONFIG=/etc/kubernetes/admin.conf
+
+# answer COMMAND...: yes, when it succeeds.
+answer() {
+  if "$@"; then echo yes; else echo no; fi
+}
+# is_known FILE: whether this script knows the format that its first line names. One without a number is the first.
+is_known() {
+  local number
+  number=$(sed -nE '1s/^format ([0-9]+)$/\1/p' "$1" 2> /dev/null || true)
+  [ "${number:-1}" -le 1 ]
+}
+# newer_state: says so where a newer script has left its state: it may mean something else.
+newer_state() {
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
+}
+# members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
+members() {
+  local list
+  etcdctl get kvorum > /dev/null
+  list=$(etcdctl member list -w simple)
+  if [ -z "$list" ]; then return 1; fi
+  printf '%s\n' "$list"
+}
+# standing ADDRESS: absent, unstarted, learner or voter.
+standing() {
+  local list
+  list=$(members)
+  awk -F ', ' -v url="https://$1:2380" '
+    $4 == url { print ($2 != "started" ? "unstarted" : $6 == "true" ? "learner" : "voter"); found = 1 }
+    END { if (!found) print "absent" }' <<< "$list"
+}
+# serves ADDRESS: whether the member there takes part in the majority.
+serves() {
+  ETCDCTL_ENDPOINTS=https://$1:2379 etcdctl get kvorum > /dev/null 2>&1
+}
+# in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses. A member that does not answer is
+# stored in $silent_member, and $silent_hint is added to the reason.
+in_order() {
+  local list state name peer other
+  list=$(members)
+  while IFS=, read -r _ state name peer _ learner; do
+    other=${peer# https://}
+    other=${other%:*}
+    case " $* " in *" $other "*) continue ;; esac
+    case " $addresses " in
+      *" $other "*) ;;
+      *) echo "no: etcd has a member that the plan does not know, ${name# } at $other" && return ;;
+    esac
+    if [ "$state" != ' started' ]; then echo "no: the member at $other was added and never started" && return; fi
+    if [ "$learner" != ' false' ]; then echo "no: the member at $other does not vote yet" && return; fi
+    if ! serves "$other"; then silent_member=$other && echo "no: the member at $other does not answer${silent_hint-}" && return; fi
+  done <<< "$list"
+  echo yes
+}
+# leads: whether the member of this host is the leader.
+leads() {
+  local status
+  status=$(etcdctl endpoint status -w fields)
+  [ "$(sed -n 's/^"MemberID" : //p' <<< "$status")" = "$(sed -n 's/^"Leader" : //p' <<< "$status")" ]
+}
+# runs PATTERN: whether a process with such a command line runs. pgrep tells nothing from a mistake by 1.
+runs() {
+  local status=0
+  pgrep -f "$1" > /dev/null || status=$?
+  if [ "$status" -gt 1 ]; then exit 2; fi
+  return "$status"
+}
+# runs_etcd: whether this host's own member runs. A restored copy for reading does not count.
+runs_etcd() {
+  runs '(^|/)etcd .*--data-dir=/var/lib/etcd( |$)'
+}
+# stranger: says so where this host works for another cluster: etcd knows it by another name.
+stranger() {
+  local own
+  own=$(cat /etc/kubernetes/{manifests,stopped}/etcd.yaml 2> /dev/null | sed -n 's/^ *- --name=\([A-Za-z0-9.-]*\)$/\1/p' || true)
+  if [ -z "$own" ] && runs_etcd; then
+    own=$(etcdctl member list -w simple 2> /dev/null | awk -F ', ' -v url="https://$address:2380" '$4 == url { print $3 }' || true)
+  fi
+  own=${own%%$'\n'*}
+  case " $own $(uname -n) " in
+    *" ${host%%.*}"[.\ ]*) ;;
+    *)
+      if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
+        echo "the host at this address is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
+      fi
+      ;;
+  esac
+}
+FUNCTIONS
+
+# --- hosts
+
+read -ra ssh <<< "${KVORUM_SSH:-ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 -o ServerAliveCountMax=3}"
+if [[ ${KVORUM_ACCEPT_HOST_KEYS:-} = 1 && ${ssh[0]##*/} = ssh ]]; then ssh+=(-o StrictHostKeyChecking=accept-new); fi
+# A host that hangs takes a question and never answers. Work on hosts takes as long as it takes.
+in_time=()
+if command -v timeout > /dev/null; then in_time=(timeout 60); fi
+
+# answered: what follows the mark. A host may print a banner before it.
+mark='--- kvorum ---'
+answered() {
+  local line
+  while IFS= read -r line; do
+    if [ "$line" = "$mark" ]; then exec cat; fi
+  done
+}
+# remote ADDRESS COMMAND: runs a command there as root. It has no single quotes in it.
+remote() {
+  "${in_time[@]}" "${ssh[@]}" "$1" "echo; echo $mark; if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi" | answered
+}
+# on HOST: runs the text on standard input there, in a shell that knows the functions for hosts. The text is one function: of one
+# that arrives in part, nothing runs.
+on() {
+  local host=$1 name text
+  text=$(cat)
+  if [ "$host" = serving ]; then host=$(serving) || return 1; fi
+  {
+    echo 'main() {'
+    printf 'host=%q address=%q\n' "$host" "$(address_of "$host")"
+    for name in $shared; do printf '%s=%q\n' "$name" "${!name-}"; done
+    printf '%s\n%s\n}\nmain < /dev/null\n' "$host_functions" "$text"
+  } | remote "$(address_of "$host")" 'exec bash -s'
+}
+# about HOST: the name and address of the host that a step is about. Other hosts get them, too.
+about() {
+  its_name=$1 its_address=$(address_of "$1" || true)
+}
+# serving: a master whose etcd takes part in the majority. Those that leave, or are lost, are none.
+serving() {
+  local host answer
+  if [ ! -s "$work/serving" ]; then
+    for host in $masters; do
+      case " ${avoid-} " in *" $host "*) continue ;; esac
+      answer=$(on "$host" << 'HOST' || true
+answer serves "$address"
+HOST
+)
+      if [ "$answer" = yes ]; then
+        echo "$host" > "$work/serving"
+        break
+      fi
+    done
+  fi
+  if [ ! -s "$work/serving" ]; then
+    echo 'no master is part of an etcd quorum' >&2
+    return 1
+  fi
+  cat "$work/serving"
+}
+# send FILE HOST PATH, fetch HOST PATH FILE: a copy takes its name when it is whole.
+send() {
+  remote "$(address_of "$2")" "mkdir -p ${3%/*} && umask 077 && cat > $3.part && mv $3.part $3" < "$1"
+}
+fetch() {
+  local host=$1
+  if [ "$host" = serving ]; then host=$(serving); fi
+  remote "$(address_of "$host")" "cat $2" < /dev/null > "$3.part"
+  mv "$3.part" "$3"
+}
+
+# --- kubectl
+
+read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+kube() {
+  if [ -e "$work/kubectl-is-free" ]; then same_cluster < /dev/null || return 1; fi
+  "${kubectl[@]}" --request-timeout=15s "$@"
+}
+# keep_cluster: from here on kubectl talks to the cluster of this moment, whatever context is chosen meanwhile.
+keep_cluster() {
+  local kept=$work/kubeconfig view=(config view --flatten)
+  "${kubectl[@]}" "${view[@]}" > "$kept" 2> /dev/null || view+=(--minify)
+  # Other contexts may name files that are gone. Words of one's own may name their users.
+  if [ "${#view[@]}" = 4 ] && [ "${#kubectl[@]}" = 1 ]; then "${kubectl[@]}" "${view[@]}" > "$kept" 2> /dev/null || true; fi
+  # Paths that are left in it begin at the folder of the old one.
+  if [ -s "$kept" ] && ! grep -qE '^ *(tokenFile: [^/]|command: [^/]+/)' "$kept" &&
+    shows "$kept" "${view[@]}" && ! shows /dev/null "${view[@]}"; then
+    kubectl+=("--kubeconfig=$kept")
+  else
+    rm "$kept"
+    touch "$work/kubectl-is-free"
+  fi
+}
+# shows FILE WORD...: whether kubectl, told to use the file, shows what was kept.
+shows() {
+  "${kubectl[@]}" "--kubeconfig=$1" "${@:2}" 2> /dev/null | cmp -s - "$work/kubeconfig"
+}
+# same_cluster: fails when kubectl talks to another cluster than the first time.
+same_cluster() {
+  local uid
+  uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
+  if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
+  if [ "$uid" != "$(cat "$work/uid")" ]; then
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
+    return 1
+  fi
+}
+
+# --- language
+
+# in_language TEXT: the text in the language of the operator: that of the shell, or of --lang. Reasons come from hosts, in English.
+in_language() {
+  case $language in
+    ru*) in_russian "$1" ;;
+    *) printf '%s\n' "$1" ;;
+  esac
+}
+# tell FORMAT VALUE...: says it in that language.
+tell() {
+  local format
+  format=$(in_language "$1")
+  shift
+  # shellcheck disable=SC2059 # a value is never a format
+  printf "$format\n" "$@"
+}
+in_russian() {
+  case $1 in
+    'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
+    'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
+    '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
+    'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
+    'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
+    'The objects of the add-on are as planned, except its ConfigMap') printf '%s\n' 'Объекты дополнения, кроме ConfigMap, соответствуют плану' ;;
+    'apply the saved objects from /var/lib/kvorum/before-repair') printf '%s\n' 'примените объекты, сохранённые в /var/lib/kvorum/before-repair' ;;
+    'The Pods of the add-on are ready, and DNS answers') printf '%s\n' 'Поды дополнения готовы, DNS отвечает' ;;
+    "Done. The previous objects are in /var/lib/kvorum/before-repair on $master.") printf '%s\n' "Готово. Прежние объекты сохранены в /var/lib/kvorum/before-repair на $master." ;;
+    *) printf '%s\n' "$1" ;;
+  esac
+}
+
+# --- this run
+
+take_lock="exec 9>> /run/kvorum.lock
+if flock -n 9; then
+  echo $$ $HOSTNAME $operation > /run/kvorum.lock
+  if [ ! -s /var/lib/kvorum/format ]; then mkdir -p /var/lib/kvorum; echo format 1 > /var/lib/kvorum/format; fi
+  echo held
+  exec cat
+fi
+echo busy \$(cat /run/kvorum.lock)"
+
+say() { printf '%s\n' "$*"; }
+note() { printf '%s\n' "$*" >> "$journal"; }
+# refuse WHY: nothing was changed. An option is wrong, or somebody else is at work.
+refuse() {
+  say "$operation: $*" >&2
+  exit 10
+}
+# answer COMMAND...: yes, when it succeeds.
+answer() {
+  if "$@"; then echo yes; else echo no; fi
+}
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
+give_up() {
+  local code=$1
+  shift
+  # What a host said to the last question is the diagnosis.
+  cat "$work"/said-* >> "$log" 2> /dev/null || true
+  {
+    say ''
+    say "$*"
+    tell 'You are at: %s' "$current"
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
+    if [ -z "$changed" ]; then
+      tell 'Nothing was changed.'
+    else
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
+      tell 'Rollback: %s' "$way_back"
+    fi
+  } >&2
+  if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
+  if declare -F clean_up > /dev/null; then clean_up >> "$log" 2>&1 || true; fi
+  exit "$code"
+}
+# meet HOST...: the first question to them. Another cluster may have their addresses by now, such as that of another site.
+meet() {
+  local host why
+  for host; do
+    {
+      status=0
+      on "$host" > "$work/unfit-$host" 2> /dev/null << 'HOST' || status=$?
+stranger
+newer_state
+HOST
+      if [ "$status" = 124 ]; then touch "$work/hangs-$host"; fi
+    } &
+  done
+  wait_for_jobs || true
+  for host; do
+    read -r why < "$work/unfit-$host" || true
+    if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
+  done
+}
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
+hold() {
+  local lock=$work/lock-$1 begin=$SECONDS state pid machine what
+  # As little as one that does not answer.
+  if [ -e "$work/hangs-$1" ]; then return; fi
+  while :; do
+    : > "$lock"
+    # The lock lives as long as its connection, which this shell keeps open and never writes to.
+    exec {connection}> >({ in_time=() && remote "$(address_of "$1")" "$take_lock" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
+    until [ -s "$lock" ]; do sleep 0.05; done
+    read -r state pid machine what < "$lock"
+    if [ "$state" = held ]; then return; fi
+    exec {connection}>&-
+    # A host that does not answer is not worked on.
+    if [ "$state" != busy ]; then return; fi
+    # A run that was killed on this machine: its last command may still be at work there.
+    if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
+    fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
+    sleep 0.5
+  done
+}
+
+# --- steps
+
+# ask KIND HOST: yes, yes: REMARK, no, or no: REASON. Everything else is not an answer.
+ask() {
+  local answer status
+  set +e
+  answer=$(set -e; "is_$1" "$2" 2> "$work/said-$2")
+  status=$?
+  set -e
+  case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=1 ;; esac
+  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(tail -n 1 "$work/said-$2")"; fi
+}
+# look KIND HOST...: sets undone to the hosts on which it is not done, unclear to those that do not say, reason, and remark.
+look() {
+  local kind=$1 host answer
+  shift
+  undone='' unclear='' reason='' remark=''
+  for host; do ask "$kind" "$host" > "$work/answer-$host" & done
+  wait_for_jobs
+  for host; do
+    answer=$(cat "$work/answer-$host")
+    case $answer in
+      yes) ;;
+      'yes: '*) remark=${answer#yes: } ;;
+      no) undone="$undone $host" ;;
+      'no: '*) undone="$undone $host" reason=${answer#no: } ;;
+      *) unclear="$unclear $host" reason=${answer#unclear: } && rm -f "$work/serving" ;;
+    esac
+  done
+}
+# wait_for_jobs: fails when one of them has failed. The connections of the locks are none.
+wait_for_jobs() {
+  local job status=0
+  for job in $(jobs -p); do wait "$job" || status=1; done
+  return "$status"
+}
+# run KIND HOST...: does it on these hosts, on all at once where nothing speaks against it.
+run() {
+  local kind=$1 host status=0 in_time=()
+  shift
+  for host; do
+    "do_$kind" "$host" >> "$log" 2>&1 &
+    case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; esac
+  done
+  wait_for_jobs || status=1
+  return "$status"
+}
+# confirm PHRASE: the operator types it, or the run ends.
+confirm() {
+  local typed=''
+  tell '      This cannot be undone. Type %s to go on:' "$1"
+  read -r typed <&7 || true
+  if [ "$typed" != "$1" ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
+}
+# step ID KIND SECONDS HOSTS TITLE WAY_BACK [PHRASE [HINT]]
+step() {
+  local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' told='' shown='' failures=0 is_harmless title
+  if [ -n "$again" ]; then return; fi
+  read -ra hosts <<< "$4"
+  title=$(in_language "$5")
+  current="$id, $title" way_back=$(in_language "$6")
+  while :; do
+    look "$kind" "${hosts[@]}"
+    if [ -z "$undone$unclear" ]; then break; fi
+    if [ "$mode" = check ]; then
+      say "todo  $id: $title${reason:+ ($reason)}"
+      return
+    fi
+    if [ -z "$told" ]; then
+      case " $announced " in
+        *" $id "*) ;;
+        *)
+          say "      $id: $title"
+          if [ -n "${8-}" ]; then say "      $(in_language "$8")"; fi
+          if declare -F "type_$kind" > /dev/null; then "type_$kind" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
+          ;;
+      esac
+      told=yes announced="$announced $id"
+    fi
+    if [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
+      if [ -n "${7-}" ] && [ "$confirmed" != "$id" ]; then
+        # A reason of several lines lists what would be lost.
+        case $reason in *$'\n'*) say "      $reason" ;; esac
+        confirm "$7"
+        # That may have taken hours. What was true before is asked again, from the first step on.
+        confirmed=$id again=yes
+        return
+      fi
+      case " $harmless " in *" $kind "*) is_harmless=yes ;; *) is_harmless='' changed=yes ;; esac
+      note "$(date -u +%FT%TZ) begins $id"
+      read -ra hosts_left <<< "$undone"
+      # Not as the condition of an `if`: bash would go on after the first command that fails.
+      set +e
+      (set -e; run "$kind" "${hosts_left[@]}")
+      status=$?
+      set -e
+      if [ "$status" = 0 ]; then
+        acted=yes
+      else
+        failures=$((failures + 1)) reason=$(tail -n 1 "$log")
+        # What changes nothing in the cluster does not depend on its mood.
+        if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
+        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
+        sleep 2
+      fi
+    else
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
+      sleep 0.5
+    fi
+    if [ $((SECONDS - begin)) -ge "$limit" ]; then
+      look "$kind" "${hosts[@]}"
+      if [ -z "$undone$unclear" ]; then break; fi
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
+    fi
+  done
+  case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
+  passed="$passed $id"
+  if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
+  if [ "$last_step" = "$id" ]; then
+    tell 'Stopped at the requested step.'
+    exit 0
+  fi
+}
+
+# --- what is asked and done
+
+# The objects of the add-on are as planned, except its ConfigMap
+is_restore_objects() {
+about "$1"
+on "$1" << 'HOST'
+if [ -n "$(find "/run/kvorum-addon/restored-$addon" -mmin -5 2> /dev/null)" ]; then echo yes; else echo no; fi
+HOST
+}
+do_restore_objects() {
+about "$1"
+on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
+new=/run/kvorum-addon
+mkdir -p "$new"
+if [ "$addon" = network ]; then
+  cp /etc/kvorum/network.yaml "$new/all"
+else
+  {
+    kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
+    printf '\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: %s}\n' "$address"
+  } > "$new/kubeadm.conf"
+  kubeadm init phase addon "$addon" --print-manifest --config="$new/kubeadm.conf" > "$new/all"
+fi
+awk -v RS='(^|\n)---\n' -v folder="$new" '/[^ \n]/ { print "---\n" $0 > (folder (/(^|\n)kind: "?ConfigMap/ ? "/settings" : "/objects")) }' "$new/all"
+# put_back FILE: saves the objects of the file as the cluster has them, replaces them, and restarts the Pods.
+put_back() {
+  mkdir -p /var/lib/kvorum/before-repair
+  kubectl get --ignore-not-found -f "$1" -o yaml > "/var/lib/kvorum/before-repair/$addon-${1##*/}-$(date +%s).yaml"
+  # Objects that exist fail here, and are replaced next. One whose immutable field was changed has to be deleted for that.
+  kubectl create -f "$new/all" 2> /dev/null || true
+  kubectl replace -f "$1" || kubectl replace --force -f <(awk -v RS='(^|\n)---\n' '/(^|\n)kind: "?(Service|Deployment|DaemonSet|(Cluster)?RoleBinding)"?\n/ { print "---\n" $0 }' "$1")
+  kubectl get -f "$new/objects" -o 'jsonpath={range .items[*]}{.kind}/{.metadata.name} {.metadata.namespace}{"\n"}{end}' | grep -E '^(Deployment|DaemonSet)/' > "$new/workloads"
+  while read -r workload namespace; do kubectl -n "$namespace" rollout restart "$workload"; done < "$new/workloads"
+}
+put_back "$new/objects"
+while read -r workload namespace; do kubectl -n "$namespace" rollout status --timeout=90s "$workload" || true; done < "$new/workloads"
+touch "$new/restored-$addon"
+HOST
+}
+
+# The Pods of the add-on are ready, and DNS answers
+is_addon_works() {
+about "$1"
+on "$1" << 'HOST'
+if [ ! -e /run/kvorum-addon/workloads ]; then echo no && return; fi
+while read -r workload namespace; do
+  if ! kubectl -n "$namespace" rollout status --timeout=10s "$workload" > /dev/null 2>&1; then echo "no: $workload is not ready" && return; fi
+done < /run/kvorum-addon/workloads
+if [ "$addon" != coredns ]; then echo yes && return; fi
+set +e
+# resolve ADDRESS: `ok`, `timeout`, or the DNS response code.
+resolve() {
+  local label name='' reply code answers
+  for label in kubernetes default svc ${domain//./ }; do printf -v name '%s\\x%02x%s' "$name" "${#label}" "$label"; done
+  # dd sends the query as one packet: printf would end one at each byte that is a newline.
+  reply=$({
+    printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
+    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+  } 3<> "/dev/udp/$1/53")
+  read -r code _ _ _ answers <<< "$reply"
+  case ${code:+$((code % 16))} in
+    '') echo timeout ;;
+    0) if [ "$answers" != 0 ]; then echo ok; else echo 'no record'; fi ;;
+    2) echo SERVFAIL ;;
+    3) echo NXDOMAIN ;;
+    *) echo REFUSED ;;
+  esac
+}
+read -r dns_address domain < <(awk '
+  { gsub(/["[\],]/, "") }
+  is_next { address = $2; is_next = 0 }
+  /^clusterDNS:/ { address = $2; is_next = NF == 1 }
+  /^clusterDomain:/ { domain = $2 }
+  END { if (address && domain) print address, domain }' /var/lib/kubelet/config.yaml)
+for _ in 1 2 3 4 5; do
+  result=$(resolve "$dns_address")
+  if [ "$result" = ok ]; then echo yes && return; fi
+  sleep 1
+done
+echo "no: the DNS Service at $dns_address gives: $result"
+HOST
+}
+do_addon_works() {
+about "$1"
+on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
+new=/run/kvorum-addon
+mkdir -p "$new"
+if [ "$addon" = network ]; then
+  cp /etc/kvorum/network.yaml "$new/all"
+else
+  {
+    kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
+    printf '\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: %s}\n' "$address"
+  } > "$new/kubeadm.conf"
+  kubeadm init phase addon "$addon" --print-manifest --config="$new/kubeadm.conf" > "$new/all"
+fi
+awk -v RS='(^|\n)---\n' -v folder="$new" '/[^ \n]/ { print "---\n" $0 > (folder (/(^|\n)kind: "?ConfigMap/ ? "/settings" : "/objects")) }' "$new/all"
+# put_back FILE: saves the objects of the file as the cluster has them, replaces them, and restarts the Pods.
+put_back() {
+  mkdir -p /var/lib/kvorum/before-repair
+  kubectl get --ignore-not-found -f "$1" -o yaml > "/var/lib/kvorum/before-repair/$addon-${1##*/}-$(date +%s).yaml"
+  # Objects that exist fail here, and are replaced next. One whose immutable field was changed has to be deleted for that.
+  kubectl create -f "$new/all" 2> /dev/null || true
+  kubectl replace -f "$1" || kubectl replace --force -f <(awk -v RS='(^|\n)---\n' '/(^|\n)kind: "?(Service|Deployment|DaemonSet|(Cluster)?RoleBinding)"?\n/ { print "---\n" $0 }' "$1")
+  kubectl get -f "$new/objects" -o 'jsonpath={range .items[*]}{.kind}/{.metadata.name} {.metadata.namespace}{"\n"}{end}' | grep -E '^(Deployment|DaemonSet)/' > "$new/workloads"
+  while read -r workload namespace; do kubectl -n "$namespace" rollout restart "$workload"; done < "$new/workloads"
+}
+put_back "$new/settings"
+HOST
+}
+
+
+# --- options
+
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
+again='' announced='' passed=''
+harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
+addon=''
+master=''
+# What an operator types again to go on with this run.
+typed='' word_of=''
+for word; do
+  case $word_of$word in
+    --check) ;;
+    --until | --lang) word_of=value- ;;
+    value-*) word_of='' ;;
+    *) printf -v word ' %q' "$word" && typed+=$word ;;
+  esac
+done
+value() { if [ $# -lt 2 ]; then refuse "$1 needs a value"; fi; }
+while [ $# -gt 0 ]; do
+  case $1 in
+    --check) mode=check ;;
+    --lang) value "$@" && language=$2 && shift ;;
+    --until) value "$@" && last_step=$2 && shift ;;
+    --addon) value "$@" && addon=$2 && shift ;;
+    --master) value "$@" && master=$2 && shift ;;
+    *) refuse "$1 is not an option. --help names them" ;;
+  esac
+  shift
+done
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
+keep_cluster
+if [ -z "$addon" ]; then refuse '--addon is missing'; fi
+if [[ ! $addon =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--addon: only letters, digits and . _ - are allowed"; fi
+if [ -z "$master" ]; then master=master01; fi
+case " $masters  " in *" $master "*) ;; *) refuse "--master: $master is not one of $masters" ;; esac
+journal=${0%.sh}.journal log=${0%.sh}.log
+ids='objects works'
+if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
+trap 'give_up 30 "The script was interrupted."' INT TERM
+# Answers of the operator come from here. Nothing else may read them.
+exec 7<&0 < /dev/null
+mkdir -p "$backups"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
+read -ra hosts <<< "$masters"
+meet "${hosts[@]}"
+case $addon in coredns | kube-proxy | network) ;; *) refuse "--addon: $addon is not one of coredns kube-proxy network" ;; esac
+if [ "$mode" = run ]; then
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
+  # The step in which a run of another plan stopped: an older script, or one for another change.
+  left=$(awk -v operation="$operation" -v plan="$plan" '
+    $2 == operation { other = $3 != plan; at = "" }
+    $2 == "begins" { at = $3 }
+    $2 == "done" || $1 == "END" { at = "" }
+    END { if (other) print at }
+  ' "$journal" 2> /dev/null || true)
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
+  if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
+  note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
+  for host in $masters; do hold "$host"; done
+fi
+
+# --- the plan
+
+all_steps() {
+step objects restore_objects 400 "$master" 'The objects of the add-on are as planned, except its ConfigMap' 'apply the saved objects from /var/lib/kvorum/before-repair'
+step works addon_works 240 "$master" 'The Pods of the add-on are ready, and DNS answers' 'apply the saved objects from /var/lib/kvorum/before-repair' "$addon"
+}
+again=yes
+while [ -n "$again" ]; do
+  again=''
+  all_steps
+done
+
+if [ "$mode" = check ]; then exit 0; fi
+note "END $plan"
+if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
+say "$(in_language "Done. The previous objects are in /var/lib/kvorum/before-repair on $master.")"
+if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi
