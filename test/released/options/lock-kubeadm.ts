@@ -53,6 +53,7 @@ new MultiMasterCluster(app, 'stacked', {
     folders: ['/etc/kubernetes/extra'],
     certSANs: ['k8s.example.org', 'api.example.com'],
     auditLog: { maxAge: 7, maxBackups: 3, maxSize: 50 },
+    hardening: true,
   }),
   infrastructure: hosts('10.0.0'),
   endpoint: new NodeLocalEndpoint({ name: 'api.example.org', port: 8443, ca: Kubeadm.CA_FILE, programs: BalancerPrograms.inImage() }),
