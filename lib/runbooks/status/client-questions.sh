@@ -97,7 +97,7 @@ dns() {
     # dd sends the query as one packet: printf would end one at each byte that is a newline.
     reply=$({
       printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
-      timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+      timeout 3 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
     } 3<> "/dev/udp/$1/53")
     read -r code _ _ _ answers <<< "$reply"
     case ${code:+$((code % 16))} in
@@ -120,7 +120,7 @@ dns_service() {
   ask_dns() {
     local failures
     failures=$(for _ in 1 2 3 4; do resolve "$dns_address" & done | grep -v '^ok$')
-    if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$'); fi
+    if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$' | tail -n +2); fi
     printf '%s\n' "dns-address $dns_address" "dns $(tail -n 1 <<< "${failures:-ok}")"
   }
   if [ -n "$dns_address" ]; then in_background ask_dns; fi
