@@ -1,13 +1,11 @@
 import { BashSource } from '../../core/output/bash-source';
 import type { IMachinePart } from '../../machine/config/machine';
 import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
+import { DESCRIBE_FILES } from '../runbooks/host-state/describe-files';
 import { INIT_FILE, RECORD, RECORD_SCRIPT } from './paths';
 import source from './record.sh';
 
 const BASH = new BashSource(source);
-
-/** Shell functions that describe a host's files in the format of its record. */
-export const DESCRIBE_FILES = BASH.body('describe_files');
 
 /**
  * The script with which a host records what was delivered to it.

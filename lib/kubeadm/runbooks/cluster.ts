@@ -12,7 +12,6 @@ import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } f
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/status/nodes';
-import { NETWORK_FILE } from '../hosts/paths';
 import type { PlannedMarks } from './host-state/node';
 import { hostStatus } from './host-state/status';
 import repairs from './status-repairs.sh';
@@ -242,7 +241,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
       questions: [
         ...(virtualIp === undefined ? [] : [BASH.lines('ask_for_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),
-        REPAIRS.lines('questions', { network_file: NETWORK_FILE }),
+        REPAIRS.lines('questions'),
         ...(joins === 'boot' ? [RENEWAL.lines('ask_for_renewal')] : []),
         BASH.lines('questions', {
           ask_for_nodes: NODES.lines('ask_for_nodes'),

@@ -7,7 +7,7 @@ planned_objects() {
   new=/run/kvorum-addon
   mkdir -p "$new"
   if [ "$addon" = network ]; then
-    cp @network_file@ "$new/all"
+    cp /etc/kvorum/network.yaml "$new/all"
   else
     {
       kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'

@@ -4,7 +4,6 @@ import { ONLY_ACCESS } from '../../runbooks/procedure';
 import { DNS_QUESTIONS } from '../../runbooks/status/questions';
 import type { Step } from '../../runbooks/step';
 import { text } from '../../runbooks/text';
-import { NETWORK_FILE } from '../hosts/paths';
 import type { KubeadmRunbookCluster } from './cluster';
 import { kubeadmApi } from './steps/new-master';
 import source from './restore-addon.sh';
@@ -15,7 +14,6 @@ const BASH = new BashFile(source);
 export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
   const { kubeProxyMode: mode, masterNames } = cluster;
   const planned = BASH.lines('planned_objects', {
-    network_file: NETWORK_FILE,
     api: kubeadmApi(cluster),
     proxy_mode: mode === undefined ? '' : BASH.lines('proxy_mode', { mode }),
   });

@@ -1,7 +1,7 @@
 # The repairs that status.sh advises on a kubeadm cluster.
 
 questions() {
-  if [ -e @network_file@ ]; then echo 'has-network yes'; fi
+  if [ -e /etc/kvorum/network.yaml ]; then echo 'has-network yes'; fi
 }
 
 repairs() {

@@ -1,7 +1,7 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
-import { DESCRIBE_FILES } from '../../hosts/record';
 import source from './compare.sh';
+import { DESCRIBE_FILES } from './describe-files';
 
 const BASH = new BashFile(source);
 

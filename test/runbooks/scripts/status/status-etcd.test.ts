@@ -128,7 +128,12 @@ test.each([
   [
     'is a note',
     '',
-    [['master-1: if its etcd data is lost, it will start a new, empty cluster', "/etc/kubernetes/manifests/etcd.yaml'"] as const],
+    [
+      [
+        'master-1: if its etcd data is lost, it will start a new, empty cluster',
+        "/etc/kubernetes/manifests/etcd.yaml'",
+      ] as const,
+    ],
   ],
   ['is gone with the flag', '    - --initial-cluster-state=existing\n', []],
 ])('the risk of a second cluster %s', async (_, flag, expected) => {
