@@ -1,4 +1,4 @@
-# Runbooks read the record with these functions, too.
+# Used by record.sh on a host, and by the runbooks that read its record.
 describe_files() {
   # describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
   describe_files() {
