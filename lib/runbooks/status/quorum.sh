@@ -84,9 +84,9 @@ is_given_up() {
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
+    tell 'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine.' "${said[$host read-only]}"
   elif [ -n "${said[$host runbook-stopped-etcd]-}" ]; then
-    tell 'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
+    tell 'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, replace this master.' "$last"
   else
     tell 'etcd is not running%s. Is its data or disk damaged?' "$(words etcd)"
   fi

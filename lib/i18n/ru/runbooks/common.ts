@@ -487,10 +487,6 @@ export const COMMON: RunbookCatalogue = {
     'этот master-узел больше не входит в кластер etcd. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s',
   'Lost permanently?': 'Потерян безвозвратно?',
   'Are this master and %s lost permanently?': 'Этот master-узел и %s потеряны безвозвратно?',
-  'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:':
-    'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем',
-  'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:':
-    'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:',
   'etcd is not running%s. Is its data or disk damaged?': 'etcd не запущен%s. Повреждены данные или диск?',
   'Check again when the others are healthy: %s': 'Проверьте ещё раз, когда заработают остальные: %s',
   'Follow the documentation of your release': 'Действуйте по документации вашей версии',

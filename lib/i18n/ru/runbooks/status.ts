@@ -193,4 +193,8 @@ export const STATUS: RunbookCatalogue = {
   'Pods cannot resolve names, or Services do not answer': 'поды не разрешают имена, или сервисы не отвечают',
   'Were CoreDNS, kube-proxy or the Pod network changed or deleted?':
     'Были ли CoreDNS, kube-proxy или сеть подов изменены или удалены?',
+  'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine.':
+    'etcd не работает, потому что %s доступен только для чтения. Так ядро реагирует на отказ диска. Перезагрузите хост один раз. Если это не поможет, замените диск или машину.',
+  'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, replace this master.':
+    'etcd не работает: %s. Если тот ранбук не завершился, запустите ту же команду снова. Если это был recover-quorum и он завершился, замените этот master-узел.',
 };

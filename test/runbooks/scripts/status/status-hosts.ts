@@ -1,5 +1,5 @@
 /** Masters on which everything is well, and what status.sh says of them after something was changed. */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterShape } from 'kvorum/operations';
@@ -88,7 +88,7 @@ export class StatusHosts extends StubHosts {
       this.write(address, 'seconds-on', '9000\n');
       this.write(address, 'var/lib/bashible/discovered-node-name', `${name}\n`);
       this.write(address, 'fields', '"ClusterID" : 42\n"Revision" : 4530\n');
-      this.write(address, 'var/lib/etcd/.keep');
+      mkdirSync(this.path(`disks/${address}/var/lib/etcd`));
       for (const path of CERTIFICATES) this.write(address, path, VALID);
       for (const pod of PODS) this.write(address, `${MANIFESTS}/${pod}.yaml`, `metadata:\n  name: ${pod}\n`);
     }
@@ -100,7 +100,10 @@ export class StatusHosts extends StubHosts {
     this.override('kubectl', KUBECTL);
     // Logs of Pods are on the disk of their host, too, and ssh may have something to say.
     const refusal = 'if [ -e "$lab/ssh-$1" ]; then cat "$lab/ssh-$1" >&2 && exit 255; fi';
-    const ssh = stub('ssh').replace('-e "s#/var/lib/#', '-e "s#/var/log/#$disk/var/log/#g" $&');
+    const ssh = stub('ssh')
+      .replace('-e "s#/var/lib/#', '-e "s#/var/log/#$disk/var/log/#g" $&')
+      // Files are compared between hosts by their paths.
+      .replace('"${place[@]}" | sh -c "$command"', 'set -o pipefail; $& | sed "s#^shared $disk#shared #"');
     this.program('ssh', ssh.replace(/^disk=/m, `${refusal}\n$&`));
   }
 

@@ -9,8 +9,10 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-const RUSSIAN = '! master-2 не отвечает: No route to host. Если он выключен, включите: он восстановится.';
-const ENGLISH = '! master-2 does not answer: No route to host. If it is off, power it on and it will recover.';
+const RUSSIAN =
+  '! master-2 не отвечает: No route to host. Если он выключен, включите его, и он восстановится в течение пяти минут.';
+const ENGLISH =
+  '! master-2 does not answer: No route to host. If it is off, power it on and it will recover within five minutes.';
 
 test.each([
   ['a Russian shell', [], { LANG: 'ru_RU.UTF-8' }, RUSSIAN],

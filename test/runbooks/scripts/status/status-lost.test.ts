@@ -210,7 +210,7 @@ describe('for an etcd that is not running', () => {
       [
         [
           'master-2: etcd is not running because /var/lib/etcd is read-only. The kernel does this when a disk fails. Reboot',
-          'If it is still read-only, replace the disk or the machine and run: ./replace-master.sh --dead master-2',
+          'or the machine. The data is safe on master-1 master-3 (revision 4530). ./replace-master.sh --dead master-2',
         ],
       ],
     ],
