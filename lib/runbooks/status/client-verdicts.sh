@@ -4,7 +4,7 @@
 ask_cluster() {
   local shared="$shared is_pod_rejected ready_workers" is_pod_rejected='' ready_workers
   for host in $masters; do
-    if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-} ]]; then usable=$host && break; fi
+    if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-}${said[$host stranger]-} ]]; then usable=$host && break; fi
   done
   if [ -z "$usable" ]; then return; fi
   if [ "${said[$usable pod]-ok}" != ok ]; then is_pod_rejected=yes; fi
