@@ -95,6 +95,7 @@ const KUBEADM: Readonly<Record<keyof KubeadmProps, Partial<KubeadmProps>>> = {
   folders: { folders: ['/run/konnectivity'] },
   certSANs: { certSANs: ['api.example.org'] },
   kubelet: { kubelet: { maxPods: 200 } },
+  hardening: { hardening: true },
   // These need an audit policy and another system: see test/kubeadm/option-changes.test.ts.
   auditLog: {},
   masterReboots: {},

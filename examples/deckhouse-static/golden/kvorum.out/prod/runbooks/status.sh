@@ -270,8 +270,8 @@ in_russian() {
     '%s does not answer: %s. If it is off, power it on and it will recover within five minutes. %s') printf '%s\n' '%s не отвечает: %s. Если он выключен, включите его, и он восстановится в течение пяти минут. %s' ;;
     'Lost permanently?') printf '%s\n' 'Потерян безвозвратно?' ;;
     'etcd is running but does not answer%s. %s') printf '%s\n' 'etcd запущен, но не отвечает%s. %s' ;;
-    'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
-    'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:') printf '%s\n' 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:' ;;
+    'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine.') printf '%s\n' 'etcd не работает, потому что %s доступен только для чтения. Так ядро реагирует на отказ диска. Перезагрузите хост один раз. Если это не поможет, замените диск или машину.' ;;
+    'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, replace this master.') printf '%s\n' 'etcd не работает: %s. Если тот ранбук не завершился, запустите ту же команду снова. Если это был recover-quorum и он завершился, замените этот master-узел.' ;;
     'etcd is not running%s. Is its data or disk damaged?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
     'Are this master and %s lost permanently?') printf '%s\n' 'Этот master-узел и %s потеряны безвозвратно?' ;;
     'Check again when the others are healthy: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
@@ -831,9 +831,9 @@ is_given_up() {
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
+    tell 'etcd is not running because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine.' "${said[$host read-only]}"
   elif [ -n "${said[$host runbook-stopped-etcd]-}" ]; then
-    tell 'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, run:' "$last"
+    tell 'etcd is not running: %s. If that runbook did not finish, run the same command again. If the runbook was recover-quorum and it finished, replace this master.' "$last"
   else
     tell 'etcd is not running%s. Is its data or disk damaged?' "$(words etcd)"
   fi
@@ -1194,7 +1194,7 @@ remove_member() { runbook remove-etcd-member "--id $id" "$(etcdctl_at "${safe[0]
 ask_cluster() {
   local shared="$shared is_pod_rejected ready_workers" is_pod_rejected='' ready_workers
   for host in $masters; do
-    if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-} ]]; then usable=$host && break; fi
+    if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-}${said[$host stranger]-} ]]; then usable=$host && break; fi
   done
   if [ -z "$usable" ]; then return; fi
   if [ "${said[$usable pod]-ok}" != ok ]; then is_pod_rejected=yes; fi
@@ -1570,7 +1570,7 @@ resolve() {
   # dd sends the query as one packet: printf would end one at each byte that is a newline.
   reply=$({
     printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
-    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+    timeout 3 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
   } 3<> "/dev/udp/$1/53")
   read -r code _ _ _ answers <<< "$reply"
   case ${code:+$((code % 16))} in
@@ -2216,7 +2216,7 @@ resolve() {
   # dd sends the query as one packet: printf would end one at each byte that is a newline.
   reply=$({
     printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
-    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+    timeout 3 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
   } 3<> "/dev/udp/$1/53")
   read -r code _ _ _ answers <<< "$reply"
   case ${code:+$((code % 16))} in
@@ -2236,7 +2236,7 @@ read -r dns_address domain < <(awk '
 ask_dns() {
   local failures
   failures=$(for _ in 1 2 3 4; do resolve "$dns_address" & done | grep -v '^ok$')
-  if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$'); fi
+  if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$' | tail -n +2); fi
   printf '%s\n' "dns-address $dns_address" "dns $(tail -n 1 <<< "${failures:-ok}")"
 }
 if [ -n "$dns_address" ]; then in_background ask_dns; fi
@@ -2446,7 +2446,7 @@ resolve() {
   # dd sends the query as one packet: printf would end one at each byte that is a newline.
   reply=$({
     printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
-    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+    timeout 3 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
   } 3<> "/dev/udp/$1/53")
   read -r code _ _ _ answers <<< "$reply"
   case ${code:+$((code % 16))} in
@@ -2466,7 +2466,7 @@ read -r dns_address domain < <(awk '
 ask_dns() {
   local failures
   failures=$(for _ in 1 2 3 4; do resolve "$dns_address" & done | grep -v '^ok$')
-  if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$'); fi
+  if [ -n "$failures" ]; then failures=$(for _ in {1..8}; do resolve "$dns_address" & done | grep -v '^ok$' | tail -n +2); fi
   printf '%s\n' "dns-address $dns_address" "dns $(tail -n 1 <<< "${failures:-ok}")"
 }
 if [ -n "$dns_address" ]; then in_background ask_dns; fi

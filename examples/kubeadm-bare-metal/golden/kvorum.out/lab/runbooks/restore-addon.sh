@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-addon
-plan=bf0b25b0e6c6764c
+plan=12c3b563fff947e5
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -585,7 +585,7 @@ resolve() {
   # dd sends the query as one packet: printf would end one at each byte that is a newline.
   reply=$({
     printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0\\x01\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
-    timeout 1.5 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
+    timeout 3 dd bs=512 count=1 status=none <&3 | od -An -tu1 -j3 -N5
   } 3<> "/dev/udp/$1/53")
   read -r code _ _ _ answers <<< "$reply"
   case ${code:+$((code % 16))} in
