@@ -28,7 +28,7 @@ export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
         name: 'master',
         type: 'master',
         help: text('the master to work on. For the network, one that has its manifest (default: the first)'),
-        otherwise: masterNames[0]!,
+        otherwise: '${masters%% *}',
       },
     ],
     opening: BASH.lines('check_option'),

@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-addon
-plan=12c3b563fff947e5
+plan=1cab7be1976de3c9
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -676,7 +676,7 @@ command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$addon" ]; then refuse '--addon is missing'; fi
 if [[ ! $addon =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--addon: only letters, digits and . _ - are allowed"; fi
-if [ -z "$master" ]; then master=master01; fi
+if [ -z "$master" ]; then master=${masters%% *}; fi
 case " $masters  " in *" $master "*) ;; *) refuse "--master: $master is not one of $masters" ;; esac
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='objects works'
