@@ -1,4 +1,4 @@
-/** What status.sh says when every program runs, and clients still fail. The errors are those of a real API server. */
+/** What status.sh says when every program runs, and clients still fail. */
 import type { ClusterShape } from 'kvorum/operations';
 
 import { deckhouseShape, kubeadmShape } from '../../shapes';
