@@ -1,5 +1,7 @@
 /** Runs two commands in turns against a cluster in the lab, and prints the ratio of their median times. */
+import { readFileSync, rmSync } from 'node:fs';
 import { loadavg } from 'node:os';
+import { join } from 'node:path';
 
 import { DebianSite } from '../test/deep/debian-site';
 import { CI_RELEASE } from '../test/judges/kubernetes/releases';
@@ -14,6 +16,8 @@ export interface Comparison {
   readonly prepare?: string;
   readonly measured: string;
   readonly baseline: string;
+  /** Also compare the times that the commands would take if the hosts did not share their cores. */
+  readonly hasOwnCores?: boolean;
 }
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
@@ -32,19 +36,39 @@ export async function compareCommands(comparison: Comparison): Promise<void> {
   }
 }
 
-async function measure(site: DebianSite, { rounds, prepare, measured, baseline }: Comparison): Promise<void> {
-  const secondsOf = async (command: string): Promise<number> => {
-    const begin = performance.now();
-    await site.succeed(command);
-    return (performance.now() - begin) / 1000;
+async function measure(site: DebianSite, comparison: Comparison): Promise<void> {
+  const { rounds, prepare, measured, baseline, hasOwnCores = false } = comparison;
+  const compare = async (title: string, timer: typeof secondsOf): Promise<void> => {
+    const times: number[] = [];
+    const baselines: number[] = [];
+    while (times.length < rounds) {
+      times.push(await timer(site, measured));
+      baselines.push(await timer(site, baseline));
+    }
+    const [time, base] = [median(times), median(baselines)];
+    console.log(`${title}: ${(time / base).toFixed(2)} (${time.toFixed(1)} s / ${base.toFixed(1)} s)`);
   };
   if (prepare !== undefined) await site.succeed(prepare);
-  const times: number[] = [];
-  const baselines: number[] = [];
-  while (times.length < rounds) {
-    times.push(await secondsOf(measured));
-    baselines.push(await secondsOf(baseline));
+  await compare(`${measured} / ${baseline}`, secondsOf);
+  if (hasOwnCores) await compare('if each host had the cores to itself', secondsOnOwnCores);
+}
+
+async function secondsOf(site: DebianSite, command: string): Promise<number> {
+  const begin = performance.now();
+  await site.succeed(command);
+  return (performance.now() - begin) / 1000;
+}
+
+/** The hosts answer one at a time. Their first connections were made in parallel, so only the longest of them counts. */
+async function secondsOnOwnCores(site: DebianSite, command: string): Promise<number> {
+  const log = join(site.folder, 'connections.log');
+  const total = await secondsOf(site, `KVORUM_SSH='bash ${join(__dirname, 'serial-ssh.sh')} ${log}' ${command}`);
+  const firstConnections = new Map<string, number>();
+  for (const line of readFileSync(log, 'utf8').trim().split('\n')) {
+    const [address = '', begin, end] = line.split(' ');
+    if (!firstConnections.has(address)) firstConnections.set(address, Number(end) - Number(begin));
   }
-  const [time, base] = [median(times), median(baselines)];
-  console.log(`${measured} / ${baseline}: ${(time / base).toFixed(2)} (${time.toFixed(1)} s / ${base.toFixed(1)} s)`);
+  rmSync(log);
+  const seconds = [...firstConnections.values()];
+  return total - seconds.reduce((sum, one) => sum + one, 0) + Math.max(...seconds);
 }

@@ -19,4 +19,5 @@ void compareCommands({
   ].join(' && '),
   measured: '$out/runbooks/status.sh',
   baseline: 'other/$out/runbooks/status.sh',
+  hasOwnCores: true,
 });

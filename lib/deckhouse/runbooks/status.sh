@@ -106,11 +106,14 @@ ask_for_groups() {
 # The digests of the keys that Deckhouse delivers to the masters, in the form of those that the masters report.
 ask_for_keys() {
   list_keys() {
-    local name value
+    local keys name value names=() pipes=()
     # shellcheck disable=SC2016 # the variables are the template's
-    own -n kube-system get secret d8-pki --ignore-not-found -o 'go-template={{range $name, $value := .data}}{{$name}} {{$value}}{{"\n"}}{{end}}' | while read -r name value; do
-      echo "delivered /etc/kubernetes/pki/${name/etcd-/etcd/} $(printf %s "$value" | base64 -d | tr -d "[:space:]\"'" | sha256sum | cut -c 1-16)"
-    done || echo 'unlisted-keys yes'
+    keys=$(own -n kube-system get secret d8-pki --ignore-not-found -o 'go-template={{range $name, $value := .data}}{{$name}} {{$value}}{{"\n"}}{{end}}') ||
+      { echo 'unlisted-keys yes' && return; }
+    while read -r name value; do
+      if [ -n "$name" ]; then add_text "/etc/kubernetes/pki/${name/etcd-/etcd/}" "$(printf %s "$value" | base64 -d)"; fi
+    done < <(printf '%s\n' "$keys")
+    print_digests delivered
   }
   in_background list_keys
 }

@@ -15,7 +15,7 @@ check_clients() {
   elif has_failed admin; then
     case $error in
       *'certificate problem'* | *'subject name'*) found 64 4 "$host" 'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s' "$error" "$(restore_host)" ;;
-      *imeout* | *deadline* | *'oo many requests'* | *'try again later'*) report_request "$(tell 'the API server does not answer an administrator')" ;;
+      *imeout* | *deadline* | *'oo many requests'* | *'again later'*) report_request "$(tell 'the API server does not answer an administrator')" ;;
       *) found 64 4 "$host" 'administrator access with admin.conf fails: %s. Restore it: %s' "$error" "$(restore_admin)" ;;
     esac
     return
@@ -80,7 +80,7 @@ report_unreadable() {
 report_request() {
   if [ -n "$slowest" ] || is_young kube-apiserver; then
     found 74 4 "$host" '%s: %s. etcd is slow, or the API server has just started. Check again in two minutes: %s' "$1" "$error" ./status.sh
-  elif [[ $error = *imeout* || $error = *deadline* || $error = *'oo many requests'* || $error = *'ask again later'* ]]; then
+  elif [[ $error = *imeout* || $error = *deadline* || $error = *'oo many requests'* || $error = *'again later'* ]]; then
     found 67 4 "$host" '%s: %s. Is a client flooding the API, or does a FlowSchema send requests to a priority level without capacity? Check with %s' "$1" "$error" \
       "$own_kubectl get flowschemas && $own_kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels"
   elif [[ $error = *orbidden* ]]; then

@@ -1,10 +1,10 @@
 # What is the same through every API server, asked on one master. Starting kubectl takes longer than a request, so each call asks for much.
 
 requests() {
-  # try WORD COMMAND...: prints the word, and `ok` or the last line of the error.
+  # try WORD COMMAND...: prints the command's output, then the word, and `ok` or the last line of the error.
   try() {
     local error
-    if error=$("${@:2}" 2>&1 > /dev/null); then echo "$1 ok" && return; fi
+    if { error=$("${@:2}" 2>&1 >&3); } 3>&1; then echo "$1 ok" && return; fi
     # The rejection of a policy engine goes on for several lines.
     error=$({ grep -E '^(Error from server|error:)' <<< "$error" || grep -v -e '^Warning: ' -e '^See ' -e '^$' <<< "$error"; } | tail -n 1)
     error=${error#error: }
@@ -16,7 +16,15 @@ requests() {
   server=https://$address:6443
   own() { kubectl --server="$server" --request-timeout=8s "$@"; }
   # A webhook has ten seconds by default, and only then does the error name it.
-  dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f - "$@"; }
+  dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f - "$@" > /dev/null; }
+}
+
+# A slow API must not hold up the master's own answers. Incomplete answers are dropped, and the questions are asked again.
+early() {
+  relay_early_answers() {
+    if curl --silent --fail --insecure --max-time 2 --output /dev/null "https://$address:6443/readyz"; then timeout 12 sed 's/^/early /' < <(ask_early); fi
+  }
+  if declare -F ask_early > /dev/null; then in_background relay_early_answers; fi
 }
 
 cluster() {
@@ -53,8 +61,7 @@ webhook {{$kind}} {{$name}} {{.name}} {{.failurePolicy}} {{with .clientConfig.se
 {{- end}}{{end}}{{end}}
 TEMPLATE
   # list WORD ARGUMENT...: prints a line for each object, and then whether the list is complete.
-  list() { try "listed-$1" list_to_output "$@"; } 3>&1
-  list_to_output() { own get "${@:2}" -o "go-template=$template" >&3; }
+  list() { try "listed-$1" own get "${@:2}" -o "go-template=$template"; }
   list_objects() {
     local lines services waiting
     lines=$(list objects nodes,daemonsets,deployments,validatingwebhookconfigurations,mutatingwebhookconfigurations --all-namespaces)
@@ -101,7 +108,8 @@ OBJECTS
   in_background try others create_others
   in_background check_system_pods
   if [ -n "$is_pod_rejected" ]; then in_background try copy create_copy; fi
-  for node in $ready_workers; do in_background try "worker-logs $node" own get --raw "/api/v1/nodes/$node/proxy/healthz"; done
+  reach_kubelet() { own get --raw "/api/v1/nodes/$1/proxy/healthz" > /dev/null; }
+  for node in $ready_workers; do in_background try "worker-logs $node" reach_kubelet "$node"; done
   echo "two-minutes-ago $(date -u -d '2 minutes ago' +%FT%TZ)"
 }
 
@@ -136,7 +144,7 @@ system_pods() {
     done <<< "$workloads"
   }
   review_rights() {
-    list_reviews | own create --validate=false -f - -o 'go-template={{if not .status.allowed}}{{with .spec}}denied {{.uid}} {{.user}} {{with .resourceAttributes}}{{.verb}} {{.resource}}{{with .subresource}}/{{.}}{{end}}{{end}}{{end}}{{"\n"}}{{end}}' >&3
+    list_reviews | own create --validate=false -f - -o 'go-template={{if not .status.allowed}}{{with .spec}}denied {{.uid}} {{.user}} {{with .resourceAttributes}}{{.verb}} {{.resource}}{{with .subresource}}/{{.}}{{end}}{{end}}{{end}}{{"\n"}}{{end}}'
   }
   create_replacements() {
     local namespace name labels spec
@@ -149,8 +157,9 @@ system_pods() {
     workloads=$(own get daemonsets,deployments --all-namespaces --selector='k8s-app in (kube-dns,kube-proxy,flannel,cilium,calico-node)' \
       -o 'jsonpath={range .items[*]}{.metadata.labels.k8s-app}|{.metadata.namespace}|{.metadata.name}|{.spec.template.spec.serviceAccountName}|{.spec.template.metadata.labels}|{.spec.template.spec}{"\n"}{end}') ||
       { echo 'listed-rights the workloads of DNS and the network cannot be listed' && return; }
-    { try listed-rights review_rights; } 3>&1
-    if [ -n "$workloads" ]; then try replacement create_replacements; fi
+    if [ -n "$workloads" ]; then try replacement create_replacements & fi
+    try listed-rights review_rights
+    wait
   }
 }
 

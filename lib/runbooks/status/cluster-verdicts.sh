@@ -1,20 +1,34 @@
 # --- whether the objects and controllers of the cluster work
 
+IFS= read -r -d '' cluster_questions << 'HOST' || true
+# @cluster_questions@
+HOST
+# sample_workers NAME...: a sample is enough for a large cluster.
+sample_workers() { echo "${*:1:10}"; }
+# early_questions HOST: in a healthy cluster the first master is the one to ask, so it gets these questions along with its own.
+early_questions() {
+  if [ "$1" != "${masters%% *}" ]; then return; fi
+  # shellcheck disable=SC2086 # one word for each worker
+  printf 'ask_early() {\nis_pod_rejected="" ready_workers=%q\n%s}\n' "$(sample_workers $workers)" "$cluster_questions"
+}
 # ask_cluster: asks the first master that has administrator access about the objects of the cluster. It sets `usable` to that master.
 ask_cluster() {
-  local shared="$shared is_pod_rejected ready_workers" is_pod_rejected='' ready_workers
+  local shared="$shared is_pod_rejected ready_workers" is_pod_rejected='' ready_workers ready=() early
   for host in $masters; do
     if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-}${said[$host stranger]-} ]]; then usable=$host && break; fi
   done
   if [ -z "$usable" ]; then return; fi
   if [ "${said[$usable pod]-ok}" != ok ]; then is_pod_rejected=yes; fi
-  # A sample is enough for a large cluster.
-  ready_workers=$(for name in $workers; do
-    if grep -q "^node $name|True|" "$work/$usable"; then echo "$name"; fi
-  done | sed -n 1,10p)
-  ask_host "$usable" << 'HOST'
-# @cluster_questions@
-HOST
+  for name in $workers; do
+    if [ "${#ready[@]}" -lt 10 ] && grep -q "^node $name|True|" "$work/$usable"; then ready+=("$name"); fi
+  done
+  ready_workers=${ready[*]-} early=$(lines_of "$usable" early)
+  # shellcheck disable=SC2086 # one word for each worker
+  if [[ $early = *$'\nend yes' && -z $is_pod_rejected && $ready_workers = "$(sample_workers $workers)" ]]; then
+    printf '%s\n' "$early" >> "$work/$usable"
+  else
+    ask_host "$usable" <<< "$cluster_questions"
+  fi
   hear "$usable"
 }
 

@@ -42,12 +42,13 @@ etcdctl_elsewhere() {
 # The members that are not planned, do not vote, or have never started.
 check_member_list() {
   local id status name url is_learner place other planned what
+  declare -A master_at=()
+  for other in $masters; do master_at[$(address_of "$other" || echo -)]=$other; done
   while IFS=, read -r id status name url _ is_learner; do
-    place=${url# https://} name=${name# } planned=''
+    place=${url# https://} name=${name# }
     place=${place%:*}
-    for other in $masters; do
-      if [ "$(address_of "$other" || true)" = "$place" ]; then planned=$other; fi
-    done
+    planned=${master_at[${place:-none}]-}
+    if [[ -n $planned && $planned = "$name" && $status$is_learner$url = " started false https://$place:@peer_port@" ]]; then continue; fi
     if [[ -n $name && -n ${said[$name end]-} && -z $lock_holder$unfinished && " $masters " = *" $name "* && $place != *[a-z]* ]] && has_wrong_url; then continue; fi
     case $status$is_learner in
       ' started false') what=$(tell 'a voting member') ;;

@@ -105,6 +105,10 @@ check_empty() {
 # Hashing reads the whole database, so for a large one the members only show that they have the revision.
 ask_hashes() {
   local revisions size asked='' shared="$shared revision is_large" revision is_large=''
+  # The last master has tried its own revision already. If all members agree there, nothing is left to ask.
+  lines_of "${masters##* }" early-hash > "$work/hashes"
+  if awk -v masters="$masters" '{ $1 = ""; kinds += !seen[$0]++ } END { exit NR != split(masters, all) || kinds != 1 }' "$work/hashes"; then return; fi
+  rm "$work/hashes"
   revisions=$(for name in $masters; do
     if [ -n "${said[$name revision]-}" ] && [ -n "${said[$name members]-}" ]; then echo "${said[$name revision]} $name"; fi
   done | sort -n)
@@ -114,21 +118,7 @@ ask_hashes() {
   if [ "$size" -gt 512 ]; then is_large=yes; fi
   on "$asked" > "$work/hashes" 2> /dev/null << 'HOST' || true
 set +e
-hashes() {
-  local place answer
-  for place in $addresses; do
-    {
-      if [ -n "$is_large" ]; then set -- get kvorum; else set -- endpoint hashkv; fi
-      answer=$(ETCDCTL_ENDPOINTS=https://$place:@port@ etcdctl "$@" --rev="$revision" -w json 2>&1)
-      case $answer in
-        *'future revision'*) echo "$place $revision missing" ;;
-        *'"hash":'*) echo "$place $revision $(grep -oE '"(hash|compact_revision)":-?[0-9]+' <<< "$answer" | cut -d : -f 2 | tr '\n' ' ')" ;;
-        *'"header":'*) echo "$place $revision present" ;;
-      esac
-    } &
-  done
-  wait
-}
+# @hashes@
 found=$(hashes)
 # A member may be in the middle of a compaction, or a moment behind.
 if [ "$(cut -d ' ' -f 3- <<< "$found" | sort -u | wc -l)" -gt 1 ]; then sleep 2 && found=$(hashes); fi

@@ -5,6 +5,8 @@ opening() {
   set +e
   exec 2> /dev/null
   unwell='' pending=()
+  # kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+  export GOMAXPROCS=1 GOGC=300
   # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
   in_background() {
     local output
@@ -13,8 +15,11 @@ opening() {
   }
   # Without the last line, the connection has closed too early.
   finish() {
-    local output
-    for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+    local output lines
+    for output in ${pending[@]+"${pending[@]}"}; do
+      IFS= read -r -d '' lines <&"$output"
+      printf %s "$lines"
+    done
     echo 'end yes'
   }
   # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
@@ -36,7 +41,9 @@ etcd() {
   health=$(etcdctl endpoint health --cluster 2>&1)
   # serves ADDRESS: a member with an alarm still answers. A member may have another name in its URL.
   serves() {
-    case $(grep "//$1:@port@ is " <<< "$health") in
+    local line=''
+    if [[ $health =~ //$1:@port@(\ is\ [^$'\n']*) ]]; then line=${BASH_REMATCH[1]}; fi
+    case $line in
       *' is healthy'* | *'Active Alarm'*) ;;
       *' is unhealthy'*) return 1 ;;
       *) ETCDCTL_ENDPOINTS=https://$1:@port@ etcdctl get kvorum > /dev/null ;;
@@ -52,7 +59,7 @@ etcd() {
       / took = / { print ($NF ~ /ms$/ ? int($NF) : $NF ~ /[0-9]s$/ ? int($NF * 1000) : 0) }
     ' | sort -n | awk '{ all[NR] = $1 } END { printf "%d", all[int((NR + 1) / 2)] }'
   }
-  list_members() { etcdctl member list -w simple | sed 's/^/member /'; }
+  list_alarms() { echo "alarms $(etcdctl alarm list | tr '\n' ' ')"; }
   # An API server creates cluster-admin and the bindings named system:*. Every installer adds others.
   look_for_objects() {
     etcdctl get /registry/clusterrolebindings/ --prefix --keys-only |
@@ -72,7 +79,10 @@ etcd() {
     printf '%s %s\n' version "${field[Version]-}" cluster-id "${field[ClusterID]-}" member-id "${field[MemberID]-}" revision "${field[Revision]-}"
     echo "etcdctl $(command -v etcdctl)"
     if [ -e /var/lib/kvorum/recovered ]; then echo "recovered $(< /var/lib/kvorum/recovered)"; fi
-    in_background list_members
+    member_list=$(etcdctl member list -w simple)
+    if [ -n "$member_list" ]; then echo "member ${member_list//$'\n'/$'\n'member }"; fi
+    # It has just served a request, so its list is that of the majority.
+    members() { [ -n "$member_list" ] && echo "$member_list"; }
     in_background look_for_objects
     size=${field[DBSize]-} quota=${field[DBSizeQuota]-} used=${field[DBSizeInUse]-}
     # Before 3.6 only the metrics tell.
@@ -86,7 +96,7 @@ etcd() {
     else
       echo "order $(in_order || echo unknown; echo "silent-member ${silent_member-}")"
     fi
-    echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
+    in_background list_alarms
   else
     echo 'etcd silent'
     unwell=etcd
@@ -97,6 +107,31 @@ etcd() {
       if last_log etcd | grep -q -e 'slow fdatasync' -e 'likely from slow disk'; then echo 'slow 5000'; fi
     fi
   fi
+}
+
+# Each member's hash of its data at `revision`. With `is_large`, only whether it has that revision.
+hash_members() {
+  hashes() {
+    local place answer
+    for place in $addresses; do
+      {
+        if [ -n "$is_large" ]; then set -- get kvorum; else set -- endpoint hashkv; fi
+        answer=$(ETCDCTL_ENDPOINTS=https://$place:@port@ etcdctl "$@" --rev="$revision" -w json 2>&1)
+        case $answer in
+          *'future revision'*) echo "$place $revision missing" ;;
+          *'"hash":'*) [[ $answer =~ \"hash\":([0-9]+)(,\"compact_revision\":(-?[0-9]+))? ]] && echo "$place $revision ${BASH_REMATCH[1]} ${BASH_REMATCH[3]}" ;;
+          *'"header":'*) echo "$place $revision present" ;;
+        esac
+      } &
+    done
+    wait
+  }
+}
+
+# This saves a second connection. Kubernetes writes every second, so a member that has lost a write has another hash at any later revision.
+early_hashes() {
+  hash_own_revision() { revision=${field[Revision]} is_large='' hashes | sed 's/^/early-hash /'; }
+  if [[ $address = "${addresses##* }" && ${took:-300} -lt 300 && -n ${field[Revision]-} && ${size:-0} -le 536870912 ]]; then in_background hash_own_revision; fi
 }
 
 # Whether writes are slow. One slow moment may be chance: they have to be slow twice.
@@ -228,33 +263,44 @@ filled_by() {
 
 # Kubeconfigs have certificates that end with the others. A kubelet renews its own long before the end.
 certificates() {
-  # inside FILE: its certificates.
+  # inside FILE...: their certificates.
   inside() {
-    case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) awk 1 "$1" ;; esac
+    local file lines
+    for file; do
+      lines=()
+      mapfile -t lines < "$file"
+      case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${lines[@]-}" ;; esac
+    done
   }
   # first_end: when the first of the certificates on standard input ends. One program reads all of them, because its start takes long.
   first_end() {
     openssl crl2pkcs7 -nocrl -certfile /dev/stdin | openssl pkcs7 -print_certs -text -noout |
-      sed -n 's/^ *Not After : //p' | date -f - +%s | sort -n | head -n 1
+      sed -n 's/^ *Not After : //p' | date -f - +%s | awk 'NR == 1 || $1 < first { first = $1 } END { print first }'
   }
   # day SECONDS
   day() { date -u -d "@$1" '+%F %H:%M UTC'; }
-  now=$(date +%s) files=(@files@ /etc/kubernetes/{admin,controller-manager,scheduler}.conf)
-  soonest=$(for file in "${files[@]}"; do inside "$file"; done | first_end)
-  if [ -n "$soonest" ]; then echo "days $(((soonest - now) / 86400))"; fi
-  if [ "${soonest:-$now}" -lt "$now" ]; then
-    for file in "${files[@]}"; do
-      if [ "$(inside "$file" | first_end)" = "$soonest" ]; then break; fi
-    done
-    echo "ended $file $(day "$soonest")"
-  fi
-  end=$(inside /var/lib/kubelet/pki/kubelet-client-current.pem | first_end)
-  if [ -z "$end" ]; then
-    # A host may have no openssl. The kubelet says it, too.
-    end=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
-    if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
-  fi
-  if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
+  check_expiry() {
+    local now files=(@files@) soonest='' file end
+    printf -v now '%(%s)T' -1
+    if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || [ -e /etc/kubernetes/admin.conf ]; then files+=(/etc/kubernetes/{admin,controller-manager,scheduler}.conf); fi
+    if [ -n "${files[*]-}" ]; then soonest=$(inside "${files[@]}" | first_end); fi
+    if [ -n "$soonest" ]; then echo "days $(((soonest - now) / 86400))"; fi
+    if [ "${soonest:-$now}" -lt "$now" ]; then
+      for file in "${files[@]}"; do
+        if [ "$(inside "$file" | first_end)" = "$soonest" ]; then break; fi
+      done
+      echo "ended $file $(day "$soonest")"
+    fi
+    if openssl x509 -noout -checkend 0 -in /var/lib/kubelet/pki/kubelet-client-current.pem > /dev/null; then return; fi
+    end=$(inside /var/lib/kubelet/pki/kubelet-client-current.pem | first_end)
+    if [ -z "$end" ]; then
+      # A host may have no openssl. The kubelet says it, too.
+      end=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
+      if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
+    fi
+    if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
+  }
+  in_background check_expiry
 }
 
 copies() {
@@ -272,7 +318,13 @@ backups() {
 programs() {
   # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
   manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
-  newest_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1; }
+  newest_log() {
+    local log newest=''
+    for log in /var/log/pods/kube-system_"$1"-*/"$1"/*.log; do
+      if [[ $log -nt $newest ]]; then newest=$log; fi
+    done
+    echo "$newest"
+  }
   # last_log PROGRAM: the end of the newest log of a static Pod.
   last_log() { newest_log "$1" | xargs -r tail -n 60; }
   # last_words PROGRAM: the last line that tells of an error. A kubelet that cannot read a manifest says so itself.
@@ -305,8 +357,10 @@ programs() {
   }
   # failing_units UNIT...: what systemd starts again and again is seen among the processes now and then.
   failing_units() {
+    local uptime
+    read -r uptime _ < /proc/uptime
     systemctl show --property=Id,LoadState,ActiveState,SubState,NRestarts,StateChangeTimestampMonotonic "$@" |
-      awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" '
+      awk -F = -v now="${uptime%.*}" '
         function flush() {
           is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
           is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
@@ -325,8 +379,8 @@ programs() {
   # look_for PROGRAM...
   look_for() {
     local running failing program seconds
-    running=" $(ps -eo args= | sed -E 's#^([^ ]*/)?([^ /:]*).*#\2#' | sort -u | tr '\n' ' ')"
-    if [ "$running" = '  ' ]; then echo 'programs unknown' && return; fi
+    running=" $(ps -eo args= | awk '{ sub(/.*\//, "", $1); sub(/:.*/, "", $1) } !seen[$1]++ { printf "%s ", $1 }')"
+    if [ -z "${running// /}" ]; then echo 'programs unknown' && return; fi
     failing=" $(failing_units {haproxy,keepalived,kubelet,containerd,containerd-deckhouse}.service @unit@ | tr '\n' ' ')"
     # A host may have a second runtime that it does not use.
     if [[ $running != *' containerd '* && " $* " = *' kubelet '* && $failing =~ \ (containerd-deckhouse|containerd)\.service ]]; then
@@ -361,12 +415,13 @@ programs() {
   }
   # show_age PROGRAM: for how long it has run, for how long its log has been quiet, and whether the kubelet has started it twice in three minutes.
   show_age() {
-    local log
+    local log now
     ps -o etimes= -C "${1:0:15}" | awk -v program="$1" 'NR == 1 { print "age-" program, $1 }'
     log=$(newest_log "$1")
     if [ -z "$log" ]; then return; fi
-    echo "quiet-$1 $(($(date +%s) - $(stat -c %Y "$log")))"
-    if [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ] && [[ ! $log =~ /[0-2]\.log$ ]]; then echo "crashes-$1 yes"; fi
+    printf -v now '%(%s)T' -1
+    echo "quiet-$1 $((now - $(stat -c %Y "$log")))"
+    if [[ ! $log =~ /[0-2]\.log$ ]] && [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ]; then echo "crashes-$1 yes"; fi
   }
 }
 

@@ -3,8 +3,8 @@
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
 check_master() {
-  local last
-  last=$(last_of_ssh "$host")
+  local last=''
+  if [ -s "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
     found 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "$own_kubectl get nodes"
@@ -166,7 +166,7 @@ check_connections() {
   local other port reason pair
   declare -A ports=() reasons=()
   for host in $masters; do
-    if [ -z "${said[$host end]-}" ] || [ -n "${said[$host blank]-}" ]; then continue; fi
+    if [ -z "${said[$host end]-}" ] || [ -n "${said[$host blank]-}" ] || awk '$1 == "connects" && $4 != "ok" { exit 1 }' "$work/$host"; then continue; fi
     for other in $masters; do
       while read -r port reason; do
         if [ "$other" = "$host" ] || ! grep -q "^connects $(address_of "$other") $port ok" "$work/$other"; then continue; fi

@@ -31,9 +31,12 @@ ask_host() {
 ask_master() {
   local begin
   printf -v begin '%(%s)T' -1
-  ask_host "$1" << 'HOST'
+  {
+    # @early_questions@
+    cat << 'HOST'
 # @questions@
 HOST
+  } | ask_host "$1"
   printf '\nasked %s %(%s)T\n' "$begin" -1 >> "$work/$1"
 }
 # @ask_worker@

@@ -42,7 +42,9 @@ export function clusterQuestions({ parts }: RunbookCluster): string {
     HOST.lines('opening'),
     CLUSTER.lines('requests'),
     CLUSTER.lines('cluster', { system_pods: CLUSTER.lines('system_pods') }),
-    parts.status.clusterQuestions ?? '',
+    ...(parts.status.clusterQuestions === undefined
+      ? []
+      : [SHARED_STATE.lines('digests'), parts.status.clusterQuestions]),
     'finish',
   ].join('\n');
 }
@@ -57,6 +59,11 @@ export function etcdCredentials({ places: { ca, certificate, key } }: RunbookClu
   return `--cacert ${ca} --cert ${certificate} --key ${key}`;
 }
 
+/** The function that asks all etcd members for a hash of their data. */
+export function hashQuestions({ places }: RunbookCluster): string {
+  return HOST.lines('hash_members', { port: places.clientPort });
+}
+
 /** The questions for a master, or for a host of an external etcd. */
 export function masterQuestions(cluster: RunbookCluster): string {
   const { hasKubernetes, hasEtcd, places, parts, unit = '' } = cluster;
@@ -67,9 +74,11 @@ export function masterQuestions(cluster: RunbookCluster): string {
   return [
     HOST.lines('opening'),
     HOST.lines('identity'),
+    ...(hasKubernetes ? [CLUSTER.lines('early')] : []),
     HOST.lines('programs', { unit }),
     HOST.lines('connections', { ports, credentials }),
     hasEtcd ? HOST.lines('etcd', { credentials, port: clientPort }) : HOST.lines('servers'),
+    ...(hasEtcd && hasKubernetes ? [hashQuestions(cluster), HOST.lines('early_hashes')] : []),
     HOST.lines('disks', {
       places: `${hasEtcd ? `${dataDir} ` : ''}${hasKubernetes ? KUBERNETES_PLACES : '/var/lib/ /var/log/'}`,
       data_dir: dataDir,
@@ -89,6 +98,7 @@ export function masterQuestions(cluster: RunbookCluster): string {
 
 function clientQuestionsFor(cluster: RunbookCluster): readonly string[] {
   return [
+    SHARED_STATE.lines('digests'),
     SHARED_STATE.lines('questions', { pki: certificatesOf(cluster) }),
     ...NODE_QUESTIONS,
     CLIENT.lines('clients', { public_url: cluster.parts.status.publicUrl ?? '' }),

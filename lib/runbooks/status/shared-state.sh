@@ -1,17 +1,35 @@
 # What all masters must share. Only digests of files leave a host, and no value of a flag is printed.
 
+digests() {
+  # add_text NAME TEXT: two writers may indent and quote the same content differently. A pipe keeps the text off the disk.
+  add_text() {
+    local pipe text=${*:2}
+    exec {pipe}< <(printf %s "${text//[[:space:]\"\']/}")
+    names+=("$1") pipes+=("/dev/fd/$pipe")
+  }
+  # print_digests WORD: of all added texts, with one start of sha256sum.
+  print_digests() {
+    local digest i=0
+    if [ -z "${pipes[*]-}" ]; then return; fi
+    while read -r digest _; do echo "$1 ${names[i++]} ${digest:0:16}"; done < <(sha256sum "${pipes[@]}")
+  }
+}
+
 questions() {
   shared_state() {
-    local program file
+    local program file text names=() pipes=()
     for program in kube-apiserver kube-controller-manager kube-scheduler; do
       # The host's own address is not a difference.
       sed -n -e "s/${address//./\\.}\\b/HOST/g" -e "s/^ *- [\"']\\{0,1\\}--\\([^=]*\\)=\\{0,1\\}/flag $program \\1 /p" "/etc/kubernetes/manifests/$program.yaml"
     done
     for file in @pki@/{,front-proxy-,etcd/}ca.{crt,key} @pki@/sa.{key,pub} \
       $(sed -nE 's/^ *- --(encryption-provider-config|authentication-config|authorization-config|admission-control-config-file)=//p' /etc/kubernetes/manifests/kube-apiserver.yaml); do
-      # Two writers may indent and quote the same content differently.
-      if [ -e "$file" ]; then echo "shared $file $(tr -d "[:space:]\"'" < "$file" | sha256sum | cut -c 1-16)"; else echo "shared $file missing"; fi
+      if [ ! -e "$file" ]; then echo "shared $file missing" && continue; fi
+      text=''
+      IFS= read -r -d '' text < "$file"
+      add_text "$file" "$text"
     done
+    print_digests shared
   }
   in_background shared_state
 }

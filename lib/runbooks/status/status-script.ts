@@ -30,6 +30,7 @@ import {
   DNS_QUESTIONS,
   etcdCredentials,
   etcdPki,
+  hashQuestions,
   masterQuestions,
   RECENT_CHANGES,
 } from './questions';
@@ -98,7 +99,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
     part(quorum, { ...values, may_lose_more: canLoseMore(cluster) ? 'yes' : '' }),
     ...(hasEtcd
       ? [
-          part(etcdViews, values),
+          part(etcdViews, { ...values, hashes: hashQuestions(cluster) }),
           part(etcdMembers, { ...values, credentials: etcdCredentials(cluster), stop_etcd: stopEtcd }),
         ]
       : []),
@@ -119,6 +120,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
       workers: workerNames(cluster),
       has_etcd: hasEtcd ? 'yes' : '',
       ask_worker: hasKubernetes ? askWorker(cluster) : '',
+      early_questions: hasKubernetes ? 'early_questions "$1"' : '',
       ask_cluster: hasKubernetes ? 'ask_cluster' : '',
       afterwards: hasKubernetes ? kubernetesVerdicts(cluster) : parts.status.afterwards,
     }),

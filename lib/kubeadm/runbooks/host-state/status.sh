@@ -1,7 +1,7 @@
 # What status.sh asks and concludes about the files, services and Node of a host.
 
 ask() {
-  (
+  compare_with_record() {
 # @compare_host@
 # @credentials@
 # @works@
@@ -23,7 +23,8 @@ ask() {
     done
     compare_parameters | sed 's/^/differs parameter /'
     compare_services | sed 's/^/differs /'
-  )
+  }
+  in_background compare_with_record
 }
 
 verdict() {

@@ -25,6 +25,20 @@ const reject = (request: string, code: number, message: string): void =>
 const list = (kind: string, ...lines: readonly string[]): void =>
   world.keep(`list-${kind}`, lines.map((line) => `${line}\n`).join(''));
 
+const planAddons = (yaml: string): void =>
+  world.write('10.0.0.1', 'var/lib/kvorum/delivered/ClusterConfiguration.yaml', `${yaml}\n`);
+const keepConfigMaps = (addon: string): void =>
+  list('configmaps', ...[addon, 'kubeadm-config', 'kubelet-config'].map((name) => `object ConfigMap/${name}`));
+function removeProxy(): void {
+  list('daemonsets', 'daemon-set kube-flannel flannel 3 3');
+  keepConfigMaps('coredns');
+}
+function removeDns(): void {
+  list('pods');
+  keepConfigMaps('kube-proxy');
+  world.answer('10.0.0.1', 'dns timeout');
+}
+
 const REPAIR = './repair-host.sh --node master-1';
 const WEBHOOK = 'webhook ValidatingWebhookConfiguration policies check.example.org Fail guard/hook';
 const DELETE_WEBHOOK =
@@ -516,6 +530,42 @@ describe('DNS and the Pod network', () => {
       },
       0,
       [],
+    ],
+    [
+      'kube-proxy that was deleted with its ConfigMap',
+      () => {
+        removeProxy();
+        planAddons('proxy: {}');
+      },
+      4,
+      [['the DaemonSet kube-proxy is missing', '--addon kube-proxy --master master-1']],
+    ],
+    [
+      'but not if the cluster was created without it',
+      () => {
+        removeProxy();
+        planAddons('proxy:\n  disabled: true');
+      },
+      0,
+      [],
+    ],
+    [
+      'CoreDNS that was deleted with its ConfigMap',
+      () => {
+        removeDns();
+        planAddons('dns: {}');
+      },
+      4,
+      [['no DNS Pod is ready', './restore-addon.sh --addon coredns --master master-1']],
+    ],
+    [
+      'but that is a note if the cluster was created without it',
+      () => {
+        removeDns();
+        planAddons('dns:\n  disabled: true');
+      },
+      0,
+      [['DNS was not checked', 'kubectl -n kube-system get pods']],
     ],
     ['no kube-proxy next to Cilium', () => list('daemonsets', 'daemon-set kube-system cilium 3 3'), 0, []],
   ])('%s', on(THREE));

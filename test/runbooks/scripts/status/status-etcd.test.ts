@@ -1,4 +1,6 @@
 /** What status.sh says when the etcd members disagree. It gives up a member only with evidence. */
+import { readFileSync } from 'node:fs';
+
 import { kubeadmShape } from '../../shapes';
 import { MANIFESTS, StatusHosts } from './status-hosts';
 
@@ -119,6 +121,32 @@ test('a cut between two masters is named, with its ports, and no recovery is pro
   await world.expectVerdict(4, [
     ['master-1 cannot connect to master-3 on port 2379, 2380 (timed out)', "ip -br link'"],
   ]);
+});
+
+test.each([
+  ['TLS errors that stop are not reported', 3, 0, []],
+  ['those that go on are', 4, 4, [['master-1 cannot connect to master-3 on port 2380 (TLS error)', "ip -br link'"]]],
+] as const)('%s', async (_name, failures, code, findings) => {
+  world.write(FIRST, `flaky-${THIRD}:2380`, '35\n'.repeat(failures));
+  await world.expectVerdict(code, findings);
+});
+
+describe('SSH connections', () => {
+  const connections = (): readonly string[] =>
+    readFileSync(world.path('calls'), 'utf8')
+      .match(/^ssh .*/gm)!
+      .sort();
+
+  test('a healthy cluster needs one to each host', async () => {
+    await world.expectVerdict(0, []);
+    expect(connections()).toEqual([FIRST, SECOND, THIRD].map((address) => `ssh ${address}`));
+  });
+
+  test('without the first API server, the next master is asked about the objects', async () => {
+    world.stop(FIRST, 'kube-apiserver');
+    world.keep('list-daemonsets', 'daemon-set kube-system kube-proxy 3 1\ndaemon-set kube-flannel flannel 3 3\n');
+    expect((await world.look()).stdout).toContain('--addon kube-proxy --master master-2');
+  });
 });
 
 test('a port on which nothing listens is not blamed on the network', async () => {

@@ -109,7 +109,7 @@ export class StatusHosts extends StubHosts {
       // Files are compared between hosts by their paths.
       .replace(
         '"${place[@]}" | sh -c "$command"',
-        'set -o pipefail; $& | sed -E -e "s#^(shared|delivered) $disk#\\1 #" -e "/^end yes/r $disk/more-answers"',
+        'set -o pipefail; $& | sed -E -e "s#^(shared|(early )?delivered) $disk#\\1 #" -e "/^end yes/r $disk/more-answers"',
       );
     this.program('ssh', ssh.replace(/^disk=/m, `${refusal}\n$&`));
   }

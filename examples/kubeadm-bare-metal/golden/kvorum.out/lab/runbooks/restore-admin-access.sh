@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-admin-access
-plan=f6cd0e4c5243b870
+plan=4fb369d477c7cfc0
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -565,20 +565,22 @@ are_signed() (
 )
 # A cluster may use other files than kubeadm's.
 collect_certificates() {
-  local name ca manifests options
+  local name ca manifests options certificate key
   manifests=$(cat /etc/kubernetes/manifests/*.yaml 2> /dev/null || true)
   for name in apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client; do
     options=()
     case $name in front-proxy-client) ca=front-proxy-ca ;; *etcd*) ca=etcd/ca ;; *) ca=ca ;; esac
     case $name in apiserver | etcd/server | etcd/peer) if [[ $address != *[a-z]* ]]; then options=(-verify_ip "$address"); fi ;; esac
     if ! can_verify "$ca" || [ ! -e "$pki/$ca.key" ] || [[ $name != etcd/healthcheck-client && $manifests != *"=$pki/$name.crt"* ]]; then continue; fi
-    collect "$name.crt" "$(text_of "$pki/$name.crt")" "$(text_of "$pki/$name.key")" "$ca" "${options[@]}"
+    read_text certificate "$pki/$name.crt"
+    read_text key "$pki/$name.key"
+    collect "$name.crt" "$certificate" "$key" "$ca" "${options[@]}"
   done
 }
 # collect_kubeconfig NAME: prints the name if the file is damaged in another way than by its certificate.
 collect_kubeconfig() {
   local file=/etc/kubernetes/$1 text name value server='' authority='' certificate='' key=''
-  text=$(text_of "$file")
+  read_text text "$file"
   # Other kinds of credentials cannot be verified here.
   if ! can_verify ca || [[ $text =~ \ (token|tokenFile|exec): ]]; then return; fi
   # kubectl decides about anything but the lines that kubeadm writes.
@@ -587,10 +589,11 @@ collect_kubeconfig() {
     text=$(kubectl config view "--kubeconfig=$file" --raw --flatten --minify 2> /dev/null || true)
   fi
   while read -r name value; do
-    case $name in *-data:) value=$(printf %s "$value" | base64 -d 2> /dev/null || true) ;; c*-*:) value=$(cd /etc/kubernetes && text_of "$value") ;; esac
+    case $name in *-data:) value=$(printf %s "$value" | base64 -d 2> /dev/null || true) ;; c*-*:) if [[ $value = /* ]]; then read_text value "$value"; else read_text value "/etc/kubernetes/$value"; fi ;; esac
     case $name in server:) server=$value ;; certificate-authority*) authority=$value ;; client-certificate*) certificate=$value ;; client-key*) key=$value ;; esac
   done < <(grep -E '^ *(server|certificate-authority|client-certificate|client-key)(-data)?:' <<< "$text" || true)
-  value=$(text_of "$pki/ca.crt") && value=${value#*BEGIN CERTIFICATE-----}
+  read_text value "$pki/ca.crt"
+  value=${value#*BEGIN CERTIFICATE-----}
   # kubeadm encodes the CA again, so the line breaks may differ.
   value=${value//[[:space:]]/} authority=${authority//[[:space:]]/}
   if [[ $authority != *"${value:0:190}"* ]] || { [ -e /var/lib/kvorum/member ] && [ "$server" != 'https://api.lab.internal:8443' ] && [ "$server" != "https://$address:6443" ]; }; then
@@ -599,7 +602,12 @@ collect_kubeconfig() {
     collect "${file##*/}" "$certificate" "$key" ca
   fi
 }
-text_of() { if [ -f "$*" ]; then printf %s "$(< "$*")"; fi; }
+# read_text VARIABLE FILE: without a subshell, and without the final line break. A missing file is empty.
+read_text() {
+  local content='' path=${*:2}
+  if [ -f "$path" ]; then IFS= read -r -d '' content < "$path" || true; fi
+  printf -v "$1" %s "${content%$'\n'}"
+}
 # damaged_credentials NAME...: of `certificates` and the named kubeconfigs, prints the files that are damaged.
 damaged_credentials() (
   for name; do

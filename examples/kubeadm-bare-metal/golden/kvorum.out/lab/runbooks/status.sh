@@ -625,8 +625,8 @@ HOST
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
 check_master() {
-  local last
-  last=$(last_of_ssh "$host")
+  local last=''
+  if [ -s "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
     found 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "$own_kubectl get nodes"
@@ -832,7 +832,7 @@ check_connections() {
   local other port reason pair
   declare -A ports=() reasons=()
   for host in $masters; do
-    if [ -z "${said[$host end]-}" ] || [ -n "${said[$host blank]-}" ]; then continue; fi
+    if [ -z "${said[$host end]-}" ] || [ -n "${said[$host blank]-}" ] || awk '$1 == "connects" && $4 != "ok" { exit 1 }' "$work/$host"; then continue; fi
     for other in $masters; do
       while read -r port reason; do
         if [ "$other" = "$host" ] || ! grep -q "^connects $(address_of "$other") $port ok" "$work/$other"; then continue; fi
@@ -1210,6 +1210,10 @@ check_empty() {
 # Hashing reads the whole database, so for a large one the members only show that they have the revision.
 ask_hashes() {
   local revisions size asked='' shared="$shared revision is_large" revision is_large=''
+  # The last master has tried its own revision already. If all members agree there, nothing is left to ask.
+  lines_of "${masters##* }" early-hash > "$work/hashes"
+  if awk -v masters="$masters" '{ $1 = ""; kinds += !seen[$0]++ } END { exit NR != split(masters, all) || kinds != 1 }' "$work/hashes"; then return; fi
+  rm "$work/hashes"
   revisions=$(for name in $masters; do
     if [ -n "${said[$name revision]-}" ] && [ -n "${said[$name members]-}" ]; then echo "${said[$name revision]} $name"; fi
   done | sort -n)
@@ -1227,7 +1231,7 @@ hashes() {
       answer=$(ETCDCTL_ENDPOINTS=https://$place:2379 etcdctl "$@" --rev="$revision" -w json 2>&1)
       case $answer in
         *'future revision'*) echo "$place $revision missing" ;;
-        *'"hash":'*) echo "$place $revision $(grep -oE '"(hash|compact_revision)":-?[0-9]+' <<< "$answer" | cut -d : -f 2 | tr '\n' ' ')" ;;
+        *'"hash":'*) [[ $answer =~ \"hash\":([0-9]+)(,\"compact_revision\":(-?[0-9]+))? ]] && echo "$place $revision ${BASH_REMATCH[1]} ${BASH_REMATCH[3]}" ;;
         *'"header":'*) echo "$place $revision present" ;;
       esac
     } &
@@ -1323,12 +1327,13 @@ etcdctl_elsewhere() {
 # The members that are not planned, do not vote, or have never started.
 check_member_list() {
   local id status name url is_learner place other planned what
+  declare -A master_at=()
+  for other in $masters; do master_at[$(address_of "$other" || echo -)]=$other; done
   while IFS=, read -r id status name url _ is_learner; do
-    place=${url# https://} name=${name# } planned=''
+    place=${url# https://} name=${name# }
     place=${place%:*}
-    for other in $masters; do
-      if [ "$(address_of "$other" || true)" = "$place" ]; then planned=$other; fi
-    done
+    planned=${master_at[${place:-none}]-}
+    if [[ -n $planned && $planned = "$name" && $status$is_learner$url = " started false https://$place:2380" ]]; then continue; fi
     if [[ -n $name && -n ${said[$name end]-} && -z $lock_holder$unfinished && " $masters " = *" $name "* && $place != *[a-z]* ]] && has_wrong_url; then continue; fi
     case $status$is_learner in
       ' started false') what=$(tell 'a voting member') ;;
@@ -1379,7 +1384,7 @@ check_clients() {
   elif has_failed admin; then
     case $error in
       *'certificate problem'* | *'subject name'*) found 64 4 "$host" 'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s' "$error" "$(restore_host)" ;;
-      *imeout* | *deadline* | *'oo many requests'* | *'try again later'*) report_request "$(tell 'the API server does not answer an administrator')" ;;
+      *imeout* | *deadline* | *'oo many requests'* | *'again later'*) report_request "$(tell 'the API server does not answer an administrator')" ;;
       *) found 64 4 "$host" 'administrator access with admin.conf fails: %s. Restore it: %s' "$error" "$(restore_admin)" ;;
     esac
     return
@@ -1444,7 +1449,7 @@ report_unreadable() {
 report_request() {
   if [ -n "$slowest" ] || is_young kube-apiserver; then
     found 74 4 "$host" '%s: %s. etcd is slow, or the API server has just started. Check again in two minutes: %s' "$1" "$error" ./status.sh
-  elif [[ $error = *imeout* || $error = *deadline* || $error = *'oo many requests'* || $error = *'ask again later'* ]]; then
+  elif [[ $error = *imeout* || $error = *deadline* || $error = *'oo many requests'* || $error = *'again later'* ]]; then
     found 67 4 "$host" '%s: %s. Is a client flooding the API, or does a FlowSchema send requests to a priority level without capacity? Check with %s' "$1" "$error" \
       "$own_kubectl get flowschemas && $own_kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels"
   elif [[ $error = *orbidden* ]]; then
@@ -1548,23 +1553,13 @@ HOST
 
 # --- whether the objects and controllers of the cluster work
 
-# ask_cluster: asks the first master that has administrator access about the objects of the cluster. It sets `usable` to that master.
-ask_cluster() {
-  local shared="$shared is_pod_rejected ready_workers" is_pod_rejected='' ready_workers
-  for host in $masters; do
-    if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-}${said[$host stranger]-} ]]; then usable=$host && break; fi
-  done
-  if [ -z "$usable" ]; then return; fi
-  if [ "${said[$usable pod]-ok}" != ok ]; then is_pod_rejected=yes; fi
-  # A sample is enough for a large cluster.
-  ready_workers=$(for name in $workers; do
-    if grep -q "^node $name|True|" "$work/$usable"; then echo "$name"; fi
-  done | sed -n 1,10p)
-  ask_host "$usable" << 'HOST'
+IFS= read -r -d '' cluster_questions << 'HOST' || true
 # What cannot be answered is left out, and the errors that arrive are those of ssh alone.
 set +e
 exec 2> /dev/null
 unwell='' pending=()
+# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
   local output
@@ -1573,16 +1568,19 @@ in_background() {
 }
 # Without the last line, the connection has closed too early.
 finish() {
-  local output
-  for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+  local output lines
+  for output in ${pending[@]+"${pending[@]}"}; do
+    IFS= read -r -d '' lines <&"$output"
+    printf %s "$lines"
+  done
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
 word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
-# try WORD COMMAND...: prints the word, and `ok` or the last line of the error.
+# try WORD COMMAND...: prints the command's output, then the word, and `ok` or the last line of the error.
 try() {
   local error
-  if error=$("${@:2}" 2>&1 > /dev/null); then echo "$1 ok" && return; fi
+  if { error=$("${@:2}" 2>&1 >&3); } 3>&1; then echo "$1 ok" && return; fi
   # The rejection of a policy engine goes on for several lines.
   error=$({ grep -E '^(Error from server|error:)' <<< "$error" || grep -v -e '^Warning: ' -e '^See ' -e '^$' <<< "$error"; } | tail -n 1)
   error=${error#error: }
@@ -1594,7 +1592,7 @@ try() {
 server=https://$address:6443
 own() { kubectl --server="$server" --request-timeout=8s "$@"; }
 # A webhook has ten seconds by default, and only then does the error name it.
-dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f - "$@"; }
+dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f - "$@" > /dev/null; }
 IFS= read -r -d '' template << 'TEMPLATE'
 {{- range .items}}{{$kind := .kind}}{{$name := .metadata.name}}{{$namespace := .metadata.namespace}}
 {{- if eq $kind "Node"}}
@@ -1628,8 +1626,7 @@ webhook {{$kind}} {{$name}} {{.name}} {{.failurePolicy}} {{with .clientConfig.se
 {{- end}}{{end}}{{end}}
 TEMPLATE
 # list WORD ARGUMENT...: prints a line for each object, and then whether the list is complete.
-list() { try "listed-$1" list_to_output "$@"; } 3>&1
-list_to_output() { own get "${@:2}" -o "go-template=$template" >&3; }
+list() { try "listed-$1" own get "${@:2}" -o "go-template=$template"; }
 list_objects() {
   local lines services waiting
   lines=$(list objects nodes,daemonsets,deployments,validatingwebhookconfigurations,mutatingwebhookconfigurations --all-namespaces)
@@ -1697,7 +1694,7 @@ list_reviews() {
   done <<< "$workloads"
 }
 review_rights() {
-  list_reviews | own create --validate=false -f - -o 'go-template={{if not .status.allowed}}{{with .spec}}denied {{.uid}} {{.user}} {{with .resourceAttributes}}{{.verb}} {{.resource}}{{with .subresource}}/{{.}}{{end}}{{end}}{{end}}{{"\n"}}{{end}}' >&3
+  list_reviews | own create --validate=false -f - -o 'go-template={{if not .status.allowed}}{{with .spec}}denied {{.uid}} {{.user}} {{with .resourceAttributes}}{{.verb}} {{.resource}}{{with .subresource}}/{{.}}{{end}}{{end}}{{end}}{{"\n"}}{{end}}'
 }
 create_replacements() {
   local namespace name labels spec
@@ -1710,8 +1707,9 @@ check_system_pods() {
   workloads=$(own get daemonsets,deployments --all-namespaces --selector='k8s-app in (kube-dns,kube-proxy,flannel,cilium,calico-node)' \
     -o 'jsonpath={range .items[*]}{.metadata.labels.k8s-app}|{.metadata.namespace}|{.metadata.name}|{.spec.template.spec.serviceAccountName}|{.spec.template.metadata.labels}|{.spec.template.spec}{"\n"}{end}') ||
     { echo 'listed-rights the workloads of DNS and the network cannot be listed' && return; }
-  { try listed-rights review_rights; } 3>&1
-  if [ -n "$workloads" ]; then try replacement create_replacements; fi
+  if [ -n "$workloads" ]; then try replacement create_replacements & fi
+  try listed-rights review_rights
+  wait
 }
 in_background list_objects
 in_background list_system_objects
@@ -1720,11 +1718,37 @@ in_background list pending-pods pods --all-namespaces --field-selector=status.ph
 in_background try others create_others
 in_background check_system_pods
 if [ -n "$is_pod_rejected" ]; then in_background try copy create_copy; fi
-for node in $ready_workers; do in_background try "worker-logs $node" own get --raw "/api/v1/nodes/$node/proxy/healthz"; done
+reach_kubelet() { own get --raw "/api/v1/nodes/$1/proxy/healthz" > /dev/null; }
+for node in $ready_workers; do in_background try "worker-logs $node" reach_kubelet "$node"; done
 echo "two-minutes-ago $(date -u -d '2 minutes ago' +%FT%TZ)"
-
 finish
 HOST
+# sample_workers NAME...: a sample is enough for a large cluster.
+sample_workers() { echo "${*:1:10}"; }
+# early_questions HOST: in a healthy cluster the first master is the one to ask, so it gets these questions along with its own.
+early_questions() {
+  if [ "$1" != "${masters%% *}" ]; then return; fi
+  # shellcheck disable=SC2086 # one word for each worker
+  printf 'ask_early() {\nis_pod_rejected="" ready_workers=%q\n%s}\n' "$(sample_workers $workers)" "$cluster_questions"
+}
+# ask_cluster: asks the first master that has administrator access about the objects of the cluster. It sets `usable` to that master.
+ask_cluster() {
+  local shared="$shared is_pod_rejected ready_workers" is_pod_rejected='' ready_workers ready=() early
+  for host in $masters; do
+    if [[ ${said[$host admin]-} = ok && -z ${said[$host empty]-}${said[$host stranger]-} ]]; then usable=$host && break; fi
+  done
+  if [ -z "$usable" ]; then return; fi
+  if [ "${said[$usable pod]-ok}" != ok ]; then is_pod_rejected=yes; fi
+  for name in $workers; do
+    if [ "${#ready[@]}" -lt 10 ] && grep -q "^node $name|True|" "$work/$usable"; then ready+=("$name"); fi
+  done
+  ready_workers=${ready[*]-} early=$(lines_of "$usable" early)
+  # shellcheck disable=SC2086 # one word for each worker
+  if [[ $early = *$'\nend yes' && -z $is_pod_rejected && $ready_workers = "$(sample_workers $workers)" ]]; then
+    printf '%s\n' "$early" >> "$work/$usable"
+  else
+    ask_host "$usable" <<< "$cluster_questions"
+  fi
   hear "$usable"
 }
 
@@ -1792,6 +1816,8 @@ show_recent_changes() {
 set +e
 exec 2> /dev/null
 unwell='' pending=()
+# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
   local output
@@ -1800,16 +1826,19 @@ in_background() {
 }
 # Without the last line, the connection has closed too early.
 finish() {
-  local output
-  for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+  local output lines
+  for output in ${pending[@]+"${pending[@]}"}; do
+    IFS= read -r -d '' lines <&"$output"
+    printf %s "$lines"
+  done
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
 word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
-# try WORD COMMAND...: prints the word, and `ok` or the last line of the error.
+# try WORD COMMAND...: prints the command's output, then the word, and `ok` or the last line of the error.
 try() {
   local error
-  if error=$("${@:2}" 2>&1 > /dev/null); then echo "$1 ok" && return; fi
+  if { error=$("${@:2}" 2>&1 >&3); } 3>&1; then echo "$1 ok" && return; fi
   # The rejection of a policy engine goes on for several lines.
   error=$({ grep -E '^(Error from server|error:)' <<< "$error" || grep -v -e '^Warning: ' -e '^See ' -e '^$' <<< "$error"; } | tail -n 1)
   error=${error#error: }
@@ -1821,7 +1850,7 @@ try() {
 server=https://$address:6443
 own() { kubectl --server="$server" --request-timeout=8s "$@"; }
 # A webhook has ten seconds by default, and only then does the error name it.
-dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f - "$@"; }
+dry_run() { own --request-timeout=15s create --dry-run=server --validate=false -f - "$@" > /dev/null; }
 # shellcheck disable=SC2016 # the variables are the template's
 template='{{range .items}}{{$object := .}}{{range .metadata.managedFields}}{{if not .subresource}}{{.time}} {{urlquery .manager}} {{$object.kind}} {{urlquery $object.metadata.name}} {{with $object.metadata.namespace}}{{.}}{{end}}{{"\n"}}{{end}}{{end}}{{end}}'
 kinds=apiservices,validatingwebhookconfigurations,mutatingwebhookconfigurations,validatingadmissionpolicybindings,flowschemas,prioritylevelconfigurations
@@ -2354,11 +2383,15 @@ ask_host() {
 ask_master() {
   local begin
   printf -v begin '%(%s)T' -1
-  ask_host "$1" << 'HOST'
+  {
+early_questions "$1"
+    cat << 'HOST'
 # What cannot be answered is left out, and the errors that arrive are those of ssh alone.
 set +e
 exec 2> /dev/null
 unwell='' pending=()
+# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
   local output
@@ -2367,8 +2400,11 @@ in_background() {
 }
 # Without the last line, the connection has closed too early.
 finish() {
-  local output
-  for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+  local output lines
+  for output in ${pending[@]+"${pending[@]}"}; do
+    IFS= read -r -d '' lines <&"$output"
+    printf %s "$lines"
+  done
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
@@ -2377,9 +2413,19 @@ echo 'reached yes'
 echo "clock $(date +%s)"
 echo "root ${SUDO_USER:+sudo}"
 echo "stranger $(stranger)"
+relay_early_answers() {
+  if curl --silent --fail --insecure --max-time 2 --output /dev/null "https://$address:6443/readyz"; then timeout 12 sed 's/^/early /' < <(ask_early); fi
+}
+if declare -F ask_early > /dev/null; then in_background relay_early_answers; fi
 # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
 manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
-newest_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1; }
+newest_log() {
+  local log newest=''
+  for log in /var/log/pods/kube-system_"$1"-*/"$1"/*.log; do
+    if [[ $log -nt $newest ]]; then newest=$log; fi
+  done
+  echo "$newest"
+}
 # last_log PROGRAM: the end of the newest log of a static Pod.
 last_log() { newest_log "$1" | xargs -r tail -n 60; }
 # last_words PROGRAM: the last line that tells of an error. A kubelet that cannot read a manifest says so itself.
@@ -2412,8 +2458,10 @@ last_words() {
 }
 # failing_units UNIT...: what systemd starts again and again is seen among the processes now and then.
 failing_units() {
+  local uptime
+  read -r uptime _ < /proc/uptime
   systemctl show --property=Id,LoadState,ActiveState,SubState,NRestarts,StateChangeTimestampMonotonic "$@" |
-    awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" '
+    awk -F = -v now="${uptime%.*}" '
       function flush() {
         is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
         is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
@@ -2432,8 +2480,8 @@ since_begin() {
 # look_for PROGRAM...
 look_for() {
   local running failing program seconds
-  running=" $(ps -eo args= | sed -E 's#^([^ ]*/)?([^ /:]*).*#\2#' | sort -u | tr '\n' ' ')"
-  if [ "$running" = '  ' ]; then echo 'programs unknown' && return; fi
+  running=" $(ps -eo args= | awk '{ sub(/.*\//, "", $1); sub(/:.*/, "", $1) } !seen[$1]++ { printf "%s ", $1 }')"
+  if [ -z "${running// /}" ]; then echo 'programs unknown' && return; fi
   failing=" $(failing_units {haproxy,keepalived,kubelet,containerd,containerd-deckhouse}.service  | tr '\n' ' ')"
   # A host may have a second runtime that it does not use.
   if [[ $running != *' containerd '* && " $* " = *' kubelet '* && $failing =~ \ (containerd-deckhouse|containerd)\.service ]]; then
@@ -2468,12 +2516,13 @@ look_for() {
 }
 # show_age PROGRAM: for how long it has run, for how long its log has been quiet, and whether the kubelet has started it twice in three minutes.
 show_age() {
-  local log
+  local log now
   ps -o etimes= -C "${1:0:15}" | awk -v program="$1" 'NR == 1 { print "age-" program, $1 }'
   log=$(newest_log "$1")
   if [ -z "$log" ]; then return; fi
-  echo "quiet-$1 $(($(date +%s) - $(stat -c %Y "$log")))"
-  if [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ] && [[ ! $log =~ /[0-2]\.log$ ]]; then echo "crashes-$1 yes"; fi
+  printf -v now '%(%s)T' -1
+  echo "quiet-$1 $((now - $(stat -c %Y "$log")))"
+  if [[ ! $log =~ /[0-2]\.log$ ]] && [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ]; then echo "crashes-$1 yes"; fi
 }
 try_port() {
   local result=ok
@@ -2522,7 +2571,9 @@ writes() { metrics | awk '/^etcd_disk_(backend_commit|wal_fsync)_duration_second
 health=$(etcdctl endpoint health --cluster 2>&1)
 # serves ADDRESS: a member with an alarm still answers. A member may have another name in its URL.
 serves() {
-  case $(grep "//$1:2379 is " <<< "$health") in
+  local line=''
+  if [[ $health =~ //$1:2379(\ is\ [^$'\n']*) ]]; then line=${BASH_REMATCH[1]}; fi
+  case $line in
     *' is healthy'* | *'Active Alarm'*) ;;
     *' is unhealthy'*) return 1 ;;
     *) ETCDCTL_ENDPOINTS=https://$1:2379 etcdctl get kvorum > /dev/null ;;
@@ -2538,7 +2589,7 @@ per_answer() {
     / took = / { print ($NF ~ /ms$/ ? int($NF) : $NF ~ /[0-9]s$/ ? int($NF * 1000) : 0) }
   ' | sort -n | awk '{ all[NR] = $1 } END { printf "%d", all[int((NR + 1) / 2)] }'
 }
-list_members() { etcdctl member list -w simple | sed 's/^/member /'; }
+list_alarms() { echo "alarms $(etcdctl alarm list | tr '\n' ' ')"; }
 # An API server creates cluster-admin and the bindings named system:*. Every installer adds others.
 look_for_objects() {
   etcdctl get /registry/clusterrolebindings/ --prefix --keys-only |
@@ -2558,7 +2609,10 @@ if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
   printf '%s %s\n' version "${field[Version]-}" cluster-id "${field[ClusterID]-}" member-id "${field[MemberID]-}" revision "${field[Revision]-}"
   echo "etcdctl $(command -v etcdctl)"
   if [ -e /var/lib/kvorum/recovered ]; then echo "recovered $(< /var/lib/kvorum/recovered)"; fi
-  in_background list_members
+  member_list=$(etcdctl member list -w simple)
+  if [ -n "$member_list" ]; then echo "member ${member_list//$'\n'/$'\n'member }"; fi
+  # It has just served a request, so its list is that of the majority.
+  members() { [ -n "$member_list" ] && echo "$member_list"; }
   in_background look_for_objects
   size=${field[DBSize]-} quota=${field[DBSizeQuota]-} used=${field[DBSizeInUse]-}
   # Before 3.6 only the metrics tell.
@@ -2572,7 +2626,7 @@ if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
   else
     echo "order $(in_order || echo unknown; echo "silent-member ${silent_member-}")"
   fi
-  echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
+  in_background list_alarms
 else
   echo 'etcd silent'
   unwell=etcd
@@ -2583,6 +2637,23 @@ else
     if last_log etcd | grep -q -e 'slow fdatasync' -e 'likely from slow disk'; then echo 'slow 5000'; fi
   fi
 fi
+hashes() {
+  local place answer
+  for place in $addresses; do
+    {
+      if [ -n "$is_large" ]; then set -- get kvorum; else set -- endpoint hashkv; fi
+      answer=$(ETCDCTL_ENDPOINTS=https://$place:2379 etcdctl "$@" --rev="$revision" -w json 2>&1)
+      case $answer in
+        *'future revision'*) echo "$place $revision missing" ;;
+        *'"hash":'*) [[ $answer =~ \"hash\":([0-9]+)(,\"compact_revision\":(-?[0-9]+))? ]] && echo "$place $revision ${BASH_REMATCH[1]} ${BASH_REMATCH[3]}" ;;
+        *'"header":'*) echo "$place $revision present" ;;
+      esac
+    } &
+  done
+  wait
+}
+hash_own_revision() { revision=${field[Revision]} is_large='' hashes | sed 's/^/early-hash /'; }
+if [[ $address = "${addresses##* }" && ${took:-300} -lt 300 && -n ${field[Revision]-} && ${size:-0} -le 536870912 ]]; then in_background hash_own_revision; fi
 places=()
 # Flags may name more places: the audit log, and the log of etcd.
 for place in /var/lib/etcd /var/lib/ /var/lib/kubelet /var/lib/containerd /var/log/ /var/log/pods /etc/kubernetes /run/ $(sed -n -e 's#^ *- --audit-log-path=\(/.*\)/[^/]*$#\1#p' -e 's#^ *- --wal-dir=##p' /etc/kubernetes/manifests/*.yaml); do
@@ -2627,33 +2698,44 @@ check_places() {
   if [ -n "${little-}" ]; then echo "little $little"; fi
 }
 check_places "${places[@]}"
-# inside FILE: its certificates.
+# inside FILE...: their certificates.
 inside() {
-  case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) awk 1 "$1" ;; esac
+  local file lines
+  for file; do
+    lines=()
+    mapfile -t lines < "$file"
+    case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${lines[@]-}" ;; esac
+  done
 }
 # first_end: when the first of the certificates on standard input ends. One program reads all of them, because its start takes long.
 first_end() {
   openssl crl2pkcs7 -nocrl -certfile /dev/stdin | openssl pkcs7 -print_certs -text -noout |
-    sed -n 's/^ *Not After : //p' | date -f - +%s | sort -n | head -n 1
+    sed -n 's/^ *Not After : //p' | date -f - +%s | awk 'NR == 1 || $1 < first { first = $1 } END { print first }'
 }
 # day SECONDS
 day() { date -u -d "@$1" '+%F %H:%M UTC'; }
-now=$(date +%s) files=(/etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt /etc/kubernetes/{admin,controller-manager,scheduler}.conf)
-soonest=$(for file in "${files[@]}"; do inside "$file"; done | first_end)
-if [ -n "$soonest" ]; then echo "days $(((soonest - now) / 86400))"; fi
-if [ "${soonest:-$now}" -lt "$now" ]; then
-  for file in "${files[@]}"; do
-    if [ "$(inside "$file" | first_end)" = "$soonest" ]; then break; fi
-  done
-  echo "ended $file $(day "$soonest")"
-fi
-end=$(inside /var/lib/kubelet/pki/kubelet-client-current.pem | first_end)
-if [ -z "$end" ]; then
-  # A host may have no openssl. The kubelet says it, too.
-  end=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
-  if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
-fi
-if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
+check_expiry() {
+  local now files=(/etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt) soonest='' file end
+  printf -v now '%(%s)T' -1
+  if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || [ -e /etc/kubernetes/admin.conf ]; then files+=(/etc/kubernetes/{admin,controller-manager,scheduler}.conf); fi
+  if [ -n "${files[*]-}" ]; then soonest=$(inside "${files[@]}" | first_end); fi
+  if [ -n "$soonest" ]; then echo "days $(((soonest - now) / 86400))"; fi
+  if [ "${soonest:-$now}" -lt "$now" ]; then
+    for file in "${files[@]}"; do
+      if [ "$(inside "$file" | first_end)" = "$soonest" ]; then break; fi
+    done
+    echo "ended $file $(day "$soonest")"
+  fi
+  if openssl x509 -noout -checkend 0 -in /var/lib/kubelet/pki/kubelet-client-current.pem > /dev/null; then return; fi
+  end=$(inside /var/lib/kubelet/pki/kubelet-client-current.pem | first_end)
+  if [ -z "$end" ]; then
+    # A host may have no openssl. The kubelet says it, too.
+    end=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
+    if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
+  fi
+  if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
+}
+in_background check_expiry
 copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
@@ -2701,7 +2783,7 @@ else
   unwell="$unwell kube-apiserver"
 fi
 look_for etcd kubelet kube-apiserver kube-controller-manager kube-scheduler haproxy keepalived
-(
+compare_with_record() {
 record=/var/lib/kvorum/delivered
 # describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
 describe_files() {
@@ -2729,7 +2811,10 @@ list_overrides() {
   done
 }
 # has_record: while `before` exists, files are being delivered, and the record may be behind.
-has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+has_record() {
+  local format
+  [ -f "$record/list" ] && read -r format < "$record/list" && [ "$format" = 'format 1' ] && [ ! -e "$record/before" ]
+}
 recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
 # delivered_hosts: our lines of /etc/hosts. Others may add their own.
 delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
@@ -2822,20 +2907,22 @@ are_signed() (
 )
 # A cluster may use other files than kubeadm's.
 collect_certificates() {
-  local name ca manifests options
+  local name ca manifests options certificate key
   manifests=$(cat /etc/kubernetes/manifests/*.yaml 2> /dev/null || true)
   for name in apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client; do
     options=()
     case $name in front-proxy-client) ca=front-proxy-ca ;; *etcd*) ca=etcd/ca ;; *) ca=ca ;; esac
     case $name in apiserver | etcd/server | etcd/peer) if [[ $address != *[a-z]* ]]; then options=(-verify_ip "$address"); fi ;; esac
     if ! can_verify "$ca" || [ ! -e "$pki/$ca.key" ] || [[ $name != etcd/healthcheck-client && $manifests != *"=$pki/$name.crt"* ]]; then continue; fi
-    collect "$name.crt" "$(text_of "$pki/$name.crt")" "$(text_of "$pki/$name.key")" "$ca" "${options[@]}"
+    read_text certificate "$pki/$name.crt"
+    read_text key "$pki/$name.key"
+    collect "$name.crt" "$certificate" "$key" "$ca" "${options[@]}"
   done
 }
 # collect_kubeconfig NAME: prints the name if the file is damaged in another way than by its certificate.
 collect_kubeconfig() {
   local file=/etc/kubernetes/$1 text name value server='' authority='' certificate='' key=''
-  text=$(text_of "$file")
+  read_text text "$file"
   # Other kinds of credentials cannot be verified here.
   if ! can_verify ca || [[ $text =~ \ (token|tokenFile|exec): ]]; then return; fi
   # kubectl decides about anything but the lines that kubeadm writes.
@@ -2844,10 +2931,11 @@ collect_kubeconfig() {
     text=$(kubectl config view "--kubeconfig=$file" --raw --flatten --minify 2> /dev/null || true)
   fi
   while read -r name value; do
-    case $name in *-data:) value=$(printf %s "$value" | base64 -d 2> /dev/null || true) ;; c*-*:) value=$(cd /etc/kubernetes && text_of "$value") ;; esac
+    case $name in *-data:) value=$(printf %s "$value" | base64 -d 2> /dev/null || true) ;; c*-*:) if [[ $value = /* ]]; then read_text value "$value"; else read_text value "/etc/kubernetes/$value"; fi ;; esac
     case $name in server:) server=$value ;; certificate-authority*) authority=$value ;; client-certificate*) certificate=$value ;; client-key*) key=$value ;; esac
   done < <(grep -E '^ *(server|certificate-authority|client-certificate|client-key)(-data)?:' <<< "$text" || true)
-  value=$(text_of "$pki/ca.crt") && value=${value#*BEGIN CERTIFICATE-----}
+  read_text value "$pki/ca.crt"
+  value=${value#*BEGIN CERTIFICATE-----}
   # kubeadm encodes the CA again, so the line breaks may differ.
   value=${value//[[:space:]]/} authority=${authority//[[:space:]]/}
   if [[ $authority != *"${value:0:190}"* ]] || { [ -e /var/lib/kvorum/member ] && [ "$server" != 'https://api.lab.internal:8443' ] && [ "$server" != "https://$address:6443" ]; }; then
@@ -2856,7 +2944,12 @@ collect_kubeconfig() {
     collect "${file##*/}" "$certificate" "$key" ca
   fi
 }
-text_of() { if [ -f "$*" ]; then printf %s "$(< "$*")"; fi; }
+# read_text VARIABLE FILE: without a subshell, and without the final line break. A missing file is empty.
+read_text() {
+  local content='' path=${*:2}
+  if [ -f "$path" ]; then IFS= read -r -d '' content < "$path" || true; fi
+  printf -v "$1" %s "${content%$'\n'}"
+}
 # damaged_credentials NAME...: of `certificates` and the named kubeconfigs, prints the files that are damaged.
 damaged_credentials() (
   for name; do
@@ -2900,18 +2993,34 @@ works() {
   done
   compare_parameters | sed 's/^/differs parameter /'
   compare_services | sed 's/^/differs /'
-)
+}
+in_background compare_with_record
+# add_text NAME TEXT: two writers may indent and quote the same content differently. A pipe keeps the text off the disk.
+add_text() {
+  local pipe text=${*:2}
+  exec {pipe}< <(printf %s "${text//[[:space:]\"\']/}")
+  names+=("$1") pipes+=("/dev/fd/$pipe")
+}
+# print_digests WORD: of all added texts, with one start of sha256sum.
+print_digests() {
+  local digest i=0
+  if [ -z "${pipes[*]-}" ]; then return; fi
+  while read -r digest _; do echo "$1 ${names[i++]} ${digest:0:16}"; done < <(sha256sum "${pipes[@]}")
+}
 shared_state() {
-  local program file
+  local program file text names=() pipes=()
   for program in kube-apiserver kube-controller-manager kube-scheduler; do
     # The host's own address is not a difference.
     sed -n -e "s/${address//./\\.}\\b/HOST/g" -e "s/^ *- [\"']\\{0,1\\}--\\([^=]*\\)=\\{0,1\\}/flag $program \\1 /p" "/etc/kubernetes/manifests/$program.yaml"
   done
   for file in /etc/kubernetes/pki/{,front-proxy-,etcd/}ca.{crt,key} /etc/kubernetes/pki/sa.{key,pub} \
     $(sed -nE 's/^ *- --(encryption-provider-config|authentication-config|authorization-config|admission-control-config-file)=//p' /etc/kubernetes/manifests/kube-apiserver.yaml); do
-    # Two writers may indent and quote the same content differently.
-    if [ -e "$file" ]; then echo "shared $file $(tr -d "[:space:]\"'" < "$file" | sha256sum | cut -c 1-16)"; else echo "shared $file missing"; fi
+    if [ ! -e "$file" ]; then echo "shared $file missing" && continue; fi
+    text=''
+    IFS= read -r -d '' text < "$file"
+    add_text "$file" "$text"
   done
+  print_digests shared
 }
 in_background shared_state
 # resolve SERVER: `ok` and the IPv4 address of the Service kubernetes, `timeout`, or the DNS response code.
@@ -3148,6 +3257,7 @@ fi
 in_background show_age kube-apiserver
 finish
 HOST
+  } | ask_host "$1"
   printf '\nasked %s %(%s)T\n' "$begin" -1 >> "$work/$1"
 }
 ask_worker() {
@@ -3156,6 +3266,8 @@ ask_worker() {
 set +e
 exec 2> /dev/null
 unwell='' pending=()
+# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
   local output
@@ -3164,8 +3276,11 @@ in_background() {
 }
 # Without the last line, the connection has closed too early.
 finish() {
-  local output
-  for output in ${pending[@]+"${pending[@]}"}; do cat <&"$output"; done
+  local output lines
+  for output in ${pending[@]+"${pending[@]}"}; do
+    IFS= read -r -d '' lines <&"$output"
+    printf %s "$lines"
+  done
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
@@ -3176,7 +3291,13 @@ echo "root ${SUDO_USER:+sudo}"
 echo "stranger $(stranger)"
 # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
 manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
-newest_log() { find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -exec ls -t {} + | head -n 1; }
+newest_log() {
+  local log newest=''
+  for log in /var/log/pods/kube-system_"$1"-*/"$1"/*.log; do
+    if [[ $log -nt $newest ]]; then newest=$log; fi
+  done
+  echo "$newest"
+}
 # last_log PROGRAM: the end of the newest log of a static Pod.
 last_log() { newest_log "$1" | xargs -r tail -n 60; }
 # last_words PROGRAM: the last line that tells of an error. A kubelet that cannot read a manifest says so itself.
@@ -3209,8 +3330,10 @@ last_words() {
 }
 # failing_units UNIT...: what systemd starts again and again is seen among the processes now and then.
 failing_units() {
+  local uptime
+  read -r uptime _ < /proc/uptime
   systemctl show --property=Id,LoadState,ActiveState,SubState,NRestarts,StateChangeTimestampMonotonic "$@" |
-    awk -F = -v now="$(cut -d . -f 1 /proc/uptime)" '
+    awk -F = -v now="${uptime%.*}" '
       function flush() {
         is_new = now - of["StateChangeTimestampMonotonic"] / 1000000 < 10
         is_off = of["ActiveState"] ~ /^(inactive|failed)$/ || of["SubState"] == "auto-restart"
@@ -3229,8 +3352,8 @@ since_begin() {
 # look_for PROGRAM...
 look_for() {
   local running failing program seconds
-  running=" $(ps -eo args= | sed -E 's#^([^ ]*/)?([^ /:]*).*#\2#' | sort -u | tr '\n' ' ')"
-  if [ "$running" = '  ' ]; then echo 'programs unknown' && return; fi
+  running=" $(ps -eo args= | awk '{ sub(/.*\//, "", $1); sub(/:.*/, "", $1) } !seen[$1]++ { printf "%s ", $1 }')"
+  if [ -z "${running// /}" ]; then echo 'programs unknown' && return; fi
   failing=" $(failing_units {haproxy,keepalived,kubelet,containerd,containerd-deckhouse}.service  | tr '\n' ' ')"
   # A host may have a second runtime that it does not use.
   if [[ $running != *' containerd '* && " $* " = *' kubelet '* && $failing =~ \ (containerd-deckhouse|containerd)\.service ]]; then
@@ -3265,12 +3388,13 @@ look_for() {
 }
 # show_age PROGRAM: for how long it has run, for how long its log has been quiet, and whether the kubelet has started it twice in three minutes.
 show_age() {
-  local log
+  local log now
   ps -o etimes= -C "${1:0:15}" | awk -v program="$1" 'NR == 1 { print "age-" program, $1 }'
   log=$(newest_log "$1")
   if [ -z "$log" ]; then return; fi
-  echo "quiet-$1 $(($(date +%s) - $(stat -c %Y "$log")))"
-  if [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ] && [[ ! $log =~ /[0-2]\.log$ ]]; then echo "crashes-$1 yes"; fi
+  printf -v now '%(%s)T' -1
+  echo "quiet-$1 $((now - $(stat -c %Y "$log")))"
+  if [[ ! $log =~ /[0-2]\.log$ ]] && [ "$(find "${log%/*}" -name '*.log' -mmin -3 | wc -l)" -gt 1 ]; then echo "crashes-$1 yes"; fi
 }
 # resolve SERVER: `ok` and the IPv4 address of the Service kubernetes, `timeout`, or the DNS response code.
 resolve() {
@@ -3433,38 +3557,49 @@ check_places() {
   if [ -n "${little-}" ]; then echo "little $little"; fi
 }
 check_places "${places[@]}"
-# inside FILE: its certificates.
+# inside FILE...: their certificates.
 inside() {
-  case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) awk 1 "$1" ;; esac
+  local file lines
+  for file; do
+    lines=()
+    mapfile -t lines < "$file"
+    case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${lines[@]-}" ;; esac
+  done
 }
 # first_end: when the first of the certificates on standard input ends. One program reads all of them, because its start takes long.
 first_end() {
   openssl crl2pkcs7 -nocrl -certfile /dev/stdin | openssl pkcs7 -print_certs -text -noout |
-    sed -n 's/^ *Not After : //p' | date -f - +%s | sort -n | head -n 1
+    sed -n 's/^ *Not After : //p' | date -f - +%s | awk 'NR == 1 || $1 < first { first = $1 } END { print first }'
 }
 # day SECONDS
 day() { date -u -d "@$1" '+%F %H:%M UTC'; }
-now=$(date +%s) files=( /etc/kubernetes/{admin,controller-manager,scheduler}.conf)
-soonest=$(for file in "${files[@]}"; do inside "$file"; done | first_end)
-if [ -n "$soonest" ]; then echo "days $(((soonest - now) / 86400))"; fi
-if [ "${soonest:-$now}" -lt "$now" ]; then
-  for file in "${files[@]}"; do
-    if [ "$(inside "$file" | first_end)" = "$soonest" ]; then break; fi
-  done
-  echo "ended $file $(day "$soonest")"
-fi
-end=$(inside /var/lib/kubelet/pki/kubelet-client-current.pem | first_end)
-if [ -z "$end" ]; then
-  # A host may have no openssl. The kubelet says it, too.
-  end=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
-  if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
-fi
-if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
+check_expiry() {
+  local now files=() soonest='' file end
+  printf -v now '%(%s)T' -1
+  if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || [ -e /etc/kubernetes/admin.conf ]; then files+=(/etc/kubernetes/{admin,controller-manager,scheduler}.conf); fi
+  if [ -n "${files[*]-}" ]; then soonest=$(inside "${files[@]}" | first_end); fi
+  if [ -n "$soonest" ]; then echo "days $(((soonest - now) / 86400))"; fi
+  if [ "${soonest:-$now}" -lt "$now" ]; then
+    for file in "${files[@]}"; do
+      if [ "$(inside "$file" | first_end)" = "$soonest" ]; then break; fi
+    done
+    echo "ended $file $(day "$soonest")"
+  fi
+  if openssl x509 -noout -checkend 0 -in /var/lib/kubelet/pki/kubelet-client-current.pem > /dev/null; then return; fi
+  end=$(inside /var/lib/kubelet/pki/kubelet-client-current.pem | first_end)
+  if [ -z "$end" ]; then
+    # A host may have no openssl. The kubelet says it, too.
+    end=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
+    if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
+  fi
+  if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
+}
+in_background check_expiry
 look_for kubelet
 # With a node-local endpoint, the kubelet reaches the API through haproxy.
 if [ -n "$(failing_units haproxy.service)" ]; then printf '%s\n' 'stopped-haproxy yes' "words-haproxy $(last_words haproxy)"; fi
 ip -o address show to 10.150.0.160 | awk '{ print "holds", $4, "dev", $2 }'
-(
+compare_with_record() {
 record=/var/lib/kvorum/delivered
 # describe_files: prints `DIGEST MODE PATH` for each existing file that standard input names. A large file has its size in place of a digest.
 describe_files() {
@@ -3492,7 +3627,10 @@ list_overrides() {
   done
 }
 # has_record: while `before` exists, files are being delivered, and the record may be behind.
-has_record() { [ "$(head -n 1 "$record/list" 2> /dev/null)" = 'format 1' ] && [ ! -e "$record/before" ]; }
+has_record() {
+  local format
+  [ -f "$record/list" ] && read -r format < "$record/list" && [ "$format" = 'format 1' ] && [ ! -e "$record/before" ]
+}
 recorded_digest() { if has_record; then awk -v path="$*" 'substr($0, length($1 $2) + 3) == path { print $1 }' "$record/list"; fi; }
 # delivered_hosts: our lines of /etc/hosts. Others may add their own.
 delivered_hosts() { grep -s ' # kvorum$' "$record/copies/etc/hosts" || cat "$record/copies/etc/hosts"; }
@@ -3585,20 +3723,22 @@ are_signed() (
 )
 # A cluster may use other files than kubeadm's.
 collect_certificates() {
-  local name ca manifests options
+  local name ca manifests options certificate key
   manifests=$(cat /etc/kubernetes/manifests/*.yaml 2> /dev/null || true)
   for name in apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client; do
     options=()
     case $name in front-proxy-client) ca=front-proxy-ca ;; *etcd*) ca=etcd/ca ;; *) ca=ca ;; esac
     case $name in apiserver | etcd/server | etcd/peer) if [[ $address != *[a-z]* ]]; then options=(-verify_ip "$address"); fi ;; esac
     if ! can_verify "$ca" || [ ! -e "$pki/$ca.key" ] || [[ $name != etcd/healthcheck-client && $manifests != *"=$pki/$name.crt"* ]]; then continue; fi
-    collect "$name.crt" "$(text_of "$pki/$name.crt")" "$(text_of "$pki/$name.key")" "$ca" "${options[@]}"
+    read_text certificate "$pki/$name.crt"
+    read_text key "$pki/$name.key"
+    collect "$name.crt" "$certificate" "$key" "$ca" "${options[@]}"
   done
 }
 # collect_kubeconfig NAME: prints the name if the file is damaged in another way than by its certificate.
 collect_kubeconfig() {
   local file=/etc/kubernetes/$1 text name value server='' authority='' certificate='' key=''
-  text=$(text_of "$file")
+  read_text text "$file"
   # Other kinds of credentials cannot be verified here.
   if ! can_verify ca || [[ $text =~ \ (token|tokenFile|exec): ]]; then return; fi
   # kubectl decides about anything but the lines that kubeadm writes.
@@ -3607,10 +3747,11 @@ collect_kubeconfig() {
     text=$(kubectl config view "--kubeconfig=$file" --raw --flatten --minify 2> /dev/null || true)
   fi
   while read -r name value; do
-    case $name in *-data:) value=$(printf %s "$value" | base64 -d 2> /dev/null || true) ;; c*-*:) value=$(cd /etc/kubernetes && text_of "$value") ;; esac
+    case $name in *-data:) value=$(printf %s "$value" | base64 -d 2> /dev/null || true) ;; c*-*:) if [[ $value = /* ]]; then read_text value "$value"; else read_text value "/etc/kubernetes/$value"; fi ;; esac
     case $name in server:) server=$value ;; certificate-authority*) authority=$value ;; client-certificate*) certificate=$value ;; client-key*) key=$value ;; esac
   done < <(grep -E '^ *(server|certificate-authority|client-certificate|client-key)(-data)?:' <<< "$text" || true)
-  value=$(text_of "$pki/ca.crt") && value=${value#*BEGIN CERTIFICATE-----}
+  read_text value "$pki/ca.crt"
+  value=${value#*BEGIN CERTIFICATE-----}
   # kubeadm encodes the CA again, so the line breaks may differ.
   value=${value//[[:space:]]/} authority=${authority//[[:space:]]/}
   if [[ $authority != *"${value:0:190}"* ]] || { [ -e /var/lib/kvorum/member ] && [ "$server" != 'https://api.lab.internal:8443' ] && [ "$server" != "https://$address:6443" ]; }; then
@@ -3619,7 +3760,12 @@ collect_kubeconfig() {
     collect "${file##*/}" "$certificate" "$key" ca
   fi
 }
-text_of() { if [ -f "$*" ]; then printf %s "$(< "$*")"; fi; }
+# read_text VARIABLE FILE: without a subshell, and without the final line break. A missing file is empty.
+read_text() {
+  local content='' path=${*:2}
+  if [ -f "$path" ]; then IFS= read -r -d '' content < "$path" || true; fi
+  printf -v "$1" %s "${content%$'\n'}"
+}
 # damaged_credentials NAME...: of `certificates` and the named kubeconfigs, prints the files that are damaged.
 damaged_credentials() (
   for name; do
@@ -3663,7 +3809,8 @@ works() {
   done
   compare_parameters | sed 's/^/differs parameter /'
   compare_services | sed 's/^/differs /'
-)
+}
+in_background compare_with_record
 finish
 HOST
 }
