@@ -30,7 +30,7 @@ export function startPage(cluster: RunbookCluster, plans: readonly Plan[], langu
     ...(names.has('recover-quorum')
       ? [
           text(
-            'Once `recover-quorum.sh` or `restore-cluster.sh` has started, keep lost machines powered off until `replace-master.sh` prompts for each one. With their old disks they would form the old cluster again.',
+            'Once `recover-quorum.sh` has started, or `restore-cluster.sh` on Deckhouse, keep lost machines powered off until `replace-master.sh` prompts for each one. With their old disks they would form the old cluster again.',
           )[language],
         ]
       : []),

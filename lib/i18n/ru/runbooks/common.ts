@@ -377,8 +377,8 @@ export const COMMON: RunbookCatalogue = {
   symptom: 'симптом',
   'check first': 'что проверить',
   'if so': 'если да',
-  'Once `recover-quorum.sh` or `restore-cluster.sh` has started, keep lost machines powered off until `replace-master.sh` prompts for each one. With their old disks they would form the old cluster again.':
-    'Если вы уже запустили `recover-quorum.sh` или `restore-cluster.sh`, не включайте потерянные машины, пока их по очереди не попросит `replace-master.sh`: со старыми дисками они снова соберут старый кластер.',
+  'Once `recover-quorum.sh` has started, or `restore-cluster.sh` on Deckhouse, keep lost machines powered off until `replace-master.sh` prompts for each one. With their old disks they would form the old cluster again.':
+    'Если вы уже запустили `recover-quorum.sh` (в Deckhouse — также `restore-cluster.sh`), не включайте потерянные машины, пока их по очереди не попросит `replace-master.sh`: со старыми дисками они снова соберут старый кластер.',
   'All runbooks': 'Все ранбуки',
   'You can interrupt and rerun any script at any time. `--check` shows what is done and changes nothing. The linked page has the same steps for running by hand.':
     'Любой скрипт можно прервать и запустить снова. С `--check` он только показывает, что уже сделано. По ссылке — те же шаги вручную.',

@@ -33,6 +33,12 @@ planned_objects() {
     while read -r workload namespace; do kubectl -n "$namespace" rollout restart "$workload"; done < "$new/workloads"
   }
 }
+# Lines for a master. A workload's status changes all the time, so its generation counts instead of its resource version.
+list_versions() {
+  list_versions() {
+    kubectl get --ignore-not-found -f /run/kvorum-addon/objects -o 'jsonpath={range .items[*]}{.metadata.uid} {.metadata.generation} {.metadata.resourceVersion}{"\n"}{end}' | awk '{ print $1, $2 }'
+  }
+}
 proxy_mode() {
       printf -- '---\napiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: @mode@\n'
 }
@@ -40,7 +46,9 @@ proxy_mode() {
 # The objects of the add-on are as planned, except its ConfigMap
 is_restore_objects() {
   on "$1" << 'HOST'
-if [ -n "$(find "/run/kvorum-addon/restored-$addon" -mmin -5 2> /dev/null)" ]; then echo yes; else echo no; fi
+# @list_versions@
+restored=/run/kvorum-addon/restored-$addon
+if [ -n "$(find "$restored" -mmin -5 2> /dev/null)" ] && [ "$(list_versions)" = "$(< "$restored")" ]; then echo yes; else echo no; fi
 HOST
 }
 do_restore_objects() {
@@ -48,7 +56,8 @@ do_restore_objects() {
 # @planned_objects@
 put_back "$new/objects"
 while read -r workload namespace; do kubectl -n "$namespace" rollout status --timeout=90s "$workload" || true; done < "$new/workloads"
-touch "$new/restored-$addon"
+# @list_versions@
+list_versions > "$new/restored-$addon"
 HOST
 }
 
@@ -85,5 +94,7 @@ do_addon_works() {
   on "$1" << 'HOST'
 # @planned_objects@
 put_back "$new/settings"
+# @list_versions@
+list_versions > "$new/restored-$addon"
 HOST
 }

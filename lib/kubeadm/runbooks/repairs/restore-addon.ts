@@ -9,6 +9,7 @@ import { kubeadmApi } from '../steps/new-master';
 import source from './restore-addon.sh';
 
 const BASH = new BashFile(source);
+const LIST_VERSIONS = BASH.lines('list_versions');
 
 /** Restores the objects of CoreDNS, kube-proxy or the Pod network. */
 export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
@@ -42,7 +43,7 @@ export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
 
 function restoreObjects(planned: string): Step {
   return {
-    ...BASH.step('restore_objects', { planned_objects: planned }),
+    ...BASH.step('restore_objects', { planned_objects: planned, list_versions: LIST_VERSIONS }),
     id: 'objects',
     title: text('The objects of the add-on are as planned, except its ConfigMap'),
     hosts: ['$master'],
@@ -58,7 +59,7 @@ function restoreObjects(planned: string): Step {
 /** A ConfigMap often has the operator's own settings, so it is replaced only if nothing else has helped. */
 function restoreSettings(planned: string): Step {
   return {
-    ...BASH.step('addon_works', { planned_objects: planned, dns: DNS_QUESTIONS }),
+    ...BASH.step('addon_works', { planned_objects: planned, list_versions: LIST_VERSIONS, dns: DNS_QUESTIONS }),
     id: 'works',
     title: text('The Pods of the add-on are ready, and DNS answers'),
     hosts: ['$master'],

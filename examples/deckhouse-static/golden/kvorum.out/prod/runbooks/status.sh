@@ -2681,11 +2681,11 @@ check_places() {
 check_places "${places[@]}"
 # inside FILE...: their certificates.
 inside() {
-  local file lines
+  local file pem
   for file; do
-    lines=()
-    mapfile -t lines < "$file"
-    case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${lines[@]-}" ;; esac
+    pem=()
+    mapfile -t pem < "$file"
+    case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${pem[@]-}" ;; esac
   done
 }
 # first_end: when the first of the certificates on standard input ends. One program reads all of them, because its start takes long.
@@ -3327,11 +3327,11 @@ check_places() {
 check_places "${places[@]}"
 # inside FILE...: their certificates.
 inside() {
-  local file lines
+  local file pem
   for file; do
-    lines=()
-    mapfile -t lines < "$file"
-    case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${lines[@]-}" ;; esac
+    pem=()
+    mapfile -t pem < "$file"
+    case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${pem[@]-}" ;; esac
   done
 }
 # first_end: when the first of the certificates on standard input ends. One program reads all of them, because its start takes long.

@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-addon
-plan=998b6eddcd052a72
+plan=433e1e10dd5dfc0a
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -535,7 +535,11 @@ step() {
 is_restore_objects() {
 about "$1"
 on "$1" << 'HOST'
-if [ -n "$(find "/run/kvorum-addon/restored-$addon" -mmin -5 2> /dev/null)" ]; then echo yes; else echo no; fi
+list_versions() {
+  kubectl get --ignore-not-found -f /run/kvorum-addon/objects -o 'jsonpath={range .items[*]}{.metadata.uid} {.metadata.generation} {.metadata.resourceVersion}{"\n"}{end}' | awk '{ print $1, $2 }'
+}
+restored=/run/kvorum-addon/restored-$addon
+if [ -n "$(find "$restored" -mmin -5 2> /dev/null)" ] && [ "$(list_versions)" = "$(< "$restored")" ]; then echo yes; else echo no; fi
 HOST
 }
 do_restore_objects() {
@@ -568,7 +572,10 @@ put_back() {
 }
 put_back "$new/objects"
 while read -r workload namespace; do kubectl -n "$namespace" rollout status --timeout=90s "$workload" || true; done < "$new/workloads"
-touch "$new/restored-$addon"
+list_versions() {
+  kubectl get --ignore-not-found -f /run/kvorum-addon/objects -o 'jsonpath={range .items[*]}{.metadata.uid} {.metadata.generation} {.metadata.resourceVersion}{"\n"}{end}' | awk '{ print $1, $2 }'
+}
+list_versions > "$new/restored-$addon"
 HOST
 }
 
@@ -655,6 +662,10 @@ put_back() {
   while read -r workload namespace; do kubectl -n "$namespace" rollout restart "$workload"; done < "$new/workloads"
 }
 put_back "$new/settings"
+list_versions() {
+  kubectl get --ignore-not-found -f /run/kvorum-addon/objects -o 'jsonpath={range .items[*]}{.metadata.uid} {.metadata.generation} {.metadata.resourceVersion}{"\n"}{end}' | awk '{ print $1, $2 }'
+}
+list_versions > "$new/restored-$addon"
 HOST
 }
 
