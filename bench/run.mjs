@@ -3,13 +3,11 @@
 // Both sides of a row run in turns on one machine, so a slow machine slows both. Sides that are said to write the same have to
 // write the same bytes. Nothing fails by time.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-
-import { buildSync } from 'esbuild';
 
 import { measure } from './measure.mjs';
 
@@ -34,22 +32,19 @@ const run = (file, ...args) => ({ file: `${file}.cjs`, args: args.map(String) })
 const GROUPS = {
   start() {
     const cache = mkdtempSync(join(tmpdir(), 'kvorum-compiled-'));
-    const oneFile = makeOneFile();
     const sides = {
       plain: run('quick-start'),
       cached: run('compile-cache', cache),
-      one: run('one-file', oneFile),
       hello: run('hello-world'),
       floor: run('requires-only'),
     };
     // The first run fills the cache.
     measure({ cached: sides.cached }, 1);
-    const { plain, cached, one, hello, floor } = measure(sides, 3 * rounds);
-    for (const folder of [cache, oneFile]) rmSync(folder, { recursive: true });
+    const { plain, cached, hello, floor } = measure(sides, 3 * rounds);
+    rmSync(cache, { recursive: true });
     row('quick start of `kvorum init` / hello-world of cdk8s-plus', cached, hello, 'below 1 from Node 22 on');
     row('quick start / hello-world of cdk8s-plus', plain, hello, '-');
     row('quick start / requiring constructs and cdk8s', plain, floor, 'at most 1.35');
-    row('quick start in one file with its cache / requiring constructs and cdk8s', one, floor, 'below 0.9');
   },
 
   charts() {
@@ -214,26 +209,6 @@ const GROUPS = {
     row('`kvorum butane` / requiring js-yaml, by the clock', command, floor, 'at most 1.6', 'wall');
   },
 };
-
-/** The quick start as docs/start-up.md says, with its cache: the folder of it. */
-function makeOneFile() {
-  const folder = mkdtempSync(join(tmpdir(), 'kvorum-one-file-'));
-  buildSync({
-    entryPoints: [fileURLToPath(new URL('cases/quick-start.cjs', import.meta.url))],
-    outfile: join(folder, 'main.bundle.js'),
-    bundle: true,
-    platform: 'node',
-    external: ['cdktf'],
-    minifyWhitespace: true,
-    minifySyntax: true,
-    lineLimit: 120,
-  });
-  const page = readFileSync(new URL('../docs/start-up.md', import.meta.url), 'utf8').replace(/^ {3}/gm, '');
-  writeFileSync(join(folder, 'start.cjs'), /^```js\n([^]*?)^```$/m.exec(page)?.[1] ?? '');
-  const { status, stderr } = spawnSync(process.execPath, ['start.cjs'], { cwd: folder, encoding: 'utf8' });
-  if (status !== 0) throw new Error(stderr);
-  return folder;
-}
 
 const chosen = words.filter((word) => !/^\d+$/.test(word));
 const unknown = chosen.find((name) => !Object.hasOwn(GROUPS, name));

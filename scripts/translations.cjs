@@ -14,7 +14,7 @@ function lags(russian, english) {
   return STAMP.test(russian) && !russian.startsWith(stampOf(english));
 }
 
-module.exports = { STAMP, lags };
+module.exports = { lags };
 
 if (require.main === module) {
   for (const path of process.argv.slice(2)) {

@@ -48,6 +48,9 @@ const BADGE_PADDING = 22;
 export class Svg {
   private readonly elements: string[] = [];
 
+  /** @param translate Gives each label in the language of the picture. */
+  public constructor(private readonly translate: (label: string) => string = (label) => label) {}
+
   public rect({ x, y, width, height }: Box, style: string): void {
     this.elements.push(`<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="8" class="${style}"/>`);
   }
@@ -57,7 +60,8 @@ export class Svg {
   }
 
   /** @param room The maximum width. A longer string is shortened in the middle, because names differ at either end. */
-  public text(x: number, y: number, size: number, text: string, style: string, room = Infinity): void {
+  public text(x: number, y: number, size: number, label: string, style: string, room = Infinity): void {
+    const text = this.translate(label);
     const letters = [...text];
     const most = Math.floor(room / (size * LETTER));
     const half = Math.floor((most - 1) / 2);
@@ -79,7 +83,7 @@ export class Svg {
    * @returns Where the next one can begin.
    */
   public badge(x: number, y: number, text: string, tone: Tone): number {
-    const width = Math.ceil(text.length * 12 * LETTER) + BADGE_PADDING;
+    const width = Math.ceil(this.translate(text).length * 12 * LETTER) + BADGE_PADDING;
     this.bar({ x, y, width, height: 20 }, text, tone);
     return x + width + 4;
   }
@@ -88,7 +92,7 @@ export class Svg {
   public toString(width: number, height: number, title: string): string {
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">`,
-      `<title>${escapeXml(title)}</title>`,
+      `<title>${escapeXml(this.translate(title))}</title>`,
       `<style>${STYLE}</style>`,
       `<rect width="${width}" height="${height}" rx="12" class="page"/>`,
       ...this.elements,

@@ -17,8 +17,8 @@ const BAR = 24;
 const ROW = 30;
 
 /** Draws a cluster: the request route from top to bottom, zones side by side, and the failures that it survives. */
-export function renderTopologySvg(map: ClusterMap): string {
-  return new TopologyPicture(map).toString();
+export function renderTopologySvg(map: ClusterMap, svg = new Svg()): string {
+  return new TopologyPicture(map, svg).toString();
 }
 
 /** The hosts of a zone. */
@@ -29,7 +29,6 @@ interface Column {
 }
 
 class TopologyPicture {
-  private readonly svg = new Svg();
   private readonly losses: readonly Loss[];
   private readonly columns: readonly Column[];
   private readonly slots: number;
@@ -38,7 +37,10 @@ class TopologyPicture {
   /** The lower edge of what is drawn. */
   private y = 0;
 
-  public constructor(private readonly map: ClusterMap) {
+  public constructor(
+    private readonly map: ClusterMap,
+    private readonly svg: Svg,
+  ) {
     this.losses = computeLosses(map);
     this.columns = columnsOf(map);
     this.slots = this.columns.reduce((sum, column) => sum + slotsOf(column), 0);

@@ -68,7 +68,7 @@ describeConformance('npm', { judges: ['node-24'] }, () => {
     });
 
     it('runs the first commands of the README, and npm ci in a clone of the new program', () => {
-      const start = blocksOf(readme).find(({ language }) => language === 'sh')!.text;
+      const start = blocksOf(readme).find(({ text }) => text.includes('kvorum init'))!.text;
       mustRun(confirmed(start.replace('GIT_URL', url)));
       expect(dependencyOf('my-cluster').replace(/#[0-9a-f]{40}$/, '#COMMIT')).toBe(`git+${url}#COMMIT`);
       mustRun(`${COMMIT} && git clone -q . ../clone`, 'my-cluster');
@@ -81,7 +81,9 @@ describeConformance('npm', { judges: ['node-24'] }, () => {
     it("imports a cluster with the packed file, and runs the new program's pipeline", () => {
       copyFileSync(packedArchive(), at(basename(packedArchive())));
       put(at('old'), { 'a.yaml': stream(...PLATFORM, ...MASTER_NODES) });
-      const [command] = /npx --package \S+\.tgz kvorum/.exec(readme)!;
+      const [command] = /npx --package \S+\.tgz kvorum/.exec(
+        readFileSync(join(checkout, 'docs/installation.md'), 'utf8'),
+      )!;
       mustRun(`${confirmed(command)} import old --into imported --ci github && rm ./*.tgz`);
       expect(dependencyOf('imported')).toMatch(/^file:vendor\//);
       mustRun(`npm install && ${COMMIT} && git clone -q . ../runner && git clone -q . ../runner/.base`, 'imported');

@@ -18,7 +18,7 @@ it('every guide is in the menu', () => {
 });
 
 const constructs = readdirSync(join(__dirname, '../../docs/constructs')).map((name) => `constructs/${name}`);
-const elsewhere = ['../README.md', 'existing-clusters.md', 'butane.md', ...constructs]
+const elsewhere = ['../README.md', 'existing-clusters.md', 'installation.md', 'butane.md', ...constructs]
   .flatMap((page) => blocksOf(textOf(page)))
   .filter(({ language }) => language === 'sh')
   .flatMap((block) => [...block.text.matchAll(/(?:^|npx |GIT_URL |\| )kvorum ([^#>|\n]+)/gm)])

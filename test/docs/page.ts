@@ -18,7 +18,7 @@ export interface Program extends Block {
 }
 
 const SHOWN = ['yaml', 'json', 'text'];
-const UNCHECKED = ['sh', 'yml'];
+const UNCHECKED = ['sh', 'yml', 'diff'];
 
 /** The fenced blocks of a page. */
 export function blocksOf(markdown: string): readonly Block[] {

@@ -1,3 +1,5 @@
+import { dirname, join } from 'node:path';
+
 import { Ipv4 } from 'kvorum';
 
 import { allCodes } from '../../lib/cli/all-codes';
@@ -12,25 +14,33 @@ const { lags } = jest.requireActual<{ lags: (russian: string, english: string) =
 );
 
 /** People act on these in a running cluster. Other translations may lag, and the site then says so. */
-const OPERATIONS = /^broken\/|^how-to\/(workers|masters|replace|upgrade|rotate-keys|restore)\./;
+const OPERATIONS = /^broken\/|^how-to\/(workers|masters|replace|upgrade|rotate-keys|restore|delete)\./;
 
-describe.each(['README.md', 'existing-clusters.md', ...GUIDES])('the translation of %s', (page) => {
-  const [english, russian] = [textOf(page), textOf(`ru/${page}`)];
+describe.each(['README.md', 'concepts.md', 'installation.md', 'existing-clusters.md', ...GUIDES])(
+  'the translation of %s',
+  (page) => {
+    const [english, russian] = [textOf(page), textOf(`ru/${page}`)];
 
-  it('has the same code blocks', () => {
-    expect(blocksOf(russian).map(({ text }) => text)).toEqual(blocksOf(english).map(({ text }) => text));
-  });
-
-  it('would be detected as outdated after a change', () => {
-    expect(lags(russian, `${english}More.\n`)).toBe(true);
-  });
-
-  if (OPERATIONS.test(page)) {
-    it('is up to date: if not, translate the change, and run scripts/translations.cjs', () => {
-      expect(lags(russian, english)).toBe(false);
+    it('has the same code blocks', () => {
+      expect(blocksOf(russian).map(({ text }) => text)).toEqual(blocksOf(english).map(({ text }) => text));
     });
-  }
-});
+
+    it('has Russian pictures', () => {
+      const pictures = [...russian.matchAll(/!\[.*\]\((.*)\)/g)].map(([, path]) => join('ru', dirname(page), path));
+      expect(pictures.filter((path) => !path.startsWith('ru/pictures/'))).toEqual([]);
+    });
+
+    it('would be detected as outdated after a change', () => {
+      expect(lags(russian, `${english}More.\n`)).toBe(true);
+    });
+
+    if (OPERATIONS.test(page)) {
+      it('is up to date: if not, translate the change, and run scripts/translations.cjs', () => {
+        expect(lags(russian, english)).toBe(false);
+      });
+    }
+  },
+);
 
 describe('codes', () => {
   afterEach(() => jest.restoreAllMocks());

@@ -7,19 +7,26 @@ import { blocksOf } from '../docs/page';
 import { checkout, run } from './built';
 import { EmptyRepo } from './empty-repo';
 
-// README.md, "Use it": what a user has who does what stands there in an empty folder. Only the downloads are links.
+// The README's program in a project that is set up as docs/installation.md says. Only the downloads are links.
 
-const readme = readFileSync(join(checkout, 'README.md'), 'utf8');
+const PAGES = ['README.md', 'docs/installation.md', 'docs/how-to/ci.md'];
+const blocks = PAGES.flatMap((page) => blocksOf(readFileSync(join(checkout, page), 'utf8')));
 const block = (language: string, word: string): string => {
-  const found = blocksOf(readme).find((b) => b.language === language && b.text.includes(word));
-  if (found === undefined) throw new Error(`README.md has no such block: ${word}`);
+  const found = blocks.find((b) => b.language === language && b.text.includes(word));
+  if (found === undefined) throw new Error(`the pages have no such block: ${word}`);
   return found.text;
 };
 const program = block('ts', 'new MultiMasterCluster');
 const PROGRAMS = {
   main: program,
   forgotten: program.replace(/.*master-2.*\n/, ''),
-  review: program.replace('const app = new ClusterApp();\n', block('ts', '--preview')),
+  smaller: program.replace(/.*master-[12].*\n/g, '').replace('replicas: 3', 'replicas: 1'),
+  review: program.replace(
+    'const app = new ClusterApp();\n',
+    block('ts', '--preview')
+      .match(/^const .*\n/gm)!
+      .join(''),
+  ),
 };
 type Name = keyof typeof PROGRAMS;
 
@@ -38,13 +45,13 @@ beforeAll(() => {
   mkdirSync(join(repo.folder, 'home/.ssh'), { recursive: true });
   const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
   writeFileSync(join(repo.folder, 'home/.ssh/id_ed25519'), key);
-  write('tsconfig.json', block('json', 'compilerOptions'));
-  write('cdk8s.yaml', block('yaml', 'app: '));
+  write('tsconfig.json', block('jsonc', 'compilerOptions'));
+  write('cdk8s.yaml', block('yml', 'app: '));
   write('.gitignore', block('gitignore', ''));
   compileAll();
 });
 beforeEach(() => {
-  for (const name of ['dist', 'kvorum.out', 'preview'])
+  for (const name of ['dist', 'kvorum.out', 'preview', 'kvorum.lock.json'])
     rmSync(join(repo.folder, name), { recursive: true, force: true });
 });
 afterAll(() => repo.remove());
@@ -99,17 +106,24 @@ describe('README.md, in an empty folder', () => {
     expect(untracked()).toEqual(sources);
     const ignored = block('gitignore', '');
     write('.gitignore', ignored.replace('/dist/\n', '/dist/*-secrets.k8s.yaml\n'));
-    expect(readme).toContain('`/dist/*-secrets.k8s.yaml` in place of `/dist/`');
     expect(untracked()).toEqual(['.gitignore', 'cdk8s.yaml', 'dist/prod.k8s.yaml', 'main.ts', 'tsconfig.json']);
     write('.gitignore', ignored);
   });
 
-  it('the error that it shows is what the process prints when a master is forgotten', () => {
+  it("a forgotten master is an error that names the program's line", () => {
     const { status, stderr } = synth('forgotten');
-    expect(status).toBe(1);
-    const shown = block('', 'KvorumError: ');
-    expect(stderr.replaceAll(repo.folder, '/repo').slice(0, shown.length)).toBe(shown);
+    expect([status, stderr]).toEqual([1, expect.stringMatching(/^KvorumError: KV2002 [^]*main\.ts:5:1/)]);
     expect(existsSync(join(repo.folder, 'dist'))).toBe(false);
+  });
+
+  it('the plan that it shows is that of one master', () => {
+    const kvorum = (...args: readonly string[]) =>
+      repo.node('node_modules/kvorum/build/cli/main.js', ...args, '--output', 'kvorum.out');
+    expect(synth('main')).toMatchObject({ status: 0 });
+    expect(kvorum('accept', '--adopt')).toMatchObject({ status: 0 });
+    expect(synth('smaller')).toMatchObject({ status: 0 });
+    expect(kvorum('plan')).toMatchObject({ status: 3, stdout: expect.stringContaining(block('text', 'held back')) });
+    expect(readFileSync(join(repo.folder, 'dist/prod.k8s.yaml'), 'utf8')).toContain('name: master-2');
   });
 
   it('for a review it needs no secret, and writes none', () => {

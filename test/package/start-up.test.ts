@@ -1,11 +1,9 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { blocksOf } from '../docs/page';
-import { checkout, run } from './built';
 import { EmptyRepo } from './empty-repo';
 
-// What a program reads at its start, and the page about starting in less time.
+// What a program reads at its start.
 
 const QUICK_START = `
   const { ClusterApp, MultiMasterCluster } = require('kvorum');
@@ -20,15 +18,6 @@ beforeAll(() => {
   writeFileSync(join(repo.folder, 'main.js'), QUICK_START);
 });
 afterAll(() => repo.remove());
-
-/** The files of a folder that a synth wrote, by their paths. */
-function written(folder: string): Readonly<Record<string, string>> {
-  const paths = ['dist', 'kvorum.out'].flatMap((name) =>
-    readdirSync(join(folder, name), { recursive: true, encoding: 'utf8' }).map((path) => join(name, path)),
-  );
-  const files = paths.filter((path) => statSync(join(folder, path)).isFile());
-  return Object.fromEntries(files.sort().map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
-}
 
 test('the quick start loads no machine or runbook code, and nothing that only other modules need', () => {
   const report =
@@ -73,37 +62,4 @@ test('all subpaths share one copy of every class, including the machine module',
     console.log(cluster.machine('m0') instanceof MachineConfig, error instanceof KvorumError,
       require('kvorum/roles').ExistingHosts === ExistingHosts, require('kvorum/core').KvorumError === KvorumError);`;
   expect(repo.node('-e', script)).toEqual({ status: 0, stdout: 'true true true true\n', stderr: '' });
-});
-
-test('docs/start-up.md: one file and its cache write the same output, and read nothing else', () => {
-  const blocks = blocksOf(readFileSync(join(checkout, 'docs/start-up.md'), 'utf8').replace(/^ {3}/gm, ''));
-  const textOf = (language: string): string => blocks.find((block) => block.language === language)?.text ?? '';
-  const [, command = ''] = /^npx (esbuild main\.ts .*)$/m.exec(textOf('sh')) ?? [];
-  const [, ...options] = command.replace('main.ts', 'main.js').split(' ');
-  expect(run(join(checkout, 'node_modules/.bin/esbuild'), options, repo.folder)).toMatchObject({ status: 0 });
-
-  expect(repo.node('main.js')).toMatchObject({ status: 0 });
-  const plain = written(repo.folder);
-  // Nothing of node_modules is in sight there.
-  const away = join(repo.folder, '..', `${repo.folder.split('/').at(-1)}-away`);
-  mkdirSync(away);
-  try {
-    writeFileSync(join(away, 'start.cjs'), textOf('js'));
-    writeFileSync(join(away, 'main.bundle.js'), readFileSync(join(repo.folder, 'main.bundle.js')));
-    const start = () => run(process.execPath, ['start.cjs'], away);
-    const cache = () => readdirSync(away).filter((name) => name.endsWith('.cache'));
-    const first = start();
-    expect(first.status).toBe(0);
-    expect(cache()).toHaveLength(1);
-    const path = join(away, cache()[0]!);
-    const { ino, size } = statSync(path);
-    // The functions that are compiled at their first call are in it.
-    expect(size).toBeGreaterThan(500_000);
-    expect(start()).toEqual(first);
-    // It was taken, or another one had been written.
-    expect(statSync(path).ino).toBe(ino);
-    expect(written(away)).toEqual(plain);
-  } finally {
-    rmSync(away, { recursive: true });
-  }
 });

@@ -6,11 +6,16 @@ import { ClusterApp } from 'kvorum';
 import { program as deckhouseInCloud } from '../../examples/deckhouse-yandex/main';
 import { program as bareMetal } from '../../examples/kubeadm-bare-metal/main';
 import { program as kubeadmInCloud } from '../../examples/kubeadm-yandex/main';
+import { buildClusterMap } from '../../lib/picture/cluster-map';
+import { Svg } from '../../lib/picture/svg';
+import { renderTopologySvg } from '../../lib/picture/topology-svg';
+import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
 import { outputOf } from '../cluster/changed-programs';
 import { silentStderr } from '../support/stderr';
 import { behind, etcdIn, inRacks, withArbiter, withExternal } from './clusters';
+import { toRussian } from './russian-labels';
 
 silentStderr();
 
@@ -29,11 +34,21 @@ it.each<readonly [string, Program]>([
   ['one-rack', inRacks('aaa')],
   ['arbiter', withArbiter],
   ['external-etcd', withExternal(etcdIn('abc'))],
-])("the manual's picture %s matches its program's output", (name, program) => {
-  const path = join(__dirname, `../../docs/pictures/${name}.svg`);
-  const picture = pictureOf(program);
-  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(path, picture);
-  expect(picture).toBe(readFileSync(path, 'utf8'));
+])("the manual's picture %s matches its program's output, in both languages", (name, program) => {
+  const app = ClusterApp.forTesting();
+  program(app);
+  app.synth();
+  const [{ name: cluster, wanted }] = clustersBelow(app.kvorumOutdir);
+  const pictures = {
+    pictures: outputOf(app, `${cluster}/topology.svg`),
+    'ru/pictures': renderTopologySvg(buildClusterMap(cluster, wanted), new Svg(toRussian)),
+  };
+  for (const [folder, picture] of Object.entries(pictures)) {
+    const path = join(__dirname, `../../docs/${folder}/${name}.svg`);
+    if (process.env.UPDATE_GOLDEN === '1') writeFileSync(path, picture);
+    expect(picture).toBe(readFileSync(path, 'utf8'));
+  }
+  expect(pictures['ru/pictures']).not.toContain('…');
 });
 
 it('does not show a cluster as safe if it depends on one balancer', () => {

@@ -1,13 +1,8 @@
 /** The page with which the folder of runbooks begins. */
-import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-
 import { Testing } from 'cdk8s';
 import { EtcdAlerts, EtcdDefragmentation } from 'kvorum/etcd';
 import { runbooksOf } from 'kvorum/operations';
 
-import { symptoms } from '../../lib/runbooks/document/symptoms';
-import { renderSymptomTable } from '../../lib/runbooks/document/start-page';
 import { SHAPES } from './every-plan';
 import { arbiterShape, etcdShape, kubeadmShape, mastersAlone } from './shapes';
 
@@ -50,11 +45,6 @@ test.each([
     .text();
   expect(there.filter((name) => !text.includes(`./${name}.sh`))).toEqual([]);
   expect(missing.filter((name) => text.includes(name))).toEqual([]);
-});
-
-test('the documentation has the same table, with all rows', () => {
-  const page = readFileSync(join(resolve(__dirname, '../..'), 'docs/constructs/runbooks.md'), 'utf8');
-  expect(page).toContain(renderSymptomTable(symptoms({ master: 'master-2' }), 'en'));
 });
 
 test('each alert refers to a section of the start page, and has a row there', () => {

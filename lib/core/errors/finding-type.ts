@@ -34,7 +34,7 @@ export interface FindingType {
    */
   readonly advice?: boolean;
   /**
-   * Whether the rule is about platform objects and belongs in `docs/rules.md`.
+   * Whether it is a rule about platform objects, beyond the type and range of each field.
    *
    * @default false
    */

@@ -93,7 +93,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
 
   it('cdk8s synth accepts several apps that write below the cdk8s.yaml output, as documented', () => {
     const folder = workingFolder();
-    const page = readFileSync(join(checkout, 'docs/constructs/multi-master-cluster.md'), 'utf8');
+    const page = readFileSync(join(checkout, 'docs/how-to/several-clusters.md'), 'utf8');
     const settings = blocksOf(page).find(({ language }) => language === 'yml')?.text ?? '';
     writeFileSync(join(folder, 'cdk8s.yaml'), settings);
     const text = `const { Chart, ApiObject } = require(${JSON.stringify(join(checkout, 'node_modules/cdk8s'))});

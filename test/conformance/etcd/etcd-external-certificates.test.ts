@@ -15,7 +15,7 @@ describeConformance('the certificates of an external etcd', { judges: ['openssl'
 
   it('have the names and key usages that the members need, and share one CA', async () => {
     const cwd = folder();
-    const commands = /### Issue the certificates[^]*?```sh\n([^]*?)```/.exec(PAGE)![1]!;
+    const commands = /## Issue the certificates[^]*?```sh\n([^]*?)```/.exec(PAGE)![1]!;
     await must('bash', ['-euo', 'pipefail', '-c', commands], { cwd });
     const read = (path: string): string => readFileSync(join(cwd, path), 'utf8');
     const etcdWith = (subnet: string) => () =>

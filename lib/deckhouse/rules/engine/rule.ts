@@ -7,7 +7,7 @@ import type { DeckhouseRelease } from '../../release';
 import type { ObjectView } from './object-view';
 import type { RenderedTree } from './rendered-tree';
 
-/** A rule's code and descriptions. They go into `docs/rules.md` and `docs/errors.md`. */
+/** A rule's code and descriptions. They go into `docs/errors.md`. */
 export interface RuleText {
   /** Its code, KV3100 to KV3999. */
   readonly code: string;
