@@ -7,18 +7,26 @@ import { build } from 'esbuild';
 import { documentOf } from './layout.mjs';
 import { deadLinks, linksOf } from './links.mjs';
 import { rendered } from './markdown.mjs';
-import { allPages, ROOT } from './pages.mjs';
+import { menuOf, unplacedPages } from './menu.mjs';
+import { allPages, apiLinksOf, ROOT } from './pages.mjs';
 import { indexOf } from './search.mjs';
 
 const OUT = join(ROOT, 'site/out');
 const HOMES = { en: 'index.html', ru: 'ru/index.html' };
 
-const pages = allPages().map(rendered);
-const dead = deadLinks(pages);
-if (dead.length > 0) {
-  console.error(`Links that lead nowhere:\n${dead.join('\n')}`);
+function failFor(problem, places) {
+  if (places.length === 0) return;
+  console.error(`${problem}:\n${places.join('\n')}`);
   process.exit(1);
 }
+
+const sources = allPages();
+const apiLinks = apiLinksOf(sources);
+const pages = sources.map((page) => rendered(page, apiLinks));
+failFor('Links that lead nowhere', deadLinks(pages));
+const byAddress = new Map(pages.map((page) => [page.address, page]));
+const menus = { en: menuOf(byAddress.get(HOMES.en), byAddress), ru: menuOf(byAddress.get(HOMES.ru), byAddress) };
+failFor('Pages without a place in the menu', unplacedPages(pages, menus));
 
 function write(address, content) {
   mkdirSync(dirname(join(OUT, address)), { recursive: true });
@@ -26,11 +34,10 @@ function write(address, content) {
 }
 
 rmSync(OUT, { recursive: true, force: true });
-const byAddress = new Map(pages.map((page) => [page.address, page]));
 const translationOf = ({ address }) => byAddress.get(`ru/${address}`);
 for (const page of pages) {
   const other = page.language === 'ru' ? page.address.slice('ru/'.length) : (translationOf(page)?.address ?? HOMES.ru);
-  write(page.address, documentOf(page, byAddress.get(HOMES[page.language]), other));
+  write(page.address, documentOf(page, menus[page.language], other));
   for (const { path, address } of linksOf(page)) {
     if (!byAddress.has(address)) write(address, readFileSync(join(ROOT, path)));
   }

@@ -1,5 +1,6 @@
 // The frame around each page.
 import { escapeHtml, linkTo } from './markdown.mjs';
+import { entriesOf } from './menu.mjs';
 
 const WORDS = {
   en: {
@@ -9,6 +10,10 @@ const WORDS = {
     theme: 'Light or dark',
     contents: 'On this page',
     other: 'Русский',
+    prev: 'Previous',
+    next: 'Next',
+    copy: 'Copy',
+    copied: 'Copied',
   },
   ru: {
     search: 'Поиск',
@@ -17,24 +22,50 @@ const WORDS = {
     theme: 'Светлая или тёмная тема',
     contents: 'На этой странице',
     other: 'English',
+    prev: 'Назад',
+    next: 'Далее',
+    copy: 'Копировать',
+    copied: 'Скопировано',
   },
 };
+
+/** Of a longer submenu, such as that of the codes, only the neighbors of the page are shown. */
+const LONGEST_SUBMENU = 60;
+
+function renderMenu(menu, address) {
+  const link = (entry, style = '') =>
+    `<a${style} href="${linkTo(entry.address, address)}"${entry.address === address ? ' aria-current="page"' : ''}>${escapeHtml(entry.label)}</a>`;
+  const branch = ({ children, ...entry }) => {
+    const at = children.findIndex((child) => child.address === address);
+    if (at < 0 && entry.address !== address) return link(entry);
+    const shown = children.length > LONGEST_SUBMENU ? children.slice(Math.max(0, at - 5), at + 6) : children;
+    return link(entry) + shown.map((child) => link(child, ' class="below"')).join('');
+  };
+  return menu.map(({ heading, entries }) => `<b>${escapeHtml(heading)}</b>${entries.map(branch).join('')}`).join('\n');
+}
+
+function renderNeighbors(menu, address, words) {
+  const entries = entriesOf(menu);
+  const at = entries.findIndex((entry) => entry.address === address);
+  return Object.entries({ prev: entries[at - 1], next: entries[at + 1] })
+    .filter(([, entry]) => entry !== undefined)
+    .map(
+      ([rel, entry]) =>
+        `<a rel="${rel}" href="${linkTo(entry.address, address)}"><small>${words[rel]}</small>${escapeHtml(entry.label)}</a>`,
+    )
+    .join('');
+}
 
 /**
  * A whole HTML document.
  *
- * @param home The first page of its language, whose sections are the menu.
+ * @param menu The menu of its language.
  * @param other The address of the page in the other language.
  */
-export function documentOf(page, home, other) {
+export function documentOf(page, menu, other) {
   const { language, title, address, sections, isBehind, html } = page;
   const words = WORDS[language];
   const to = (target) => linkTo(target, address);
-  const entry = (link) =>
-    `<a href="${to(link.address)}"${link.address === address ? ' aria-current="page"' : ''}>${escapeHtml(link.label)}</a>`;
-  const menu = home.sections
-    .slice(1)
-    .map(({ heading, links }) => `<b>${escapeHtml(heading)}</b>${links.map(entry).join('')}`);
   const contents = sections
     .filter(({ tag }) => tag === 'h2')
     .map(({ anchor, heading }) => `<a href="#${anchor}">${escapeHtml(heading)}</a>`);
@@ -49,15 +80,15 @@ export function documentOf(page, home, other) {
 <script src="${to('page.js')}"></script>
 <header>
 <button id="menu" aria-label="${words.menu}" aria-expanded="false">☰</button>
-<a id="home" href="${to(home.address)}">kvorum</a>
+<a id="home" href="${to(language === 'ru' ? 'ru/index.html' : 'index.html')}">kvorum</a>
 <input type="search" placeholder="${words.search}" aria-label="${words.search}" autocomplete="off">
 <div id="results" data-nothing="${words.nothing}" aria-live="polite" hidden></div>
 <a id="language" href="${to(other)}">${words.other}</a>
 <button id="theme" aria-label="${words.theme}">◐</button>
 </header>
-<main>${isBehind ? notice : ''}
-${html}</main>
-<nav>${menu.join('\n')}</nav>
+<main data-copy="${words.copy}" data-copied="${words.copied}">${isBehind ? notice : ''}
+${html}<footer>${renderNeighbors(menu, address, words)}</footer></main>
+<nav>${renderMenu(menu, address)}</nav>
 ${contents.length < 2 ? '' : `<aside><b>${words.contents}</b>${contents.join('')}</aside>`}
 </html>
 `;

@@ -14,9 +14,19 @@ const { rules } = markdown.renderer;
 const { image } = rules;
 rules.table_open = (tokens, i) => `<div class="wide"><table class="${tokens[i].meta}">`;
 rules.table_close = () => '</table></div>';
-// On a phone a picture is small, and a tap opens it at its full size.
+// A picture keeps its size, so that it stays readable. On a phone it scrolls sideways.
 rules.image = (tokens, i, ...rest) =>
-  `<a class="wide" href="${escapeHtml(tokens[i].attrGet('src'))}">${image(tokens, i, ...rest)}</a>`;
+  `<a class="wide picture" href="${escapeHtml(tokens[i].attrGet('src'))}">${image(tokens, i, ...rest)}</a>`;
+rules.code_inline = (tokens, i, _options, { address, apiLinks }) => {
+  const depth = tokens.slice(0, i).reduce((sum, { type }) => sum + ({ link_open: 1, link_close: -1 }[type] ?? 0), 0);
+  // Only the pages that describe types link their names: elsewhere `User` or `Plan` may mean something else.
+  const hasLinks = depth === 0 && /^(constructs|api)\//.test(address);
+  const link = (name) => {
+    const target = hasLinks ? apiLinks.get(name) : undefined;
+    return target === undefined ? name : `<a href="${linkTo(target.address, address)}#${target.anchor}">${name}</a>`;
+  };
+  return `<code>${escapeHtml(tokens[i].content).replace(/(?<![\w'./-])[A-Z]\w+(?![\w'/-])/g, link)}</code>`;
+};
 
 export const { escapeHtml } = markdown.utils;
 
@@ -26,7 +36,7 @@ export function linkTo(address, from) {
 }
 
 /** A page with its HTML, and its sections with their text and links. */
-export function rendered(page) {
+export function rendered(page, apiLinks = new Map()) {
   const tokens = markdown.parse(page.text, {});
   const slugger = new Slugger();
   const sections = [];
@@ -53,7 +63,7 @@ export function rendered(page) {
     ...page,
     title: sections[0].heading,
     sections,
-    html: markdown.renderer.render(tokens, markdown.options, {}),
+    html: markdown.renderer.render(tokens, markdown.options, { address: page.address, apiLinks }),
   };
 }
 
@@ -65,7 +75,12 @@ function labelCells(tokens, start) {
     if (tokens[i].type === 'th_open') names.push(textOf(tokens[i + 1]));
     if (tokens[i].type === 'td_open') tokens[i].attrSet('data-name', names[cells++ % names.length]);
   }
-  tokens[start].meta = names[0] === 'field' && names.length > 4 ? 'records' : names.length > 2 ? 'columns' : 'pairs';
+  tokens[start].meta =
+    (names[0] === 'field' && names.length > 4) || (names[0] === 'prop' && names.length > 3)
+      ? 'records'
+      : names.length > 2
+        ? 'columns'
+        : 'pairs';
 }
 
 function textOf({ children }) {

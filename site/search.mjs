@@ -3,47 +3,24 @@ import { stemmer as english } from '@orama/stemmers/english';
 import { stemmer as russian } from '@orama/stemmers/russian';
 import MiniSearch from 'minisearch';
 
-const FILLERS = new Set(
-  'a an and are can do does how i is it my of the to what а в во делать если и из к как ли мне мой на не по при с у что'.split(
-    ' ',
-  ),
-);
+import { PHRASES, WORDS } from './synonyms.mjs';
 
-/** Stems that the stemmer cannot join, and what operators say for a word of the manual. */
-const SAME = {
-  узл: 'узел',
-  нод: 'узел',
-  снимк: 'снимок',
-  снапшот: 'снимок',
-  истекл: 'истек',
-  истекш: 'истек',
-  потеря: 'потер',
-  воркер: 'worker',
-  ребут: 'перезагруз',
-  ребутнут: 'перезагруз',
-  перезагрузк: 'перезагруз',
-  бекап: 'бэкап',
-  апгрейд: 'обнов',
-  етцд: 'etcd',
-  ап: 'api',
-  кубернетес: 'kubernet',
-  декхаус: 'deckhous',
-  гитлаб: 'gitlab',
-  гитхаб: 'github',
-  протухл: 'истек',
-  установк: 'установ',
-  неотвеча: 'неработа',
-  недоступ: 'неработа',
-  двух: 'два',
-  di: 'dead',
-};
+const FILLERS = new Set(
+  [
+    'a an and are be can do does for from how i in is it my of on or the to what when where which why with',
+    'а без в во где делать для если и из или к как какие какой ли мне мой на не по почему при с такое у через что это',
+  ].flatMap((line) => line.split(' ')),
+);
 
 /** The stemmer keeps «обновление» and «удалённый» apart from their verbs. */
 const OF_A_VERB = /(?<=...)(?:(?<=[бвмп])л)?ен(?:и[еяюи]|ием|н[а-я]{2,3})$/;
 
-/** «Не работает» is one word here: otherwise it finds the pages about clusters that work. */
+const stemOf = (word) => (/[а-я]/.test(word) ? russian(word.replace(OF_A_VERB, 'ить')) : english(word));
+const SAME = new Map(WORDS.flatMap((words) => words.map((word) => [stemOf(word), stemOf(words[0])])));
+
 function tokenize(text) {
-  return MiniSearch.getDefault('tokenize')(text.replace(/(?<![а-яё])не\s+(?=работа|отвеча|доступ)/gi, 'не'));
+  const plain = PHRASES.reduce((result, [phrase, words]) => result.replace(phrase, words), text);
+  return plain.split(/[^\p{L}\p{N}]+/u).filter(Boolean);
 }
 
 function processTerm(term) {
@@ -51,13 +28,13 @@ function processTerm(term) {
   if (/^[1-9]\d{3}$/.test(term)) return [term, `kv${term}`];
   const word = term.toLowerCase().replaceAll('ё', 'е');
   if (FILLERS.has(word)) return null;
-  const stem = /[а-я]/.test(word) ? russian(word.replace(OF_A_VERB, 'ить')) : english(word);
-  return Object.hasOwn(SAME, stem) ? SAME[stem] : stem;
+  const stem = stemOf(word);
+  return SAME.get(stem) ?? stem;
 }
 
 const OPTIONS = {
   fields: ['title', 'heading', 'text'],
-  storeFields: ['title', 'heading', 'excerpt', 'weight'],
+  storeFields: ['title', 'heading', 'text', 'weight'],
   tokenize,
   processTerm,
   searchOptions: {
@@ -68,33 +45,50 @@ const OPTIONS = {
   },
 };
 
-/** Whoever asks in words wants a guide before the reference. */
-function weightOf(address) {
-  if (/^(ru\/)?(broken|how-to|start|existing-clusters)\b/.test(address)) return 4;
-  return address.startsWith('project/') ? 0.4 : 1;
-}
+/** Whoever asks in words wants a guide, then a construct, and a generated page last. */
+const WEIGHTS = [
+  [/^(broken|how-to|start|concepts|existing-clusters|installation)\b/, 4],
+  [/^(constructs|support|commands|butane)\b/, 2],
+  [/^codes\//, 0.25],
+  [/^/, 0.4],
+];
 
 /** The index of the sections of some pages, as JSON. Pages that only list others are left out. */
 export function indexOf(pages) {
   const index = new MiniSearch(OPTIONS);
-  for (const { address, title, sections } of pages.filter(
-    (page) => !/^(ru\/)?(index|errors|rules)\./.test(page.address),
-  )) {
+  for (const { address, title, sections } of pages) {
+    const place = address.replace(/^ru\//, '');
+    if (/^(index|errors|examples|(constructs|fields|api)\/index)\./.test(place)) continue;
+    const [, weight] = WEIGHTS.find(([pattern]) => pattern.test(place));
     for (const { anchor, heading, text } of sections) {
-      index.add({
-        id: `${address}#${anchor}`,
-        title,
-        heading,
-        text,
-        excerpt: text.slice(0, 140),
-        weight: weightOf(address),
-      });
+      index.add({ id: `${address}#${anchor}`, title, heading, text, weight });
     }
   }
   return JSON.stringify(index);
 }
 
-/** A function that finds the best section of each of the ten best pages. */
+/** A text in parts, of which those with one of the terms are marked. */
+function markTerms(text, terms) {
+  const isFound = (words) =>
+    tokenize(words)
+      .flatMap(processTerm)
+      .some((term) => terms.includes(term));
+  const wordOrPhrase = new RegExp(`(${PHRASES.map(([{ source }]) => source).join('|')}|[\\p{L}\\p{N}]+)`, 'iu');
+  return text.split(wordOrPhrase).map((part, i) => ({ text: part, isMatch: i % 2 === 1 && isFound(part) }));
+}
+
+const EXCERPT_PARTS = 50;
+
+/** The passage with the most matches. It begins shortly before one, because a phone shows only its start. */
+function excerptOf(text, terms) {
+  const parts = markTerms(text, terms);
+  const countFrom = (start) => parts.slice(start, start + EXCERPT_PARTS).filter(({ isMatch }) => isMatch).length;
+  const starts = parts.flatMap(({ isMatch }, i) => (isMatch ? [Math.max(0, i - 6)] : []));
+  const best = starts.reduce((one, other) => (countFrom(other) > countFrom(one) ? other : one), starts[0] ?? 0);
+  return [...(best > 1 ? [{ text: '… ', isMatch: false }] : []), ...parts.slice(best, best + EXCERPT_PARTS)];
+}
+
+/** A function that finds the best section of each of the ten best pages, with the matches marked. */
 export function searchIn(json) {
   const index = MiniSearch.loadJSON(json, OPTIONS);
   return (question) => {
@@ -103,6 +97,10 @@ export function searchIn(json) {
       const [page] = result.id.split('#');
       if (!best.has(page)) best.set(page, result);
     }
-    return [...best.values()].slice(0, 10);
+    return [...best.values()].slice(0, 10).map(({ id, title, heading, text, terms }) => ({
+      id,
+      name: markTerms(heading === title ? title : `${title} › ${heading}`, terms),
+      excerpt: excerptOf(text, terms),
+    }));
   };
 }

@@ -1,6 +1,6 @@
 // Opens the built site in Chromium, as files and without a network.
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { after, before, test } from 'node:test';
 
@@ -9,6 +9,7 @@ import { chromium } from 'playwright-core';
 import { documentOf } from './layout.mjs';
 import { deadLinks } from './links.mjs';
 import { rendered } from './markdown.mjs';
+import { unplacedPages } from './menu.mjs';
 
 const SITE = new URL('out/', import.meta.url).href;
 
@@ -53,6 +54,12 @@ const QUESTIONS = {
   'importing my cluster': 'existing-clusters',
   'restoring snapshots': 'how-to/restore',
   KV2002: 'codes/KV2002',
+  'control plane node down': 'broken/master',
+  'get kubeconfig': 'how-to/access',
+  'air-gapped install': 'how-to/air-gap',
+  'tear down the cluster': 'how-to/delete',
+  'закрытый контур': 'ru/how-to/air-gap',
+  'снести кластер': 'ru/how-to/delete',
 };
 
 let browser;
@@ -128,15 +135,56 @@ test('on a phone the menu opens, pictures load, and no page is wider than the sc
   }
 });
 
-test('the meaning of a field and the whole of a picture are in sight, on a desk and on a phone', async () => {
+test('the meaning of a field is in sight, and the text of a picture is readable, on a desk and on a phone', async () => {
   for (const width of [1280, 360]) {
     const page = await open('index.html', { viewport: { width, height: 740 } });
-    for (const address of ['index', 'fields/NodeGroup', 'support']) {
+    for (const address of ['index', 'ru/concepts', 'fields/NodeGroup', 'constructs/kubeadm', 'support']) {
       await page.goto(`${SITE}${address}.html`);
-      const hidden = await page.$$eval('.wide', (all) => all.map((box) => box.scrollWidth - box.clientWidth));
-      assert.equal(Math.max(...hidden), 0, `${address} at ${width}`);
+      const hidden = await page.$$eval('div.wide', (all) => all.map((box) => box.scrollWidth - box.clientWidth));
+      assert.equal(Math.max(0, ...hidden), 0, `${address} at ${width}`);
+      const scales = await page.$$eval('img', (all) => all.map((image) => image.clientWidth / image.naturalWidth));
+      assert.ok(Math.min(...scales) > 0.8, `${address} at ${width}: ${scales}`);
     }
   }
+});
+
+test('a result marks the words that match, also synonyms', async () => {
+  const page = await open('index.html');
+  await ask(page, 'control plane node down');
+  const marks = await page.$$eval('#results a:first-child mark', (all) => all.map(({ textContent }) => textContent));
+  assert.deepEqual([...new Set(marks.map((word) => word.replace(/s$/, '')))].sort(), ['dead', 'down', 'master']);
+});
+
+test('the menu shows where a page is, and leads to the next one', async () => {
+  const page = await open('constructs/index.html');
+  await page.click('[rel=next]');
+  await page.waitForURL(/multi-master-cluster/);
+  assert.equal(await page.innerText('nav .below[aria-current]'), 'MultiMasterCluster');
+  await page.click('[rel=prev]');
+  await page.waitForURL(/constructs\/index/);
+});
+
+test('required props are bold, and a type leads to its description', async () => {
+  const page = await open('constructs/kubeadm.html');
+  const weightOf = (name) =>
+    page.$eval(
+      `td code:text-is("${name}")`,
+      (code) => code.ownerDocument.defaultView.getComputedStyle(code).fontWeight,
+    );
+  assert.deepEqual([await weightOf('secrets'), await weightOf('coreDns')], ['700', '400']);
+  await page.click('td a:text-is("NodeFailure")');
+  await page.waitForURL(/api\/kubeadm\.html#nodefailure/);
+  assert.match(await page.innerText('main'), /Time after which the node counts as lost/);
+});
+
+test('an example shows its program, and the button copies it', async () => {
+  const page = await open('project/examples/quick-start/index.html', {
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
+  await page.click('#maints + .code .copy');
+  await page.waitForSelector('.copy:text-is("Copied")');
+  const program = readFileSync(new URL('../examples/quick-start/main.ts', import.meta.url), 'utf8');
+  assert.equal(await page.evaluate('navigator.clipboard.readText()'), program);
 });
 
 test('no script has failed, and nothing was requested from elsewhere', () => {
@@ -150,8 +198,14 @@ test('dead links are found', () => {
   assert.deepEqual(deadLinks([page]), ['docs/a.md: docs/a.md#два', 'docs/a.md: docs/b.md', 'docs/a.md: docs/no.svg']);
 });
 
+test('a page without a place in the menu is found', () => {
+  const menu = [{ entries: [{ address: 'index.html', children: [{ address: 'b.html' }] }] }];
+  const pages = ['a.html', 'b.html'].map((address) => ({ language: 'ru', address }));
+  assert.deepEqual(unplacedPages(pages, { ru: menu }), ['a.html']);
+});
+
 test('a translation that lags says so', () => {
   const page = pageOf('# Один');
-  assert.match(documentOf({ ...page, isBehind: true }, page, 'b.html'), /Перевод отстаёт/);
-  assert.doesNotMatch(documentOf(page, page, 'b.html'), /Перевод отстаёт/);
+  assert.match(documentOf({ ...page, isBehind: true }, [], 'b.html'), /Перевод отстаёт/);
+  assert.doesNotMatch(documentOf(page, [], 'b.html'), /Перевод отстаёт/);
 });

@@ -1,4 +1,4 @@
-/* global document, localStorage, matchMedia, window */
+/* global document, getSelection, localStorage, matchMedia, navigator, window */
 import { searchIn } from '../search.mjs';
 
 const root = document.documentElement;
@@ -43,18 +43,33 @@ async function showResults() {
   const question = one('input').value;
   const search = await searchOf(/[а-я]/i.test(question) ? 'ru' : root.lang);
   if (question !== one('input').value) return;
-  const links = search(question).map(({ id, title, heading, excerpt }) =>
-    element(
-      'a',
-      { href: new URL(id, site) },
-      element('b', {}, heading === title ? title : `${title} › ${heading}`),
-      element('span', {}, excerpt),
-    ),
+  const marked = (name, parts) =>
+    element(name, {}, ...parts.map(({ text, isMatch }) => (isMatch ? element('mark', {}, text) : text)));
+  const links = search(question).map(({ id, name, excerpt }) =>
+    element('a', { href: new URL(id, site) }, marked('b', name), marked('span', excerpt)),
   );
   const results = one('#results');
   results.replaceChildren(...(links.length > 0 ? links : [results.dataset.nothing]));
   results.dataset.question = question;
   results.hidden = question.trim() === '';
+}
+
+function addCopyButton(block) {
+  const { copy, copied } = one('main').dataset;
+  const button = element('button', { className: 'copy' }, copy);
+  button.addEventListener('click', async () => {
+    try {
+      await navigator.clipboard.writeText(block.textContent);
+      button.textContent = copied;
+    } catch {
+      // A page that came over plain HTTP has no clipboard.
+      getSelection().selectAllChildren(block);
+    }
+  });
+  button.addEventListener('blur', () => (button.textContent = copy));
+  const frame = element('div', { className: 'code' });
+  block.replaceWith(frame);
+  frame.append(block, button);
 }
 
 function onKey(event) {
@@ -77,6 +92,7 @@ document.addEventListener('DOMContentLoaded', () => {
   for (const event of ['input', 'focus']) one('input').addEventListener(event, showResults);
   document.addEventListener('click', ({ target }) => (one('#results').hidden ||= target !== one('input')));
   document.addEventListener('keydown', onKey);
+  document.querySelectorAll('pre').forEach(addCopyButton);
   const current = one('nav [aria-current]');
   if (current !== null) one('nav').scrollTop = current.offsetTop - one('nav').clientHeight / 2;
 });
