@@ -1,17 +1,18 @@
 /**
- * What a new user does, with the packed package: `kvorum init`, then the commands of its README, on unmodified Debian hosts.
+ * What a new user does, with the packed package: the commands of the first tutorial, on unmodified Debian hosts.
  * Each test starts where the one before has ended.
  */
-import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { blocksOf } from '../docs/page';
+import { commandsOf, edit, Reader } from '../docs/tutorial';
 import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { describeConformance } from '../judges/shared';
 import { checkout } from '../package/built';
 import { EmptyRepo } from '../package/empty-repo';
 import { modeOf, pathsBelow } from '../support/folders';
 import { tell } from '../support/stderr';
-import { link } from './files';
 import { expectHardened } from './hardening';
 import { PRINT_STATE } from './host-state';
 import { Lab } from './lab';
@@ -24,21 +25,26 @@ jest.setTimeout(1_200_000);
 const lab = Lab.forSuite('init', '10.0.0');
 const HOSTS = { 'master-0': 10, 'master-1': 11, 'master-2': 12, 'worker-0': 20 };
 const NODES = Object.keys(HOSTS);
+const PAGE = 'start/kubeadm.md';
 
 /** Sets the Kubernetes version and the mirrors. */
 function adaptProgram(file: string): void {
   const { releaseMirror, registryMirrors } = lab.servers;
-  const changes = [
+  edit(
+    file,
     [/KubernetesVersion\.of\('.*'\)/, `KubernetesVersion.of('${CI_RELEASE}')`],
-    [/KubernetesPrograms\.release\(\)/, `KubernetesPrograms.release({ mirror: '${releaseMirror}' })`],
-    [/containerdPackage\(\)/, `containerdPackage({ mirrors: ${JSON.stringify(registryMirrors)} })`],
-  ] as const;
-  let program = readFileSync(file, 'utf8');
-  for (const [pattern, replacement] of changes) {
-    expect(program).toMatch(pattern);
-    program = program.replace(pattern, replacement);
-  }
-  writeFileSync(file, program);
+    ['KubernetesPrograms.release()', `KubernetesPrograms.release({ mirror: '${releaseMirror}' })`],
+    ['containerdPackage()', `containerdPackage({ mirrors: ${JSON.stringify(registryMirrors)} })`],
+  );
+}
+
+/** Runs a script on a terminal, answers two questions with yes, and returns what the terminal shows. */
+async function runOnTerminal(script: string): Promise<string> {
+  const terminal = `printf 'yes\\nyes\\n' | script --quiet --return --command 'bash -c "$SCRIPT"' /dev/null`;
+  const { code, stdout, stderr } = await lab.run(terminal, { env: { SHELL: '/bin/bash', SCRIPT: script } });
+  tell(`${script}\n${stdout}${stderr}`);
+  if (code !== 0) throw new Error(`exit code ${code}:\n${stdout}${stderr}`);
+  return stdout;
 }
 
 describeConformance('the program from kvorum init on stock Debian', { judges: labJudges() }, () => {
@@ -46,58 +52,19 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   let project: string;
   let home: string;
   let kubeconfig: string;
-  /** The README's code blocks that have not been run yet. */
-  let blocks: string[];
-  const exports: string[] = [];
+  let reader: Reader;
   const readStates = () => Promise.all(lab.hosts.map((host) => host.exec(PRINT_STATE)));
   const readLock = () => readFileSync(join(project, 'kvorum.lock.json'), 'utf8');
 
-  /** Runs commands on a terminal in the project's folder, answers two questions with yes, and returns what the terminal shows. */
-  async function type(commands: string): Promise<string> {
-    const script = [...exports, commands].join('\n');
-    const env = {
-      HOME: home,
-      CI: '',
-      SHELL: '/bin/bash',
-      SCRIPT: script,
-      npm_config_update_notifier: 'false',
-      npm_config_progress: 'false',
-    };
-    const terminal = `printf 'yes\\nyes\\n' | script --quiet --return --command 'bash -ec "$SCRIPT"' /dev/null`;
-    const { code, stdout, stderr } = await lab.run(terminal, { cwd: project, env });
-    tell(`${commands}\n${stdout}${stderr}`);
-    if (code !== 0) throw new Error(`exit code ${code}:\n${stdout}${stderr}`);
-    exports.push(...(commands.match(/^export .*/gm) ?? []));
-    return stdout;
-  }
-
-  /** Runs the README's next blocks, up to the one with a command. */
-  async function followReadme(command: string): Promise<string> {
-    const count = blocks.findIndex((block) => block.includes(command)) + 1;
-    if (count === 0) throw new Error(`the rest of the README does not have "${command}"`);
-    return type(blocks.splice(0, count).join('\n'));
-  }
-
   beforeAll(async () => {
     const { dependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
-    const library = ['cdk8s', 'constructs', ...Object.keys(dependencies)];
-    repo = new EmptyRepo([...library, 'typescript', '@types/jest', '@types/node', 'undici-types', '.bin/tsc']);
+    repo = new EmptyRepo(['cdk8s', 'constructs', ...Object.keys(dependencies)]);
     repo.recordOrigin();
-    project = join(repo.folder, 'prod');
     home = join(repo.folder, 'home');
-    kubeconfig = join(home, '.kvorum/prod.conf');
     mkdirSync(home);
-
-    const command = join(repo.folder, 'node_modules/kvorum/build/cli/main.js');
-    expect(repo.node(command, 'init', 'prod', '--yes', '--distribution', 'kubeadm')).toMatchObject({ status: 0 });
-    adaptProgram(join(project, 'cluster.ts'));
-    const readme = readFileSync(join(project, 'README.md'), 'utf8');
-    blocks = [...readme.matchAll(/^```sh\n([^]*?)\n```$/gm)].map(([, block = '']) => block);
-
-    // In place of `npm install`.
-    chmodSync(command, 0o755);
-    link(join(repo.folder, 'node_modules/.bin/kvorum'), command);
-    link(join(project, 'node_modules'), '../node_modules');
+    reader = new Reader(home, runOnTerminal, join(repo.folder, 'node_modules/kvorum'));
+    project = reader.project;
+    kubeconfig = join(home, '.kvorum/prod.conf');
 
     await lab.up();
     await lab.addStockHosts(HOSTS);
@@ -109,8 +76,17 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
     repo.remove();
   });
 
+  it("kvorum init writes a program, whose README has the tutorial's commands", async () => {
+    await reader.follow(PAGE, 'Create the program');
+    const readme = readFileSync(join(project, 'README.md'), 'utf8');
+    const commands = blocksOf(readme).flatMap(({ text }) => text.trim().split('\n'));
+    expect(commands.filter((line) => !commandsOf(PAGE).includes(line))).toEqual(['git add kvorum.lock.json']);
+    adaptProgram(reader.program);
+    await reader.follow(PAGE, 'Create the keys');
+  });
+
   it('kvorum apply asks, creates the cluster, and leaves a verified backup and a lock', async () => {
-    expect(await followReadme('kvorum apply')).toMatch(/Trust these keys\?[^]*Apply this to prod\?/);
+    expect(await reader.follow(PAGE, 'Install')).toMatch(/Trust these keys\?[^]*Apply this to prod\?/);
     expect(pathsBelow(join(home, '.kvorum/backups/prod'))).toContainEqual(expect.stringMatching(/\/etcd\.db$/));
     expect(readLock()).toContain('master-2');
   });
@@ -122,10 +98,18 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   });
 
   it('the kubeconfig is a private file with the virtual address, and all nodes are Ready', async () => {
-    const output = await followReadme('kubectl get nodes');
+    const output = await reader.follow(PAGE, 'Connect');
     for (const node of NODES) expect(output).toMatch(new RegExp(`^${node} +Ready .* v${CI_RELEASE}`, 'm'));
     expect(modeOf(kubeconfig)).toBe('0600');
     expect(readFileSync(kubeconfig, 'utf8')).toContain('https://10.0.0.100:8443');
+  });
+
+  it('the second backup is verified, and the commit has the lock and no key', async () => {
+    expect(await reader.follow(PAGE, 'Verify the backup')).toContain('No problems found');
+    expect(pathsBelow(join(home, '.kvorum/backups/prod')).filter((path) => path.endsWith('/etcd.db'))).toHaveLength(2);
+    const output = await reader.follow(PAGE, 'Commit the program and the lock');
+    expect(output).toContain('kvorum.lock.json');
+    expect(output).not.toMatch(/secrets|kvorum\.out/);
   });
 
   it('Pods reach each other across nodes, a Service and DNS', async () => {
@@ -145,16 +129,22 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
 
   it('a second kvorum apply changes and restarts nothing', async () => {
     const before = [await readStates(), readLock()];
-    expect(await type('npx kvorum apply')).not.toContain('Apply this');
+    expect(await reader.type('npx kvorum apply')).not.toContain('Apply this');
     expect([await readStates(), readLock()]).toEqual(before);
   });
 
   it('without the lock, kvorum apply creates nothing, and offers to adopt the cluster', async () => {
     const before = await readStates();
-    rmSync(join(project, 'kvorum.lock.json'));
-    expect(await type('! npx kvorum apply --yes < /dev/null')).toMatch(/No new cluster is created[^]*--adopt/);
+    renameSync(join(project, 'kvorum.lock.json'), join(home, 'lock'));
+    expect(await reader.type('! npx kvorum apply --yes < /dev/null')).toMatch(/No new cluster is created[^]*--adopt/);
     expect(existsSync(join(project, 'kvorum.lock.json'))).toBe(false);
     expect(await readStates()).toEqual(before);
+    renameSync(join(home, 'lock'), join(project, 'kvorum.lock.json'));
+  });
+
+  it('the page on workers adds one', async () => {
+    await lab.addStockHosts({ 'worker-1': 21 });
+    expect(await reader.follow('how-to/workers.md', 'Add a worker node')).toMatch(/^worker-1 +Ready /m);
   });
 
   it('the scheduled backup from the manifests works', async () => {
@@ -169,5 +159,19 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
     const broken = masters.flatMap((master) => [`${master} -> worker-0`, `worker-0 -> ${master}`]);
     expect(failed).toEqual(expect.arrayContaining(broken));
     expect(succeeded).toContain('master-0 -> master-1');
+  });
+
+  it('the page on deleting a cluster leaves hosts that a new cluster accepts', async () => {
+    const commands = `set -e\n${commandsOf('how-to/delete.md', 'kubeadm on existing hosts')}`;
+    await Promise.all(
+      lab.hosts.map(async (host) => {
+        await host.exec(commands);
+        await host.powerOff();
+        await host.powerOn();
+        await host.exec('systemctl is-system-running --wait; ! pgrep "^(kube|etcd|haproxy|keepalived|flanneld)"');
+      }),
+    );
+    await reader.follow('how-to/delete.md', 'Afterwards');
+    await reader.type('npm run synth && kvorum.out/prod/apply.sh --create-cluster --check');
   });
 });

@@ -9,7 +9,7 @@ import { CLOUDS } from '../../deckhouse/clouds';
 import { base64, PEM } from '../../deckhouse/keys';
 import { TestCa } from '../../judges/certificates';
 import { provideAdminConf, startComponents } from '../../judges/deckhouse/installed-master';
-import { InstallerContainer } from '../../judges/deckhouse/installer-container';
+import { InstallerContainer, SSH_TO_NEW_MASTER } from '../../judges/deckhouse/installer-container';
 import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import { HOSTS } from '../../judges/etcd/etcd-hosts';
@@ -27,19 +27,6 @@ const DISTRIBUTION = `new Deckhouse({
   cni: Cni.cilium(),
   deckhouse: { registry: { unmanaged: { imagesRepo: '${REPOSITORY}', license: SecretValue.fromFile('../license') } } },
 })`;
-
-// The stand-in for Deckhouse starts with a master. Until dhctl has run, its address leads to an empty machine, etcd-9.
-const SSH = `#!/bin/bash
-lab=\${0%/programs/ssh}
-echo "ssh $*" >> "$lab/calls"
-if [ "$3 $4" = '-T -G' ]; then printf 'user %s\\nidentityfile ~/key\\n' "$2" && exit; fi
-case $3 in
-  10.77.0.11) if [ -e "$lab/installed" ]; then address=$3; else address=10.77.0.19; fi ;;
-  192.0.2.1[01]) address=10.77.0.1$((\${3: -1} + 1)) ;;
-  *) address=$3 ;;
-esac
-exec "$lab/../../ssh" "$address" "$4"
-`;
 
 describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
   const certificates = newFolder();
@@ -73,7 +60,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
     docker = new InstallerContainer(home(`${name}-docker`), `${REPOSITORY}/install:v${DECKHOUSE}.0`);
     docker.write('login', `license-token:${LICENSE}`);
     docker.write('install', `#!/bin/bash\ncd ${docker.folder} && [ ! -e fails ] && touch installed`);
-    docker.write('programs/ssh', SSH);
+    docker.write('programs/ssh', SSH_TO_NEW_MASTER);
     symlinkSync(platform.hosts.kubectl!, join(docker.programs, 'kubectl'));
   }
 

@@ -1,6 +1,19 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+/** The stand-in for Deckhouse starts with a master. Until dhctl has run, its address leads to an empty machine, etcd-9. */
+export const SSH_TO_NEW_MASTER = `#!/bin/bash
+lab=\${0%/programs/ssh}
+echo "ssh $*" >> "$lab/calls"
+if [ "$3 $4" = '-T -G' ]; then printf 'user %s\\nidentityfile ~/key\\n' "$2" && exit; fi
+case $3 in
+  10.77.0.11) if [ -e "$lab/installed" ]; then address=$3; else address=10.77.0.19; fi ;;
+  192.0.2.1[01]) address=10.77.0.1$((\${3: -1} + 1)) ;;
+  *) address=$3 ;;
+esac
+exec "$lab/../../ssh" "$address" "$4"
+`;
+
 /** The stand-ins for docker and for dhctl in its image. `installer/docker` lists the files of their state. */
 export class InstallerContainer {
   /** The folder to put on the PATH. */
