@@ -62,7 +62,12 @@ export function tagsOf(symbol: ts.Symbol | ts.Signature, tag: string): readonly 
 }
 
 function toMarkdown(parts: ts.SymbolDisplayPart[] | undefined): string {
-  return ts.displayPartsToString(parts).replace(/\{@link ([^\s}]+)[^}]*\}/g, '`$1`');
+  // A cron schedule in a comment has its slash escaped, and its asterisks are not emphasis.
+  return ts
+    .displayPartsToString(parts)
+    .replaceAll('*\\/', '*/')
+    .replace(/^\d[\d */,-]*\*$/, '`$&`')
+    .replace(/\{@link ([^\s}]+)[^}]*\}/g, '`$1`');
 }
 
 /** Text for one cell of a table. */

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 
 import { build } from 'esbuild';
 
+import { KEYWORDS } from './keywords.mjs';
 import { documentOf } from './layout.mjs';
 import { deadLinks, linksOf } from './links.mjs';
 import { rendered } from './markdown.mjs';
@@ -25,6 +26,10 @@ const apiLinks = apiLinksOf(sources);
 const pages = sources.map((page) => rendered(page, apiLinks));
 failFor('Links that lead nowhere', deadLinks(pages));
 const byAddress = new Map(pages.map((page) => [page.address, page]));
+failFor(
+  'Keywords for pages that do not exist',
+  Object.keys(KEYWORDS).filter((name) => !byAddress.has(`${name}.html`)),
+);
 const menus = { en: menuOf(byAddress.get(HOMES.en), byAddress), ru: menuOf(byAddress.get(HOMES.ru), byAddress) };
 failFor('Pages without a place in the menu', unplacedPages(pages, menus));
 

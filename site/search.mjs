@@ -3,12 +3,13 @@ import { stemmer as english } from '@orama/stemmers/english';
 import { stemmer as russian } from '@orama/stemmers/russian';
 import MiniSearch from 'minisearch';
 
+import { KEYWORDS } from './keywords.mjs';
 import { PHRASES, WORDS } from './synonyms.mjs';
 
 const FILLERS = new Set(
   [
-    'a an and are be can do does for from how i in is it my of on or the to what when where which why with',
-    'а без в во где делать для если и из или к как какие какой ли мне мой на не по почему при с такое у через что это',
+    'a an and are be can do does for from how i in is it my need of on or should the to what when where which why with',
+    'а без в во где делать для если и из или к как какие какой куда ли мне можно мой на надо не нужно по почему при с такое у через что это',
   ].flatMap((line) => line.split(' ')),
 );
 
@@ -33,12 +34,12 @@ function processTerm(term) {
 }
 
 const OPTIONS = {
-  fields: ['title', 'heading', 'text'],
+  fields: ['title', 'heading', 'ownText', 'linkTexts', 'keywords'],
   storeFields: ['title', 'heading', 'text', 'weight'],
   tokenize,
   processTerm,
   searchOptions: {
-    boost: { title: 3, heading: 3 },
+    boost: { title: 2, heading: 2.5, keywords: 1.5 },
     prefix: (term, i, terms) => term.length > 2 && i === terms.length - 1,
     fuzzy: (term) => (term.length > 5 && !/\d/.test(term) ? 1 : false),
     boostDocument: (_id, _term, { weight }) => weight,
@@ -48,7 +49,7 @@ const OPTIONS = {
 /** Whoever asks in words wants a guide, then a construct, and a generated page last. */
 const WEIGHTS = [
   [/^(broken|how-to|start|concepts|existing-clusters|installation)\b/, 4],
-  [/^(constructs|support|commands|butane)\b/, 2],
+  [/^(constructs|support|commands|butane)\b/, 2.8],
   [/^codes\//, 0.25],
   [/^/, 0.4],
 ];
@@ -56,13 +57,25 @@ const WEIGHTS = [
 /** The index of the sections of some pages, as JSON. Pages that only list others are left out. */
 export function indexOf(pages) {
   const index = new MiniSearch(OPTIONS);
+  // The text of a link describes its target, not the page that has it.
+  const linkTexts = new Map();
+  for (const { address, anchor = '', label } of pages.flatMap(({ sections }) =>
+    sections.flatMap(({ links }) => links),
+  )) {
+    const id = `${address}#${anchor}`;
+    linkTexts.set(id, (linkTexts.get(id) ?? new Set()).add(label));
+  }
   for (const { address, title, sections } of pages) {
     const place = address.replace(/^ru\//, '');
     if (/^(index|errors|examples|(constructs|fields|api)\/index)\./.test(place)) continue;
+    const keywords = KEYWORDS[place.replace('.html', '')];
     const [, weight] = WEIGHTS.find(([pattern]) => pattern.test(place));
-    for (const { anchor, heading, text } of sections) {
-      index.add({ id: `${address}#${anchor}`, title, heading, text, weight });
-    }
+    sections.forEach(({ anchor, heading, text, links }, i) => {
+      const id = `${address}#${anchor}`;
+      const ownText = links.reduce((rest, { label }) => (label ? rest.replace(label, ' ') : rest), text);
+      const labels = [id, ...(i === 0 ? [`${address}#`] : [])].flatMap((key) => [...(linkTexts.get(key) ?? [])]);
+      index.add({ id, title, heading, text, ownText, linkTexts: labels.join(' '), keywords, weight });
+    });
   }
   return JSON.stringify(index);
 }
@@ -93,7 +106,11 @@ export function searchIn(json) {
   const index = MiniSearch.loadJSON(json, OPTIONS);
   return (question) => {
     const best = new Map();
-    for (const result of index.search(question)) {
+    // Whoever types only a code wants its page, not a guide that mentions it.
+    const options = /^\s*(kv)?\d{4}\s*$/i.test(question)
+      ? { boostDocument: (id) => (id.includes('codes/') ? 100 : 1) }
+      : {};
+    for (const result of index.search(question, options)) {
       const [page] = result.id.split('#');
       if (!best.has(page)) best.set(page, result);
     }

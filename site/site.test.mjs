@@ -110,7 +110,7 @@ test('a question leads to the runbook, and the other language to the same page',
   assert.match(await page.innerText('main'), /replace-master\.sh --dead/);
   await page.click('#language');
   await page.waitForURL(`${SITE}broken/master.html`);
-  assert.equal(await page.innerText('h1'), 'A master is lost');
+  assert.equal(await page.innerText('h1'), 'A master is lost or down');
 });
 
 test('the theme follows the system, until it is switched', async () => {

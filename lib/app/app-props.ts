@@ -13,11 +13,17 @@ import { SopsEncryption } from './sops-encryption';
 /** Props of `ClusterApp`: the props of cdk8s.App, and the folders of the other output. */
 export interface ClusterAppProps extends AppProps {
   /**
+   * Folder for the manifests. With `cdk8s synth`, also set `output` in `cdk8s.yaml`.
+   *
+   * @default - the environment variable CDK8S_OUTDIR; otherwise `dist`
+   */
+  readonly outdir?: string;
+  /**
    * Folder for everything that is neither a manifest nor a Terraform stack: dhctl configuration, files for hosts,
    * runbooks, the report. The app removes files that it wrote there earlier and no longer produces.
    *
-   * Apps are distinguished by their `outdir`: two of them may share this folder, and the last one to run writes
-   * `report.json`.
+   * Two programs with different `outdir` may share this folder, and the last one to run writes `report.json`. Two apps
+   * of one program may not.
    *
    * @default - the environment variable KVORUM_OUTDIR; otherwise `kvorum.out` next to `outdir`, if that is set;
    * otherwise `kvorum.out` in the working folder

@@ -48,7 +48,7 @@ export interface KeepalivedEndpointProps extends EndpointProps, BalancerOptions 
   /**
    * The subnet of the masters, for example 10.150.0.0/24.
    *
-   * @default - unknown, with a warning; from the `BalancerHosts`
+   * @default - that of the `BalancerHosts`; on masters unknown, with a warning
    */
   readonly subnet?: string;
   /**

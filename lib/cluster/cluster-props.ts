@@ -61,7 +61,7 @@ export interface MultiMasterClusterProps extends ChartProps {
   /**
    * The etcd backup, or an external etcd.
    *
-   * @default - depends on the distribution; Deckhouse makes a daily backup, from 1.70
+   * @default - a daily backup on Deckhouse, and none on kubeadm
    */
   readonly etcd?: EtcdOptions;
   /**

@@ -140,10 +140,11 @@ export interface KubeadmHardening {
 
 /** Props of `Kubeadm`. */
 export interface KubeadmProps {
-  /** The Kubernetes version of new hosts. */
+  /** The Kubernetes version, with its patch number. In a running cluster, the runbook `upgrade-kubernetes` applies a change. */
   readonly kubernetesVersion: KubernetesVersion;
   /**
-   * Whether the cluster exists. `bootstrap`: the first master creates the control plane on its first boot, without a
+   * Lets hosts form a cluster on their own.
+   * `bootstrap`: the first master creates the control plane on its first boot, without a
    * login, unless an API server answers at the endpoint. `steady`: the cluster runs, and every rebuilt host joins it.
    *
    * @default - hosts can only join. `kvorum apply`, or `apply.sh --create-cluster`, creates the cluster over SSH

@@ -160,7 +160,7 @@ export interface YandexCloudProps {
   readonly workers?: YandexWorkers;
   /**
    * The zones over which machines are distributed. The order does not matter. With a lock, a machine keeps its zone as
-   * long as that zone is in the list. Otherwise the runbook `move-hosts` moves it.
+   * long as that zone is in the list. If its zone leaves the list, the runbook `move-hosts` moves it.
    *
    * @default - ru-central1-a, -b and -d, with a warning, because -b accepts no new machines
    */
@@ -211,7 +211,7 @@ export interface YandexCloudProps {
    * Name of a single machine that the next apply rebuilds, for example `master-1`, if its image or zone has changed.
    * Remove the option afterwards.
    *
-   * @default - none: no apply destroys a machine
+   * @default - none
    */
   readonly replacing?: string;
   /**
