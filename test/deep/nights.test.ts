@@ -178,16 +178,17 @@ describeConformance('status.sh on a broken cluster', { judges: labJudges() }, ()
     await repair(/^! m3: the other etcd members look for it at https:..10.77.0.99.*: (ssh .*)/);
   });
 
-  it('finds a master with another service account key', async () => {
-    await on('m2', `cd ${PKI} && openssl genrsa -out sa.key && openssl rsa -in sa.key -pubout -out sa.pub`);
-    await on('m2', 'pkill -KILL -x kube-apiserver');
-    await repair(/^! m2: .*sa\.(?:key|pub).*(\.\/repair-host\.sh --node m2)$/, 'm2');
-  });
-
+  // This must precede the wrong key: flannel loses its watch then, and misses that a Node came back with another subnet.
   it('restores the role of a master whose Node was deleted', async () => {
     await site.kubectl('delete node m3');
     await repair(/^! m3.*(\.\/repair-host\.sh --node m3)$/, 'm3');
     expect(await site.kubectl(`get node m3 -o 'jsonpath={.spec.taints[*].key}'`)).toContain('control-plane');
+  });
+
+  it('finds a master with another service account key', async () => {
+    await on('m2', `cd ${PKI} && openssl genrsa -out sa.key && openssl rsa -in sa.key -pubout -out sa.pub`);
+    await on('m2', 'pkill -KILL -x kube-apiserver');
+    await repair(/^! m2: .*sa\.(?:key|pub).*(\.\/repair-host\.sh --node m2)$/, 'm2');
   });
 
   it('does not advise restarting a kubelet with an empty configuration', async () => {
