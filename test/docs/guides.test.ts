@@ -34,7 +34,7 @@ it.each([...new Set([...found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g), ...elsewh
 
 const scripts = [...Object.values(SHAPES), kubeadmShape(5)].flatMap(scriptsOf);
 
-it.each(found(/(?:\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook accepts: %s', (line) => {
+it.each(found(/(?:(?<!\.)\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook accepts: %s', (line) => {
   const words = [line.split(' ')[0]!, ...(line.match(/--[a-z-]+/g) ?? [])];
   const usages = scripts.map((script) => /^# {3}[a-z-]+\.sh.*/m.exec(script)?.[0] ?? '');
   expect(usages.filter((usage) => words.every((word) => usage.includes(word)))).not.toEqual([]);
