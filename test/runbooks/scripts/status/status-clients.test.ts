@@ -638,6 +638,20 @@ describe('Deckhouse', () => {
       [['master-1: it lacks the taint dedicated=:NoSchedule', 'taint node master-1 dedicated=:NoSchedule --overwrite']],
     ],
     [
+      'an API proxy that does not listen',
+      () => {
+        world.write('10.0.0.1', 'etc/kubernetes/admin.conf', 'current-context: prod\nserver: https://127.0.0.1:6445\n');
+        world.keep('answer-through-endpoint', 'curl: (7) Failed to connect to 127.0.0.1 port 6445');
+      },
+      4,
+      [
+        [
+          'master-1: its API server works, but a request through the endpoint',
+          "/var/log/containers/kubernetes-api-proxy-*'",
+        ],
+      ],
+    ],
+    [
       'a key that Deckhouse has not delivered',
       () => list('keys', `sa.key ${btoa('delivered')}`),
       4,

@@ -1375,6 +1375,13 @@ has_failed() {
   error=${error%.}
   [ "$error" != ok ]
 }
+# The command that shows what is wrong with the host's load balancer. Deckhouse runs its own as a static Pod, on port 6445.
+show_balancer() {
+  case ${said[$host endpoint]-} in
+    */127.0.0.1:6445) echo 'tail -n 20 /var/log/containers/kubernetes-api-proxy-*' ;;
+    *) echo 'systemctl status haproxy' ;;
+  esac
+}
 check_clients() {
   local error program
   if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != ready ] || [ -n "${said[$host empty]-}" ]; then return; fi
@@ -1390,7 +1397,7 @@ check_clients() {
     return
   fi
   if has_failed through-endpoint && [ -z "${said[$host stopped-haproxy]-}" ]; then
-    found 71 4 "$host" 'its API server works, but a request through the endpoint %s fails: %s. %s' "${said[$host endpoint]-}" "$error" "$(unblock_or "$(repair 'systemctl status haproxy')" "$host")"
+    found 71 4 "$host" 'its API server works, but a request through the endpoint %s fails: %s. %s' "${said[$host endpoint]-}" "$error" "$(unblock_or "$(repair "$(show_balancer)")" "$host")"
   elif has_failed through-public && ! has_problem_before 72; then
     found 72 4 "$host" 'a request through the virtual address fails: %s. %s' "$error" "$(restore_virtual_address)"
   fi
