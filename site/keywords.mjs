@@ -55,7 +55,8 @@ export const KEYWORDS = {
   'how-to/leave': 'stop using keep eject migrate away lock-in without · перестать отказаться оставить уйти',
   'broken/index':
     'troubleshooting troubleshoot debug diagnose incident outage on-call emergency logs help · диагностика авария инцидент дежурный логи лежит починить',
-  'broken/master': 'one failed broken gone unreachable rebuild reinstall · один мастер упал не работает отказал сломался сгорел переустановить',
+  'broken/master':
+    'one failed broken gone unreachable rebuild reinstall · один мастер упал не работает отказал сломался сгорел переустановить',
   'broken/quorum': 'disaster recovery all gone majority leader · развалился авария все большинство лидер',
   'broken/etcd':
     'unhealthy member crashloop corrupted full defrag compact latency split brain · нездоров участник мембер битый переполнен забился дефрагментация тормозит лагает',
