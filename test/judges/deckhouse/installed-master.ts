@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { dump, load } from 'js-yaml';
 
 import type { TestCa } from '../certificates';
+import { hostNamed } from '../etcd/etcd-hosts';
 import type { StaticPlatform } from './static-platform';
 
 const PROGRAMS = 'kubelet kube-apiserver kube-controller-manager kube-scheduler';
 
 /**
- * Adds a client certificate to the first master's admin.conf, and serves the API at that master's address.
+ * Adds a client certificate to the first master's admin.conf.
  *
  * @param ca The client CA of the API server.
  * @returns The key, as the file has it.
@@ -38,23 +39,18 @@ export async function provideAdminConf(platform: StaticPlatform, ca: TestCa): Pr
     user: { 'client-certificate-data': encoded(cert), 'client-key-data': encoded(key) },
   });
   writeFileSync(file, dump(config, { lineWidth: -1 }));
-  const host = readFileSync(join(hosts.folder, 'at-10.77.0.11'), 'utf8').trim();
-  const relay = [
-    process.execPath,
-    join(__dirname, '../etcd-hosts/relay.cjs'),
-    join(hosts.folder, 'api'),
-    '0.0.0.0',
-    '6443',
-  ];
-  hosts.startProgram('api-of-etcd-1', 'nsenter', ['-t', host, '-n', ...relay]);
   return encoded(key);
 }
 
-/** Gives hosts processes with the names of the Kubernetes components, and renews the leases that these would hold. */
+/** Serves the API and its proxy on each host, starts processes with the names of the Kubernetes components, and renews their leases. */
 export async function startComponents(platform: StaticPlatform, names: readonly string[]): Promise<void> {
   const { hosts } = platform;
   platform.holdLeases();
+  const relay = [process.execPath, join(__dirname, '../etcd-hosts/relay.cjs'), join(hosts.folder, 'api')];
   for (const name of names) {
+    const host = readFileSync(join(hosts.folder, `at-${hostNamed(name).address}`), 'utf8').trim();
+    hosts.startProgram(`api-of-${name}`, 'nsenter', ['-t', host, '-n', ...relay, '0.0.0.0', '6443']);
+    hosts.startProgram(`proxy-of-${name}`, 'nsenter', ['-t', host, '-n', ...relay, '127.0.0.1', '6445']);
     await hosts.shell(
       name,
       `for name in ${PROGRAMS}; do setsid bash -c "exec -a $name sleep infinity" > /dev/null 2>&1 & done`,

@@ -72,7 +72,8 @@ export class PlatformObjects {
 
   /** Makes a node that is Ready. */
   protected async putNode(name: string, labels: Readonly<Record<string, string>>): Promise<void> {
-    await this.apply({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels } });
+    const taints = MASTER in labels ? [{ key: MASTER, effect: 'NoSchedule' }] : [];
+    await this.apply({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels }, spec: { taints } });
     const addresses = [{ type: 'InternalIP', address: hostNamed(name).address }];
     await this.setStatus(['node', name], { addresses, conditions: [{ type: 'Ready', status: 'True' }] });
   }
