@@ -5,7 +5,7 @@ opening() {
   set +e
   exec 2> /dev/null
   unwell='' pending=()
-  # kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+  # The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
   export GOMAXPROCS=1 GOGC=300
   # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
   in_background() {

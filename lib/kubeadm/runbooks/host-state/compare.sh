@@ -159,9 +159,9 @@ credentials() {
     has_all_keys=yes
     have_keys "${!key_of[@]}" || has_all_keys=''
     for signer in "${!signed_by[@]}"; do
-      read -ra names <<< "${signed_by[$signer]}"
-      if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-      for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+      read -ra signed <<< "${signed_by[$signer]}"
+      if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+      for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
     done | sort
   )
 }

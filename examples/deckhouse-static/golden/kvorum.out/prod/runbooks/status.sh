@@ -1513,7 +1513,7 @@ IFS= read -r -d '' cluster_questions << 'HOST' || true
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
@@ -1804,7 +1804,7 @@ show_recent_changes() {
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
@@ -2378,7 +2378,7 @@ early_questions "$1"
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
@@ -3041,7 +3041,7 @@ ask_worker() {
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {

@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-host
-plan=cd5356bfbdd40130
+plan=4240eede5c11e673
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -1274,9 +1274,9 @@ damaged_credentials() (
   has_all_keys=yes
   have_keys "${!key_of[@]}" || has_all_keys=''
   for signer in "${!signed_by[@]}"; do
-    read -ra names <<< "${signed_by[$signer]}"
-    if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-    for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+    read -ra signed <<< "${signed_by[$signer]}"
+    if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+    for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
   done | sort
 )
 damaged=$(damaged_credentials certificates admin controller-manager scheduler kubelet)
@@ -1367,9 +1367,9 @@ damaged_credentials() (
   has_all_keys=yes
   have_keys "${!key_of[@]}" || has_all_keys=''
   for signer in "${!signed_by[@]}"; do
-    read -ra names <<< "${signed_by[$signer]}"
-    if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-    for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+    read -ra signed <<< "${signed_by[$signer]}"
+    if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+    for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
   done | sort
 )
 # put_away PATH: keeps the old file, and notes that its readers have to restart.
@@ -1540,9 +1540,9 @@ damaged_credentials() (
   has_all_keys=yes
   have_keys "${!key_of[@]}" || has_all_keys=''
   for signer in "${!signed_by[@]}"; do
-    read -ra names <<< "${signed_by[$signer]}"
-    if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-    for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+    read -ra signed <<< "${signed_by[$signer]}"
+    if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+    for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
   done | sort
 )
 if [ -z "$(damaged_credentials kubelet)" ]; then echo yes; else echo 'no: kubelet.conf or its certificate is missing or damaged'; fi
@@ -3106,9 +3106,9 @@ damaged_credentials() (
   has_all_keys=yes
   have_keys "${!key_of[@]}" || has_all_keys=''
   for signer in "${!signed_by[@]}"; do
-    read -ra names <<< "${signed_by[$signer]}"
-    if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-    for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+    read -ra signed <<< "${signed_by[$signer]}"
+    if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+    for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
   done | sort
 )
 if [ "$role" != master ]; then damaged_credentials kubelet | sed 's/$/: damaged/' && return; fi

@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-admin-access
-plan=4fb369d477c7cfc0
+plan=e247b0acef9684a0
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -617,9 +617,9 @@ damaged_credentials() (
   has_all_keys=yes
   have_keys "${!key_of[@]}" || has_all_keys=''
   for signer in "${!signed_by[@]}"; do
-    read -ra names <<< "${signed_by[$signer]}"
-    if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-    for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+    read -ra signed <<< "${signed_by[$signer]}"
+    if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+    for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
   done | sort
 )
 if ! can_verify ca; then echo "openssl or $pki/ca.crt is missing on $host. Run repair-host" >&2 && exit 1; fi

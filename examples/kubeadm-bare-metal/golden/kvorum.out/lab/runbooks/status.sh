@@ -1565,7 +1565,7 @@ IFS= read -r -d '' cluster_questions << 'HOST' || true
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
@@ -1823,7 +1823,7 @@ show_recent_changes() {
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
@@ -2397,7 +2397,7 @@ early_questions "$1"
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
@@ -2966,9 +2966,9 @@ damaged_credentials() (
   has_all_keys=yes
   have_keys "${!key_of[@]}" || has_all_keys=''
   for signer in "${!signed_by[@]}"; do
-    read -ra names <<< "${signed_by[$signer]}"
-    if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-    for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+    read -ra signed <<< "${signed_by[$signer]}"
+    if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+    for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
   done | sort
 )
 # works POD: whether it answers on this host. etcd may do so without a majority.
@@ -3273,7 +3273,7 @@ ask_worker() {
 set +e
 exec 2> /dev/null
 unwell='' pending=()
-# kubectl and etcdctl run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+# The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
 export GOMAXPROCS=1 GOGC=300
 # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
 in_background() {
@@ -3782,9 +3782,9 @@ damaged_credentials() (
   has_all_keys=yes
   have_keys "${!key_of[@]}" || has_all_keys=''
   for signer in "${!signed_by[@]}"; do
-    read -ra names <<< "${signed_by[$signer]}"
-    if [ -n "$has_all_keys" ] && are_signed "$signer" "${names[@]}"; then continue; fi
-    for name in "${names[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
+    read -ra signed <<< "${signed_by[$signer]}"
+    if [ -n "$has_all_keys" ] && are_signed "$signer" "${signed[@]}"; then continue; fi
+    for name in "${signed[@]}"; do have_keys "$name" && are_signed "$signer" "$name" || echo "$name"; done
   done | sort
 )
 # works POD: whether it answers on this host. etcd may do so without a majority.
