@@ -13,13 +13,17 @@ opening() {
     exec {output}< <("$@")
     pending+=("$output")
   }
-  # Without the last line, the connection has closed too early.
-  finish() {
+  wait_for_background() {
     local output lines
     for output in ${pending[@]+"${pending[@]}"}; do
       IFS= read -r -d '' lines <&"$output"
       printf %s "$lines"
     done
+    pending=()
+  }
+  # Without the last line, the connection has closed too early.
+  finish() {
+    wait_for_background
     echo 'end yes'
   }
   # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
@@ -68,7 +72,13 @@ etcd() {
   status='' before=''
   # One that is slow may need a second question.
   if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
-    if [[ $health =~ //$address:@port@\ is\ healthy[^$'\n']*took\ =\ ([0-9]{1,2}|[12][0-9]{2})\.[0-9]*ms ]]; then took=${BASH_REMATCH[1]}; else took=$(per_answer); fi
+    if [[ $health =~ //$address:@port@\ is\ healthy[^$'\n']*took\ =\ ([0-9]{1,2}|[12][0-9]{2})\.[0-9]*ms ]]; then
+      took=${BASH_REMATCH[1]}
+    else
+      # On a small host, this script's own questions can be what slows etcd.
+      wait_for_background
+      took=$(per_answer)
+    fi
     if [ "$took" -ge 300 ]; then echo "slow $took"; else before=$(writes); fi
     status=$(etcdctl endpoint status -w fields)
     declare -A field=()
@@ -150,6 +160,8 @@ pace() {
     after=$(writes)
     wrote=$(per_write "$before" "$after")
     if [ "$wrote" -ge 300 ]; then
+      wait_for_background
+      after=$(writes)
       sleep 2
       if [ "$(per_write "$after" "$(writes)")" -ge 300 ]; then echo "slow $wrote"; fi
     fi

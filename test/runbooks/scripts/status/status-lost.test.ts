@@ -29,6 +29,10 @@ const DENIED = 'Authorized people only\nroot@10.0.0.2: Permission denied (public
 const CRASH = '{"level":"fatal","ts":"2026","caller":"a.go:1","msg":"discovery failed","error":"walpb: crc mismatch"}';
 const CUT_OFF = `'endpoint health --cluster')
   "$STUBS/etcdctl" "$@" | if [ "$ADDRESS" = 10.0.0.1 ]; then sed '/10.0.0.3/s/is healthy.*/is unhealthy/'; else cat; fi ;;`;
+// The request ends some seconds after etcd's first slow answer, and etcd is fast from then on.
+const SLOWS_ETCD = `*go-template=*)
+  while [ -e "$LAB/took" ] && [ ! -e "$DISK/answers" ]; do /bin/sleep 0.1; done
+  /bin/sleep 3; rm -f "$LAB/took"; exec "$STUBS/kubectl" "$@" ;;`;
 const SLOW: Finding = ['master-1: etcd takes 1.73 s to respond or write', "ssh 10.0.0.1 'vmstat 1 5'"];
 const [one, three, five] = [1, 3, 5].map((masters) => kubeadmShape(masters)) as [
   ClusterShape,
@@ -313,6 +317,16 @@ describe('for a running etcd', () => {
     ],
     ['it says nothing of half of that', three, () => grow('1100000000'), 0, []],
     ['it says that it is slow', one, () => world.keep('took', '1.734s\n'), 4, [SLOW]],
+    [
+      'it says nothing if it is slow only while the script asks the API server',
+      one,
+      () => {
+        world.keep('took', '1.734s\n');
+        world.override('kubectl', SLOWS_ETCD);
+      },
+      0,
+      [],
+    ],
     [
       'it says so in one line where all of them are',
       three,

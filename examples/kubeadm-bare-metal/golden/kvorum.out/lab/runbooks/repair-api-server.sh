@@ -196,10 +196,12 @@ on() {
   text=$(cat)
   if [ "$host" = serving ]; then host=$(serving) || return 1; fi
   {
-    echo 'main() {'
+    # Bash reads a pipe one byte at a time, so cat reads all but the first line.
+    # shellcheck disable=SC2016 # this is for the host's shell
+    printf '%s\n' 'eval "$(cat)" && main < /dev/null' 'main() {'
     printf 'host=%q address=%q\n' "$host" "$(address_of "$host")"
     for name in $shared; do printf '%s=%q\n' "$name" "${!name-}"; done
-    printf '%s\n%s\n}\nmain < /dev/null\n' "$host_functions" "$text"
+    printf '%s\n%s\n}\n' "$host_functions" "$text"
   } | remote "$(address_of "$host")" 'exec bash -s'
 }
 # about HOST: the name and address of the host that a step is about. Other hosts get them, too.

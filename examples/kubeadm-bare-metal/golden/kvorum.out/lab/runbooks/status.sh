@@ -180,10 +180,12 @@ on() {
   text=$(cat)
   if [ "$host" = serving ]; then host=$(serving) || return 1; fi
   {
-    echo 'main() {'
+    # Bash reads a pipe one byte at a time, so cat reads all but the first line.
+    # shellcheck disable=SC2016 # this is for the host's shell
+    printf '%s\n' 'eval "$(cat)" && main < /dev/null' 'main() {'
     printf 'host=%q address=%q\n' "$host" "$(address_of "$host")"
     for name in $shared; do printf '%s=%q\n' "$name" "${!name-}"; done
-    printf '%s\n%s\n}\nmain < /dev/null\n' "$host_functions" "$text"
+    printf '%s\n%s\n}\n' "$host_functions" "$text"
   } | remote "$(address_of "$host")" 'exec bash -s'
 }
 
@@ -1573,13 +1575,17 @@ in_background() {
   exec {output}< <("$@")
   pending+=("$output")
 }
-# Without the last line, the connection has closed too early.
-finish() {
+wait_for_background() {
   local output lines
   for output in ${pending[@]+"${pending[@]}"}; do
     IFS= read -r -d '' lines <&"$output"
     printf %s "$lines"
   done
+  pending=()
+}
+# Without the last line, the connection has closed too early.
+finish() {
+  wait_for_background
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
@@ -1831,13 +1837,17 @@ in_background() {
   exec {output}< <("$@")
   pending+=("$output")
 }
-# Without the last line, the connection has closed too early.
-finish() {
+wait_for_background() {
   local output lines
   for output in ${pending[@]+"${pending[@]}"}; do
     IFS= read -r -d '' lines <&"$output"
     printf %s "$lines"
   done
+  pending=()
+}
+# Without the last line, the connection has closed too early.
+finish() {
+  wait_for_background
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
@@ -2405,13 +2415,17 @@ in_background() {
   exec {output}< <("$@")
   pending+=("$output")
 }
-# Without the last line, the connection has closed too early.
-finish() {
+wait_for_background() {
   local output lines
   for output in ${pending[@]+"${pending[@]}"}; do
     IFS= read -r -d '' lines <&"$output"
     printf %s "$lines"
   done
+  pending=()
+}
+# Without the last line, the connection has closed too early.
+finish() {
+  wait_for_background
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
@@ -2605,7 +2619,13 @@ look_for_objects() {
 status='' before=''
 # One that is slow may need a second question.
 if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
-  if [[ $health =~ //$address:2379\ is\ healthy[^$'\n']*took\ =\ ([0-9]{1,2}|[12][0-9]{2})\.[0-9]*ms ]]; then took=${BASH_REMATCH[1]}; else took=$(per_answer); fi
+  if [[ $health =~ //$address:2379\ is\ healthy[^$'\n']*took\ =\ ([0-9]{1,2}|[12][0-9]{2})\.[0-9]*ms ]]; then
+    took=${BASH_REMATCH[1]}
+  else
+    # On a small host, this script's own questions can be what slows etcd.
+    wait_for_background
+    took=$(per_answer)
+  fi
   if [ "$took" -ge 300 ]; then echo "slow $took"; else before=$(writes); fi
   status=$(etcdctl endpoint status -w fields)
   declare -A field=()
@@ -2766,6 +2786,8 @@ if [ -n "$before" ]; then
   after=$(writes)
   wrote=$(per_write "$before" "$after")
   if [ "$wrote" -ge 300 ]; then
+    wait_for_background
+    after=$(writes)
     sleep 2
     if [ "$(per_write "$after" "$(writes)")" -ge 300 ]; then echo "slow $wrote"; fi
   fi
@@ -3281,13 +3303,17 @@ in_background() {
   exec {output}< <("$@")
   pending+=("$output")
 }
-# Without the last line, the connection has closed too early.
-finish() {
+wait_for_background() {
   local output lines
   for output in ${pending[@]+"${pending[@]}"}; do
     IFS= read -r -d '' lines <&"$output"
     printf %s "$lines"
   done
+  pending=()
+}
+# Without the last line, the connection has closed too early.
+finish() {
+  wait_for_background
   echo 'end yes'
 }
 # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
