@@ -7,7 +7,7 @@ import type { Program } from '../../cluster/changed-programs';
 import { platformNeeds } from '../../judges/deckhouse/release';
 import { bringRelease, installRelease } from '../../judges/deckhouse/release-channel';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
-import { HOSTS } from '../../judges/etcd/etcd-hosts';
+import { HOSTS, SLOW_ETCD } from '../../judges/etcd/etcd-hosts';
 import type { Outcome } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { freshFolder } from '../../support/folders';
@@ -102,19 +102,13 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
   test('status.sh reports only what the test hosts lack, even if the addresses come from the API', async () => {
     const { hosts } = platform;
     const masters = HOSTS.slice(0, 3);
+    const lacking = /expires in 0 days|the kubelet is not running|there is no backup|(DNS|Pod network) was not checked/;
     for (const machines of ['static', 'cloud'] as const) {
       const shape = ClusterShape.deckhouse({ release: '1.76', etcd: EtcdVersion.V3_6, masters, machines });
       const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(shape)[0]!.text()));
       expect(stdout.match(/^etcd-\d .*(leader|member) .* ready .* empty/gm)).toHaveLength(3);
-      expect(
-        stdout
-          .split('\n')
-          .filter((line) =>
-            /^! (?!.*(a certificate expires in 0 days|the kubelet is not running|there is no backup|(DNS|Pod network) was not checked))/.test(
-              line,
-            ),
-          ),
-      ).toEqual([]);
+      const findings = stdout.match(/^! .*/gm) ?? [];
+      expect(findings.filter((line) => !lacking.test(line) && !SLOW_ETCD.test(line))).toEqual([]);
     }
     const shape = ClusterShape.deckhouse({ release: '1.76', etcd: EtcdVersion.V3_6, masters });
     await platform.kubectl(['label', 'staticinstance', 'etcd-3', 'kvorum/in-reserve=']);

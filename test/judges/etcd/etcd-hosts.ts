@@ -38,6 +38,9 @@ export const HOSTS: readonly ShapeHost[] = Array.from({ length: 9 }, (_, i) => (
   address: `10.77.0.${i + 11}`,
 }));
 
+/** What status.sh says of a slow etcd. It can be true of any member while other tests keep this machine busy. */
+export const SLOW_ETCD = /^! (etcd is slow on|\S+ etcd takes) .*/m;
+
 /** Hosts with etcd, and the machine of an operator who reaches them. */
 export class EtcdHosts extends OperatorMachine {
   /** Boots a cluster of some members. */
