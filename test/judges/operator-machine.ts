@@ -10,6 +10,8 @@ import { LIMIT, run } from './run';
 export abstract class OperatorMachine {
   /** The command that runbooks take for kubectl. Default: that of the machine. */
   public kubectl: string | undefined;
+  /** When status.sh reports etcd as slow. A busy machine exceeds the script's default, which undefined selects. */
+  public slowEtcdMs: number | undefined = 5000;
   /** The output of the last script so far. */
   public said = '';
 
@@ -39,6 +41,7 @@ export abstract class OperatorMachine {
       HOME: join(this.folder, 'operator'),
       KVORUM_SSH: join(this.folder, 'ssh'),
       ...(this.kubectl === undefined ? {} : { KVORUM_KUBECTL: this.kubectl }),
+      ...(this.slowEtcdMs === undefined ? {} : { KVORUM_SLOW_ETCD_MS: String(this.slowEtcdMs) }),
     };
     const child = spawn('nsenter', [...this.inOperator, 'setsid', 'bash', path, ...args], { env, stdio: 'pipe' });
     let [stdout, stderr] = ['', ''];

@@ -72,14 +72,14 @@ etcd() {
   status='' before=''
   # One that is slow may need a second question.
   if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
-    if [[ $health =~ //$address:@port@\ is\ healthy[^$'\n']*took\ =\ ([0-9]{1,2}|[12][0-9]{2})\.[0-9]*ms ]]; then
+    if [[ $health =~ //$address:@port@\ is\ healthy[^$'\n']*took\ =\ ([0-9]+)\.[0-9]*ms ]] && [ "${BASH_REMATCH[1]}" -lt "$slow_etcd_ms" ]; then
       took=${BASH_REMATCH[1]}
     else
       # On a small host, this script's own questions can be what slows etcd.
       wait_for_background
       took=$(per_answer)
     fi
-    if [ "$took" -ge 300 ]; then echo "slow $took"; else before=$(writes); fi
+    if [ "$took" -ge "$slow_etcd_ms" ]; then echo "slow $took"; else before=$(writes); fi
     status=$(etcdctl endpoint status -w fields)
     declare -A field=()
     while read -r name _ value; do
@@ -101,7 +101,7 @@ etcd() {
     if [ -n "$used" ] && [ "$size" -gt 10000000 ] && [ $((used * 2)) -le "$size" ]; then echo 'unused yes'; fi
     echo "members $(sed -n 's#.*//\([^ ]*\):@port@ is .*#\1#p' <<< "$health" | tr '\n' ' ')"
     # So many questions would take minutes.
-    if [ "$took" -ge 300 ]; then
+    if [ "$took" -ge "$slow_etcd_ms" ]; then
       echo 'order slow'
     else
       echo "order $(in_order || echo unknown; echo "silent-member ${silent_member-}")"
@@ -141,7 +141,7 @@ hash_members() {
 # This saves a second connection. Kubernetes writes every second, so a member that has lost a write has another hash at any later revision.
 early_hashes() {
   hash_own_revision() { revision=${field[Revision]} is_large='' hashes | sed 's/^/early-hash /'; }
-  if [[ $address = "${addresses##* }" && ${took:-300} -lt 300 && -n ${field[Revision]-} && ${size:-0} -le 536870912 ]]; then in_background hash_own_revision; fi
+  if [[ $address = "${addresses##* }" && ${took:-$slow_etcd_ms} -lt $slow_etcd_ms && -n ${field[Revision]-} && ${size:-0} -le 536870912 ]]; then in_background hash_own_revision; fi
 }
 
 # Whether writes are slow. One slow moment may be chance: they have to be slow twice.
@@ -159,11 +159,11 @@ pace() {
   if [ -n "$before" ]; then
     after=$(writes)
     wrote=$(per_write "$before" "$after")
-    if [ "$wrote" -ge 300 ]; then
+    if [ "$wrote" -ge "$slow_etcd_ms" ]; then
       wait_for_background
       after=$(writes)
       sleep 2
-      if [ "$(per_write "$after" "$(writes)")" -ge 300 ]; then echo "slow $wrote"; fi
+      if [ "$(per_write "$after" "$(writes)")" -ge "$slow_etcd_ms" ]; then echo "slow $wrote"; fi
     fi
   fi
 }

@@ -1,6 +1,8 @@
 import type { RunbookCatalogue } from '../../catalogue';
 
 export const STATUS: RunbookCatalogue = {
+  'KVORUM_SLOW_ETCD_MS is "%s". Set it to a whole number of milliseconds from 1 to 5000, without a unit':
+    'KVORUM_SLOW_ETCD_MS имеет значение "%s". Укажите целое число миллисекунд от 1 до 5000, без единицы измерения',
   'This prevents it, and restarts its etcd: %s': 'Эта команда устраняет риск и перезапускает etcd на узле: %s',
   'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s':
     'его API-сервер не проходит проверку по admin.conf: %s. Восстановите его сертификаты: %s',
