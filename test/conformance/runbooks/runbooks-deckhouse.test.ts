@@ -7,7 +7,7 @@ import type { Program } from '../../cluster/changed-programs';
 import { platformNeeds } from '../../judges/deckhouse/release';
 import { bringRelease, installRelease } from '../../judges/deckhouse/release-channel';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
-import { HOSTS, SLOW_ETCD } from '../../judges/etcd/etcd-hosts';
+import { HOSTS } from '../../judges/etcd/etcd-hosts';
 import type { Outcome } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { freshFolder } from '../../support/folders';
@@ -109,7 +109,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
       const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(shape)[0]!.text()));
       expect(stdout.match(/^etcd-\d .*(leader|member) .* ready .* empty/gm)).toHaveLength(3);
       const findings = stdout.match(/^! .*/gm) ?? [];
-      expect(findings.filter((line) => !lacking.test(line) && !SLOW_ETCD.test(line))).toEqual([]);
+      expect(findings.filter((line) => !lacking.test(line))).toEqual([]);
     }
     const shape = ClusterShape.deckhouse({ release: '1.76', etcd: EtcdVersion.V3_6, masters });
     await platform.kubectl(['label', 'staticinstance', 'etcd-3', 'kvorum/in-reserve=']);

@@ -1,11 +1,11 @@
 import { runbooksOf } from 'kvorum/operations';
 
 import { etcdJudges } from '../../judges/etcd/etcd';
-import { EtcdHosts, SLOW_ETCD } from '../../judges/etcd/etcd-hosts';
+import { EtcdHosts } from '../../judges/etcd/etcd-hosts';
 import { describeConformance } from '../../judges/shared';
 
-// A busy machine can slow a member that the test has not delayed.
-const ATTEMPTS = 5;
+// The test's certificates are valid for one day.
+const EXPIRING = [/a certificate expires in 0 days/];
 
 describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
@@ -16,20 +16,19 @@ describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => 
 
   test('reports the slow members, and no others', async () => {
     const path = hosts.write('status', runbooksOf(hosts.shape(3))[0]!.text());
-    const expectFinding = async (expected: RegExp): Promise<void> => {
-      let finding = '';
-      for (let attempt = 0; attempt < ATTEMPTS && !expected.test(finding); attempt++) {
-        finding = SLOW_ETCD.exec((await hosts.operate(path)).stdout)?.[0] ?? 'none';
-      }
-      expect(finding).toMatch(expected);
+    const expectFindings = async (...expected: readonly RegExp[]): Promise<void> => {
+      const { stdout } = await hosts.operate(path);
+      expect(stdout.match(/^! .*/gm)).toEqual([...expected, ...EXPIRING].map((line) => expect.stringMatching(line)));
     };
-    await expectFinding(/^none$/);
+    await hosts.delayAnswers('etcd-1', 300);
+    await hosts.delayAnswers('etcd-3', 300);
+    await expectFindings();
 
-    await hosts.delayAnswers('etcd-2', 400);
-    await expectFinding(/^! etcd-2\S* etcd takes /);
+    await hosts.delayAnswers('etcd-2', 5000);
+    await expectFindings(/^! etcd-2: etcd takes /);
 
-    await hosts.delayAnswers('etcd-1', 400);
-    await hosts.delayAnswers('etcd-3', 400);
-    await expectFinding(/^! etcd is slow on etcd-1 etcd-2 etcd-3: /);
+    // All members are now above the default threshold, so load cannot change the result.
+    hosts.slowEtcdMs = undefined;
+    await expectFindings(/^! etcd is slow on etcd-1 etcd-2 etcd-3: /);
   });
 });

@@ -3,10 +3,10 @@ const { writeFileSync } = require('node:fs');
 const { connect, createServer } = require('node:net');
 const { setTimeout } = require('node:timers');
 
-const [milliseconds, ready] = process.argv.slice(2);
+const [address, milliseconds, ready] = process.argv.slice(2);
 
 createServer((client) => {
-  const member = connect(2379, '127.0.0.1');
+  const member = connect(2379, address);
   client.pipe(member);
   member.on('data', (bytes) => setTimeout(() => client.write(bytes), Number(milliseconds)));
   for (const socket of [client, member]) socket.on('error', () => socket.destroy());

@@ -38,9 +38,6 @@ export const HOSTS: readonly ShapeHost[] = Array.from({ length: 9 }, (_, i) => (
   address: `10.77.0.${i + 11}`,
 }));
 
-/** What status.sh says of a slow etcd. It can be true of any member while other tests keep this machine busy. */
-export const SLOW_ETCD = /^! (etcd is slow on|\S+ etcd takes) .*/m;
-
 /** Hosts with etcd, and the machine of an operator who reaches them. */
 export class EtcdHosts extends OperatorMachine {
   /** Boots a cluster of some members. */
@@ -153,7 +150,13 @@ export class EtcdHosts extends OperatorMachine {
   public async delayAnswers(name: string, milliseconds: number): Promise<void> {
     const host = readFileSync(join(this.folder, `at-${hostNamed(name).address}`), 'utf8').trim();
     const ready = join(this.folder, `late-${name}`);
-    const relay = [process.execPath, join(SCRIPTS, 'late-answers.cjs'), String(milliseconds), ready];
+    const relay = [
+      process.execPath,
+      join(SCRIPTS, 'late-answers.cjs'),
+      hostNamed(name).address,
+      String(milliseconds),
+      ready,
+    ];
     this.startProgram(`late-answers-${name}`, 'nsenter', ['-t', host, '-n', ...relay]);
     await until(`answers of ${name} are delayed`, () => existsSync(ready));
     const etcdctl = join(this.folder, name, 'opt/bin/etcdctl');
