@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import ts from 'typescript';
 
 const root = join(__dirname, '../..');
 
@@ -19,38 +20,64 @@ describe('SECURITY.md', () => {
   });
 });
 
-it('the library loads no module that opens connections or starts processes', () => {
-  const sources = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf8' }).filter((path) =>
-    path.endsWith('.ts'),
-  );
-  // What commands start. SECURITY.md names each.
-  const started = {
-    'cli/commands/verify.ts': 'runbooks/status.sh',
-    'tools/system/shell.ts': 'Runs a shell command line',
-    'tools/project/earlier-program.ts': "spawnSync('git'",
-    'tools/project/program-digest.ts': "spawnSync('git'",
-    'tools/system/kubectl.ts': "spawnSync('kubectl'",
-    'tools/kubeconfig/kubeconfig-file.ts': "spawnSync('kubectl'",
-    'tools/kubeconfig/admin-credentials.ts': 'KVORUM_SSH',
-    'tools/apply/run-command.ts': 'Runs a command in this process',
-    'tools/apply/master-session.ts': 'An SSH connection',
-    'core/secrets/named-command.ts': 'a command that the program specifies',
+const RISKY_GLOBALS = /^(?:fetch|WebSocket|EventSource|eval|getBuiltinModule)$/;
+
+/** The packages and Node modules that a source file loads, and the globals with which it could do without them. */
+function dependenciesOf(source: string): readonly string[] {
+  const names: string[] = [];
+  const addModule = (name: ts.Node): void => void names.push(ts.isStringLiteralLike(name) ? name.text : '(computed)');
+  const visit = (node: ts.Node): void => {
+    if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
+      if (node.moduleSpecifier !== undefined) addModule(node.moduleSpecifier);
+    } else if (ts.isExternalModuleReference(node)) {
+      addModule(node.expression);
+    } else if (ts.isCallExpression(node) || ts.isNewExpression(node)) {
+      const callee = node.expression.getText(file).replace(/^(?:globalThis|global|process)\./, '');
+      if (callee === 'require' || callee === 'import') addModule(node.arguments![0]!);
+      if (RISKY_GLOBALS.test(callee)) names.push(callee);
+    }
+    ts.forEachChild(node, visit);
   };
-  for (const [path, what] of Object.entries(started)) {
-    sources.splice(sources.indexOf(path), 1);
-    expect(readFileSync(join(root, 'lib', path), 'utf8')).toContain(what);
-  }
-  const loaded = sources.flatMap((path) => {
-    const text = readFileSync(join(root, 'lib', path), 'utf8');
-    // `fetch` is a global function.
-    const globals = [...text.matchAll(/(?:await|return|new|[=(,]) *(?:globalThis\.)?(fetch|WebSocket|eval)\(/g)];
-    const named = [...text.matchAll(/(?:from |require\(|import\()'((?:node:)?[\w/]+)'/g)];
-    return [...globals, ...named].map(([, name]) => name!).filter((name) => !name.startsWith('cdk'));
-  });
-  expect([...new Set(loaded)].sort()).toEqual(
-    [
-      ...['constructs', 'ignore', 'node:buffer', 'node:crypto', 'node:fs', 'node:module', 'node:os', 'node:path'],
-      ...['node:path/posix', 'node:url', 'node:util', 'node:worker_threads', 'node:zlib'],
-    ].sort(),
-  );
+  const file = ts.createSourceFile('source.ts', source, ts.ScriptTarget.ES2022);
+  visit(file);
+  return names.filter((name) => !name.startsWith('.'));
+}
+
+it.each([
+  ["import a from '@scope/http-client.js';", ['@scope/http-client.js']],
+  ["import 'cdk-other'; export * from 'node:net';", ['cdk-other', 'node:net']],
+  ["require('node-fetch'); import(name);", ['node-fetch', '(computed)']],
+  ['void globalThis.fetch(url); new WebSocket(url);', ['fetch', 'WebSocket']],
+  ["import a from './a'; a.fetch(); // from 'node:net'", []],
+])('%s depends on %j', (source, names) => {
+  expect(dependenciesOf(source)).toEqual(names);
+});
+
+it('the library loads no module that opens connections or starts processes', () => {
+  const allowed = [
+    ...['@peculiar/asn1-schema', '@peculiar/asn1-x509', 'cdk8s', 'cdktf', 'constructs', 'ignore', 'ipaddr.js'],
+    ...['node:buffer', 'node:crypto', 'node:fs', 'node:module', 'node:os', 'node:path', 'node:path/posix'],
+    ...['node:stream', 'node:url', 'node:util', 'node:worker_threads', 'node:zlib'],
+  ];
+  // SECURITY.md names the processes that these files start.
+  const startProcesses = [
+    'cli/commands/verify.ts',
+    'core/secrets/named-command.ts',
+    'tools/apply/master-session.ts',
+    'tools/apply/run-command.ts',
+    'tools/kubeconfig/admin-credentials.ts',
+    'tools/kubeconfig/kubeconfig-file.ts',
+    'tools/project/earlier-program.ts',
+    'tools/project/program-digest.ts',
+    'tools/system/kubectl.ts',
+    'tools/system/shell.ts',
+  ];
+  const others = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts'))
+    .flatMap((path) =>
+      dependenciesOf(readFileSync(join(root, 'lib', path), 'utf8'))
+        .filter((name) => !allowed.includes(name))
+        .map((name) => `${path}: ${name}`),
+    );
+  expect([...new Set(others)].sort()).toEqual(startProcesses.map((path) => `${path}: node:child_process`));
 });
