@@ -120,6 +120,7 @@ masters() {
   # standing ADDRESS: of the host that the step is about. voter: a master that answers; unstarted: one that does not; absent: no master.
   standing() {
     local node
+    # shellcheck disable=SC2154 # only steps call this function, and they send its_name
     node=$(kubectl get node "$its_name" --ignore-not-found -o 'jsonpath={.metadata.labels}')
     case $node in *node-role.kubernetes.io/control-plane*) ;; *) echo absent && return ;; esac
     if serves "$1"; then echo voter; else echo unstarted; fi

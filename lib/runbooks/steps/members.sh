@@ -8,7 +8,7 @@ HOST
 # Every etcd member is known and answers
 is_present_members_answer() {
   on serving << 'HOST'
-in_order $coming
+in_order "$coming"
 HOST
 }
 
@@ -16,7 +16,7 @@ HOST
 is_members_answer_but_one() {
   on serving << 'HOST'
 # @but_halfway@
-in_order $coming
+in_order "$coming"
 HOST
 }
 

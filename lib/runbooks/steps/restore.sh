@@ -20,24 +20,24 @@ survivor_alone_if_known() {
 # The snapshot is restored next to the current etcd data
 is_prepare_restore() {
   on "$1" << 'HOST'
-if [ -e "$restored" ] || [ -e @data_dir@/restored-$identity ]; then echo yes; else echo no; fi
+if [ -e "$restored" ] || [ -e @data_dir@/restored-"$identity" ]; then echo yes; else echo no; fi
 HOST
 }
 do_prepare_restore() {
   send "$snapshot" "$1" /var/lib/kvorum/snapshot.db
   on "$1" << 'HOST'
-rm -rf @data_dir@/part-$identity
+rm -rf @data_dir@/part-"$identity"
 # @to_snapshot@
 # @own_snapshot@
-@tool@ snapshot restore /var/lib/kvorum/snapshot.db --data-dir=@data_dir@/part-$identity --name="$host" \
+@tool@ snapshot restore /var/lib/kvorum/snapshot.db --data-dir=@data_dir@/part-"$identity" --name="$host" \
   --initial-cluster="$members_after" --initial-advertise-peer-urls="https://$address:@port@" \
   --initial-cluster-token="$identity"@revision@
 if [ "$(@tool@ snapshot status /var/lib/kvorum/snapshot.db -w simple | cut -d, -f2)" -lt 2 ]; then
-  rm -rf @data_dir@/part-$identity
+  rm -rf @data_dir@/part-"$identity"
   echo 'the snapshot is empty' && exit 1
 fi
-chown -R --reference=@data_dir@ @data_dir@/part-$identity
-mv @data_dir@/part-$identity @data_dir@/restored-$identity
+chown -R --reference=@data_dir@ @data_dir@/part-"$identity"
+mv @data_dir@/part-"$identity" @data_dir@/restored-"$identity"
 HOST
 }
 

@@ -8,7 +8,7 @@ for url in "https://$address:6443/readyz" https://127.0.0.1:10257/healthz https:
 done
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
-in_order ${coming-}
+in_order "${coming-}"
 HOST
 }
 
@@ -27,6 +27,6 @@ HOST
 is_member_works() {
   on "$1" << 'HOST'
 # @but_halfway@
-in_order ${coming-}
+in_order "${coming-}"
 HOST
 }

@@ -4,39 +4,76 @@ import { join } from 'node:path';
 import { run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { scriptsOf, SHAPES } from '../../runbooks/every-plan';
+import { HOST_BLOCK, hostBlocks } from '../../runbooks/host-blocks';
 import { freshFolder } from '../../support/folders';
 import { sampleOf } from '../../support/seed';
+
+const NO_FINDINGS = { code: 0, stdout: '', stderr: '' };
+
+/** The distinct blocks that run on hosts. Each begins with the variables that its script sends along. */
+function hostPrograms(scripts: readonly string[]): readonly string[] {
+  const programs = scripts.flatMap((script) => {
+    const lists = [...script.matchAll(/\bshared=(?:'|"\$shared )([\w ]+)/g)];
+    const sent = new Set(['host', 'address', ...lists.flatMap(([, names]) => names!.split(' '))]);
+    return hostBlocks(script).map((block) => {
+      const used = [...new Set(block.match(/\w+/g))].filter((word) => sent.has(word));
+      // With a constant value, shellcheck would not ask for quotes.
+      const variables = used.map((name) => `${name}=$1\n`).join('');
+      // pgrep fails while etcd is stopped, and `export` is meant to hide that.
+      const marked = block.replace(/^export PATH=.*\$\(pgrep /gm, '# shellcheck disable=SC2155\n$&');
+      return `#!/usr/bin/env bash\nset -euo pipefail\n${variables}main() {\n${marked}}\nmain\n`;
+    });
+  });
+  return [...new Set(programs)];
+}
+
+/** The distinct programs that run on the operator's machine. To shellcheck, host blocks and translations are only strings. */
+function operatorPrograms(scripts: readonly string[]): readonly string[] {
+  const programs = scripts.map((script) =>
+    script
+      .replace(HOST_BLOCK, '$1$2')
+      .replace(/^plan=\w+$/m, 'plan=0')
+      .replace(/^ *'[^'\n]*'\) printf '%s\\n' '[^'\n]*' ;;\n/gm, ''),
+  );
+  return [...new Set(programs)];
+}
 
 describeConformance('the runbook scripts', { judges: ['shellcheck'] }, () => {
   const folder = freshFolder();
 
-  test.each(sampleOf(Object.entries(SHAPES)))('%s: shellcheck finds nothing', async (_, shape) => {
-    const files = scriptsOf(shape).map((script, i) => {
+  function shellcheck(programs: readonly string[], excluded: readonly string[]): ReturnType<typeof run> {
+    const files = programs.map((program, i) => {
       const file = join(folder(), `${i}.sh`);
-      writeFileSync(file, script);
+      writeFileSync(file, program);
       return file;
     });
-    // A list that the library writes may have one name.
-    const outcome = await run(judge('shellcheck'), ['--exclude=SC2043', ...files]);
-    expect(outcome).toEqual({ code: 0, stdout: '', stderr: '' });
+    // SC2043: a list that the library writes may have one name.
+    return run(judge('shellcheck'), [`--exclude=${['SC2043', ...excluded].join()}`, ...files]);
+  }
+
+  // Unused shared variables and functions; code for an inner shell; cd under `set -e`; sed where bash would do.
+  const EXCLUDED_ON_HOSTS = ['SC2034', 'SC2317', 'SC2016', 'SC2164', 'SC2001'];
+
+  const checked = new Set<string>();
+  test.each(sampleOf(Object.entries(SHAPES)))('%s: shellcheck finds nothing', async (_, shape) => {
+    const programs = operatorPrograms(scriptsOf(shape)).filter((program) => !checked.has(program));
+    for (const program of programs) checked.add(program);
+    expect(await shellcheck(programs, [])).toEqual(NO_FINDINGS);
   });
 
   test('the commands that run on hosts are valid, too', async () => {
-    // Functions and variables that the script sends along; a list of one; sed where bash would do.
-    const known = ['SC2154', 'SC2034', 'SC2317', 'SC2086', 'SC2016', 'SC2164', 'SC2043', 'SC2001'];
-    const texts = Object.values(SHAPES).flatMap((shape) =>
-      scriptsOf(shape).flatMap((script) =>
-        [...script.matchAll(/<< 'HOST'(?: \|\| true)?\n([\s\S]*?)\nHOST$/gm)].map(([, body]) => body!),
-      ),
-    );
-    const files = [...new Set(texts)].map((body, i) => {
-      const file = join(folder(), `host-${i}.sh`);
-      writeFileSync(file, `#!/usr/bin/env bash\nset -euo pipefail\nmain() {\n${body}\n}\nmain\n`);
-      return file;
-    });
-    expect(files.length).toBeGreaterThan(30);
-    expect(await run(judge('shellcheck'), [`--exclude=${known.join(',')}`, ...files])).toEqual({
-      ...{ code: 0, stdout: '', stderr: '' },
-    });
+    const programs = hostPrograms(Object.values(SHAPES).flatMap(scriptsOf));
+    expect(programs.length).toBeGreaterThan(30);
+    expect(await shellcheck(programs, EXCLUDED_ON_HOSTS)).toEqual(NO_FINDINGS);
+  });
+
+  test.each([
+    ['ls $sent', ['SC2086']],
+    ['ls "$kept"', ['SC2154']],
+    ['ls "$sent"', null],
+  ])('%s on a host has the findings %j', async (command, codes) => {
+    const script = `shared='sent'\nsent=a kept=b\non "$1" << 'HOST'\n${command}\nHOST\n`;
+    const { stdout } = await shellcheck(hostPrograms([script]), EXCLUDED_ON_HOSTS);
+    expect(stdout.match(/SC\d+(?= \()/g)).toEqual(codes);
   });
 });

@@ -14,7 +14,7 @@ if [ "$said" != ok ]; then echo "no: its API server is not ready" && return; fi
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @manager_is_done@
-in_order ${coming-}
+in_order "${coming-}"
 HOST
 }
 
@@ -52,7 +52,7 @@ HOST
   on serving << 'HOST'
 ready=$(kubectl get node "$its_name" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
-in_order ${coming-}
+in_order "${coming-}"
 HOST
 }
 
@@ -72,7 +72,7 @@ if [ "$said" != ok ]; then echo "no: its API server is not ready" && return; fi
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @manager_is_done@
-in_order ${coming-}
+in_order "${coming-}"
 HOST
 }
 

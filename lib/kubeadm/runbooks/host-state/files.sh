@@ -23,6 +23,7 @@ replace_files() {
   # find_original DIGEST PATH: prints a file of this host that has the digest.
   find_original() {
     local digest=$1 path=$2
+    # shellcheck disable=SC2154 # the steps that call this function set record
     printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#@pki@/}" "@pki@/${path#/etc/kvorum/pki/}" | describe_files |
       awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
   }

@@ -57,7 +57,7 @@ HOST
 do_mark_node() {
   on serving << 'HOST'
 # @read_marks@
-role=node-role.kubernetes.io/control-plane
+role='node-role.kubernetes.io/control-plane'
 if [[ " $missing " = *" $role= "* ]]; then
   # The Node was registered again. It gets what kubeadm gives to a master, and the taint if the other masters have it.
   missing="node.kubernetes.io/exclude-from-external-load-balancers= $missing"

@@ -1,0 +1,7 @@
+/** A here-document with code for a host. The groups are its opening line, its delimiter and its code. */
+export const HOST_BLOCK = /(<< '(HOST|FUNCTIONS)'.*\n)([^]*?\n)\2$/gm;
+
+/** The blocks of code that a script sends to hosts. */
+export function hostBlocks(script: string): readonly string[] {
+  return [...script.matchAll(HOST_BLOCK)].map((match) => match[3]!);
+}
