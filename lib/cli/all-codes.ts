@@ -22,8 +22,8 @@ import { findingTypes } from '../core/errors/finding-type';
 /**
  * Every code, in order. The modules define them when they are loaded.
  *
- * In the published package, the build (`scripts/bundle.mjs`) replaces this file with a static list, so that the command
- * needs neither the modules nor their dependencies.
+ * The build (`scripts/bundle.mjs`) stores the result, so that `kvorum explain` needs neither the modules nor their
+ * dependencies.
  */
 export function allCodes(): readonly FindingType[] {
   return findingTypes();

@@ -75,12 +75,12 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
   if (args[0] === 'butane') return butane()(args.slice(1), out, errors);
   const err = printableSink(errors);
   const failed = (e: unknown): number => {
-    if (UsageError.isUsageError(e)) {
+    if (e instanceof UsageError) {
       err.write(`kvorum: ${e.message}\n${usageOf(args)}`);
       return EXIT.wrongUsage;
     }
     // Library and file system errors explain themselves. Any other error is a bug, so its stack is printed.
-    const isExpected = CommandError.isCommandError(e) || KvorumError.isKvorumError(e);
+    const isExpected = e instanceof CommandError || KvorumError.isKvorumError(e);
     if (!isExpected && (e as { syscall?: unknown }).syscall === undefined) throw e;
     err.write(`kvorum: ${(e as Error).message}\n`);
     return EXIT.failure;

@@ -66,8 +66,7 @@ export class SourceText {
   /** Adds the position and source line to a problem. A problem in an embedded file is shown in the outer file. */
   public finding({ type, details }: Diagnostic, span: Span): AuditFinding {
     // These quote no value, and a word of a secret may also be one of theirs.
-    // Codes are compared, because the checkers that the command loads on demand have their own copies of the types.
-    const isAboutSecret = [EXISTING.plainSecret, EXISTING.unhiddenSecret].some(({ code }) => code === type.code);
+    const isAboutSecret = type === EXISTING.plainSecret || type === EXISTING.unhiddenSecret;
     return this.placed({ type, details: isAboutSecret ? details : this.withoutSecrets(details, span) }, span);
   }
 

@@ -36,7 +36,7 @@ import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { clusterImages } from './kubernetes/images';
-import { loadRunbooks } from './runbooks-module';
+import { changePlans, clusterRunbooks } from './cluster-runbooks';
 import { keyDigests, requireKnownKeys } from './secrets/known-keys';
 import { validateCluster } from './validate-cluster';
 
@@ -95,13 +95,13 @@ export class Kubeadm implements IDistribution {
 
   /** The runbooks for the masters and their etcd. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
-    return loadRunbooks().clusterRunbooks(this.planOf(context, input), context.deployed);
+    return clusterRunbooks(this.planOf(context, input), context.deployed);
   }
 
   /** The runbooks for a change of the masters, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
     const machines = input.infrastructure?._machineChanges?.(context);
-    return loadRunbooks().changePlans(this.planOf(context, input), context.deployed!, machines);
+    return changePlans(this.planOf(context, input), context.deployed!, machines);
   }
 
   /** What the lock records: the version, and settings that cannot change in a running cluster. */

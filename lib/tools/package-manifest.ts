@@ -1,4 +1,6 @@
-import { resolve } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 
 /** The fields of the package's own package.json that are read. */
 export interface PackageManifest {
@@ -17,6 +19,15 @@ export function packageManifest(): PackageManifest {
 /** The folder of the package. This file is two levels below it, both in lib/ and in build/. */
 export function packageFolder(): string {
   return resolve(__dirname, '../..');
+}
+
+/** The folder of the package, ready to be packed: the built command of a checkout first adds missing declarations. */
+export function completePackageFolder(): string {
+  const folder = packageFolder();
+  const script = join(folder, 'scripts/build.mjs');
+  const isBuiltCheckout = __dirname.startsWith(join(folder, 'build')) && existsSync(script);
+  if (isBuiltCheckout && !existsSync(join(folder, 'build/index.d.ts'))) execFileSync(process.execPath, [script]);
+  return folder;
 }
 
 export function packageVersion(): string {

@@ -1,14 +1,25 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
-/** The checkout. Its `build/` is up to date: build-once.cjs has run before the tests. */
+/** The checkout. The JavaScript in its `build/` is up to date: build-once.cjs has run before the tests. */
 export const checkout = join(__dirname, '../..');
 
-/** The path of the packed package, which all tests of a run share. Do not change or remove the file. */
+let archive: string | undefined;
+
+/** The path of the packed package. The first test that asks packs it, and all share it: do not change or remove the file. */
 export function packedArchive(): string {
-  const path = process.env.KVORUM_TEST_ARCHIVE;
-  if (path === undefined) throw new Error('build-once.cjs is not the globalSetup of this jest project');
-  return path;
+  return (archive ??= runScript('pack.mjs'));
+}
+
+/** Adds the declarations to `build/`, for a test that compiles a program against the checkout. */
+export function buildDeclarations(): void {
+  runScript('build.mjs');
+}
+
+function runScript(name: string): string {
+  const { status, stdout, stderr } = run(process.execPath, [join(checkout, 'scripts', name)], checkout);
+  if (status !== 0) throw new Error(`the package could not be built:\n${stdout}${stderr}`);
+  return stdout.trim();
 }
 
 /** Whether `script` of util-linux is installed, which gives a command a terminal. */

@@ -38,7 +38,6 @@ it('check reads standard input, and reports wrong usage like other commands', ()
   expect([repo.node(MAIN, 'check', '--deckhouse', '9').status, repo.node(MAIN, 'import').status]).toEqual([64, 64]);
 });
 
-// The bundled command loads the balancer and kubeadm checks separately, which the tests of the source do not show.
 it.each(['password', 'a$BCD12'])('check reports the keepalived password %s in the usual words', (password) => {
   put(at('vrrp'), { 'keepalived.conf': withPassword(password) });
   expect(repo.node(MAIN, 'check', 'vrrp').stderr).toContain('KV9006: the file holds a password in plain text');

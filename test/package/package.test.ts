@@ -146,8 +146,6 @@ describe('the packed package', () => {
     expect(status).toBe(0);
     expect(stdout.split('\n').filter((path) => /cdktf|cdktn|cdk8s-plus/.test(path))).toEqual([]);
     expect(stdout).toContain(join('kvorum', 'build', 'index.js'));
-    // Machines are read by programs that have some.
-    expect(stdout).not.toContain(join('build', 'machine'));
   });
 
   it('the command explains a code', () => {

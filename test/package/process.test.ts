@@ -25,6 +25,8 @@ test('an uncaught error prints under the name of its class', () => {
   expect(status).toBe(1);
   expect(stderr).toMatch(/^KvorumError: KV1401 \[x path\]/m);
   expect(stderr).not.toContain('_KvorumError');
+  expect(stderr.trimStart()).toMatch(/^KvorumError/);
+  expect(stderr).not.toContain(join(checkout, 'build'));
 });
 
 test('classes have their own names in messages', () => {
@@ -41,7 +43,7 @@ test('codes are explained without any other package', () => {
   expect(stdout).toMatch(/^KV2002 \(error\)/);
   const loaded = JSON.parse(stdout.slice(stdout.lastIndexOf('['))) as string[];
   expect(loaded.map((file) => file.slice(checkout.length + 1)).sort()).toEqual(
-    ['commands.js', 'explain.js', 'main.js'].map((name) => join('build', 'cli', name)),
+    ['bundle/codes.js', 'bundle/kvorum.js', 'cli/main.js'].map((name) => join('build', name)),
   );
 });
 

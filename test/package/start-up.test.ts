@@ -1,9 +1,11 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { buildSync } from 'esbuild';
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { checkout } from './built';
 import { EmptyRepo } from './empty-repo';
 
-// What a program reads at its start.
+// What the built package consists of, and what a program loads of it.
 
 const QUICK_START = `
   const { ClusterApp, MultiMasterCluster } = require('kvorum');
@@ -14,34 +16,66 @@ const QUICK_START = `
 
 let repo: EmptyRepo;
 beforeAll(() => {
-  repo = new EmptyRepo(['cdk8s', 'constructs', 'ignore', 'ipaddr.js']);
+  repo = new EmptyRepo(['cdk8s', 'constructs', 'ignore', 'ipaddr.js', '@peculiar']);
   writeFileSync(join(repo.folder, 'main.js'), QUICK_START);
 });
 afterAll(() => repo.remove());
 
-test('the quick start loads no machine or runbook code, and nothing that only other modules need', () => {
-  const report =
-    'console.log(JSON.stringify(Object.keys(require.cache).filter((f) => /kvorum.build|ignore/.test(f))));';
-  const files = JSON.parse(repo.node('-e', `${QUICK_START}${report}`).stdout) as readonly string[];
-  expect(files.filter((file) => file.includes('ignore'))).toEqual([]);
-  const texts = files.map((file) => readFileSync(file, 'utf8'));
-  expect(texts.some((text) => /\bMultiMasterCluster = class/.test(text))).toBe(true);
-  const others = ['MachineConfig', 'ApiServerBalancer', 'KubeSchedulerConfiguration', 'EtcdRestorePod'];
-  for (const apart of [...others, 'StaticDeckhouseRunbooks']) {
-    expect(texts.filter((text) => new RegExp(`\\b${apart} = class`).test(text))).toEqual([]);
-  }
-  expect(files.filter((file) => /build\/(machine|modules)/.test(file))).toEqual([]);
+/** The names of all classes that the files of a folder declare, without the prefix and the number that esbuild may add. */
+function classesIn(folder: string, extension: string, declaration: RegExp): readonly string[] {
+  return readdirSync(join(repo.folder, 'node_modules/kvorum', folder), { recursive: true, withFileTypes: true })
+    .filter(({ name }) => name.endsWith(extension))
+    .flatMap(({ parentPath, name }) => [...readFileSync(join(parentPath, name), 'utf8').matchAll(declaration)])
+    .map(([, name]) => name!.replace(/^_|\d$/g, ''));
+}
+
+test('the library and the command together have one copy of each class', () => {
+  const written = classesIn('lib', '.ts', /^(?:export )?(?:abstract )?class (\w+)/gm);
+  const built = classesIn('build', '.js', /\b(\w+) = class\b/g);
+  const count = (names: readonly string[], name: string): number => names.filter((one) => one === name).length;
+  expect(['KvorumError', 'UsageError', 'YandexCloud'].map((name) => count(built, name))).toEqual([1, 1, 1]);
+  expect(written.filter((name) => count(built, name) > count(written, name))).toEqual([]);
 });
 
-test('names from earlier releases load no extra code', () => {
-  const loadedBy = (module: string): readonly string[] => {
-    const report = "Object.keys(require.cache).filter((f) => /kvorum.build/.test(f)).join('\\n')";
-    const { stdout } = repo.node('-e', `require('kvorum/${module}'); console.log(${report});`);
-    return stdout.split('\n').filter((file) => !file.endsWith(join(module, 'index.js')));
-  };
-  const without = loadedBy('roles');
-  expect(without.length).toBeGreaterThan(3);
-  for (const module of ['core', 'etcd', 'topology']) expect(loadedBy(module)).toEqual(without);
+test('the quick start runs no machine code, and loads no package that it does not need', () => {
+  const report = `console.log(JSON.stringify({
+    codes: require('./node_modules/kvorum/build/bundle/kvorum.js').load['former/core']().findingTypes().map(({ code }) => code),
+    files: Object.keys(require.cache).filter((file) => /node_modules.(ignore|@peculiar)/.test(file)),
+  }));`;
+  const { codes, files } = JSON.parse(repo.node('-e', `${QUICK_START}${report}`).stdout) as Record<string, string[]>;
+  expect(files).toEqual([]);
+  expect(codes).toContain('KV3101');
+  expect(codes!.filter((code) => code.startsWith('KV5'))).toEqual([]);
+});
+
+test('a program that imports a subpath knows the codes of all modules', () => {
+  const listed = repo.node('node_modules/kvorum/build/cli/main.js', 'explain').stdout.match(/^KV\d{4}/gm);
+  const { stdout } = repo.node('-p', "require('kvorum/core').findingTypes().map(({ code }) => code).join()");
+  expect(stdout.trim().split(',')).toEqual(listed);
+});
+
+test('a program can be bundled without cdktf', () => {
+  const { warnings } = buildSync({
+    absWorkingDir: repo.folder,
+    entryPoints: ['main.js'],
+    outfile: 'bundled.js',
+    bundle: true,
+    platform: 'node',
+  });
+  expect(warnings).toEqual([]);
+  expect(repo.node('bundled.js').status).toBe(0);
+});
+
+test('stacks use a package named cdktn if cdktf is not installed', () => {
+  const other = new EmptyRepo(['cdk8s', 'constructs']);
+  try {
+    expect(other.node('-e', "require('kvorum/yandex')").stderr).toContain("Cannot find module 'cdktf'");
+    symlinkSync(join(checkout, 'node_modules/cdktf'), join(other.folder, 'node_modules/cdktn'));
+    const script = "require('kvorum/yandex').YandexProvider.prototype instanceof require('cdktn').TerraformProvider";
+    expect(other.node('-p', script)).toEqual({ status: 0, stdout: 'true\n', stderr: '' });
+  } finally {
+    other.remove();
+  }
 });
 
 test('all subpaths share one copy of every class, including the machine module', () => {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 
 import * as ts from 'typescript';
 
-import { checkout } from './built';
+import { buildDeclarations, checkout } from './built';
 
 const PROGRAMS = readdirSync(join(__dirname, 'types'));
 const pathOf = (name: string) => join(__dirname, 'types', name);
@@ -28,6 +28,7 @@ const MISSPELLED = [2304, 2305, 2307, 2339, 2551, 2552, 2724];
 
 let program: ts.Program;
 beforeAll(() => {
+  buildDeclarations();
   const { config } = ts.readConfigFile(join(checkout, 'tsconfig.json'), ts.sys.readFile);
   const options = { ...ts.parseJsonConfigFileContent(config, ts.sys, checkout).options, paths: {} };
   const host = ts.createCompilerHost(options);

@@ -213,10 +213,10 @@ export function joinErrors(errors: readonly KvorumError[]): KvorumError {
  * Throws an error.
  *
  * The runtime prints the source line of an uncaught throw before the message. A library line is of no use to the user,
- * so the comment inside this function makes the runtime omit it.
+ * and Node omits a line that contains the key below. A comment would do, but bundlers drop comments.
  */
 export function raise(error: KvorumError): never {
-  throw error; // node-do-not-add-exception-line
+  throw { error, 'node-do-not-add-exception-line': true }.error;
 }
 
 /**
@@ -247,8 +247,8 @@ function summarizeErrors(parts: readonly KvorumError[]): string {
 // More messages would only scroll the first ones off the screen.
 const MOST_MESSAGES = 50;
 
-// This file is in lib/core/errors, and in build/chunks in the package.
-const OWN_FOLDER = __dirname.replace(/(?:core[\\/]errors|chunks)$/, '');
+// This file is in lib/core/errors, and in build/bundle in the package.
+const OWN_FOLDER = __dirname.replace(/(?:core[\\/]errors|bundle)$/, '');
 const MOST_FRAMES = 100;
 
 /** Drops the library and cdk8s frames, so that the stack starts in the user's program. */

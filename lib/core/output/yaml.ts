@@ -58,7 +58,7 @@ function serializeWithLibrary(document: unknown): string | undefined {
   };
   const copy = unshared(document, []);
   if (isMisread) return undefined;
-  // Most documents do without it: `kvorum audit` starts in 140 ms instead of 230.
+  // Most documents do without it, and `kvorum audit` should not wait for cdk8s to load.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   const { Yaml } = require('cdk8s') as typeof Cdk8s;
   const text = Yaml.stringify(copy);

@@ -21,7 +21,7 @@ import { validateEtcdFlag } from '../configuration/etcd-flags';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { addEtcdBackup } from '../etcd-backup';
-import { loadRunbooks } from '../runbooks-module';
+import { existingChangePlans, existingRunbooks } from '../cluster-runbooks';
 import { validateBackup, validateGate } from '../validate-cluster';
 import type { ExistingPlan } from './configuration';
 import { auditFile, existingConfiguration } from './configuration';
@@ -89,13 +89,13 @@ export class ExistingKubeadm implements IDistribution {
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
     if (findUnsupportedFolders(deployedFolders(this.props, context.deployed)).length > 0) return [];
-    return loadRunbooks().existingRunbooks(this.planOf(context, input), context.deployed);
+    return existingRunbooks(this.planOf(context, input), context.deployed);
   }
 
   /** The runbooks for a change of the hosts, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
     if (findUnsupportedFolders(deployedFolders(this.props, context.deployed)).length > 0) return [];
-    return loadRunbooks().existingChangePlans(this.planOf(context, input), context.deployed!);
+    return existingChangePlans(this.planOf(context, input), context.deployed!);
   }
 
   /** The version and the settings, for the lock. */

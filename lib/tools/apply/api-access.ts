@@ -83,7 +83,7 @@ export class ApiAccess {
       try {
         return await this.verify(ownFile);
       } catch (e) {
-        if (!canFetch || !CommandError.isCommandError(e)) throw e;
+        if (!canFetch || !(e instanceof CommandError)) throw e;
       }
     }
     if (!canFetch) return this.verify(this.given, this.context);

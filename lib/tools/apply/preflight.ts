@@ -59,7 +59,7 @@ export async function problemOf(work: () => Promise<unknown>): Promise<readonly 
     await work();
     return [];
   } catch (e) {
-    if (!CommandError.isCommandError(e)) throw e;
+    if (!(e instanceof CommandError)) throw e;
     return [e.message];
   }
 }

@@ -103,7 +103,7 @@ async function tryCondition(run: ApplyRun, command: CommandLine): Promise<Pick<O
   try {
     if (command.usesApi === true) await run.api.connect(run.cluster.deployed === undefined);
   } catch (e) {
-    if (!CommandError.isCommandError(e)) throw e;
+    if (!(e instanceof CommandError)) throw e;
     return { status: null, output: e.message };
   }
   return runCommand(command);

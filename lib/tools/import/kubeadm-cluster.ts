@@ -126,8 +126,7 @@ function requireKnownNames({ input }: Draft, source: SourceObject): void {
   const unknown = input.verdict.problems.find(
     ({ object, type, details }) =>
       object === source &&
-      (type.code === CLUSTER.badGate.code ||
-        (type.code === CLUSTER.unknownFlag.code && !details.property?.startsWith('etcd.'))),
+      (type === CLUSTER.badGate || (type === CLUSTER.unknownFlag && !details.property?.startsWith('etcd.'))),
   );
   if (unknown === undefined) return;
   const { file, span, details } = unknown;

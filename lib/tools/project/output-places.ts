@@ -39,7 +39,7 @@ export function withClusterPlaces(
 ): number | Promise<number> {
   const given = { output: outputPath(files), lock: lockPath(files), names };
   const withoutProgram = (e: unknown): readonly ClusterPlaces[] => {
-    if (!CommandError.isCommandError(e)) throw e;
+    if (!(e instanceof CommandError)) throw e;
     err.write(`The program cannot run here (\`kvorum plan\` shows why), so its output is read from ${given.output}.\n`);
     return [given];
   };

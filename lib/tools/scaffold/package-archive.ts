@@ -2,7 +2,7 @@ import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from 'node
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-import { packageFolder, packageManifest } from '../package-manifest';
+import { completePackageFolder, packageManifest } from '../package-manifest';
 
 const BLOCK = 512;
 
@@ -13,7 +13,7 @@ let ownArchive: Buffer | undefined;
 
 /** This copy of the library, packed. A process packs it at most once. */
 export function packSelf(): Buffer {
-  return (ownArchive ??= packFolder(packageFolder(), packageManifest().files));
+  return (ownArchive ??= packFolder(completePackageFolder(), packageManifest().files));
 }
 
 /**

@@ -18,7 +18,7 @@ export function askForSshKey(ask: Ask): string | undefined {
     try {
       return readSshKey(answer);
     } catch (e) {
-      if (!UsageError.isUsageError(e)) throw e;
+      if (!(e instanceof UsageError)) throw e;
       question = `${e.message}. Which file?`;
     }
   }

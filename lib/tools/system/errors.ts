@@ -1,27 +1,10 @@
 import { findClosest } from '../../core/errors/format';
-import { hasMark } from '../../core/mark';
-
-// Commands that are bundled as separate files have their own copies of these classes.
-const USAGE_ERROR = Symbol.for('kvorum/UsageError');
-const COMMAND_ERROR = Symbol.for('kvorum/CommandFault');
 
 /** Invalid command-line arguments. */
-export class UsageError extends Error {
-  public static isUsageError(x: unknown): x is UsageError {
-    return hasMark(x, USAGE_ERROR);
-  }
-
-  public readonly [USAGE_ERROR] = true;
-}
+export class UsageError extends Error {}
 
 /** Why a command failed, in one line: for example an unreadable file, or a folder that is already in use. */
-export class CommandError extends Error {
-  public static isCommandError(x: unknown): x is CommandError {
-    return hasMark(x, COMMAND_ERROR);
-  }
-
-  public readonly [COMMAND_ERROR] = true;
-}
+export class CommandError extends Error {}
 
 /** This process got a termination signal while a command was running. */
 export class InterruptedError extends Error {
