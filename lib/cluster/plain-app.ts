@@ -1,8 +1,9 @@
 import type { IConstruct } from 'constructs';
 
 import { hasWrittenFiles } from '../app/synth/output-files';
-import { Findings, formatWarning } from '../core/errors/findings';
+import { formatWarning, isAcknowledged } from '../core/errors/findings';
 import { printWarning } from '../core/errors/warn';
+import { isInPlainProgram, markFilesHandled } from '../core/output/unwritten-files';
 import { CLUSTER } from './codes';
 
 // Clusters whose manifests were rendered by an app that writes nothing else.
@@ -13,12 +14,12 @@ const rendered = new Set<IConstruct>();
  * still write them itself.
  */
 export function watchPlainApp(cluster: IConstruct): void {
-  // Tests need objects, not files. Test runners define the global `it`.
-  if ('it' in globalThis || 'kvorumOutdir' in cluster.node.root) return;
+  if (!isInPlainProgram(cluster)) return;
   cluster.node.addValidation({
     validate: () => {
       if (rendered.size === 0) process.once('exit', warnAboutMissingFiles);
       rendered.add(cluster);
+      markFilesHandled(cluster);
       return [];
     },
   });
@@ -26,18 +27,12 @@ export function watchPlainApp(cluster: IConstruct): void {
 
 function warnAboutMissingFiles(code: number): void {
   if (code !== 0) return;
-  const left = [...rendered].filter((cluster) => !hasWrittenFiles(cluster.node.root) && !isAcknowledged(cluster));
+  const left = [...rendered].filter(
+    (cluster) => !hasWrittenFiles(cluster.node.root) && !isAcknowledged(CLUSTER.plainApp, cluster),
+  );
   const [scope] = left;
   if (scope === undefined) return;
   const names = left.map(({ node }) => node.path).join(', ');
   const message = `only the manifests of ${names} were written: the runbooks and the files for hosts and the installer are missing, and the lock was not read`;
   printWarning(formatWarning({ type: CLUSTER.plainApp, scope, details: { message } }));
-}
-
-function isAcknowledged(cluster: IConstruct): boolean {
-  return cluster.node.scopes.some((scope) =>
-    Findings.of(scope)
-      ._acknowledgements()
-      .some(({ code }) => code === CLUSTER.plainApp.code),
-  );
 }

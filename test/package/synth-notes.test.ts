@@ -126,7 +126,7 @@ describe('a cluster in a plain cdk8s.App', () => {
 
   it('is written without its runbooks and files, which is reported once, at the end', () => {
     const { status, stderr } = node(plain('app.synth(); app.synth();'));
-    expect([status, stderr.match(/KV2508/g)]).toEqual([0, ['KV2508']]);
+    expect([status, stderr.match(/KV2508|KV1404/g)]).toEqual([0, ['KV2508']]);
     expect(stderr).toContain('warning KV2508 [prod]: only the manifests of prod were written: the runbooks');
     expect(stderr).toContain("OutputFiles.write(app, 'kvorum.out')");
   });
@@ -139,10 +139,52 @@ describe('a cluster in a plain cdk8s.App', () => {
   ])('is not reported when %s', (what, end) => {
     const text = plain(end);
     const { status, stderr } = node(what.startsWith('a test') ? `globalThis.it = () => undefined; ${text}` : text);
-    expect([status, stderr]).toEqual([0, expect.not.stringContaining('KV2508') as string]);
+    expect([status, stderr]).toEqual([0, expect.not.stringMatching(/KV2508|KV1404/) as string]);
+  });
+
+  it('does not hide an unwritten file outside the cluster', () => {
+    const file = `new (require(${library}).OutputFile)(app, 'note', { path: 'note.txt', content: '' });`;
+    const { stderr } = node(plain(`${file} app.synth();`));
+    expect(stderr.match(/KV\d+ \[.*?\]/g)).toEqual(['KV1404 [note]', 'KV2508 [prod]']);
   });
 
   it('is not reported for a ClusterApp', () => {
     expect(node(program('app.synth();')).stderr).not.toContain('KV2508');
+  });
+});
+
+describe('a machine config in a plain app', () => {
+  const plainApp = (name: string): string => `new (require(${JSON.stringify(require.resolve(name))}).App)()`;
+  const machine = (end: string, app = plainApp('cdk8s')): string =>
+    `const { ClusterApp, Findings, OutputFile, OutputFiles } = require(${library});
+    const { Hostname, MachineConfig, MachineOs } = require(${JSON.stringify(join(checkout, 'build/machine/index.js'))});
+    const app = ${app};
+    const os = MachineOs.fedoraCoreOs({ ignition: '2.20.0' });
+    const config = new MachineConfig(app, 'lb-0', { os, parts: [new Hostname()] });
+    ${end}`;
+
+  it.each(['cdk8s', 'cdktf'])('gives one warning under %s, with its files and the fix', (name) => {
+    const { status, stdout, stderr } = node(machine('app.synth(); app.synth();', plainApp(name)));
+    expect([status, stdout, stderr.match(/KV\d+ \[.*?\]/g)]).toEqual([0, '', ['KV1404 [lb-0]']]);
+    expect(stderr).toContain('did not write hosts/lb-0/lb-0.bu, hosts/lb-0/lb-0.ign');
+    expect(stderr).toContain("OutputFiles.write(app, 'kvorum.out')");
+  });
+
+  it('warns only about the files that OutputFiles.write has left out', () => {
+    const other = "new OutputFile(app, 'note', { path: 'note.txt', content: '' });";
+    const { stderr } = node(machine(`${other} app.synth(); OutputFiles.write(config, 'kvorum.out');`));
+    expect(stderr.match(/KV\d+ \[.*?\]/g)).toEqual(['KV1404 [note]']);
+  });
+
+  it.each([
+    ['the program writes the files', machine("app.synth(); OutputFiles.write(app, 'kvorum.out');"), 0],
+    ['it is acknowledged', machine("Findings.of(config).acknowledge('KV1404', 'user data only'); app.synth();"), 0],
+    ['the config was removed', machine("app.node.tryRemoveChild('lb-0'); app.synth();"), 0],
+    ['the app is not synthesized', machine(''), 0],
+    ['the program fails', machine('app.synth(); process.exitCode = 1;'), 1],
+    ['a test runner runs it', `globalThis.it = () => undefined; ${machine('app.synth();')}`, 0],
+    ['the app is a ClusterApp', machine('app.synth();', 'new ClusterApp()'), 0],
+  ])('gives no warning if %s', (_, text, status) => {
+    expect(node(text)).toEqual({ status, stdout: '', stderr: '' });
   });
 });

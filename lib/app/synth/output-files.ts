@@ -4,6 +4,7 @@ import { joinErrors, KvorumError, OutputFile, raise, SecretValue } from '../../c
 import { requireConstruct } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
 import { reasonOf, show, typeName } from '../../core/errors/format';
+import { markFilesHandled } from '../../core/output/unwritten-files';
 import { APP } from '../codes';
 import { sortErrors } from '../error-order';
 import { writeOutput } from '../writer/write-output';
@@ -61,6 +62,7 @@ export class OutputFiles {
     const plan = (): Writer[] => [new Writer(folder, [{ name: folder, files }], root)];
     writeOutput({ outputs, errors: [], holdsSecrets: false, plan, warn: () => undefined });
     written.add(root.node.root);
+    for (const file of pending.flatMap(({ sources }) => sources)) markFilesHandled(file);
   }
 
   private constructor() {

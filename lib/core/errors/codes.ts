@@ -344,4 +344,16 @@ export const CORE = {
     fix: 'pass a string, a FileContent, or a SecretValue',
     source: 'kvorum',
   }),
+  unwrittenFile: defineFinding('core', {
+    code: 'KV1404',
+    level: 'warning',
+    title: 'an output file was not written',
+    explanation:
+      'A plain cdk8s.App writes only manifests, and a plain cdktf.App only stacks. Other files, such as Butane and ' +
+      'Ignition configs, are missing from the output.',
+    fix:
+      "use a ClusterApp, or call OutputFiles.write(app, 'kvorum.out') after app.synth(); files with secrets or with " +
+      "place 'stack' need a ClusterApp",
+    source: 'kvorum',
+  }),
 } as const;

@@ -271,7 +271,14 @@ function classifyFindings(constructs: readonly IConstruct[], found: readonly Fin
   return { errors, warnings, acknowledged };
 }
 
-function findAcknowledgement(finding: Finding): { acknowledgement: Acknowledgement; at: IConstruct } | undefined {
+/** Whether a code is acknowledged at a construct or above it. */
+export function isAcknowledged(type: FindingType, scope: IConstruct): boolean {
+  return findAcknowledgement({ type, scope }) !== undefined;
+}
+
+function findAcknowledgement(
+  finding: Pick<Finding, 'type' | 'scope'>,
+): { acknowledgement: Acknowledgement; at: IConstruct } | undefined {
   for (let at: IConstruct | undefined = finding.scope; at !== undefined; at = at.node.scope) {
     const list = (at as { [FINDINGS]?: Findings })[FINDINGS]?._acknowledgements() ?? [];
     const acknowledgement = list.find((a) => a.code === finding.type.code);

@@ -11,6 +11,7 @@ import { ANYTHING, copyProps } from '../schema/props';
 import { object } from '../schema/schema';
 import { hasPlaceholder, SecretValue } from '../secrets/secret-value';
 import { onceInSynth } from './rendered';
+import { watchFile } from './unwritten-files';
 
 /** The content of an output file. */
 export class FileContent {
@@ -118,6 +119,7 @@ export class OutputFile extends Construct {
           ? FileContent.secret(content)
           : FileContent.text(content);
     Object.defineProperty(this, OUTPUT_FILE, { value: true });
+    watchFile(this);
   }
 
   /** @internal */
