@@ -57,6 +57,27 @@ it.each([['CommonJS', 'commonjs', []] as const, ...(AT_LENGTH ? [['ES modules', 
   },
 );
 
+it('the app in cdk8s.yaml runs the current sources: in a fresh project, after an edit, and never after a type error', () => {
+  expect(init('edited')).toMatchObject({ status: 0 });
+  symlinkSync('../node_modules', inFolder('edited', 'node_modules'));
+  const read = (path: string): string => readFileSync(inFolder('edited', path), 'utf8');
+  const { app } = load(read('cdk8s.yaml')) as { readonly app: string };
+  const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }) as string;
+  // This is how `cdk8s synth` runs it.
+  const synth = (): Outcome => run('sh', ['-c', app], inFolder('edited'), { CDK8S_OUTDIR: 'dist', SSH_KEY: key });
+  expect(synth()).toMatchObject({ status: 0 });
+  expect(read('dist/prod.k8s.yaml')).toContain('name: master-2');
+
+  writeFileSync(inFolder('edited', 'cluster.ts'), read('cluster.ts').replace('master-2', 'renamed'));
+  expect(synth()).toMatchObject({ status: 0 });
+  expect(read('dist/prod.k8s.yaml')).toContain('name: renamed');
+
+  writeFileSync(inFolder('edited', 'cluster.ts'), read('cluster.ts').replace('replicas: 3', 'replicas: 2'));
+  const { status, stderr } = synth();
+  expect(status).not.toBe(0);
+  expect(stderr).toMatch(/cluster\.ts.*error TS/);
+});
+
 it('the pipeline of a kubeadm cluster shows what changes on the hosts, and in the running cluster', () => {
   expect(init('reviewed', '--distribution', 'kubeadm')).toMatchObject({ status: 0 });
   symlinkSync('../node_modules', inFolder('reviewed', 'node_modules'));

@@ -29,6 +29,19 @@ it.each([
   expect(readProgram(folder())?.compiler).toBe(isCompiled ? 'tsc' : undefined);
 });
 
+it.each([
+  ['npx --no tsc >&2 && node main.js', { compiler: 'tsc', command: 'node main.js' }],
+  ['npx --no tsc -p app && node main.js', { compiler: undefined, command: 'npx --no tsc -p app && node main.js' }],
+])('%s is compiled once', (app, program) => {
+  write(`app: ${app}`);
+  expect(readProgram(folder())).toMatchObject(program);
+});
+
+it('keeps its compile step if no compiler is installed, so that it never runs stale JavaScript', () => {
+  writeFileSync(join(folder(), 'cdk8s.yaml'), 'app: npx --no tsc >&2 && node main.js\n');
+  expect(readProgram(folder())).toMatchObject({ compiler: undefined, command: 'npx --no tsc >&2 && node main.js' });
+});
+
 it('is not compiled if the compiler only type-checks, or has no options', () => {
   write('app: node main.js', '{ "compilerOptions": { "noEmit": true } }');
   expect(readProgram(folder())?.compiler).toBe(undefined);

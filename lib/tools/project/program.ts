@@ -5,9 +5,12 @@ import { YamlError } from '../../yaml/error';
 import { CommandError } from '../system/errors';
 import { readYamlString } from '../system/yaml-text';
 
+/** The start of the `app` that `kvorum init` writes. */
+const COMPILE_STEP = /^npx --no tsc >&2 && /;
+
 /** How a program is run. */
 export interface Program {
-  /** The command from `cdk8s.yaml`. */
+  /** The command from `cdk8s.yaml`, without the step that `compiler` replaces. */
   readonly command: string;
   /** The command that compiles it first; undefined if none is needed. */
   readonly compiler: string | undefined;
@@ -23,13 +26,16 @@ export interface Program {
 export function readProgram(folder: string): Program | undefined {
   const path = join(folder, 'cdk8s.yaml');
   if (!existsSync(path)) return undefined;
-  const command = appOf(path);
-  if (command === undefined) return undefined;
+  const app = appOf(path);
+  if (app === undefined) return undefined;
   const commands = commandFolders(folder);
   const hasCompiler = commands.some((at) => existsSync(join(at, 'tsc')));
+  // Running the compiler directly saves the start of npx, and a failure names the step that failed.
+  const command = hasCompiler ? app.replace(COMPILE_STEP, '') : app;
+  const isCompiled = command !== app || (hasCompiler && needsCompiler(command, join(folder, 'tsconfig.json')));
   return {
     command,
-    compiler: hasCompiler && needsCompiler(command, join(folder, 'tsconfig.json')) ? 'tsc' : undefined,
+    compiler: isCompiled ? 'tsc' : undefined,
     env: { ...process.env, PATH: [...commands, process.env.PATH ?? ''].join(delimiter) },
   };
 }

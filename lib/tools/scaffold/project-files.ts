@@ -85,7 +85,8 @@ const TSCONFIG = `{
 `;
 
 const CDK8S = `language: typescript
-app: node --enable-source-maps main.js
+# tsc prints its errors to stdout, which cdk8s hides.
+app: npx --no tsc >&2 && node --enable-source-maps main.js
 output: dist
 `;
 
