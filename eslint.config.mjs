@@ -15,6 +15,7 @@ export default tseslint.config(
       'site/out/',
       'examples/platform-repo/',
       'examples/*/golden/',
+      'test/data/',
       'test/released/*/programs/',
     ],
   },

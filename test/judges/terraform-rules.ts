@@ -1,7 +1,9 @@
-/** What a change does to a resource, for the provider of the tests: made of the rules that the shared data has. */
+/** What a change does to a resource, for the provider of the tests: derived from the Yandex Cloud constraints. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
-import { shared } from './shared';
+/** The file with the limits of Yandex Cloud resources that the provider's schema lacks. */
+export const YANDEX_CONSTRAINTS = join(__dirname, '../data/yandex-constraints.json');
 
 /** As terraform-provider/rules.go reads it. */
 interface ChangeRules {
@@ -30,7 +32,7 @@ export interface Schemas {
   >;
 }
 
-/** What the shared data says of an attribute or block; a text tells a condition. */
+/** The constraints of an attribute or block; a text tells a condition. */
 interface Constraint {
   readonly replace?: boolean | string;
   readonly stop?: boolean | string;
@@ -42,9 +44,7 @@ type Constraints = Readonly<Record<string, Constraint>>;
 export function yandexRules(schemaFile: string): Readonly<Record<string, ChangeRules>> {
   const schemas = json<Schemas>(schemaFile);
   const [provider] = Object.values(schemas.provider_schemas);
-  const { resources } = json<{ resources: Record<string, Constraints> }>(
-    shared('upstream', 'yandex', 'constraints.json'),
-  );
+  const { resources } = json<{ resources: Record<string, Constraints> }>(YANDEX_CONSTRAINTS);
   return Object.fromEntries(
     Object.entries(provider!.resource_schemas).map(([type, { block }]) => [
       type,

@@ -1116,7 +1116,7 @@ export class Checker {
     for (const n of this.m.edges.keys()) if (!n.startsWith('output.')) visit(n);
   }
 
-  // Facts that are not in the schema JSON (taken from the provider's code and the API): see constraints.json.
+  // Facts that are not in the schema JSON (taken from the provider's code and the API): see test/data/yandex-constraints.json.
   rules(rules, body, addr) {
     const at = (b, segs, w) => {
       // all values at a dotted path (blocks may repeat)

@@ -1,7 +1,6 @@
 /** The public corpus of Butane configs: JSON, reports and exit codes are those of the real program. */
 import { butane } from '../../../lib/cli/commands/butane';
-import { describeConformance } from '../../judges/shared';
-import { type Case, CORPUS, CorpusFolder, corpusCases, decoded, FILES, hasGzip, sorted } from './butane-corpus';
+import { type Case, CorpusFolder, corpusCases, decoded, FILES, hasGzip, sorted } from './butane-corpus';
 
 /**
  * What is not as the real program says it, and why. Exit codes are, always. A case that agrees must leave the list.
@@ -75,7 +74,7 @@ function comparable(theirs: string, ours: string, { name }: Case): readonly [str
   return [drop(decoded(theirs)), drop(decoded(ours))];
 }
 
-describeConformance('the corpus of Butane configs', { shared: [CORPUS] }, () => {
+describe('the corpus of Butane configs', () => {
   const cases = corpusCases();
   let folder: CorpusFolder;
   beforeAll(() => (folder = new CorpusFolder()));

@@ -1,4 +1,4 @@
-/** The public corpus of Butane configs, with what the real program made of them. Its README says how to compare. */
+/** The corpus of Butane configs, with what the real program made of them. Its README says how to compare. */
 import {
   chmodSync,
   existsSync,
@@ -6,23 +6,21 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
-  readlinkSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
-import { shared } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 
-/** Where the corpus is below the shared folder. */
-export const CORPUS = 'corpora/butane';
+/** The folder of the corpus. */
+export const CORPUS = join(__dirname, '../../data/butane');
 
 /** How the files directory is called in the messages of the corpus. */
 export const FILES = 'files-dir';
 
-// The shared folder may have lost what is more than a plain file.
+// Links are stored as files that contain their target, because a dangling link breaks tools that walk the repository.
 const LINKS: readonly string[] = [
   'forest/alias',
   'forest/node/etc/localtime',
@@ -50,7 +48,7 @@ export interface Case {
 /** All cases of the corpus. */
 export function corpusCases(): readonly Case[] {
   const expected = (file: string): string | undefined => {
-    const path = join(shared(CORPUS), 'expected', file);
+    const path = join(CORPUS, 'expected', file);
     return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
   };
   const rows = (expected('manifest.tsv') ?? '').trim().split('\n');
@@ -58,7 +56,7 @@ export function corpusCases(): readonly Case[] {
     const [name = '', code, strict] = row.split('\t');
     return {
       name,
-      input: readFileSync(shared(CORPUS, `${name}.bu`)),
+      input: readFileSync(join(CORPUS, `${name}.bu`)),
       code: Number(code),
       strict: Number(strict),
       json: expected(`${name}.json`) ?? '',
@@ -75,7 +73,7 @@ export class CorpusFolder {
   private readonly before = process.cwd();
 
   public constructor() {
-    this.copy(shared(CORPUS, FILES), '');
+    this.copy(join(CORPUS, FILES), '');
     for (const { name, input } of corpusCases()) writeFileSync(join(this.path, `${name}.bu`), input);
     process.chdir(this.path);
   }
@@ -89,7 +87,6 @@ export class CorpusFolder {
   private copy(from: string, inside: string): void {
     const to = join(this.path, FILES, inside);
     const stats = lstatSync(from);
-    if (stats.isSymbolicLink()) return symlinkSync(readlinkSync(from), to);
     if (LINKS.includes(inside)) return symlinkSync(readFileSync(from, 'utf8'), to);
     if (!stats.isDirectory()) {
       writeFileSync(to, readFileSync(from));

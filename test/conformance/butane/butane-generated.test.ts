@@ -4,7 +4,7 @@ import { ButaneJudge, type ButaneVerdict } from '../../judges/machine/butane';
 import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { Mulberry } from '../mulberry';
-import { CORPUS, CorpusFolder, decoded, FILES } from './butane-corpus';
+import { CorpusFolder, decoded, FILES } from './butane-corpus';
 import { RandomButane } from './butane-random';
 import type { Said } from './butane-said';
 import { DROPPED, withoutSyntax } from './butane-said';
@@ -30,7 +30,7 @@ function theirs({ error, entries, json }: ButaneVerdict): Said {
   return { error: withoutSyntax(error), entries: inOrder(entries), json };
 }
 
-describeConformance('generated Butane configs', { shared: [CORPUS], judges: ['butane-judge'] }, () => {
+describeConformance('generated Butane configs', { judges: ['butane-judge'] }, () => {
   let folder: CorpusFolder;
   let butane: ButaneJudge;
   beforeAll(() => {

@@ -7,7 +7,7 @@ import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { IgnitionMutations } from '../ignition/ignition-mutations';
 import { Mulberry } from '../mulberry';
-import { CORPUS, CorpusFolder, corpusCases, FILES } from './butane-corpus';
+import { CorpusFolder, corpusCases, FILES } from './butane-corpus';
 import { ButaneMutations, NEWEST } from './butane-mutations';
 import type { Said } from './butane-said';
 import { DROPPED, withoutSyntax } from './butane-said';
@@ -45,7 +45,7 @@ function counts(verdicts: readonly ButaneVerdict[]): readonly number[] {
   return [taken, verdicts.length - taken - unread, unread];
 }
 
-describeConformance('damaged Butane configs', { shared: [CORPUS], judges: ['butane-judge'] }, () => {
+describeConformance('damaged Butane configs', { judges: ['butane-judge'] }, () => {
   let folder: CorpusFolder;
   let butane: ButaneJudge;
   beforeAll(() => {

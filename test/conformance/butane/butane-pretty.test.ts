@@ -7,7 +7,7 @@ import { printableSink } from '../../../lib/tools/system/text-sink';
 import { describeConformance, judge } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { Mulberry } from '../mulberry';
-import { CORPUS, corpusCases, CorpusFolder, decoded, FILES, hasGzip } from './butane-corpus';
+import { corpusCases, CorpusFolder, decoded, FILES, hasGzip } from './butane-corpus';
 import { ButaneMutations } from './butane-mutations';
 import { RandomButane } from './butane-random';
 import { DROPPED } from './butane-said';
@@ -82,7 +82,7 @@ function sameJson(theirs: string, ours: string): boolean {
   return decoded(theirs) === decoded(ours);
 }
 
-describeConformance("butane's output", { shared: [CORPUS], judges: ['butane'] }, () => {
+describeConformance("butane's output", { judges: ['butane'] }, () => {
   let folder: CorpusFolder;
   beforeAll(() => (folder = new CorpusFolder()));
   afterAll(() => folder.remove());

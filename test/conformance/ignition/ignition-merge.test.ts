@@ -5,7 +5,7 @@ import { Ignition } from '../../../lib/machine/ignition/ignition';
 import { IgnitionJudge, ignitionJudges } from '../../judges/machine/ignition';
 import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
-import { CORPUS, corpusCases } from '../butane/butane-corpus';
+import { corpusCases } from '../butane/butane-corpus';
 import { Mulberry } from '../mulberry';
 import { FINISHED, randomConfig } from './ignition-random';
 
@@ -41,7 +41,7 @@ function withoutAdvertisements(json: string): string {
   return JSON.stringify(JSON.parse(json), (name, value: unknown) => (name === 'advertisement' ? undefined : value));
 }
 
-describeConformance('merged configs', { shared: [CORPUS], judges: ignitionJudges }, () => {
+describeConformance('merged configs', { judges: ignitionJudges }, () => {
   let older: IgnitionJudge;
   let newer: IgnitionJudge;
   beforeAll(() => {

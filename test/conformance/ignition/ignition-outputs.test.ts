@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { transpile } from '../../../lib/machine/butane/transpile';
 import { run } from '../../judges/run';
 import { describeConformance, type Judge, judge } from '../../judges/shared';
-import { CORPUS, CorpusFolder, corpusCases, FILES } from '../butane/butane-corpus';
+import { CorpusFolder, corpusCases, FILES } from '../butane/butane-corpus';
 
 /** The releases, and the specs that each has the last word on. */
 const RELEASES: readonly {
@@ -18,7 +18,7 @@ const RELEASES: readonly {
   { program: 'ignition-validate-2.26', least: 6, most: 6, count: 10 },
 ];
 
-describeConformance('configs generated from the corpus', { shared: [CORPUS] }, () => {
+describe('configs generated from the corpus', () => {
   let folder: CorpusFolder;
   beforeAll(() => (folder = new CorpusFolder()));
   afterAll(() => folder.remove());

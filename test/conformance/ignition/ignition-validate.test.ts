@@ -5,7 +5,7 @@ import { Ignition } from '../../../lib/machine/ignition/ignition';
 import { IgnitionJudge, ignitionJudges, type IgnitionVerdict } from '../../judges/machine/ignition';
 import { describeConformance } from '../../judges/shared';
 import { cases } from '../../support/seed';
-import { CORPUS, corpusCases } from '../butane/butane-corpus';
+import { corpusCases } from '../butane/butane-corpus';
 import { Mulberry } from '../mulberry';
 import { IgnitionMutations } from './ignition-mutations';
 import { FINISHED, type Quality, randomConfig } from './ignition-random';
@@ -66,7 +66,7 @@ function entryOf(entry: string): Entry {
   return { key, line: Number(line ?? 0), column: Number(column ?? 0), isJson };
 }
 
-describeConformance('prebuilt configs', { shared: [CORPUS], judges: ignitionJudges }, () => {
+describeConformance('prebuilt configs', { judges: ignitionJudges }, () => {
   let older: IgnitionJudge;
   let newer: IgnitionJudge;
   beforeAll(() => {

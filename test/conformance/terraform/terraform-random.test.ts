@@ -16,6 +16,7 @@ import {
 import { run } from '../../judges/run';
 import { describeConformance, shared } from '../../judges/shared';
 import { Terraform, terraformNeeds } from '../../judges/terraform';
+import { YANDEX_CONSTRAINTS } from '../../judges/terraform-rules';
 import { freshFolder } from '../../support/folders';
 import { cases } from '../../support/seed';
 import { Mulberry } from '../mulberry';
@@ -53,7 +54,7 @@ const VALUES = [...TEXTS, -1, 0, 1, 3, 2.5, 1e9, Number.NaN, null, true, false, 
 
 describeConformance(`random machines, seed ${SEED}`, terraformNeeds, () => {
   const folder = freshFolder();
-  const rules = shared('upstream/yandex/constraints.json');
+  const rules = YANDEX_CONSTRAINTS;
   const { platforms } = JSON.parse(readFileSync(rules, 'utf8')) as { platforms: Record<string, readonly Size[]> };
 
   it(`are taken by Terraform and keep to the rules: ${STACKS * EACH} whole ones, and what is left of as many damaged ones`, async () => {

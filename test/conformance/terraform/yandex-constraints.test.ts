@@ -1,4 +1,4 @@
-/** What the shared data says of values, broken one at a time: the classes of layer 1 must refuse each. */
+/** The Yandex Cloud constraints, violated one at a time: the classes of layer 1 must reject each. */
 import { readFileSync } from 'node:fs';
 
 import { TerraformStack } from 'cdktf';
@@ -7,10 +7,10 @@ import { ClusterApp } from '../../../lib/app';
 import type { ObjectSchema } from '../../../lib/core/schema/schema';
 import { snakeCase } from '../../../lib/terraform/render';
 import { describeConformance, shared } from '../../judges/shared';
-import { yandexRules } from '../../judges/terraform-rules';
+import { YANDEX_CONSTRAINTS, yandexRules } from '../../judges/terraform-rules';
 import { BINDINGS, samplesOf } from '../../yandex/bindings';
 
-/** What the shared data says of a property, a block (`exactly_one` and the like are of what is in it), or at `.` a resource. */
+/** The constraints of a property, a block (`exactly_one` and the like are of what is in it), or at `.` a resource. */
 interface Constraint {
   readonly enum?: readonly unknown[];
   readonly min?: number;
@@ -129,7 +129,7 @@ function blockDamages(rule: Constraint, others: readonly Values[]): Readonly<Rec
 }
 
 describeConformance('a value that the cloud rejects', { shared: ['upstream/yandex'] }, () => {
-  const { resources } = JSON.parse(readFileSync(shared('upstream/yandex/constraints.json'), 'utf8')) as {
+  const { resources } = JSON.parse(readFileSync(YANDEX_CONSTRAINTS, 'utf8')) as {
     resources: Readonly<Record<string, Readonly<Record<string, Constraint>>>>;
   };
   const rules = yandexRules(shared('upstream/yandex/schema.json'));

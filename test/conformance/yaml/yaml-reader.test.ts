@@ -1,6 +1,4 @@
 /** The YAML reader against gopkg.in/yaml.v3, with which Butane reads: verdict, tree and places are the same. */
-import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { decodeText } from '../../../lib/yaml/bytes';
 import { YamlError } from '../../../lib/yaml/error';
 import { LineMap } from '../../../lib/yaml/line-map';
@@ -8,8 +6,9 @@ import type { RawNode } from '../../../lib/yaml/node';
 import { parseYaml } from '../../../lib/yaml/parser';
 import type { JudgedNode, JudgedText } from '../../judges/machine/yaml-reader';
 import { askYamlReader } from '../../judges/machine/yaml-reader';
-import { describeConformance, shared } from '../../judges/shared';
+import { describeConformance } from '../../judges/shared';
 import { SEED } from '../../support/seed';
+import { corpusCases } from '../butane/butane-corpus';
 import { Mulberry } from '../mulberry';
 import { damage } from './yaml-mutations';
 
@@ -105,13 +104,8 @@ function differences(texts: readonly Uint8Array[]): readonly Difference[] {
   });
 }
 
-const FOLDER = 'corpora/butane';
-
-describeConformance('the YAML reader and yaml.v3', { shared: [FOLDER], judges: ['yaml-reader'] }, () => {
-  const folder = shared(FOLDER);
-  const corpus = readdirSync(folder)
-    .filter((name) => name.endsWith('.bu'))
-    .map((name) => readFileSync(join(folder, name)));
+describeConformance('the YAML reader and yaml.v3', { judges: ['yaml-reader'] }, () => {
+  const corpus = corpusCases().map(({ input }) => input);
 
   it('read the corpus alike', () => {
     expect(corpus.length).toBeGreaterThan(300);
