@@ -1,2 +1,2 @@
 language: typescript
-app: node scripts/run-example.mjs quick-start
+app: node scripts/run-example.mjs overview

@@ -12,8 +12,8 @@ const wordsOf = (page: string): number =>
     .replace(/^<!-- generated: [^]*?^<!-- end -->$/gm, '')
     .match(/\S+/g)!.length;
 
-it('the README has at most 700 words', () => {
-  expect(wordsOf('../README.md')).toBeLessThanOrEqual(700);
+it('the README has at most 750 words', () => {
+  expect(wordsOf('../README.md')).toBeLessThanOrEqual(750);
 });
 
 it('the manual has at most 33,000 handwritten words', () => {

@@ -72,8 +72,7 @@ describe('the construct pages', () => {
 });
 
 function readmePrograms() {
-  const [, first = ''] = /(.*?^```ts\n.*?^```$)/ms.exec(read('README.md')) ?? [];
-  return programsOf('README.md', first);
+  return programsOf('README.md', read('README.md'));
 }
 
 describe('an incorrect page is detected', () => {

@@ -48,6 +48,7 @@ function synth(
 const example = (name: string): readonly string[] => [join(checkout, 'scripts/run-example.mjs'), name];
 
 it.each([
+  ['overview', example('overview')],
   ['quick-start', example('quick-start')],
   ['deckhouse-static', example('deckhouse-static')],
   ['deckhouse-yandex', example('deckhouse-yandex')],

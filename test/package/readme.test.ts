@@ -19,6 +19,9 @@ const block = (language: string, word: string): string => {
 const program = block('ts', 'new MultiMasterCluster');
 const PROGRAMS = {
   main: program,
+  single: `import { App } from 'cdk8s';\nconst app = new App();\n${block('ts', 'declare const chart')}app.synth();\n`
+    .replace('import type', 'import')
+    .replace('declare const chart: Chart', "const chart = new Chart(app, 'platform')"),
   forgotten: program.replace(/.*master-2.*\n/, ''),
   smaller: program.replace(/.*master-[12].*\n/g, '').replace('replicas: 3', 'replicas: 1'),
   review: program.replace(
@@ -73,13 +76,14 @@ function compileAll(): void {
   }
 }
 
-/** Makes a program the main.ts of the folder, and runs the command of cdk8s.yaml. */
+/** Makes a program the main.ts of the folder, and runs the command of cdk8s.yaml after its compile step. */
 function synth(name: Name, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'home') }, options = '') {
   for (const extension of EXTENSIONS) {
     const text = compiled.get(`${name}.${extension}`)!;
     write(`main.${extension}`, text.replaceAll(`${name}.js`, 'main.js').replaceAll(`${name}.ts`, 'main.ts'));
   }
-  const command = /^app: (.*)$/m.exec(readFileSync(join(repo.folder, 'cdk8s.yaml'), 'utf8'))?.[1] ?? '';
+  const command =
+    /^app: npx --no tsc >&2 && (.*)$/m.exec(readFileSync(join(repo.folder, 'cdk8s.yaml'), 'utf8'))?.[1] ?? '';
   expect(block('sh', 'npx tsc')).toContain(`npx tsc && ${command}\n`);
   return run('sh', ['-c', `${command}${options}`], repo.folder, env);
 }
@@ -88,6 +92,11 @@ describe('README.md, in an empty folder', () => {
   it('its program compiles and runs', () => {
     expect(synth('main')).toEqual({ status: 0, stdout: '', stderr: '' });
     expect(readdirSync(join(repo.folder, 'dist')).sort()).toEqual(['prod-secrets.k8s.yaml', 'prod.k8s.yaml']);
+  });
+
+  it('its single construct works in the chart of a plain App', () => {
+    expect(synth('single')).toEqual({ status: 0, stdout: '', stderr: '' });
+    expect(readFileSync(join(repo.folder, 'dist/platform.k8s.yaml'), 'utf8')).toContain('kind: NodeGroup');
   });
 
   it('its .gitignore ignores the secrets, and not the files to commit', () => {

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { blocksOf } from '../../docs/page';
@@ -52,21 +52,27 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     for (const folder of folders) removeFolder(folder);
   });
 
-  it("cdk8s synth on the repo's own cdk8s.yaml writes the quick start", () => {
-    const { status, text } = command(judge('cdk8s'), ['synth'], checkout);
-    expect([status, text]).toEqual([0, expect.stringContaining('dist/prod.k8s.yaml')]);
-    const golden = join(checkout, 'examples/quick-start/golden');
-    expect(output(join(checkout, 'dist'))).toEqual(output(join(golden, 'dist')));
-    expect(output(join(checkout, 'kvorum.out'))).toEqual(output(join(golden, 'kvorum.out')));
-  });
+  it.each([
+    ['cdk8s', 'cdk8s.yaml', ['dist', 'kvorum.out'], 'dist/prod.k8s.yaml'],
+    ['cdktf', 'cdktf.json', ['cdktf.out'], 'Generated Terraform code for the stacks: cloud'],
+  ] as const)(
+    "the README's %s command writes its part of the overview with the shipped %s",
+    (cli, config, parts, message) => {
+      const [all, folder] = [workingFolder(), workingFolder()];
+      expect(command(process.execPath, [join(checkout, 'scripts/run-example.mjs')], all).status).toBe(0);
+      copyFileSync(join(checkout, config), join(folder, config));
+      symlinkSync(join(checkout, 'scripts'), join(folder, 'scripts'));
+      const readme = readFileSync(join(checkout, 'README.md'), 'utf8');
+      const args = new RegExp(`^npx .* ${cli}-cli ([^#]+)#`, 'm').exec(readme)![1]!.trim().split(' ');
 
-  it("cdktf synth on the repo's own cdktf.json leaves manifests and files alone", () => {
-    const before = snapshot(join(checkout, 'dist'));
-    const { status, text } = command(judge('cdktf'), ['synth'], checkout);
-    expect([status, text]).toEqual([0, expect.stringContaining('Generated Terraform code')]);
-    expect(snapshot(join(checkout, 'dist'))).toEqual(before);
-    expect(readdirSync(join(checkout, 'cdktf.out'))).toContain('manifest.json');
-  });
+      // cdktf logs Terraform's warnings about the user's own configuration as errors.
+      const { status, text } = command(judge(cli), args, folder, { TF_CLI_CONFIG_FILE: '/dev/null' });
+      expect([status, text]).toEqual([0, expect.stringContaining(message)]);
+      expect(text).not.toMatch(/ERROR|warning KV/);
+      expect(['dist', 'kvorum.out', 'cdktf.out'].filter((part) => existsSync(join(folder, part)))).toEqual(parts);
+      for (const part of parts) expect(output(join(folder, part))).toEqual(output(join(all, part)));
+    },
+  );
 
   it('each command writes its part, byte for byte as plain Node does', () => {
     const [all, charts, stacks] = [workingFolder(), workingFolder(), workingFolder()];
@@ -94,7 +100,8 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
   it('cdk8s synth accepts several apps that write below the cdk8s.yaml output, as documented', () => {
     const folder = workingFolder();
     const page = readFileSync(join(checkout, 'docs/how-to/several-clusters.md'), 'utf8');
-    const settings = blocksOf(page).find(({ language }) => language === 'yml')?.text ?? '';
+    const line = blocksOf(page).find(({ language }) => language === 'yml')?.text ?? '';
+    const settings = `language: typescript\napp: node main.js\n${line}`;
     writeFileSync(join(folder, 'cdk8s.yaml'), settings);
     const text = `const { Chart, ApiObject } = require(${JSON.stringify(join(checkout, 'node_modules/cdk8s'))});
       const { ClusterApp } = require(${JSON.stringify(join(checkout, 'build/index.js'))});
