@@ -216,7 +216,8 @@ export function joinErrors(errors: readonly KvorumError[]): KvorumError {
  * and Node omits a line that contains the key below. A comment would do, but bundlers drop comments.
  */
 export function raise(error: KvorumError): never {
-  throw { error, 'node-do-not-add-exception-line': true }.error;
+  const marked = { 'node-do-not-add-exception-line': error };
+  throw marked['node-do-not-add-exception-line'];
 }
 
 /**
