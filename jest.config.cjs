@@ -1,5 +1,6 @@
 const shared = {
   testEnvironment: '<rootDir>/test/support/quiet-environment.cjs',
+  runtime: '<rootDir>/test/support/caching-runtime.cjs',
   setupFiles: ['<rootDir>/test/support/no-terminal.cjs'],
   transform: {
     '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' } } }],
@@ -43,7 +44,6 @@ const SLOW = [
   'docs/(snippets|ci|docstrings|advice)',
   'existing/(import|deckhouse-files|secrets/no-leak)',
   'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
-  'layers/layers',
   'libvirt/changes',
   'machine/(cloud-init|downloads)',
   'yandex/(access|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers)',
