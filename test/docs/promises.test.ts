@@ -67,6 +67,7 @@ it('the library loads no module that opens connections or starts processes', () 
     'tools/apply/run-command.ts',
     'tools/kubeconfig/admin-credentials.ts',
     'tools/kubeconfig/kubeconfig-file.ts',
+    'tools/package-manifest.ts',
     'tools/project/earlier-program.ts',
     'tools/project/program-digest.ts',
     'tools/system/kubectl.ts',
