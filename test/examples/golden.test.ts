@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 
 import { App } from 'cdk8s';
 import { App as TerraformApp } from 'cdktf';
@@ -48,8 +48,20 @@ function filesOf(folder: string): Files {
   return Object.fromEntries(files.sort().map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
 }
 
-/** Runbooks are long and mostly alike, so only one Deckhouse example and one kubeadm example keep them. */
+/** Runbooks are long and mostly alike. One Deckhouse example and one kubeadm example keep their steps, and one runbook is whole. */
 const WITH_RUNBOOKS = ['deckhouse-static', 'kubeadm-bare-metal'];
+const WHOLE_RUNBOOK = /^kvorum\.out\/lab\/runbooks\/replace-master\.(?:sh|md)$/;
+
+/** Each runbook's steps: the ID, the function, the time limit, the hosts and the title. */
+function listSteps(files: Files): string {
+  const scripts = Object.entries(files).filter(([path]) => /\/runbooks\/(?!status\.).*\.sh$/.test(path));
+  const lists = scripts.map(([path, text]) => {
+    const calls = text.slice(text.indexOf('\nall_steps() {\n'));
+    const steps = calls.match(/(?<=^ *step )(?:(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\])+ ){5}/gm)!;
+    return [basename(path), ...steps.map((step) => `  ${step.trim()}`), ''].join('\n');
+  });
+  return lists.join('\n');
+}
 
 /**
  * The report still lists every runbook, but without its digest. Otherwise an edit of the bash that all runbooks share would
@@ -104,10 +116,11 @@ describe('the examples', () => {
   ])('%s matches its golden output', (example, program) => {
     const app = ClusterApp.forTesting();
     program(app);
-    const all = Object.entries(rendered(app));
-    const isKept = ([path]: readonly [string, string]): boolean =>
-      !path.includes('/runbooks/') || WITH_RUNBOOKS.includes(example);
-    const files = Object.fromEntries(all.filter(isKept));
+    const all = rendered(app);
+    const hasRunbooks = WITH_RUNBOOKS.includes(example);
+    const isKept = (path: string): boolean => !path.includes('/runbooks/') || (hasRunbooks && WHOLE_RUNBOOK.test(path));
+    const files = Object.fromEntries(Object.entries(all).filter(([path]) => isKept(path)));
+    if (hasRunbooks) files['runbook-steps.txt'] = listSteps(all);
     compare(example, { ...files, [REPORT]: maskRunbookDigests(files[REPORT]!) });
   });
 

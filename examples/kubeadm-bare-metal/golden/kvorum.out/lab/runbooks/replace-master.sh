@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=25519f18145e077b
+plan=3dbdba108322110b
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -854,7 +854,7 @@ for url in "https://$address:6443/readyz" https://127.0.0.1:10257/healthz https:
 done
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
-in_order ${coming-}
+in_order "${coming-}"
 HOST
 }
 
