@@ -1,8 +1,8 @@
 // Records what the programs of a release write, so that later versions are held to it:
 //   node scripts/add-release.mjs COMMIT [BUILT_CHECKOUT]
 // Builds the commit in a temporary folder, unless a built checkout of it is given, and writes test/released/COMMIT: the release's
-// programs (examples, pages, `kvorum init`, test/released/options), their output, their locks, and other files that users store.
-// Programs that were added to programs/own by hand stay, and are run too.
+// programs (examples, pages, `kvorum init`, test/released/options), their output, the flags of their scripts, their locks, and other
+// files that users store. Programs that were added to programs/own by hand stay, and are run too.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -15,7 +15,11 @@ import { exportedNames } from './exported-names.mjs';
 const root = resolve(fileURLToPath(import.meta.url), '../..');
 const require = createRequire(import.meta.url);
 require('./run-typescript.cjs');
-const { toText, writtenOf } = require('../test/released/written.ts');
+const { folderOf } = require('../test/released/releases.ts');
+const { recordScripts } = require('../test/released/scripts.ts');
+const { filesOf, listReleases, storeRelease, unpack } = require('../test/released/store.ts');
+const { writtenOf } = require('../test/released/written.ts');
+const { textsBelow } = require('../test/support/folders.ts');
 
 const run = (cwd, command, ...args) => execFileSync(command, args, { cwd, stdio: ['ignore', 'inherit', 'inherit'] });
 const [given, built] = process.argv.slice(2);
@@ -26,9 +30,9 @@ if (given === undefined) {
 const commit = execFileSync('git', ['rev-parse', '--short=7', '--verify', `${given}^{commit}`], {
   cwd: root,
   encoding: 'utf8',
-});
-const folder = join(root, 'test/released', commit.trim());
+}).trim();
 const scratch = mkdtempSync(join(tmpdir(), 'kvorum-release-'));
+const folder = join(scratch, 'record');
 try {
   const released = built === undefined ? buildRelease() : resolve(built);
   const command = join(released, 'build/cli/main.js');
@@ -40,20 +44,22 @@ try {
   takePrograms(released, programs);
   if (hasLocks) initPrograms(command, join(programs, 'init'));
   nameExports(released, join(programs, 'exports'));
-  for (const own of [join(released, 'test/released/options'), join(folder, 'programs/own')].filter(existsSync)) {
-    cpSync(own, join(programs, 'own'), { recursive: true });
-  }
+  const options = join(released, 'test/released/options');
+  if (existsSync(options)) cpSync(options, join(programs, 'own'), { recursive: true });
+  if (listReleases().includes(commit)) unpack(filesOf(commit, 'programs/own'), join(programs, 'own'));
 
-  const outcomes = join(scratch, 'outcomes.json');
-  run(root, process.execPath, 'scripts/run-programs.cjs', programs, outcomes);
-  rmSync(folder, { recursive: true, force: true });
+  const results = join(scratch, 'outcomes.json');
+  run(root, process.execPath, 'scripts/run-programs.cjs', programs, results);
+  const outcomes = JSON.parse(readFileSync(results, 'utf8'));
   cpSync(programs, join(folder, 'programs'), { recursive: true });
-  for (const [program, outcome] of Object.entries(JSON.parse(readFileSync(outcomes, 'utf8')))) {
-    write(join(folder, 'written', program.replace(/ts$/, 'txt')), toText(writtenOf(outcome)));
+  for (const [program, outcome] of Object.entries(outcomes)) {
+    unpack(Object.fromEntries(writtenOf(outcome)), join(folder, 'written', folderOf(program)));
   }
+  write(join(folder, 'scripts/runs.json'), `${JSON.stringify(recordScripts(outcomes), undefined, 2)}\n`);
   run(root, process.execPath, 'scripts/record-stored.cjs', released, join(folder, 'stored'));
   if (hasLocks)
     run(root, process.execPath, 'scripts/run-with-locks.cjs', 'adopt', programs, join(folder, 'locks'), command);
+  storeRelease(commit, textsBelow(folder));
 } finally {
   rmSync(scratch, { recursive: true, force: true });
 }
@@ -62,7 +68,7 @@ function buildRelease() {
   const archive = join(scratch, 'release.tar');
   const released = join(scratch, 'kvorum');
   mkdirSync(released);
-  run(root, 'git', 'archive', '--output', archive, commit.trim());
+  run(root, 'git', 'archive', '--output', archive, commit);
   run(released, 'tar', '--extract', '--file', archive);
   run(released, 'npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund');
   run(released, 'npm', 'run', 'build', '--silent');

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import * as kvorumExports from 'kvorum';
@@ -7,15 +7,15 @@ import * as deckhouseExports from 'kvorum/deckhouse';
 
 import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
+import { filesOf, listReleases, unpack } from '../released/store';
 import { program } from '../released/stored-program.cjs';
 import { silentStderr } from '../support/stderr';
 
 // What users of a release have stored: scripts/record-stored.cjs ran that release.
 
-const RELEASES = join(__dirname, '../released');
-const storedBy = (release: string): string => join(RELEASES, release, 'stored');
-const releases = readdirSync(RELEASES).filter((name) => existsSync(storedBy(name)));
-const withLock = releases.filter((name) => existsSync(join(storedBy(name), 'kvorum.lock.json')));
+const releases = listReleases();
+const lockOf = (release: string) => filesOf(release, 'stored')['kvorum.lock.json'];
+const withLock = releases.filter((release) => lockOf(release) !== undefined);
 
 const folder = runFolder();
 const said = silentStderr();
@@ -23,8 +23,8 @@ const at = (...path: readonly string[]): string => join(folder(), ...path);
 
 /** A repository of that release. */
 function checkOut(release: string): void {
-  cpSync(join(storedBy(release), 'output'), at('kvorum.out'), { recursive: true });
-  if (withLock.includes(release)) cpSync(join(storedBy(release), 'kvorum.lock.json'), at('kvorum.lock.json'));
+  unpack(filesOf(release, 'stored/output'), at('kvorum.out'));
+  if (withLock.includes(release)) writeFileSync(at('kvorum.lock.json'), lockOf(release));
 }
 
 function synth(masters: number): void {

@@ -2,7 +2,7 @@
  * An update of the library changes nothing about a running cluster. Each released program that has a cluster is run with the lock
  * that its own release wrote (`test/released/COMMIT/locks`), in a git repository, and then planned and accepted.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 import type { Change, ClusterRecord } from 'kvorum/operations';
 import { Lock } from 'kvorum/operations';
@@ -10,10 +10,20 @@ import { Lock } from 'kvorum/operations';
 import { LIBRARY_VERSION } from '../../lib/core/version';
 import type { Ended } from '../cli/kvorum';
 import { differencesOf } from '../released/differences';
-import { releasedPath, releasesWith, resultsOf, writtenByRelease } from '../released/releases';
+import {
+  folderOf,
+  newProgramFolder,
+  programsOf,
+  releasedPath,
+  releasesWith,
+  resultsOf,
+  writtenByRelease,
+} from '../released/releases';
+import { filesOf, unpack } from '../released/store';
 import { listedOptions, trackedOptions, unsetOptions } from '../released/tracked-options';
 import type { Outcome } from '../released/written';
 import { writtenOf } from '../released/written';
+import { removeFolder } from '../support/folders';
 
 /** What scripts/run-with-locks.cjs records of a program. */
 interface Update {
@@ -29,18 +39,12 @@ interface Update {
   }[];
 }
 
-const filesBelow = (folder: string) =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => /\.(?:json|txt)$/.test(path));
-
 function recordsIn(text: string): readonly ClusterRecord[] {
   const lock = Lock.parse(text);
   return lock.clusters.map((name) => lock.cluster(name)!);
 }
 
-const releasedRecords = (release: string) =>
-  filesBelow(releasedPath(release, 'locks')).flatMap((path) =>
-    recordsIn(readFileSync(releasedPath(release, 'locks', path), 'utf8')),
-  );
+const releasedRecords = (release: string) => Object.values(filesOf(release, 'locks')).flatMap(recordsIn);
 
 /** Whether the output of a row's object, machine or file really differs from that of the release. */
 function isInOutput({ subject }: Change, differences: readonly string[]): boolean {
@@ -60,22 +64,28 @@ it('every release since the first has locks', () => {
 });
 
 describe.each(releasesWith('locks'))('the locks of %s', (release) => {
-  const locksOf = (program: string) => releasedPath(release, 'locks', program.replace(/(?:\/main)?\.(?:ts|txt)$/, ''));
-  const withCluster = filesBelow(releasedPath(release, 'written'))
-    .map((path) => path.replace(/txt$/, 'ts'))
-    .filter((program) => [...writtenByRelease(release, program).keys()].some((path) => path.endsWith('/shape.json')));
-  const withLock = filesBelow(releasedPath(release, 'written'))
-    .map((path) => path.replace(/txt$/, 'ts'))
-    .filter((program) => existsSync(locksOf(program)));
+  const locksOf = (program: string) => filesOf(release, `locks/${folderOf(program)}`);
+  const programs = [...programsOf(release).keys()];
+  const withCluster = programs.filter((program) =>
+    [...writtenByRelease(release, program).keys()].some((path) => path.endsWith('/shape.json')),
+  );
+  const withLock = programs.filter((program) => Object.keys(locksOf(program)).length > 0);
+  const folder = newProgramFolder();
   let updates: Readonly<Record<string, Update>>;
 
   beforeAll(async () => {
-    const folders = [releasedPath(release, 'programs'), releasedPath(release, 'locks')];
-    updates = await resultsOf<Update>('scripts/run-with-locks.cjs', 'update', ...folders);
+    for (const name of ['programs', 'locks']) unpack(filesOf(release, name), join(folder, name));
+    updates = await resultsOf<Update>(
+      'scripts/run-with-locks.cjs',
+      'update',
+      join(folder, 'programs'),
+      join(folder, 'locks'),
+    );
   });
+  afterAll(() => removeFolder(folder));
 
   it('exist for every program that has a cluster', () => {
-    expect(withCluster.length).toBeGreaterThan(30);
+    expect(withCluster.length).toBeGreaterThan(20);
     expect(withLock).toEqual(expect.arrayContaining(withCluster));
   });
 
@@ -92,7 +102,7 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
     const { outcome, hasOtherInput, apps } = updates[program]!;
     const written = writtenByRelease(release, program);
     expect(outcome.error).toBe(written.get('error')?.trim() ?? '');
-    expect(apps.map(({ lock }) => lock)).toEqual(readdirSync(locksOf(program)));
+    expect(apps.map(({ lock }) => lock)).toEqual(Object.keys(locksOf(program)));
     const differences = differencesOf(written, writtenOf(outcome));
     // The output of a program that writes to a temporary folder is not recorded.
     const isReal = (row: Change) =>
@@ -107,7 +117,7 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
       expect(plan).toMatchObject({ code: all.length === 0 ? 0 : 2, err: '' });
       expect(accept).toMatchObject({ code: 0, err: '' });
 
-      const before = recordsIn(readFileSync(`${locksOf(program)}/${lock}`, 'utf8'));
+      const before = recordsIn(locksOf(program)[lock]);
       recordsIn(accepted).forEach((after, i) => expect(after).toMatchObject(uncomparedValues(before[i]!)));
     }
   });

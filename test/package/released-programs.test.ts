@@ -1,58 +1,78 @@
 /**
  * A program that was written against a released version compiles and runs with today's library, and writes the same.
  *
- * `test/released/COMMIT/programs` holds the examples of a release, the programs of its pages, and some more that use what pages do
- * not; `written` has what each of them wrote. `scripts/add-release.mjs` makes such a folder. What is meant to differ is a row of
- * `test/released/meant.ts`.
+ * docs/contributing/compatibility.md describes test/released.
  */
-import { spawn } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { differencesOf } from '../released/differences';
 import { MEANT } from '../released/meant';
-import { releasedPath, releasesWith, resultsOf, writtenByRelease } from '../released/releases';
+import { newProgramFolder, programsOf, releasedPath, resultsOf, writtenByRelease } from '../released/releases';
+import { compareScript } from '../released/scripts';
+import type { ScriptRecord } from '../released/scripts';
+import { filesOf, listReleases, unpack } from '../released/store';
 import { writtenOf } from '../released/written';
 import type { Outcome } from '../released/written';
-import { checkout } from './built';
+import { removeFolder } from '../support/folders';
+import { buildDeclarations, checkout, run } from './built';
 
-const releases = releasesWith('programs');
+const releases = listReleases();
+const folder = newProgramFolder();
 
+/** Today's outcome of each program, by its sources. A program that several releases have is compiled and run once. */
+const outcomes = new Map<string, Outcome>();
+const keyOf = (sources: object): string => Object.values(sources).join('\0');
 /** The differences of each release, as `PROGRAM: DIFFERENCE`. */
 const found = new Map<string, readonly string[]>();
 
 beforeAll(async () => {
-  const compiled = printedBy('node_modules/typescript/bin/tsc', '--project', releasedPath(), '--pretty', 'false');
   for (const release of releases) {
-    const outcomes = await resultsOf<Outcome>('scripts/run-programs.cjs', releasedPath(release, 'programs'));
-    found.set(release, ranOtherwise(release, outcomes));
+    const programs = [...programsOf(release)].filter(([, sources]) => !outcomes.has(keyOf(sources)));
+    for (const [, sources] of programs) unpack(sources, join(folder, release));
+    const results = await resultsOf<Outcome>('scripts/run-programs.cjs', join(folder, release));
+    for (const [program, sources] of programs) outcomes.set(keyOf(sources), results[program]);
+    found.set(release, [...compareOutput(release), ...compareScripts(release)]);
   }
-  const faults = await compiled;
-  for (const release of releases) found.set(release, [...(found.get(release) ?? []), ...notCompiled(release, faults)]);
+  found.set('compiler', compile());
 });
+afterAll(() => removeFolder(folder));
 
-/** What a script of this checkout prints to stdout, once it has ended. */
-function printedBy(script: string, ...args: readonly string[]): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const stdio = ['ignore', 'pipe', 'ignore'] as const;
-    const child = spawn(process.execPath, [join(checkout, script), ...args], { cwd: checkout, stdio: [...stdio] });
-    let printed = '';
-    child.stdout?.setEncoding('utf8').on('data', (text: string) => (printed += text));
-    child.on('error', reject).on('close', () => resolve(printed));
+function compareOutput(release: string): readonly string[] {
+  return [...programsOf(release)].flatMap(([program, sources]) => {
+    const now = writtenOf(outcomes.get(keyOf(sources))!);
+    return differencesOf(writtenByRelease(release, program), now).map((difference) => `${program}: ${difference}`);
   });
 }
 
-function ranOtherwise(release: string, outcomes: Readonly<Record<string, Outcome>>): readonly string[] {
-  return Object.entries(outcomes).flatMap(([program, outcome]) => {
-    const written = writtenByRelease(release, program);
-    return differencesOf(written, writtenOf(outcome)).map((difference) => `${program}: ${difference}`);
+/** The recorded scripts of a release, each with the text that its program writes today. */
+function scriptsOf(release: string) {
+  const records: ScriptRecord[] = JSON.parse(filesOf(release, 'scripts')['runs.json']);
+  const programs = programsOf(release);
+  return records.map((record) => {
+    const { files } = outcomes.get(keyOf(programs.get(record.program)!))!;
+    return { record, text: files.find(([path]) => path === record.path)?.[2] ?? '' };
   });
 }
 
-function notCompiled(release: string, faults: string): readonly string[] {
-  const lines = faults.matchAll(/^test\/released\/(\w+)\/programs\/(\S+)\((\d+),\d+\): error (TS\d+: .*)$/gm);
-  return [...lines].flatMap(([, at, program, line, fault]) =>
-    at === release ? [`${program}: does not compile: ${fault} (line ${line})`] : [],
+function compareScripts(release: string): readonly string[] {
+  return scriptsOf(release).flatMap(({ record, text }) =>
+    compareScript(record, text).map((difference) => `${record.program}: ${difference}`),
+  );
+}
+
+function compile(): readonly string[] {
+  buildDeclarations();
+  const project = { extends: releasedPath('tsconfig.json'), include: ['.', releasedPath('options')] };
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(project));
+  const { stdout } = run(
+    process.execPath,
+    [join(checkout, 'node_modules/typescript/bin/tsc'), '--pretty', 'false'],
+    folder,
+  );
+  const errors = stdout.match(/^\S.*/gm) ?? [];
+  return errors.map((line) =>
+    line.replace(/^(\w+)\/(\S+)\((\d+),\d+\): error (.*)/, '$2: does not compile: $4 ($1, line $3)'),
   );
 }
 
@@ -60,14 +80,28 @@ const isMeant = (difference: string): boolean => MEANT.some((row) => row.differe
 
 it('there are releases, and programs for each', () => {
   expect(releases.length).toBeGreaterThan(1);
-  for (const release of releases) {
-    const programs = readdirSync(releasedPath(release, 'written'), { recursive: true, encoding: 'utf8' });
-    expect(programs.length).toBeGreaterThan(100);
-  }
+  for (const release of releases) expect(programsOf(release).size).toBeGreaterThan(80);
 });
 
-it.each(releases)('programs of %s compile, run, and write the same output', (release) => {
+it('the programs compile', () => {
+  expect(found.get('compiler')?.filter((difference) => !isMeant(difference))).toEqual([]);
+});
+
+it.each(releases)('programs of %s write the same output, and scripts with the same flags and exit codes', (release) => {
   expect(found.get(release)?.filter((difference) => !isMeant(difference))).toEqual([]);
+});
+
+it.each([
+  ['is empty', () => '', '--no-such-flag: exit code 10 -> exit code 0'],
+  [
+    'has lost a flag',
+    (text) => text.replace('--force)', '--forced)'),
+    '--force: exit code 10 -> exit code 10, unknown flag',
+  ],
+  ['has another exit code', (text) => `trap 'exit 3' EXIT\n${text}`, '--help: exit code 0 -> exit code 3'],
+])('an apply.sh that %s is not accepted', (_, damage, difference) => {
+  const { record, text } = scriptsOf('03fc6b7').find((script) => script.record.path.endsWith('/libvirt/apply.sh'))!;
+  expect(compareScript(record, damage(text)).filter((one) => !isMeant(one))).toContain(`${record.path} ${difference}`);
 });
 
 it('every intended difference occurs', () => {

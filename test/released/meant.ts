@@ -9,6 +9,10 @@ export interface MeantDifference {
 /** Every difference that is meant. A row that matches nothing any more fails the suite, and goes. */
 export const MEANT: readonly MeantDifference[] = [
   {
+    difference: / "own text \w+" -> "own text \w+"$/,
+    why: 'The scripts and pages that written.ts lists may be rewritten. Their flags and exit codes are compared instead.',
+  },
+  {
     difference: /\/(runbooks\/[^/]+|(shape|plan)\.json|topology\.svg|keys\.json 600): new$/,
     why: 'Runbooks, the picture, and the record for the lock, came later. Nothing applies them by itself.',
   },
@@ -25,12 +29,25 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'Installs were not whole: settings that dhctl must know at the first start came only with the manifests.',
   },
   {
-    difference: /: dist\/\S+: (CronJob|Pod)\/\S+\.(initContainers|containers)\.[^.]+\.(command\.\d|env\.\w+) /,
-    why: 'Scripts of backups are programs of the library, and get better with each release.',
+    difference:
+      /\.(fetch|copy-off-cluster)\.(command\.[3-6] is gone|command\.[0-2] "(restic|--no-cache|backup|restore)" -> .*|env\.(LABEL|FOLDER) is new)$/,
+    why: 'A script of the library now calls restic, and gets its arguments from variables.',
   },
   {
-    difference: /: kvorum\.out\/\w+\/(apply|libvirt\/(apply|prepare-hypervisor))\.sh 755: line /,
-    why: 'The scripts that create the machines of a cluster are programs of the library, too.',
+    difference: /\.count\.env\.PKI is new$/,
+    why: 'The etcd of a test restore can use TLS.',
+  },
+  {
+    difference: /\/status\.sh --help: exit code 5 -> exit code 0$/,
+    why: 'The first status.sh ignored its arguments, and checked the cluster.',
+  },
+  {
+    difference: /\.prune\.env\.KEEP_DAYS is new$/,
+    why: 'Backups can also be kept by their age.',
+  },
+  {
+    difference: /\.(bu|ign)\.files\/\S+: new$/,
+    why: 'The config that has the new file differs too, and needs its own row.',
   },
   {
     difference: /\/libvirt\/\w+\.xml: line \d+ .* -> " +<video>"$/,
@@ -62,10 +79,6 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'The timer kept the bootstrap token valid forever. Its successor stops once all hosts have joined.',
   },
   {
-    difference: /\.(bu|ign) 600: \S*\/etc\/kvorum\/(init|join)\.sh\.contents/,
-    why: 'The scripts missed swap in zram and fstab, and left the bootstrap token on the host.',
-  },
-  {
     difference: /\.(bu|ign) 600: \S*\/etc\/kvorum\/record\.sh is new$/,
     why: 'Hosts record what was delivered to them, so that status.sh can compare them with it.',
   },
@@ -76,10 +89,6 @@ export const MEANT: readonly MeantDifference[] = [
   {
     difference: /\/etc\/zincati\/config\.d\/90-reboots\.toml is new$/,
     why: '`masterReboots` had no effect on ALT Container OS.',
-  },
-  {
-    difference: /\/BOOT\.md: line \d+ /,
-    why: 'People read it, and it is worded more clearly.',
   },
   {
     difference:

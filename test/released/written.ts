@@ -1,4 +1,5 @@
-// What a program has written, as a text that a person can read and compare: test/released/COMMIT/written/.
+// What is compared of a program's output: test/released/COMMIT/written/PROGRAM/.
+import { createHash } from 'node:crypto';
 
 /** What scripts/run-programs.cjs notes of a program. */
 export interface Outcome {
@@ -10,13 +11,18 @@ export interface Outcome {
   readonly files: readonly (readonly [string, number, string])[];
 }
 
-/** Parts of a text, by their names. */
+/** Texts by their names: `stdout`, `error`, or a path with its mode, unless that is 644. */
 export type Written = ReadonlyMap<string, string>;
 
 /** What is compared of an outcome. */
 export function writtenOf({ printed, error, files }: Outcome): Written {
-  const parts = files.map(([path, mode, text]): [string, string] => {
-    return [mode === 0o644 ? path : `${path} ${mode.toString(8)}`, comparedText(path, text)];
+  const parts = files.flatMap(([path, mode, text]) => {
+    const name = mode === 0o644 ? path : `${path} ${mode.toString(8)}`;
+    const { rest, hostFiles } = takeHostFiles(path, text);
+    return [
+      [name, comparedText(path, rest)] as const,
+      ...hostFiles.map(([file, content]) => [`${path}.files${file}`, comparedText(file, content)] as const),
+    ];
   });
   return new Map([
     ...(error === '' ? [] : [['error', `${error}\n`] as const]),
@@ -25,10 +31,59 @@ export function writtenOf({ printed, error, files }: Outcome): Written {
   ]);
 }
 
+/** How each kind of machine config holds the files of a host: what precedes a text, with the path in it, and then the text. */
+const HOST_FILES: readonly (readonly [config: RegExp, file: RegExp, decode: (text: string) => string])[] = [
+  [
+    /\.bu$/,
+    /^( {4}- path: (\S+)\n(?: {6}.*\n){1,6}? {8}inline: \|\n)((?: {10}.*\n|\n)+)/gm,
+    (text) => text.replace(/^ {10}/gm, ''),
+  ],
+  [
+    /\.ign$/,
+    /("path":"([^"]+)"[^{}]*\{[^{}]*"source":"data:;base64,)([\w+/=]+)(?=")/g,
+    (text) => Buffer.from(text, 'base64').toString(),
+  ],
+  [
+    /\/install\.sh$/,
+    /^( {2}put_text (\/\S+) \S+ \S+ \S+ )'((?:[^']|'\\'')*)'$/gm,
+    (text) => text.replaceAll("'\\''", "'"),
+  ],
+];
+
+/** Takes the long files out of a machine config. Most hosts have the same ones, which are then stored once. */
+function takeHostFiles(path: string, text: string) {
+  const hostFiles: [string, string][] = [];
+  const form = HOST_FILES.find(([config]) => config.test(path));
+  if (form === undefined) return { rest: text, hostFiles };
+  const [, pattern, decode] = form;
+  const rest = text.replace(pattern, (whole, opening: string, file: string, encoded: string) => {
+    const content = decode(encoded);
+    if (content.split('\n').length < 15) return whole;
+    hostFiles.push([file, content]);
+    return opening;
+  });
+  // An installer ends with functions that are the same for all hosts.
+  const [config = '', functions] = rest.includes('\nput_files() {') ? rest.split(/^(?=fail\(\) \{$)/m) : [rest];
+  if (functions !== undefined) hostFiles.push(['/functions', rest.slice(config.length)]);
+  return { rest: config, hostFiles };
+}
+
+/** The library's own programs and pages, which any release may rewrite. scripts.ts checks the flags of those that people run. */
+const OWN_FILES = /(?:^|\/)(?:apply|bootstrap|prepare-hypervisor|init|join|scale-masters)\.sh$|\/BOOT\.md$/;
+/** The same for the script of a container. Its settings are in the container's variables, which are compared. */
+const OWN_COMMANDS = /^( +)- -c\n\1- \|-?\n((?:\1 .*\n|\n)+)/gm;
+
+/** A plan may list a file only if it has changed, and the digest tells that. */
+const digestOf = (text: string): string => `own text ${createHash('sha256').update(text).digest('hex').slice(0, 12)}`;
+
 function comparedText(path: string, text: string): string {
-  // Runbooks are the library's own programs and texts, and get better with each release. What the lock has of a cluster has
-  // tests of its own.
+  if (text.trim() === '') return '(empty)\n';
+  // No plan lists a runbook. What the lock has of a cluster has tests of its own.
   if (/\/runbooks\/|\/(shape|plan)\.json$/.test(path)) return '';
+  if (OWN_FILES.test(path)) return `${digestOf(text)}\n`;
+  if (path.endsWith('.k8s.yaml')) {
+    return text.replace(OWN_COMMANDS, (_, indent, script) => `${indent}- -c\n${indent}- ${digestOf(script)}\n`);
+  }
   // Digests and lists of all files: what pipelines read is the form.
   if (path.endsWith('/report.json')) return `${fieldsOf(JSON.parse(text)).join('\n')}\n`;
   return text;
@@ -46,24 +101,4 @@ function fieldsOf(value: unknown, at = ''): readonly string[] {
 /** Wording is no part of what is promised: of a message, the code stays. */
 function withoutWords(printed: string): string {
   return printed.replace(/(\bKV\d{4})(?: \[[^\]\n]*\])?: .*(?:\n {2}(?:prop|given|allowed|change): .*)*/g, '$1: ...');
-}
-
-const NO_NEWLINE = '\n\\ no newline at the end\n';
-
-/** Parts as one text. */
-export function toText(written: Written): string {
-  return [...written]
-    .map(([name, text]) => {
-      if (/^-- .* --$/m.test(text)) throw new Error(`${name} has a line that looks like the name of a part`);
-      return `-- ${name} --\n${text === '' || text.endsWith('\n') ? text : text + NO_NEWLINE}`;
-    })
-    .join('');
-}
-
-/** The parts of such a text. */
-export function fromText(text: string): Written {
-  const parts = text.split(/^-- (.*) --\n/m).slice(1);
-  return new Map(
-    parts.flatMap((name, i) => (i % 2 === 0 ? [[name, (parts[i + 1] ?? '').replace(NO_NEWLINE, '')] as const] : [])),
-  );
 }

@@ -1,0 +1,1 @@
+own text 81ec16750d54

@@ -1,0 +1,1 @@
+own text 11708e3c9a95

@@ -1,0 +1,1 @@
+own text af91078d3f6f

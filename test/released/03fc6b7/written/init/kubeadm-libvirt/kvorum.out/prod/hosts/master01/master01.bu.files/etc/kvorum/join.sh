@@ -1,0 +1,1 @@
+own text 0cca4f533f28

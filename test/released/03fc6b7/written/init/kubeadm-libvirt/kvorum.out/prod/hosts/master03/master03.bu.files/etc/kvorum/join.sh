@@ -1,0 +1,1 @@
+own text 2f96d5af0e56

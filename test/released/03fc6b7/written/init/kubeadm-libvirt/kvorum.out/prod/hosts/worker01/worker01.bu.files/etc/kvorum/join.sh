@@ -1,0 +1,1 @@
+own text 356fbc5e881f

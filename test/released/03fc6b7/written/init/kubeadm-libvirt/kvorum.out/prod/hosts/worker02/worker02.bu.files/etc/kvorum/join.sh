@@ -1,0 +1,1 @@
+own text 98d11c099c23

@@ -1,0 +1,1 @@
+own text 76bb962df0af

@@ -1,0 +1,1 @@
+own text f5c16004c871

@@ -1,0 +1,1 @@
+own text be190c794c8c

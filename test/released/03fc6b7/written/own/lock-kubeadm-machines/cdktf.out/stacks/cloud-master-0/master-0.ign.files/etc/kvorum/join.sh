@@ -1,0 +1,1 @@
+own text 7f4945b92f38

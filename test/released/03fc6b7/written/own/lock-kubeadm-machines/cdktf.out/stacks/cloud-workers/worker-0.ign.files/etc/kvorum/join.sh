@@ -1,0 +1,1 @@
+own text d08bf7d2c635

@@ -1,0 +1,1 @@
+own text f483708e2ecb

@@ -1,0 +1,15 @@
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+discovery:
+  file:
+    kubeConfigPath: /etc/kvorum/discovery.conf
+nodeRegistration:
+  name: worker01
+  criSocket: unix:///var/run/crio/crio.sock
+  kubeletExtraArgs:
+    - name: node-ip
+      value: 10.150.0.171
+    - name: node-labels
+      value: topology.kubernetes.io/zone=node1
+patches:
+  directory: /etc/kvorum/patches

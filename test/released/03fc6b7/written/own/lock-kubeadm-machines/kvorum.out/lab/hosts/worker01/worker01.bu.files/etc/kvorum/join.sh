@@ -1,0 +1,1 @@
+own text e72ea1394271

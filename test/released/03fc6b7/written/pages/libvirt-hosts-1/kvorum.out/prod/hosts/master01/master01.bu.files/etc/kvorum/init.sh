@@ -1,0 +1,1 @@
+own text 87fc5362fc93

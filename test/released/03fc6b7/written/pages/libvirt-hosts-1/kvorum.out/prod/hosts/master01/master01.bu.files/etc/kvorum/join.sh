@@ -1,0 +1,1 @@
+own text 4ef1849a92a7

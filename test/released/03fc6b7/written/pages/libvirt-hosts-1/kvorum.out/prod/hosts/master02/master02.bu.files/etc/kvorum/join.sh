@@ -1,0 +1,1 @@
+own text 5eed1d25554b

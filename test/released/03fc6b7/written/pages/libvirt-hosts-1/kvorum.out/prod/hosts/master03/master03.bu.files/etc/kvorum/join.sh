@@ -1,0 +1,1 @@
+own text f74d0c681758

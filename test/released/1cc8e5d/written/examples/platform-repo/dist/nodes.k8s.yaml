@@ -1,0 +1,42 @@
+apiVersion: deckhouse.io/v1
+kind: NodeGroup
+metadata:
+  name: web
+spec:
+  cloudInstances:
+    classReference:
+      kind: OpenStackInstanceClass
+      name: web
+    maxPerZone: 5
+    minPerZone: 1
+  nodeTemplate:
+    labels:
+      example.com/tier: web
+    taints:
+      - effect: NoSchedule
+        key: dedicated
+        value: web
+  nodeType: CloudEphemeral
+---
+apiVersion: deckhouse.io/v1
+kind: NodeGroup
+metadata:
+  name: edge
+spec:
+  nodeTemplate:
+    labels:
+      example.com/tier: edge
+  nodeType: CloudStatic
+---
+apiVersion: deckhouse.io/v1alpha1
+kind: ModuleConfig
+metadata:
+  name: control-plane-manager
+spec:
+  enabled: true
+  settings:
+    apiserver:
+      encryptionEnabled: true
+    etcd:
+      maxDbSize: 4294967296
+  version: 2

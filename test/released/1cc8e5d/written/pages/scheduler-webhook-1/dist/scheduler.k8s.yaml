@@ -1,0 +1,15 @@
+apiVersion: deckhouse.io/v1alpha1
+kind: KubeSchedulerWebhookConfiguration
+metadata:
+  name: near-storage
+webhooks:
+  - clientConfig:
+      caBundle: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCk1JSUJNRENCNDZBREFnRUNBaFJreW9jNDh0WVlCSTFTb2Q0UlJlSjJnazlhTkRBRkJnTXJaWEF3RFRFTE1Ba0cKQTFVRUF3d0NZMkV3SUJjTk1qWXhNVEl5TVRJek1qUXpXaGdQTWpFeU5qRXdNamt4TWpNeU5ETmFNQTB4Q3pBSgpCZ05WQkFNTUFtTmhNQ293QlFZREsyVndBeUVBMkFtRldWeS9ONzFsclYzb0tmTk02c1FuZ2VaQ3FCUUZiQlhpCm5yeTMxbk9qVXpCUk1CMEdBMVVkRGdRV0JCUjl4UVgwOWMzWWVHK0NWSFdtYjFtN2dHVnczREFmQmdOVkhTTUUKR0RBV2dCUjl4UVgwOWMzWWVHK0NWSFdtYjFtN2dHVnczREFQQmdOVkhSTUJBZjhFQlRBREFRSC9NQVVHQXl0bApjQU5CQU9PSnBUK1VaUWcxbDdNbE9PdmRVcHEvdlMrbUdoaHNWa29LU285MW55cVRxWWN5RHVodVdBbzdDMEYwCnlEREZiUXFhOWpRampHYkdVZ2MwcjVpTlpRZz0KLS0tLS1FTkQgQ0VSVElGSUNBVEUtLS0tLQo=
+      service:
+        name: near-storage
+        namespace: scheduling
+        path: /scheduler
+        port: 8443
+    failurePolicy: Ignore
+    timeoutSeconds: 5
+    weight: 5

@@ -1,0 +1,24 @@
+apiVersion: deckhouse.io/v1
+kind: NodeGroup
+metadata:
+  name: worker
+spec:
+  nodeType: Static
+  staticInstances:
+    count: 1
+    labelSelector:
+      matchLabels:
+        node-group: worker
+---
+apiVersion: deckhouse.io/v1alpha2
+kind: StaticInstance
+metadata:
+  labels:
+    node-group: worker
+  name: worker-0
+spec:
+  address: 10.0.0.20
+  credentialsRef:
+    apiVersion: deckhouse.io/v1alpha2
+    kind: SSHCredentials
+    name: racks

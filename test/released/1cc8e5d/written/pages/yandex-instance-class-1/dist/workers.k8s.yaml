@@ -1,0 +1,22 @@
+apiVersion: deckhouse.io/v1
+kind: YandexInstanceClass
+metadata:
+  name: worker
+spec:
+  cores: 4
+  diskSizeGB: 60
+  diskType: network-ssd
+  memory: 8192
+---
+apiVersion: deckhouse.io/v1
+kind: NodeGroup
+metadata:
+  name: worker
+spec:
+  cloudInstances:
+    classReference:
+      kind: YandexInstanceClass
+      name: worker
+    maxPerZone: 3
+    minPerZone: 1
+  nodeType: CloudEphemeral

@@ -1,0 +1,1 @@
+own text a7656cbf62e4

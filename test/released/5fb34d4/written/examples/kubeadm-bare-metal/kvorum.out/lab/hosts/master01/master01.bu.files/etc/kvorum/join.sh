@@ -1,0 +1,1 @@
+own text b6b4af2458f3

@@ -1,0 +1,1 @@
+own text da78d265d210

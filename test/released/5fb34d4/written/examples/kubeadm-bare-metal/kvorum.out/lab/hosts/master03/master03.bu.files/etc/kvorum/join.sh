@@ -1,0 +1,1 @@
+own text b5316b2af0cb

@@ -1,0 +1,1 @@
+own text 0ed667dadc10

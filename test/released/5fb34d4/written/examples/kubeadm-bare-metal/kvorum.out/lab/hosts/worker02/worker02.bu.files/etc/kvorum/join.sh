@@ -1,0 +1,1 @@
+own text b04848dfe7f8

@@ -1,0 +1,1 @@
+own text 421c081b46dc

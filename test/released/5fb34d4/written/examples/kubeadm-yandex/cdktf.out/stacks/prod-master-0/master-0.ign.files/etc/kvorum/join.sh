@@ -1,0 +1,1 @@
+own text 1aa319bd441d

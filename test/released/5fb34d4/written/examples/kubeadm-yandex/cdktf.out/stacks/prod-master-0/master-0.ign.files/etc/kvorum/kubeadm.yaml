@@ -1,0 +1,74 @@
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+bootstrapTokens:
+  - token: <secret:file:~/.kvorum/prod/bootstrap-token|line>
+    ttl: 24h0m0s
+    usages:
+      - signing
+      - authentication
+    groups:
+      - system:bootstrappers:kubeadm:default-node-token
+nodeRegistration:
+  name: master-0
+  criSocket: unix:///var/run/crio/crio.sock
+  kubeletExtraArgs:
+    - name: node-ip
+      value: 10.10.0.10
+    - name: node-labels
+      value: topology.kubernetes.io/zone=ru-central1-a
+localAPIEndpoint:
+  advertiseAddress: 10.10.0.10
+  bindPort: 6443
+patches:
+  directory: /etc/kvorum/patches
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+clusterName: prod
+kubernetesVersion: v1.36.3
+controlPlaneEndpoint: api.prod.example.org:8443
+networking:
+  podSubnet: 10.244.0.0/16
+  serviceSubnet: 10.96.0.0/12
+  dnsDomain: cluster.local
+etcd:
+  local:
+    dataDir: /var/lib/etcd
+apiServer:
+  certSANs:
+    - api.prod.example.org
+    - 127.0.0.1
+    - master-0
+    - 10.10.0.10
+    - master-1
+    - 10.10.64.11
+    - master-2
+    - 10.10.128.12
+  extraArgs:
+    - name: shutdown-delay-duration
+      value: 10s
+    - name: encryption-provider-config
+      value: /etc/kubernetes/encryption/config.yaml
+    - name: authentication-config
+      value: /etc/kubernetes/authentication/config.yaml
+  extraVolumes:
+    - name: encryption
+      hostPath: /etc/kubernetes/encryption/config.yaml
+      mountPath: /etc/kubernetes/encryption/config.yaml
+      readOnly: true
+      pathType: File
+    - name: authentication
+      hostPath: /etc/kubernetes/authentication/config.yaml
+      mountPath: /etc/kubernetes/authentication/config.yaml
+      readOnly: true
+      pathType: File
+---
+apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+cgroupDriver: systemd
+volumePluginDir: /var/lib/kubelet/volumeplugins
+---
+apiVersion: kubeproxy.config.k8s.io/v1alpha1
+kind: KubeProxyConfiguration
+mode: iptables
+clusterCIDR: 10.244.0.0/16

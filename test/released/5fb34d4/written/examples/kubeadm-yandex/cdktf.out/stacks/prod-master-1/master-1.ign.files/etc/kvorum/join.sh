@@ -1,0 +1,1 @@
+own text 821f3cd56904

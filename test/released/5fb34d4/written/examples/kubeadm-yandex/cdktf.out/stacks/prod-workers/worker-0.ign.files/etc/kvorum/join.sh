@@ -1,0 +1,1 @@
+own text eebff0219e37

@@ -1,0 +1,1 @@
+own text ce701250ed29

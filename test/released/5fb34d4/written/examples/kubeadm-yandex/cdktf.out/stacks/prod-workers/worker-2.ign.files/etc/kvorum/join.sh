@@ -1,0 +1,1 @@
+own text f7b58b0c5fb1

@@ -1,0 +1,1 @@
+own text 2031cc5d65f4

@@ -1,0 +1,1 @@
+own text a8918a0ec895

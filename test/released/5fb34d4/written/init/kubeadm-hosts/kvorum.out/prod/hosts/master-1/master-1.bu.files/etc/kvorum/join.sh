@@ -1,0 +1,1 @@
+own text 18933ea3b8c1

@@ -1,0 +1,1 @@
+own text e0f1facbb4dd

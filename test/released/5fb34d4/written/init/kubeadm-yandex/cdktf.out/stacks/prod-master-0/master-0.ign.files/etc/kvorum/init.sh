@@ -1,0 +1,1 @@
+own text a628c0cd7edd

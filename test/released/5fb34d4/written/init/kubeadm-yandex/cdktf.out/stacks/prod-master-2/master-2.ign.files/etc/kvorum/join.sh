@@ -1,0 +1,1 @@
+own text f04075ae7808

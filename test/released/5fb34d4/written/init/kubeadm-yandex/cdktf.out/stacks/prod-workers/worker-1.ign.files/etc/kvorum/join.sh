@@ -1,0 +1,1 @@
+own text 04c0fafd6787

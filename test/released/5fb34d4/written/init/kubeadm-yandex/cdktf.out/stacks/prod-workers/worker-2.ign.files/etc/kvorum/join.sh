@@ -1,0 +1,1 @@
+own text a41d33d8204e

@@ -1,0 +1,1 @@
+own text 9aabb6748bd2

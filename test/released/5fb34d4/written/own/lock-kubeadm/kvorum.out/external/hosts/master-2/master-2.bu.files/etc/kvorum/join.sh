@@ -1,0 +1,1 @@
+own text 70f100f3c8e3

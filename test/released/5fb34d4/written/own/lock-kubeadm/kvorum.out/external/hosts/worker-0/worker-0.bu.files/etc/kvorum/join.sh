@@ -1,0 +1,1 @@
+own text 44ac5c0cf311

@@ -1,0 +1,1 @@
+own text 3102257e25fe

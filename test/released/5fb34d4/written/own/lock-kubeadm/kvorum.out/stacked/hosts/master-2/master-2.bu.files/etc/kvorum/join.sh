@@ -1,0 +1,1 @@
+own text 1d5de8293961

@@ -1,0 +1,1 @@
+own text 1348fde5cb9b
