@@ -1,0 +1,3 @@
+import { ClusterSecrets } from 'kvorum/kubeadm';
+
+export const secrets = process.env.CI === undefined ? ClusterSecrets.fromDirectory('secrets') : ClusterSecrets.fromEnv('PROD');

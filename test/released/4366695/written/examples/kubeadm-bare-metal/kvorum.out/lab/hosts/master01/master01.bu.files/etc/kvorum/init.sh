@@ -1,0 +1,1 @@
+own text 9bf1d2200dad

@@ -1,0 +1,1 @@
+own text 5dc250c11743

@@ -1,0 +1,1 @@
+own text 5b5f29c7fdb3

@@ -1,0 +1,17 @@
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+discovery:
+  file:
+    kubeConfigPath: /etc/kvorum/discovery.conf
+nodeRegistration:
+  name: master03
+  criSocket: unix:///var/run/containerd/containerd.sock
+  kubeletExtraArgs:
+    - name: node-ip
+      value: 10.150.0.163
+controlPlane:
+  localAPIEndpoint:
+    advertiseAddress: 10.150.0.163
+    bindPort: 6443
+patches:
+  directory: /etc/kvorum/patches

@@ -1,0 +1,1 @@
+own text e3301246fcb2

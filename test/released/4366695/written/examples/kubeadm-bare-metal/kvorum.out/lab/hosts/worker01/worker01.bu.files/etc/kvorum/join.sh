@@ -1,0 +1,1 @@
+own text 3c6b2c505e22

@@ -1,0 +1,1 @@
+own text 85ea258d2d7d

@@ -1,0 +1,1 @@
+own text 62403d91faf4

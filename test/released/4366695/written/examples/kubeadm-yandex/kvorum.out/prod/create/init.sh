@@ -1,0 +1,1 @@
+own text d9a43aa2210b

@@ -1,0 +1,1 @@
+own text 316ddd89a73f

@@ -1,0 +1,1 @@
+own text 28bceb33039d

@@ -1,0 +1,19 @@
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+discovery:
+  file:
+    kubeConfigPath: /etc/kvorum/discovery.conf
+nodeRegistration:
+  name: master-1
+  criSocket: unix:///var/run/containerd/containerd.sock
+  kubeletExtraArgs:
+    - name: node-ip
+      value: 10.10.128.11
+    - name: node-labels
+      value: topology.kubernetes.io/zone=ru-central1-d
+controlPlane:
+  localAPIEndpoint:
+    advertiseAddress: 10.10.128.11
+    bindPort: 6443
+patches:
+  directory: /etc/kvorum/patches

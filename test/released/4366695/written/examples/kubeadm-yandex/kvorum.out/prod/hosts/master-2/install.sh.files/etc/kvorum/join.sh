@@ -1,0 +1,1 @@
+own text 2d1da7aad76c

@@ -1,0 +1,1 @@
+own text 611f132fbad5

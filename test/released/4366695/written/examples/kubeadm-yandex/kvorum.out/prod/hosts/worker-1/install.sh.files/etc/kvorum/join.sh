@@ -1,0 +1,1 @@
+own text 1184d96c765c

@@ -1,0 +1,1 @@
+own text 050bfbc7bb8a

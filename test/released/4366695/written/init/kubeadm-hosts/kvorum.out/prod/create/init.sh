@@ -1,0 +1,1 @@
+own text 9ed73c5c96de

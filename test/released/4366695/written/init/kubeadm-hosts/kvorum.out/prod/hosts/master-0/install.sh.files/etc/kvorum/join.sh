@@ -1,0 +1,1 @@
+own text a4d37ffa3504

@@ -1,0 +1,1 @@
+own text 80721d041bfd

@@ -1,0 +1,1 @@
+own text b1a3bffcd08e

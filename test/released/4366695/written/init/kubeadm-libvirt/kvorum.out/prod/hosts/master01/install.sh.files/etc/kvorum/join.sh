@@ -1,0 +1,1 @@
+own text 06bdc8f7db3b

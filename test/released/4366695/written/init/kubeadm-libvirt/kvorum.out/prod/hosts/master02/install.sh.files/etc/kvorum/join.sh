@@ -1,0 +1,1 @@
+own text dc4db4eeaa6d

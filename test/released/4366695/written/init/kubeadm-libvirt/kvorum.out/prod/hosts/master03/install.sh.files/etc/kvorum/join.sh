@@ -1,0 +1,1 @@
+own text 6345cf799a64

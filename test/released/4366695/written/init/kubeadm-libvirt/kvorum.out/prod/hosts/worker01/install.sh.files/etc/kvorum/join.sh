@@ -1,0 +1,1 @@
+own text abd0acd6f84e

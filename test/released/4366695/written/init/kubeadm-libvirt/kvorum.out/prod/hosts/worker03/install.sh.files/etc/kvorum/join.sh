@@ -1,0 +1,1 @@
+own text 951f4384f7da

@@ -1,0 +1,15 @@
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+discovery:
+  file:
+    kubeConfigPath: /etc/kvorum/discovery.conf
+nodeRegistration:
+  name: worker03
+  criSocket: unix:///var/run/containerd/containerd.sock
+  kubeletExtraArgs:
+    - name: node-ip
+      value: 10.0.0.23
+    - name: node-labels
+      value: topology.kubernetes.io/zone=kvm-3
+patches:
+  directory: /etc/kvorum/patches

@@ -1,0 +1,60 @@
+<domain type='kvm'>
+  <name>prod-master02</name>
+  <uuid>00f545f0-1fbb-8b0d-87e7-2f5da73c7f65</uuid>
+  <metadata/>
+  <memory unit='MiB'>4096</memory>
+  <vcpu>2</vcpu>
+  <os>
+    <type arch='x86_64' machine='q35'>hvm</type>
+    <boot dev='hd'/>
+  </os>
+  <features>
+    <acpi/>
+    <apic/>
+  </features>
+  <cpu mode='host-passthrough'/>
+  <clock offset='utc'/>
+  <devices>
+    <disk type='file' device='disk'>
+      <driver name='qemu' type='qcow2' cache='none' discard='unmap'/>
+      <source file='/var/lib/libvirt/images/prod-master02-root.qcow2'/>
+      <target dev='vda' bus='virtio'/>
+      <serial>root</serial>
+    </disk>
+    <disk type='file' device='disk'>
+      <driver name='qemu' type='qcow2' cache='none' discard='ignore'/>
+      <source file='/var/lib/libvirt/images/prod-master02-etcd.qcow2'/>
+      <target dev='vdb' bus='virtio'/>
+      <serial>etcd</serial>
+    </disk>
+    <disk type='file' device='disk'>
+      <driver name='qemu' type='qcow2' cache='none' discard='unmap'/>
+      <source file='/var/lib/libvirt/images/prod-master02-containers.qcow2'/>
+      <target dev='vdc' bus='virtio'/>
+      <serial>containers</serial>
+    </disk>
+    <disk type='file' device='disk'>
+      <driver name='qemu' type='raw'/>
+      <source file='/var/lib/libvirt/images/prod-master02.iso'/>
+      <target dev='vdd' bus='virtio'/>
+      <readonly/>
+    </disk>
+    <video>
+      <model type='vga'/>
+    </video>
+    <interface type='bridge'>
+      <mac address='52:54:00:dc:3a:06'/>
+      <source bridge='br0'/>
+      <model type='virtio'/>
+    </interface>
+    <controller type='usb' model='none'/>
+    <serial type='pty'/>
+    <console type='pty'/>
+    <channel type='unix'>
+      <target type='virtio' name='org.qemu.guest_agent.0'/>
+    </channel>
+    <rng model='virtio'>
+      <backend model='random'>/dev/urandom</backend>
+    </rng>
+  </devices>
+</domain>

@@ -1,0 +1,1 @@
+own text e74e5a2f3ae2

@@ -1,0 +1,1 @@
+own text 0a17e28a8137

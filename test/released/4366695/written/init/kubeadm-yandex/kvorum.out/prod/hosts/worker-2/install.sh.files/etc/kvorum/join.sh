@@ -1,0 +1,1 @@
+own text b79fe7960897

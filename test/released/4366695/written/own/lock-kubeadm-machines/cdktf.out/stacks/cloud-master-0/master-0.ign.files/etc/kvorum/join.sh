@@ -1,0 +1,1 @@
+own text c1fa90a4a4ba

@@ -1,0 +1,1 @@
+own text b7fb374f904e

@@ -1,0 +1,1 @@
+own text f51fa083aacb

@@ -1,0 +1,1 @@
+own text 1fb4b78de493

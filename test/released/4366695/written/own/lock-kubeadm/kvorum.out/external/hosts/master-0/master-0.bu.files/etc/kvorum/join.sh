@@ -1,0 +1,1 @@
+own text 319a0ffadb2b

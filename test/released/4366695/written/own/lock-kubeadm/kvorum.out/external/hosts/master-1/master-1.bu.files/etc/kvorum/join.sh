@@ -1,0 +1,1 @@
+own text 51749d53e0ea

@@ -1,0 +1,1 @@
+own text c2556207e4db

@@ -1,0 +1,1 @@
+own text c15bc0470467

@@ -1,0 +1,1 @@
+own text 11005b935afc

@@ -1,0 +1,1 @@
+own text d0c88f9b205d

@@ -1,0 +1,1 @@
+own text 86c2f765826a

@@ -1,0 +1,1 @@
+own text 7190ce656dd0
