@@ -1,5 +1,5 @@
 #!/bin/bash
-# Stands in for ssh, which the Ignition hosts of the lab do not have.
+# Stands in for ssh, for programs that give their Ignition hosts no user.
 # usage: enter-host.sh HOSTS_FOLDER ADDRESS COMMAND
 file=$(grep -lFx -- "$2" "$1"/*/address 2> /dev/null)
 pid=$(cat "${file%/*}/pid" 2> /dev/null)

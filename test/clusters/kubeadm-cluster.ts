@@ -3,6 +3,8 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 import type { MultiMasterCluster } from 'kvorum';
+import { EtcdVersion } from 'kvorum/etcd';
+import { ClusterShape } from 'kvorum/operations';
 
 import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { newFolder, removeFolder } from '../support/folders';
@@ -57,6 +59,17 @@ export class KubeadmCluster {
   /** The names of the masters, the first one first. */
   public get masters(): readonly string[] {
     return this.hosts.filter(({ role }) => role !== 'worker').map(({ name }) => name);
+  }
+
+  /** Its first three hosts as runbooks know them, with this many masters. */
+  public shape(masters: number, joins: 'boot' | 'kubeadm' = 'kubeadm'): ClusterShape {
+    const hosts = this.hosts.map(({ name, address }) => ({ name, address }));
+    const endpoint = 'api.lab.internal:8443';
+    const versions = { kubernetes: '1.34', etcd: EtcdVersion.V3_6 };
+    return ClusterShape.kubeadm({
+      ...{ name: 'lab', ...versions, endpoint, joins },
+      ...{ masters: hosts.slice(0, masters), workers: hosts.slice(masters, 3) },
+    });
   }
 
   /** Ends the hosts, and removes their files. */

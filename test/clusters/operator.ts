@@ -9,6 +9,7 @@ import type { ClusterShape, Refusal } from 'kvorum/operations';
 
 import type { Outcome } from '../judges/run';
 import { run, until } from '../judges/run';
+import { THRESHOLDS } from '../lab/lab';
 import { summarize, underProbe } from '../lab/probe';
 import type { Requests } from '../lab/probe';
 import { newFolder, removeFolder } from '../support/folders';
@@ -53,7 +54,12 @@ export class Operator {
 
   /** The variables by which scripts reach the hosts of the lab. */
   public get environment(): Readonly<Record<string, string>> {
-    return { KVORUM_SSH: join(this.folder, 'ssh'), KVORUM_KUBECTL: join(this.folder, 'kubectl'), ...this.variables };
+    return {
+      KVORUM_SSH: join(this.folder, 'ssh'),
+      KVORUM_KUBECTL: join(this.folder, 'kubectl'),
+      ...THRESHOLDS,
+      ...this.variables,
+    };
   }
 
   /** Takes the power of a host, and its disk. */

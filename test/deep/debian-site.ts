@@ -12,20 +12,22 @@ import type { Outcome } from '../judges/run';
 import { link, write } from '../lab/files';
 import { Lab } from '../lab/lab';
 import type { LabRelease } from '../lab/releases';
-import { kubectl, waitForTraffic } from '../lab/traffic';
+import { formOrRestore } from '../lab/saved-disks';
+import { deployEcho, kubectl, waitForTraffic } from '../lab/traffic';
 import { checkout } from '../package/built';
-import { newFolder, removeFolder } from '../support/folders';
 import { tell } from '../support/stderr';
 
+const PROGRAM = join(__dirname, 'debian-program.cjs');
+
 /** The last number of each host's address. */
-export const NUMBERS = { m1: 11, m2: 12, m3: 13, m4: 14, m5: 15, w1: 21, w2: 22 } as const;
+export const NUMBERS = { m1: 11, m2: 12, m3: 13, w1: 21, w2: 22 } as const;
 export type HostName = keyof typeof NUMBERS;
 export const MASTERS: readonly HostName[] = ['m1', 'm2', 'm3'];
 
 /** What the tests change in the program. */
 export interface Settings {
   readonly release: LabRelease;
-  readonly masters: 1 | 3 | 5;
+  readonly masters: 1 | 3;
   readonly workers: readonly HostName[];
   readonly kubeadm: Pick<KubeadmProps, 'phase' | 'kubelet' | 'hardening'>;
   readonly checksums?: KubernetesReleaseOptions['amd64'];
@@ -33,16 +35,32 @@ export interface Settings {
 }
 
 export class DebianSite {
+  /** Gives the tests of a scope a new hardened cluster, with three masters, a worker and the echo Pods. */
+  public static withCluster(): DebianSite {
+    const site = new DebianSite('formed');
+    site.settings = { ...site.settings, kubeadm: { hardening: true } };
+    beforeAll(async () => {
+      await formOrRestore(site.lab, [__filename, PROGRAM], async () => {
+        await site.start([CI_RELEASE]);
+        await site.succeed('kvorum apply --yes --accept-host-keys');
+        await deployEcho(site.lab, site.kubeconfig);
+      });
+      await site.waitForTraffic();
+    });
+    afterAll(() => site.stop());
+    return site;
+  }
+
   public readonly lab: Lab;
+  /** The operator's folder. */
+  public readonly folder: string;
   public readonly kubeconfig: string;
   private settings: Settings = { release: CI_RELEASE, masters: 3, workers: ['w1'], kubeadm: {} };
 
-  public constructor(
-    suite: string,
-    public readonly folder = newFolder(),
-  ) {
-    this.kubeconfig = join(folder, '.kvorum/lab.conf');
+  public constructor(suite: string, folder?: string) {
     this.lab = Lab.forSuite(suite);
+    this.folder = folder ?? this.lab.home;
+    this.kubeconfig = join(this.folder, '.kvorum/lab.conf');
   }
 
   /** The hosts of the program. */
@@ -51,19 +69,19 @@ export class DebianSite {
   }
 
   public get masters(): readonly HostName[] {
-    return [...MASTERS, 'm4' as const, 'm5' as const].slice(0, this.settings.masters);
+    return MASTERS.slice(0, this.settings.masters);
   }
 
   /** Boots the hosts, and writes the program with the first of the releases. */
   public async start(releases: readonly LabRelease[]): Promise<void> {
-    copyFileSync(join(__dirname, 'debian-program.cjs'), join(this.folder, 'main.cjs'));
+    await this.lab.up(releases);
+    copyFileSync(PROGRAM, join(this.folder, 'main.cjs'));
     write(join(this.folder, 'cdk8s.yaml'), 'app: node main.cjs\n');
     link(join(this.folder, 'node_modules/kvorum'), checkout);
     const command = `#!/bin/sh\nexec '${process.execPath}' '${join(checkout, 'build/cli/main.js')}' "$@"\n`;
     write(join(this.folder, 'bin/kvorum'), command, 0o755);
     initSecrets(join(this.folder, 'secrets'), 'ECDSA-P256');
     this.edit({ release: releases[0]! });
-    await this.lab.up(releases);
     await this.boot(...this.hosts);
   }
 
@@ -137,7 +155,21 @@ export class DebianSite {
 
   /** Runs a command on the consoles of hosts, and returns what each prints. */
   public onHosts(command: string, hosts = this.hosts): Promise<readonly string[]> {
-    return Promise.all(hosts.map(async (name) => (await this.lab.host(name).exec(command)).trim()));
+    return this.lab.execOn(hosts, command);
+  }
+
+  /** The masters, former ones too, that have the virtual address. */
+  public async findHolders(): Promise<readonly HostName[]> {
+    const addresses = await this.onHosts('ip -oneline address', MASTERS);
+    return MASTERS.filter((_, i) => addresses[i]!.includes(' 10.77.0.100/'));
+  }
+
+  /** Checks that the Nodes and all balancers have the program's masters. */
+  public async expectMasters(): Promise<void> {
+    const nodes = await this.kubectl('get nodes --selector node-role.kubernetes.io/control-plane -o name');
+    expect(nodes.trim().split('\n')).toEqual(this.masters.map((name) => `node/${name}`));
+    const backends = await this.onHosts("grep -c '10.77.0.1[123]:6443' /etc/haproxy/haproxy.cfg");
+    expect(backends).toEqual(this.hosts.map(() => `${this.masters.length}`));
   }
 
   public waitForTraffic(hosts = this.hosts): Promise<void> {
@@ -146,6 +178,5 @@ export class DebianSite {
 
   public async stop(): Promise<void> {
     await this.lab.down();
-    removeFolder(this.folder);
   }
 }

@@ -17,6 +17,7 @@ import type { LabRelease } from './releases';
 const IMAGE = [
   ...['systemd', 'systemd-sysv', 'dbus', 'ca-certificates', 'curl', 'openssl', 'iproute2', 'procps', 'kmod'],
   ...['containerd', 'runc', 'containernetworking-plugins', 'iptables', 'conntrack', 'haproxy', 'keepalived'],
+  ...['openssh-server', 'sudo'],
 ];
 
 /** Debian enables what it installs. Here the config has to. */
@@ -55,6 +56,9 @@ export async function createIgnitionDisk(network: Network, host: Host, options: 
   write(join(host.disk, 'etc/hostname'), `${host.name}\n`);
   write(join(host.disk, 'etc/resolv.conf'), `nameserver ${network.gateway}\n`);
   link(join(host.disk, 'opt/cni/bin'), '/usr/lib/cni');
+  await must('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(host.disk, 'etc/ssh/ssh_host_ed25519_key')]);
+  const keys = 'AuthorizedKeysFile .ssh/authorized_keys .ssh/authorized_keys.d/ignition\n';
+  write(join(host.disk, 'etc/ssh/sshd_config.d/ignition.conf'), keys);
 
   // Without a machine ID it is a first boot, at which systemd applies the presets that Ignition writes.
   for (const path of ['etc/machine-id', 'var/lib/dbus/machine-id']) rmSync(join(host.disk, path), { force: true });

@@ -1,5 +1,5 @@
 /** Hosts, a network and servers in namespaces of this machine. See README.md. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { CI_RELEASE } from '../judges/kubernetes/releases';
@@ -18,7 +18,9 @@ import { createStockDisk } from './stock-disk';
 
 /** The disks cannot be on an overlay, which the temporary folder often is. */
 const LABS = process.env.KVORUM_LAB_DISKS || '/var/tmp/kvorum-lab';
-const HALF_AN_HOUR = 1_800_000;
+export const HALF_AN_HOUR = 1_800_000;
+/** All hosts share the cores and the disk of one machine, so their etcd is slower than status.sh accepts by default. */
+export const THRESHOLDS = { KVORUM_SLOW_ETCD_MS: '5000' };
 
 export class Lab {
   /** A lab whose name no other suite or checkout has, so that a run removes only what its killed predecessor has left. */
@@ -27,6 +29,8 @@ export class Lab {
   }
 
   public readonly folder: string;
+  /** A home folder for the operator. */
+  public readonly home: string;
   public readonly network: Network;
   public readonly servers: Servers;
   public readonly ssh: Ssh;
@@ -37,6 +41,7 @@ export class Lab {
     prefix?: string,
   ) {
     this.folder = join(LABS, checkedName(name));
+    this.home = join(this.folder, 'home');
     const saved = join(this.folder, 'prefix');
     this.network = new Network(
       `kvorum.${name}`,
@@ -56,6 +61,11 @@ export class Lab {
     return `${join(this.folder, 'bin')}:${process.env.PATH}`;
   }
 
+  /** The environment of commands on the lab's network. */
+  public get environment(): Readonly<Record<string, string>> {
+    return { PATH: this.path, HOME: this.folder, ...THRESHOLDS };
+  }
+
   public host(name: string): Host {
     const folder = join(this.folder, 'hosts', checkedName(name));
     return new Host(name, folder, `${this.network.namespace}.${name}`, this.network);
@@ -65,6 +75,7 @@ export class Lab {
   public async up(releases: readonly LabRelease[] = [CI_RELEASE]): Promise<void> {
     await this.down();
     write(join(this.folder, 'prefix'), this.network.prefix);
+    mkdirSync(this.home);
     await this.network.create();
     await this.ssh.setUp();
     link(join(this.folder, 'bin/kubectl'), judge('kubectl-1.34'));
@@ -90,9 +101,14 @@ export class Lab {
 
   /** Runs a shell command on the lab's network, as on an operator's machine. */
   public run(command: string, options: Parameters<typeof run>[2] = {}): Promise<Outcome> {
-    const env = { PATH: this.path, HOME: this.folder, ...options.env };
+    const env = { ...this.environment, ...options.env };
     const args = inNamespace(this.network.namespace, 'bash', '-c', command);
     return run('ip', args, { limit: HALF_AN_HOUR, ...options, env });
+  }
+
+  /** Runs a shell command on the consoles of hosts, and returns what each prints. */
+  public execOn(names: readonly string[], command: string): Promise<readonly string[]> {
+    return Promise.all(names.map(async (name) => (await this.host(name).exec(command)).trim()));
   }
 
   /** Ends all processes of the lab, and removes its namespaces, cgroups and disks. */

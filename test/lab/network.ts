@@ -76,4 +76,4 @@ export class Network {
 
 const lastNumber = (address: string): number => Number(address.split('.').at(-1));
 const portOf = (address: string): string => `port${lastNumber(address)}`;
-const macOf = (address: string): string => `52:54:00:77:00:${lastNumber(address).toString(16).padStart(2, '0')}`;
+export const macOf = (address: string): string => `52:54:00:77:00:${lastNumber(address).toString(16).padStart(2, '0')}`;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
 import { until } from '../judges/run';
+import { tell } from '../support/stderr';
 import type { Host } from './host';
 import { inNamespace } from './network';
 
@@ -48,4 +49,19 @@ export function summarize(requests: readonly Request[]): Requests {
   const answers = requests.filter(({ isOk }) => isOk).map(({ endedAt }) => endedAt);
   const gap = answers.reduce((longest, time, i) => Math.max(longest, time - (answers[i - 1] ?? time)), 0);
   return { sent: requests.length, failed: requests.length - answers.length, gap: Math.round(gap / 10) / 100 };
+}
+
+/** All hosts share the cores of one machine, so requests also fail because of its load. */
+const MAX_FAILED_SHARE = 0.1;
+
+/** Runs an action under the probe, prints what the client has lost, and fails if that is too much. */
+export async function expectFewFailedRequests(
+  client: Parameters<typeof underProbe>[0],
+  action: () => Promise<unknown>,
+): Promise<void> {
+  const begin = Date.now();
+  const { sent, failed, gap } = summarize(await underProbe(client, async () => void (await action())));
+  const seconds = Math.round((Date.now() - begin) / 1000);
+  tell(`${seconds} s, ${failed} of ${sent} requests failed, none answered for ${gap} s`);
+  expect(failed / sent).toBeLessThan(MAX_FAILED_SHARE);
 }

@@ -1,13 +1,13 @@
-/** Power cuts while a kubeadm cluster forms itself, and its other endpoints. The first boot is in test/clusters. */
+/** Power cuts while a kubeadm cluster forms itself, and afterwards. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { IApiEndpoint } from 'kvorum';
 
-import { causeFault } from '../clusters/faults';
-import { KubeadmCluster } from '../clusters/kubeadm-cluster';
-import { clusterWith, keepalived, nodeLocal } from '../clusters/programs';
-import { silentStderr } from '../support/stderr';
+import { causeFault } from '../../clusters/faults';
+import { KubeadmCluster } from '../../clusters/kubeadm-cluster';
+import { clusterWith, nodeLocal } from '../../clusters/programs';
+import { silentStderr } from '../../support/stderr';
 
 const RUNS = Number(process.env.KVORUM_CUTS ?? 3);
 const LIMIT = 900;
@@ -62,20 +62,6 @@ describe.each([
     2_000_000,
   );
 });
-
-it.each([
-  ['keepalived alone', keepalived, true],
-  ['a balancer on each host alone', () => nodeLocal(false), false],
-] as const)(
-  'a cluster with %s bootstraps itself',
-  async (name, endpoint, hasVirtualIp) => {
-    await withCluster(endpoint, hasVirtualIp, async ({ lab }) => {
-      await lab.boot();
-      say(name, await lab.settle(LIMIT));
-    });
-  },
-  2_000_000,
-);
 
 it("clients lose few requests when the virtual address's host or its balancer fails", async () => {
   await withCluster(

@@ -2,13 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { describeConformance } from '../judges/shared';
-import { labJudges } from '../lab/releases';
-import { silentStderr } from '../support/stderr';
-import { KubeadmCluster } from './kubeadm-cluster';
-import { clusterWith, nodeLocal } from './programs';
-import { describeRunbooks, whole } from './runbooks';
-import { describeStatus } from './status';
+import { KubeadmCluster } from '../../clusters/kubeadm-cluster';
+import { clusterWith, nodeLocal } from '../../clusters/programs';
+import { describeStatus } from '../../clusters/status';
+import { describeConformance } from '../../judges/shared';
+import { labJudges } from '../../lab/releases';
+import { silentStderr } from '../../support/stderr';
 
 // Limits are for a machine that does other things, too; the figures are printed.
 const FIRST_BOOT = 600;
@@ -71,20 +70,14 @@ describeConformance('a self-bootstrapping cluster', { judges: labJudges() }, () 
     expect(tokens).toContain('system:bootstrappers:kubeadm:default-node-token');
   });
 
-  // Hosts that lose their power while the cluster forms are in the deep tier, too.
-  whole(
-    'a master comes back after a power cut, and all hosts do',
-    async () => {
-      await cluster.lab.cutPower('master01');
-      await cluster.lab.powerOn('master01');
-      say('master01 off and on', await cluster.lab.settle(AFTER_A_FAULT));
-      for (const { name } of cluster.hosts) await cluster.lab.cutPower(name);
-      await Promise.all(cluster.hosts.map(({ name }) => cluster.lab.powerOn(name)));
-      say('all hosts off and on', await cluster.lab.settle(AFTER_A_FAULT));
-    },
-    1_000_000,
-  );
+  test('a master comes back after a power cut, and all hosts do', async () => {
+    await cluster.lab.cutPower('master01');
+    await cluster.lab.powerOn('master01');
+    say('master01 off and on', await cluster.lab.settle(AFTER_A_FAULT));
+    for (const { name } of cluster.hosts) await cluster.lab.cutPower(name);
+    await Promise.all(cluster.hosts.map(({ name }) => cluster.lab.powerOn(name)));
+    say('all hosts off and on', await cluster.lab.settle(AFTER_A_FAULT));
+  }, 1_000_000);
 
   describeStatus(() => cluster);
-  describeRunbooks(() => cluster);
 });

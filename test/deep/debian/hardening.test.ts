@@ -1,12 +1,12 @@
 /** A running cluster on unmodified Debian hosts adopts the option `hardening`. Each test starts where the one before has ended. */
-import { CI_RELEASE } from '../judges/kubernetes/releases';
-import { until } from '../judges/run';
-import { describeConformance } from '../judges/shared';
-import { expectHardened, privilegedPod } from '../lab/hardening';
-import { labJudges } from '../lab/releases';
-import { deployEcho } from '../lab/traffic';
-import { tell } from '../support/stderr';
-import { DebianSite } from './debian-site';
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
+import { until } from '../../judges/run';
+import { describeConformance } from '../../judges/shared';
+import { expectHardened, privilegedPod } from '../../lab/hardening';
+import { labJudges } from '../../lab/releases';
+import { deployEcho } from '../../lab/traffic';
+import { tell } from '../../support/stderr';
+import { DebianSite } from '../debian-site';
 
 jest.setTimeout(1_800_000);
 

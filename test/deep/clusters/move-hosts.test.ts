@@ -5,13 +5,13 @@ import { ClusterApp } from 'kvorum';
 import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation } from 'kvorum/operations';
 
-import { KubeadmCluster } from '../clusters/kubeadm-cluster';
-import { Operator } from '../clusters/operator';
-import { clusterWith, nodeLocal } from '../clusters/programs';
-import { CI_RELEASE } from '../judges/kubernetes/releases';
-import { until } from '../judges/run';
-import { freshFolder } from '../support/folders';
-import { silentStderr } from '../support/stderr';
+import { KubeadmCluster } from '../../clusters/kubeadm-cluster';
+import { Operator } from '../../clusters/operator';
+import { clusterWith, nodeLocal } from '../../clusters/programs';
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
+import { until } from '../../judges/run';
+import { freshFolder } from '../../support/folders';
+import { silentStderr } from '../../support/stderr';
 
 const NAME = 'master03';
 const [OLD, NEW] = ['10.150.0.163', '10.150.0.169'];

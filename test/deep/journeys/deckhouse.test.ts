@@ -1,7 +1,8 @@
-/** The Deckhouse tutorial with real etcd and a real API server, and stand-ins for Deckhouse, Docker and dhctl. */
+/** The Deckhouse tutorial and later changes. etcd and the API server are real; Deckhouse, Docker and dhctl are stand-ins. */
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { expectWhole } from '../../conformance/runbooks/runbooks-on-etcd';
 import { PEM } from '../../deckhouse/keys';
 import { edit, Reader } from '../../docs/tutorial';
 import { TestCa } from '../../judges/certificates';
@@ -12,14 +13,22 @@ import { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import { HOSTS } from '../../judges/etcd/etcd-hosts';
 import { describeConformance } from '../../judges/shared';
 import { newFolder, pathsBelow, removeFolder } from '../../support/folders';
+import { inSequence } from '../../support/steps';
 
 const PAGE = 'start/deckhouse.md';
 const MASTERS = HOSTS.slice(0, 3);
 
-describeConformance('the Deckhouse tutorial', platformNeeds, () => {
+describeConformance('the journey "deckhouse"', platformNeeds, () => {
   const certificates = newFolder();
   let platform: StaticPlatform;
   let reader: Reader;
+  const step = inSequence();
+
+  /** Applies the edited program. The input answers the question of a runbook. */
+  async function apply(): Promise<void> {
+    expect(await reader.type('npx kvorum apply --yes --wait 120 <<< prod')).toContain('No problems found');
+    expect(await reader.type("npx kvorum plan\ngit commit -am 'Change the cluster'")).toContain('nothing changes');
+  }
 
   beforeAll(async () => {
     TestCa.days = 365;
@@ -62,7 +71,7 @@ describeConformance('the Deckhouse tutorial', platformNeeds, () => {
     await platform.stop();
   });
 
-  test('ends with three nodes, a verified backup and a committed lock', async () => {
+  step('the tutorial ends with three nodes, a verified backup and a committed lock', async () => {
     await reader.follow(PAGE, 'Create the program');
     edit(
       reader.program,
@@ -81,5 +90,20 @@ describeConformance('the Deckhouse tutorial', platformNeeds, () => {
       pathsBelow(join(reader.home, '.kvorum/backups/prod')).filter((path) => path.endsWith('/etcd.db')),
     ).toHaveLength(2);
     expect(await reader.follow(PAGE, 'Commit the program and the lock')).toContain('kvorum.lock.json');
+  });
+
+  step('changes a module setting', async () => {
+    edit(reader.program, ['cni:', 'controlPlaneManager: { failedNodePodEvictionTimeoutSeconds: 120 },\n      cni:']);
+    await apply();
+    const field = '.spec.settings.failedNodePodEvictionTimeoutSeconds';
+    expect(await platform.valueOf(['moduleconfig', 'control-plane-manager'], field)).toBe('120');
+  });
+
+  step('goes from three masters to one, which keeps the data', async () => {
+    await platform.hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
+    edit(reader.program, ['replicas: 3', 'replicas: 1'], [/.*'etcd-2'.*\n.*'etcd-3'.*\n/, '']);
+    await apply();
+    await expectWhole(platform.hosts, ['etcd-1']);
+    expect(await reader.type('kubectl get nodes -o name')).toBe('node/etcd-1\n');
   });
 });

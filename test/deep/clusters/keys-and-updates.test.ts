@@ -7,16 +7,16 @@ import { EtcdVersion } from 'kvorum/etcd';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { KubeadmRunbooks } from 'kvorum/operations';
 
-import { ProcessWrites } from '../../lib/app/writer/process-writes';
-import type { WrittenPlan } from '../../lib/changes/written-plan';
-import { kvorum } from '../cli/kvorum';
-import { KubeadmCluster } from '../clusters/kubeadm-cluster';
-import { Operator } from '../clusters/operator';
-import { clusterWith, nodeLocal } from '../clusters/programs';
-import { hosts, MASTERS, WORKERS } from '../kubeadm/clusters';
-import { AUTHORIZATION_FILES } from '../kubeadm/webhook-files';
-import { newFolder, removeFolder } from '../support/folders';
-import { silentStderr } from '../support/stderr';
+import { ProcessWrites } from '../../../lib/app/writer/process-writes';
+import type { WrittenPlan } from '../../../lib/changes/written-plan';
+import { kvorum } from '../../cli/kvorum';
+import { KubeadmCluster } from '../../clusters/kubeadm-cluster';
+import { Operator } from '../../clusters/operator';
+import { clusterWith, nodeLocal } from '../../clusters/programs';
+import { hosts, MASTERS, WORKERS } from '../../kubeadm/clusters';
+import { AUTHORIZATION_FILES } from '../../kubeadm/webhook-files';
+import { newFolder, removeFolder } from '../../support/folders';
+import { silentStderr } from '../../support/stderr';
 
 silentStderr();
 // One program runs several times here.

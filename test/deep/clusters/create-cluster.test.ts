@@ -1,13 +1,13 @@
 /** Without a phase, hosts that boot from Ignition configs wait until apply.sh creates their cluster. */
 import { join } from 'node:path';
 
-import { run, until } from '../judges/run';
-import { describeConformance } from '../judges/shared';
-import { write } from '../lab/files';
-import { labJudges } from '../lab/releases';
-import { ignitionLab } from './cluster-lab';
-import { KubeadmCluster } from './kubeadm-cluster';
-import { clusterWith, nodeLocal } from './programs';
+import { ignitionLab } from '../../clusters/cluster-lab';
+import { KubeadmCluster } from '../../clusters/kubeadm-cluster';
+import { clusterWith, nodeLocal } from '../../clusters/programs';
+import { run, until } from '../../judges/run';
+import { describeConformance } from '../../judges/shared';
+import { write } from '../../lab/files';
+import { labJudges } from '../../lab/releases';
 
 const LIMIT = 900_000;
 
@@ -24,7 +24,7 @@ describeConformance('hosts with Ignition configs and no phase', { judges: labJud
     const program = clusterWith(() => nodeLocal(false), { kubeadm: { phase: undefined } });
     cluster = KubeadmCluster.of(program, false);
     await cluster.lab.boot();
-    const enter = `bash ${join(__dirname, 'enter-host.sh')} ${join(ignitionLab.folder, 'hosts')}`;
+    const enter = `bash ${join(__dirname, '../../clusters/enter-host.sh')} ${join(ignitionLab.folder, 'hosts')}`;
     write(ssh, `#!/bin/bash\nexec ${enter} "\${@: -2}"\n`, 0o755);
     await until('the hosts have booted', async () => (await apply('--check-hosts')).code === 0, LIMIT);
   });

@@ -8,18 +8,18 @@ import { join } from 'node:path';
 import { LibvirtHosts } from 'kvorum/libvirt';
 import type { LibvirtHostsProps } from 'kvorum/libvirt';
 
-import { machines } from '../../examples/kubeadm-libvirt/main';
-import { kvorum } from '../cli/kvorum';
-import { ignitionLab } from '../clusters/cluster-lab';
-import { KubeadmCluster } from '../clusters/kubeadm-cluster';
-import { Operator } from '../clusters/operator';
-import { clusterWith, nodeLocal } from '../clusters/programs';
-import { APPLY, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt/libvirt-site';
-import { HYPERVISORS } from '../judges/hypervisors';
-import type { Outcome } from '../judges/run';
-import { must, run } from '../judges/run';
-import { judge } from '../judges/shared';
-import { hosts } from '../kubeadm/clusters';
+import { machines } from '../../../examples/kubeadm-libvirt/main';
+import { kvorum } from '../../cli/kvorum';
+import { ignitionLab } from '../../clusters/cluster-lab';
+import { KubeadmCluster } from '../../clusters/kubeadm-cluster';
+import { Operator } from '../../clusters/operator';
+import { clusterWith, nodeLocal } from '../../clusters/programs';
+import { APPLY, LibvirtSite, MASTERS, refusal } from '../../conformance/libvirt/libvirt-site';
+import { HYPERVISORS } from '../../judges/hypervisors';
+import type { Outcome } from '../../judges/run';
+import { must, run } from '../../judges/run';
+import { judge } from '../../judges/shared';
+import { hosts } from '../../kubeadm/clusters';
 
 jest.setTimeout(2_400_000);
 
@@ -39,7 +39,7 @@ function synth(changes: Partial<LibvirtHostsProps> = {}): void {
 /** Writes the virsh that pairs hosts with domains. */
 function pairedVirsh(): string {
   const lab = (command: string): string =>
-    `KVORUM_LAB=${ignitionLab.name} KVORUM_LAB_DISKS=${join(ignitionLab.folder, '..')} ${join(__dirname, '../lab/lab.sh')} ${command} "\${5#lab-}"`;
+    `KVORUM_LAB=${ignitionLab.name} KVORUM_LAB_DISKS=${join(ignitionLab.folder, '..')} ${join(__dirname, '../../lab/lab.sh')} ${command} "\${5#lab-}"`;
   const script = `#!/bin/bash
 case $4 in
   shutdown)

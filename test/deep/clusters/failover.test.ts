@@ -3,16 +3,15 @@ import { readFileSync } from 'node:fs';
 
 import { ExternalEndpoint } from 'kvorum/balancer';
 
-import type { ClusterLab } from '../clusters/cluster-lab';
-import { causeFault } from '../clusters/faults';
-import type { Fault } from '../clusters/faults';
-import { KubeadmCluster, VIRTUAL_IP } from '../clusters/kubeadm-cluster';
-import { clusterWith, keepalived, nodeLocal } from '../clusters/programs';
-import { shared } from '../judges/shared';
-import { silentStderr } from '../support/stderr';
+import type { ClusterLab } from '../../clusters/cluster-lab';
+import { causeFault } from '../../clusters/faults';
+import type { Fault } from '../../clusters/faults';
+import { KubeadmCluster, VIRTUAL_IP } from '../../clusters/kubeadm-cluster';
+import { clusterWith, keepalived, nodeLocal } from '../../clusters/programs';
+import { shared } from '../../judges/shared';
+import { silentStderr } from '../../support/stderr';
 
 const RUNS = Number(process.env.KVORUM_FAULTS ?? 3);
-const BOOTS = Number(process.env.KVORUM_BOOTS ?? 5);
 
 // Failed requests at ten a second. Gaps follow the load of the machine, failures do not.
 const LIMITS = { off: 10, link: 10, haproxy: 30, apiserver: 5 } as const;
@@ -90,24 +89,3 @@ it("the reference document's setup loses more requests when the virtual address'
     await cluster.stop();
   }
 }, 1_400_000);
-
-it(`without an API server nobody holds the address for 20 s, in ${BOOTS} boots`, async () => {
-  for (let i = 0; i < BOOTS; i++) {
-    const cluster = KubeadmCluster.of(clusterWith(keepalived, { phase: 'steady' }), true);
-    try {
-      await cluster.lab.boot();
-      const until = Date.now() + 20_000;
-      while (Date.now() < until) {
-        expect(await cluster.lab.holders()).toEqual([]);
-        await new Promise((resolve) => setTimeout(resolve, 100));
-      }
-      // Nobody holds an address either where keepalived does not run.
-      for (const host of cluster.masters) {
-        const states = await cluster.lab.shell(host, 'systemctl is-active haproxy keepalived');
-        expect([host, states.trim()]).toEqual([host, 'active\nactive']);
-      }
-    } finally {
-      await cluster.stop();
-    }
-  }
-}, 1_200_000);

@@ -2,7 +2,7 @@
  * The programs for Flatcar and Fedora CoreOS form a cluster of one master. Debian with a read-only /usr stands in for their images,
  * and the downloads have upstream's names but are made here. Ignition, systemd and systemd-sysext are real. It needs root.
  */
-import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
@@ -18,21 +18,21 @@ import {
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
-import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
-import { CI_RELEASE } from '../judges/kubernetes/releases';
-import { must, until } from '../judges/run';
-import { describeConformance } from '../judges/shared';
-import { sha256 } from '../lab/cache';
-import { link, write } from '../lab/files';
-import type { Host } from '../lab/host';
-import { createIgnitionDisk } from '../lab/ignition-disk';
-import { Lab } from '../lab/lab';
-import { binaryOf, DOWNLOADS, labJudges } from '../lab/releases';
-import { stderrOf } from '../support/stderr';
+import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
+import { must, until } from '../../judges/run';
+import { describeConformance } from '../../judges/shared';
+import { sha256 } from '../../lab/cache';
+import { bakeryOf, CONTAINERD, createFlatcarDisk, publishExtensions } from '../../lab/flatcar';
+import type { Host } from '../../lab/host';
+import { Lab } from '../../lab/lab';
+import { binaryOf, labJudges } from '../../lab/releases';
+import type { DOWNLOADS } from '../../lab/releases';
+import { stderrOf } from '../../support/stderr';
 
 const lab = Lab.forSuite('ignition-systems');
-const mirror = `http://${lab.network.gateway}/github`;
-const containerd = { version: '1.6', mirrors: lab.servers.registryMirrors };
+const mirror = bakeryOf(lab);
+const containerd = { version: CONTAINERD, mirrors: lab.servers.registryMirrors };
 const QUARTER_OF_AN_HOUR = 900_000;
 
 /** Boots a master. The releases are published later, so its first downloads fail. */
@@ -72,9 +72,7 @@ async function boot(
   });
   stderrOf(() => app.synth());
   host.create({ address, assignsAddress: true });
-  await createIgnitionDisk(lab.network, host, { config: join(out, `kvorum.out/lab/hosts/${name}/${name}.ign`) });
-  // Neither system has CNI plugins.
-  rmSync(join(host.disk, 'opt/cni/bin'));
+  await createFlatcarDisk(lab, host, join(out, `kvorum.out/lab/hosts/${name}/${name}.ign`));
   await host.powerOn();
   await waitFor(host, 'journalctl -u kvorum-download | grep "cannot download"');
   return host;
@@ -90,23 +88,6 @@ function waitFor(host: Host, condition: string): Promise<void> {
 const waitForDns = (host: Host): Promise<void> =>
   waitFor(host, 'kubectl -n kube-system wait deployment/coredns --for=condition=Available --timeout=5s');
 
-/** @param fill Writes the files of the extension below its /usr. */
-async function publishExtension(name: string, version: string, fill: (usr: string) => void): Promise<void> {
-  const root = join(lab.folder, 'extensions', name);
-  write(join(root, `usr/lib/extension-release.d/extension-release.${name}`), 'ID=_any\n');
-  fill(join(root, 'usr'));
-  const folder = join(lab.servers.files, 'github', `${name}-${version}`);
-  const image = `${name}-${version}-x86-64.raw`;
-  mkdirSync(folder, { recursive: true });
-  const format = `mkfs.ext4 -q -O ^has_journal -N 64 -d "$0" ${image} $(($(du -sm "$0" | cut -f1) + 16))M`;
-  await must('sh', ['-ec', `${format}; sha256sum ${image} > SHA256SUMS`, root], {
-    cwd: folder,
-    limit: QUARTER_OF_AN_HOUR,
-  });
-}
-
-const upholds = (unit: string): string => `[Unit]\nUpholds=${unit}\n`;
-
 describeConformance('hosts that boot without Kubernetes', { judges: labJudges() }, () => {
   jest.setTimeout(2 * QUARTER_OF_AN_HOUR);
   beforeEach(() => lab.up());
@@ -120,25 +101,7 @@ describeConformance('hosts that boot without Kubernetes', { judges: labJudges() 
       BalancerPrograms.bakery({ haproxy: { version: '3.2.5', mirror }, keepalived: { version: '2.3.1', mirror } }),
     );
     expect(await host.exec('systemctl show -P ActiveState haproxy kvorum-init')).toMatch(/^inactive\s+inactive\s$/);
-    // systemd-sysext needs loop devices and shared mounts, which the lab's hosts lack.
-    await host.exec('mount --make-rshared /');
-    await host.exec('mknod /dev/loop-control c 10 237; for i in $(seq 0 63); do mknod /dev/loop$i b 7 $i; done');
-
-    await publishExtension('haproxy', '3.2.5', (usr) => link(join(usr, 'bin/haproxy'), '/usr/sbin/haproxy'));
-    await publishExtension('keepalived', 'v2.3.1', (usr) => {
-      link(join(usr, 'bin/keepalived'), '/usr/sbin/keepalived');
-      write(join(usr, 'lib/systemd/system/multi-user.target.d/10-keepalived.conf'), upholds('keepalived.service'));
-      write(
-        join(usr, 'lib/systemd/system/keepalived.service.d/10-keepalived.conf'),
-        '[Service]\nExecStart=\nExecStart=/bin/false\n',
-      );
-    });
-    await publishExtension('kubernetes', `v${CI_RELEASE}`, (usr) => {
-      for (const name of DOWNLOADS) cpSync(binaryOf(CI_RELEASE, name), join(usr, 'bin', name));
-      write(join(usr, 'lib/systemd/system/multi-user.target.d/10-kubelet-service.conf'), upholds('kubelet.service'));
-      const copyPlugins = '[Service]\nExecStartPre=/usr/bin/cp -rs --force /usr/lib/cni/. /opt/cni/bin\n';
-      write(join(usr, 'lib/systemd/system/kubelet.service.d/10-kubeadm.conf'), copyPlugins);
-    });
+    await publishExtensions(lab);
     await waitForDns(host);
     await waitFor(host, 'journalctl -u keepalived | grep "Entering MASTER STATE"');
     expect(await host.exec('ls /etc/kvorum')).not.toContain('discovery.conf');

@@ -1,13 +1,13 @@
 /** The life of a cluster on unmodified Debian hosts, with a `phase` and every step by hand. Each test starts where the one before has ended. */
 import { readFileSync, writeFileSync } from 'node:fs';
 
-import { CI_RELEASE } from '../judges/kubernetes/releases';
-import { until } from '../judges/run';
-import { describeConformance } from '../judges/shared';
-import { PRINT_STATE } from '../lab/host-state';
-import { labJudges } from '../lab/releases';
-import { deployEcho } from '../lab/traffic';
-import { DebianSite, MASTERS } from './debian-site';
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
+import { until } from '../../judges/run';
+import { describeConformance } from '../../judges/shared';
+import { PRINT_STATE } from '../../lab/host-state';
+import { labJudges } from '../../lab/releases';
+import { deployEcho } from '../../lab/traffic';
+import { DebianSite } from '../debian-site';
 
 jest.setTimeout(1_800_000);
 
@@ -17,12 +17,6 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
   const exec = (host: string, command: string) => lab.host(host).exec(command);
   const listTokens = () =>
     site.kubectl('-n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token -o name');
-
-  /** The masters that have the virtual address. */
-  async function findHolders() {
-    const addresses = await site.onHosts('ip -oneline address', MASTERS);
-    return MASTERS.filter((_, i) => addresses[i]!.includes(' 10.77.0.100/'));
-  }
 
   beforeAll(async () => {
     await site.start([CI_RELEASE]);
@@ -143,46 +137,18 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
     });
   });
 
-  describe('failures', () => {
-    it('repair-host.sh restores a package, a binary and haproxy.cfg', async () => {
-      const damage = [
-        'apt-get remove --yes keepalived',
-        'rm /etc/haproxy/haproxy.cfg',
-        'systemctl stop haproxy kubelet',
-        'truncate --size=1M /usr/local/bin/kubelet',
-      ];
-      await exec('m2', damage.join(' && '));
-      await site.succeed('echo m2 | $out/runbooks/repair-host.sh --node m2');
-      expect(await exec('m2', 'systemctl is-active haproxy keepalived kubelet')).toBe('active\nactive\nactive\n');
-      expect(await site.succeed('$out/apply.sh --check')).toContain('All hosts are up to date.');
-    });
-
-    it('traffic flows after a power cut of all hosts', async () => {
-      for (const name of site.hosts) await lab.host(name).powerOff();
-      for (const name of site.hosts) await lab.host(name).powerOn();
-      await site.waitForTraffic();
-    });
-
-    it('traffic flows while the master with the virtual address is off', async () => {
-      const holder = (await findHolders())[0]!;
-      await lab.host(holder).powerOff();
-      try {
-        await site.waitForTraffic(site.hosts.filter((name) => name !== holder));
-      } finally {
-        await lab.host(holder).powerOn();
-      }
-      await site.waitForTraffic();
-    });
-
-    it('replace-master.sh installs a new machine in place of the first master', async () => {
-      await site.replace('m1');
-      await site.succeed('echo m1 | $out/runbooks/replace-master.sh --dead m1');
-      await site.waitForTraffic();
-      expect(await site.succeed('$out/apply.sh --check')).toContain('All hosts are up to date.');
-    });
+  // The journey "masters" adds masters.
+  it('scale-masters.sh goes to one master, and updates the balancers of all hosts', async () => {
+    site.synth({ masters: 1 });
+    await site.succeed('echo lab | $out/runbooks/scale-masters.sh');
+    await site.accept();
+    expect(await site.findHolders()).toHaveLength(1);
+    await site.expectMasters();
+    await site.waitForTraffic();
   });
 
   it('a later worker joins through a jump host, with a token that is deleted afterwards', async () => {
+    for (const name of ['m2', 'm3']) await lab.host(name).destroy();
     await lab.addStockHosts({ jump: 5 });
     await site.boot('w2');
     // Without the jump host, apply.sh could not reach the new worker.
@@ -193,24 +159,5 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
     expect(await listTokens()).toBe('');
     await site.accept();
     await site.waitForTraffic();
-  });
-
-  describe('scale-masters.sh', () => {
-    async function scaleTo(masters: 1 | 3): Promise<void> {
-      site.synth({ masters });
-      await site.succeed('echo lab | $out/runbooks/scale-masters.sh');
-      await site.accept();
-      expect(await findHolders()).toHaveLength(1);
-      const backends = await site.onHosts("grep -c '10.77.0.1[123]:6443' /etc/haproxy/haproxy.cfg");
-      expect(backends).toEqual(site.hosts.map(() => `${masters}`));
-      await site.waitForTraffic();
-    }
-
-    it('goes to one master, and updates the balancers of all hosts', () => scaleTo(1));
-
-    it('goes back to three masters', async () => {
-      await site.replace('m2', 'm3');
-      await scaleTo(3);
-    });
   });
 });

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { EtcdVersion } from 'kvorum/etcd';
 import { KubeadmRunbooks } from 'kvorum/operations';
 
-import { CI_RELEASE } from '../judges/kubernetes/releases';
-import { until } from '../judges/run';
-import { describeConformance } from '../judges/shared';
-import { write } from '../lab/files';
-import { labJudges } from '../lab/releases';
-import { DebianSite, MASTERS } from './debian-site';
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
+import { until } from '../../judges/run';
+import { describeConformance } from '../../judges/shared';
+import { write } from '../../lab/files';
+import { labJudges } from '../../lab/releases';
+import { DebianSite, MASTERS } from '../debian-site';
 
 jest.setTimeout(1_800_000);
 

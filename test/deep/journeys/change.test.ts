@@ -1,0 +1,76 @@
+/** Everyday changes of a kubeadm cluster on unmodified Debian hosts, from its creation to its deletion. */
+import { commandsOf } from '../../docs/tutorial';
+import { describeConformance } from '../../judges/shared';
+import { Journey } from '../../lab/journey';
+import { labJudges } from '../../lab/releases';
+import { checkTraffic } from '../../lab/traffic';
+import { inSequence } from '../../support/steps';
+
+const NODES = ['master-0', 'worker-0'];
+const MORE_NODES = [...NODES, 'worker-1'];
+
+jest.setTimeout(1_800_000);
+
+describeConformance('the journey "change"', { judges: labJudges() }, () => {
+  const journey = new Journey('change');
+  const { lab } = journey;
+  const step = inSequence();
+
+  beforeAll(() => journey.start());
+  afterAll(() => journey.stop());
+
+  step('creates a cluster', async () => {
+    await journey.boot(...NODES);
+    await journey.init('--masters 1');
+    journey.useMirrors();
+    await journey.install();
+    await journey.expectWorking(NODES);
+  });
+
+  step('adds a worker', async () => {
+    await journey.boot('worker-1');
+    await journey.keepingTheApiUp(async () => {
+      expect(await journey.reader.follow('how-to/workers.md', 'Add a worker node')).toMatch(/^worker-1 +Ready /m);
+    });
+    await journey.expectWorking(MORE_NODES);
+  });
+
+  step('changes a kubelet setting', async () => {
+    journey.edit(['hardening: true,', 'hardening: true,\n      kubelet: { maxPods: 50 },']);
+    await journey.apply();
+    await journey.expectWorking(MORE_NODES);
+    expect(await journey.ofNodes('status.capacity.pods')).toEqual(['50', '50', '50']);
+  });
+
+  step('the traffic check fails while a node drops VXLAN packets', async () => {
+    const rule = 'INPUT --protocol udp --dport 8472 --jump DROP';
+    await lab.host('worker-1').exec(`iptables --insert ${rule}`);
+    const { failed, succeeded } = await checkTraffic(lab, journey.kubeconfig, MORE_NODES);
+    await lab.host('worker-1').exec(`iptables --delete ${rule}`);
+    const broken = NODES.flatMap((node) => [`${node} -> worker-1`, `worker-1 -> ${node}`]);
+    expect(failed).toEqual(expect.arrayContaining(broken));
+    expect(succeeded).toContain('master-0 -> worker-0');
+  });
+
+  step('removes a worker', async () => {
+    journey.edit([/.*name: 'worker-1'.*\n/, '']);
+    await journey.apply([/Type prod to go on/, 'prod']);
+    await journey.expectWorking(NODES);
+  });
+
+  step('deletes the cluster, and leaves hosts that a new cluster accepts', async () => {
+    const commands = `set -e\n${commandsOf('how-to/delete.md', 'kubeadm on existing hosts')}`;
+    await Promise.all(
+      NODES.map(async (name) => {
+        const host = lab.host(name);
+        await host.exec(commands);
+        await host.powerOff();
+        await host.powerOn();
+        await lab.ssh.waitForLogin(host);
+        await host.exec('systemctl is-system-running --wait; ! pgrep "^(kube|etcd|haproxy|keepalived|flanneld)"');
+      }),
+    );
+    await journey.reader.follow('how-to/delete.md', 'Afterwards');
+    await journey.reader.type('npm run synth && kvorum.out/prod/apply.sh --create-cluster --check');
+  });
+});

@@ -1,0 +1,77 @@
+/** The program of `kvorum init --os flatcar`, on the lab's stand-in for Flatcar: a new cluster, and a dead master. */
+import { join } from 'node:path';
+
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
+import { describeConformance } from '../../judges/shared';
+import { bakeryOf, CONTAINERD, createFlatcarDisk, publishExtensions } from '../../lab/flatcar';
+import { Journey, MASTERS, NUMBERS } from '../../lab/journey';
+import { macOf } from '../../lab/network';
+import { labJudges } from '../../lab/releases';
+import { inSequence } from '../../support/steps';
+
+const NODES = [...MASTERS, 'worker-0'];
+
+jest.setTimeout(1_800_000);
+
+describeConformance('the journey "ignition"', { judges: labJudges() }, () => {
+  const journey = new Journey('flatcar');
+  const { lab } = journey;
+  const step = inSequence();
+  const addressOf = (name: string) => `${lab.network.prefix}.${NUMBERS[name]}`;
+
+  /** Installs hosts with their `.ign` files, which also give them their addresses and their user. */
+  async function boot(...names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      const host = lab.host(name);
+      host.create({ address: addressOf(name), assignsAddress: false });
+      await createFlatcarDisk(lab, host, join(journey.reader.project, `kvorum.out/prod/hosts/${name}/${name}.ign`));
+      lab.ssh.addHost(host);
+      await host.powerOn();
+    }
+  }
+
+  beforeAll(async () => {
+    await journey.start();
+    await publishExtensions(lab);
+  });
+  afterAll(() => journey.stop());
+
+  step('creates a cluster of hosts that boot while kvorum apply waits', async () => {
+    await journey.init(`--os flatcar --release ${CI_RELEASE} --ssh-key ${lab.ssh.publicKey}`);
+    const mirror = `mirror: '${bakeryOf(lab)}'`;
+    const containerd = JSON.stringify({ version: CONTAINERD, mirrors: lab.servers.registryMirrors });
+    journey.edit(
+      ['haproxy: {', `haproxy: { ${mirror},`],
+      ['keepalived: {', `keepalived: { ${mirror},`],
+      ['KubernetesPrograms.bakery()', `KubernetesPrograms.bakery({ ${mirror} })`],
+      [/containerd\(.*\)/, `containerd(${containerd})`],
+      ['flatcar({', `flatcar({ contains: { containerd: '${CONTAINERD}' },`],
+      ...NODES.map((name) => [`52:54:00:00:00:${NUMBERS[name]}`, macOf(addressOf(name))] as const),
+    );
+    await journey.reacting([[/Waiting until every host answers over SSH/, () => boot(...NODES)]], () =>
+      journey.install(),
+    );
+    await journey.expectWorking(NODES);
+  });
+
+  step('replaces a master that has failed permanently', async () => {
+    const dead = lab.host('master-2');
+    const provideMachine = async () => {
+      await boot(dead.name);
+      await lab.ssh.forgetKey(dead);
+    };
+    const replace = () =>
+      journey.reader.follow(
+        'broken/master.md',
+        'Replace a master that has failed permanently',
+        (commands) => `cd kvorum.out/prod/runbooks\n${commands}`,
+      );
+    const reactions = [
+      [/Type master-2 to go on/, 'master-2'],
+      [/Boot a machine with the Ignition config/, provideMachine],
+    ] as const;
+    await dead.destroy();
+    await journey.keepingTheApiUp(() => journey.reacting(reactions, replace));
+    await journey.expectWorking(NODES);
+  });
+});

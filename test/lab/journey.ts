@@ -1,0 +1,127 @@
+/** A user who follows the manual on a terminal, with the packed package and the lab's hosts. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { edit, Reader } from '../docs/tutorial';
+import { CI_RELEASE } from '../judges/kubernetes/releases';
+import { checkout } from '../package/built';
+import { EmptyRepo } from '../package/empty-repo';
+import { Lab } from './lab';
+import { expectFewFailedRequests } from './probe';
+import type { LabRelease } from './releases';
+import { runOnTerminal } from './terminal';
+import type { Reaction } from './terminal';
+import { deployEcho, kubectl, waitForTraffic } from './traffic';
+
+export const TUTORIAL = 'start/kubeadm.md';
+export const MASTERS = ['master-0', 'master-1', 'master-2'];
+/** The last numbers of the addresses in the program from `kvorum init`, and in the manual. */
+export const NUMBERS = { 'master-0': 10, 'master-1': 11, 'master-2': 12, 'worker-0': 20, 'worker-1': 21 };
+export const VIRTUAL_IP = '10.0.0.100';
+
+const CONSENT: Reaction = [/(?:Trust these keys|Apply this to prod)\?/, 'yes'];
+
+export class Journey {
+  public readonly lab: Lab;
+  public readonly kubeconfig: string;
+  public reader!: Reader;
+  private repo: EmptyRepo | undefined;
+  private reactions: readonly Reaction[] = [];
+
+  public constructor(name: string) {
+    // The lab takes the subnet of the program's example addresses, so not even those have to change.
+    this.lab = Lab.forSuite(name, '10.0.0');
+    this.kubeconfig = join(this.lab.home, '.kvorum/prod.conf');
+  }
+
+  /** Starts a lab that serves these releases, without hosts. */
+  public async start(releases: readonly LabRelease[] = [CI_RELEASE]): Promise<void> {
+    const { dependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+    this.repo = new EmptyRepo(['cdk8s', 'constructs', ...Object.keys(dependencies)]);
+    this.repo.recordOrigin();
+    await this.lab.up(releases);
+    const type = (script: string) => runOnTerminal(this.lab, script, [CONSENT, ...this.reactions]);
+    this.reader = new Reader(this.lab.home, type, join(this.repo.folder, 'node_modules/kvorum'));
+  }
+
+  public async stop(): Promise<void> {
+    await this.lab.down();
+    this.repo?.remove();
+  }
+
+  /** Boots hosts with unmodified Debian. */
+  public async boot(...names: readonly string[]): Promise<void> {
+    await this.lab.addStockHosts(Object.fromEntries(Object.entries(NUMBERS).filter(([name]) => names.includes(name))));
+    // The backup needs a quarter of its disk to be free, and the hosts' disk is this machine's.
+    for (const name of names) await this.lab.host(name).exec('mount --mkdir --types tmpfs backups /var/backups/etcd');
+  }
+
+  /** Creates the program and the keys as the tutorial does, with more options for `kvorum init`. */
+  public async init(options = ''): Promise<void> {
+    await this.reader.follow(TUTORIAL, 'Create the program', (text) => text.replace('--yes', `--yes ${options}`));
+    await this.reader.follow(TUTORIAL, 'Create the keys');
+  }
+
+  /** Edits `cluster.ts`. */
+  public edit(...changes: readonly (readonly [from: string | RegExp, to: string])[]): void {
+    edit(this.reader.program, ...changes);
+  }
+
+  /** Makes the program for Debian download a release from the lab's servers. */
+  public useMirrors(release: LabRelease = CI_RELEASE): void {
+    const { releaseMirror, registryMirrors } = this.lab.servers;
+    this.edit(
+      [/KubernetesVersion\.of\('.*'\)/, `KubernetesVersion.of('${release}')`],
+      ['KubernetesPrograms.release()', `KubernetesPrograms.release({ mirror: '${releaseMirror}' })`],
+      ['containerdPackage()', `containerdPackage({ mirrors: ${JSON.stringify(registryMirrors)} })`],
+    );
+  }
+
+  /** Follows the rest of the tutorial, and starts the Pods for the traffic check. */
+  public async install(): Promise<void> {
+    for (const heading of ['Install', 'Connect', 'Commit the program and the lock']) {
+      await this.reader.follow(TUTORIAL, heading);
+    }
+    await deployEcho(this.lab, this.kubeconfig);
+  }
+
+  /** Runs an action during which the user does more than agree to the plan. */
+  public async reacting<T>(reactions: readonly Reaction[], action: () => Promise<T>): Promise<T> {
+    this.reactions = reactions;
+    try {
+      return await action();
+    } finally {
+      this.reactions = [];
+    }
+  }
+
+  /** Runs an action while a client on the first worker uses the virtual IP. */
+  public async keepingTheApiUp(action: () => Promise<unknown>): Promise<void> {
+    const kubeconfig = join(this.lab.host('master-0').disk, 'etc/kubernetes/admin.conf');
+    await expectFewFailedRequests({ host: this.lab.host('worker-0'), kubeconfig, address: VIRTUAL_IP }, action);
+  }
+
+  /** Applies the edited program, and commits it. */
+  public apply(...reactions: readonly Reaction[]): Promise<void> {
+    const commands = "npx kvorum apply\ngit commit -am 'Change the cluster'";
+    return this.keepingTheApiUp(() => this.reacting(reactions, () => this.reader.type(commands)));
+  }
+
+  /** Checks that the cluster has exactly these nodes, that they carry traffic, and that nothing is left to do or repair. */
+  public async expectWorking(nodes: readonly string[]): Promise<void> {
+    expect(await this.ofNodes('metadata.name')).toEqual(nodes);
+    await waitForTraffic(this.lab, this.kubeconfig, nodes);
+    expect(await this.reader.type('npx kvorum plan')).toContain('nothing changes');
+    expect(await this.reader.type('kvorum.out/prod/apply.sh --check')).toContain('All hosts are up to date.');
+    expect(await this.reader.type('kvorum.out/prod/runbooks/status.sh')).toContain('No problems found');
+  }
+
+  public kubectl(args: string): Promise<string> {
+    return kubectl(this.lab, this.kubeconfig, args);
+  }
+
+  /** A field of each Node. */
+  public async ofNodes(field: string): Promise<readonly string[]> {
+    return (await this.kubectl(`get nodes -o 'jsonpath={.items[*].${field}}'`)).split(' ');
+  }
+}

@@ -1,0 +1,52 @@
+/** A terminal on a lab's network, with an operator who reacts to what it shows. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { stripVTControlCharacters } from 'node:util';
+
+import { tell } from '../support/stderr';
+import { HALF_AN_HOUR } from './lab';
+import type { Lab } from './lab';
+import { inNamespace } from './network';
+
+/** What the operator does when the terminal shows a text: type a line, or something else, such as booting a host. */
+export type Reaction = readonly [shown: RegExp, reaction: string | (() => Promise<void>)];
+
+/**
+ * Runs a bash script, and returns what the terminal has shown.
+ *
+ * @throws if the script or a reaction fails.
+ */
+export async function runOnTerminal(lab: Lab, script: string, reactions: readonly Reaction[]): Promise<string> {
+  const command = ['script', '--quiet', '--return', '--command', 'bash -c "$SCRIPT"', '/dev/null'];
+  const child = spawn('ip', inNamespace(lab.network.namespace, ...command), {
+    env: { ...lab.environment, SHELL: '/bin/bash', SCRIPT: script },
+    stdio: ['pipe', 'pipe', 'inherit'],
+    timeout: HALF_AN_HOUR,
+  });
+  tell(script);
+
+  let shown = '';
+  let unread = '';
+  const actions: Promise<void>[] = [];
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    const lines = (shown.slice(shown.lastIndexOf('\n') + 1) + text).split('\n').slice(0, -1);
+    // A progress line is redrawn many times.
+    for (const line of lines) tell(stripVTControlCharacters(line.trimEnd().split('\r').at(-1)!));
+    shown += text;
+    unread += text;
+    const [, reaction] = reactions.find(([pattern]) => pattern.test(unread)) ?? [];
+    if (reaction === undefined) return;
+    unread = '';
+    if (typeof reaction === 'string') {
+      child.stdin.write(`${reaction}\n`);
+    } else {
+      const action = reaction();
+      action.catch(() => child.kill());
+      actions.push(action);
+    }
+  });
+  const [code] = await once(child, 'close');
+  await Promise.all(actions);
+  if (code !== 0) throw new Error(`exit code ${code}:\n${shown.slice(-4000)}`);
+  return shown;
+}
