@@ -9,7 +9,7 @@ import { Operation, Plan } from 'kvorum/operations';
 import type { Ailing, Ailment } from '../../../lib/runbooks/model/ailments';
 import { prove } from '../../../lib/runbooks/model/proof';
 import { initialSituation } from '../../../lib/runbooks/model/situation';
-import { AT_LENGTH } from '../../support/seed';
+import { sampleOf } from '../../support/seed';
 import { arbiterShape, clusterOf, deckhouseShape, etcdShape, kubeadmShape } from '../shapes';
 import { CERTIFICATES, MANIFESTS, StatusHosts } from './status/status-hosts';
 
@@ -216,7 +216,7 @@ const ALL = Object.entries(SHAPES).flatMap(([name, shape]) =>
   statesOf(shape).map((state) => [name, JSON.stringify(state).replace(/["{}[\]]/g, ''), shape, state] as const),
 );
 // A prime number of states lies between two of a sample, so that each kind of cluster and of fault has its turn.
-const STATES = AT_LENGTH ? ALL : ALL.filter((_, i) => i % 53 === 7);
+const STATES = sampleOf(ALL, 53);
 const known = new Map<string, Awaited<ReturnType<typeof next>>>();
 
 test.each(STATES)('%s: %s', async (kind, _, shape, begin) => {
