@@ -1,0 +1,69 @@
+// @ts-check
+// What the gate runs. It should take at most 20 minutes on two cores: if you add something slow, leave another test to the deep tier.
+const { existsSync } = require('node:fs');
+
+const { findTests, runCommand, runJest, sum } = require('./commands.cjs');
+
+const WORKERS = 2;
+
+/** The longest come first, so that both workers end at about the same time. */
+const STATIC_CHECKS = [
+  'npm run --silent lint',
+  'npm run --silent format:check',
+  'npm run --silent types',
+  "git ls-files .ci/run .ci/deep 'scripts/*.sh' 'lib/*.sh' 'test/lab/*.sh' 'test/clusters/*.sh' | xargs shellcheck",
+  'npm run --silent api:check',
+  'npm run --silent docs:check',
+  'npm run --silent package:check',
+  'npm run --silent layers',
+  '"$KVORUM_JUDGES/bin/actionlint" .github/workflows/*.yml',
+  '.ci/deep --check',
+];
+
+/** Slow tests that need only Node and bash. Guards against data loss and leaks always belong in the gate. */
+const SLOW_TESTS = ['package/released-programs', 'package/released-locks'];
+
+const REAL_PROGRAMS = ['conformance/examples'];
+
+/** @typedef {import('./commands.cjs').Tally} Tally */
+
+/** @type {(commands: readonly string[]) => Promise<Tally>} */
+async function runSideBySide(commands) {
+  const queue = commands.values();
+  /** @type {Tally[]} */
+  const tallies = [];
+  const work = async () => {
+    for (const command of queue) tallies.push(await runCommand(command, { isBuffered: true }));
+  };
+  await Promise.all(Array.from({ length: WORKERS }, work));
+  return sum(tallies);
+}
+
+/** For a later stage that is run alone, in a new clone. */
+const installIfMissing = async () => (existsSync('node_modules') ? sum([]) : runCommand('npm ci'));
+
+/** @type {Record<string, readonly (() => Promise<Tally>)[]>} */
+const STAGES = {
+  static: [
+    () => runCommand('npm ci && node scripts/pack.mjs'),
+    () => runCommand('scripts/judges.sh shellcheck actionlint'),
+    () => runSideBySide(STATIC_CHECKS),
+  ],
+  fast: [
+    installIfMissing,
+    () => runJest(`npm test -- --maxWorkers=${WORKERS}`),
+    () => runJest(`npx jest --maxWorkers=${WORKERS}`, findTests(SLOW_TESTS)),
+  ],
+  programs: [
+    installIfMissing,
+    () => runCommand('ls -d "$KVORUM_SHARED/upstream" && scripts/judges.sh'),
+    () => runJest(`npx jest --maxWorkers=${WORKERS}`, findTests(REAL_PROGRAMS)),
+  ],
+  lab: [
+    installIfMissing,
+    () => runCommand('scripts/judges.sh'),
+    () => runJest('scripts/ci/alone.sh npm run test:lab --'),
+  ],
+};
+
+module.exports = { STAGES };
