@@ -3,17 +3,18 @@ import type { ClusterShape } from 'kvorum/operations';
 
 import { deckhouseShape, kubeadmShape } from '../../shapes';
 import type { Finding } from './status-hosts';
-import { MANIFESTS, StatusHosts } from './status-hosts';
+import { MANIFESTS } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
 const [ONE, THREE] = [kubeadmShape(1), kubeadmShape(3)];
-let world: StatusHosts;
+let world: StoredHosts;
 afterEach(() => world.end());
 
 type Case = readonly [name: string, change: () => void, code: number, findings: readonly Finding[]];
 
 function on(shape: ClusterShape) {
   return async (...[, change, code, findings]: Case): Promise<void> => {
-    world = new StatusHosts(shape);
+    world = new StoredHosts(shape);
     change();
     await world.expectVerdict(code, findings);
   };
@@ -138,7 +139,7 @@ describe('requests', () => {
       'a problem is followed by the latest changes',
       () => {
         reject('token', 429, 'Too many requests, please try again later.');
-        const now = new Date().toISOString();
+        const now = new Date(world.createdAt).toISOString();
         list('changes', `${now} kube-apiserver FlowSchema exempt`, `${now} kubectl-create FlowSchema limit`);
       },
       4,
@@ -153,7 +154,12 @@ describe('requests', () => {
         ],
       ],
     ],
-    ['a healthy cluster shows none', () => list('changes', `${new Date().toISOString()} helm FlowSchema limit`), 0, []],
+    [
+      'a healthy cluster shows none',
+      () => list('changes', `${new Date(world.createdAt).toISOString()} helm FlowSchema limit`),
+      0,
+      [],
+    ],
     [
       'a firewall rule does not hide the other advice',
       () => {
@@ -241,7 +247,7 @@ describe('what fails silently until a restart', () => {
       'a renewal timer that is off',
       () => {
         world.end();
-        world = new StatusHosts(kubeadmShape(1, { joins: 'boot' }));
+        world = new StoredHosts(kubeadmShape(1, { joins: 'boot' }));
         world.write(
           '10.0.0.1',
           'units',
@@ -285,7 +291,7 @@ describe('what fails silently until a restart', () => {
 
 describe('requests that only a log shows', () => {
   const log = (program: string, line: string, ...secondsAgo: readonly number[]): void => {
-    const at = (seconds: number): string => new Date(Date.now() - seconds * 1000).toISOString();
+    const at = (seconds: number): string => new Date(world.createdAt - seconds * 1000).toISOString();
     const lines = secondsAgo.map((seconds) => `${at(seconds)} stderr F E1227 1 file.go:1] ${line}\n`);
     world.write('10.0.0.1', `var/log/pods/kube-system_${program}-a_1/${program}/0.log`, lines.join(''));
   };
@@ -621,7 +627,7 @@ describe('what masters must share', () => {
   ])('%s', on(THREE));
 
   test('no key and no value of a flag is printed', async () => {
-    world = new StatusHosts(THREE);
+    world = new StoredHosts(THREE);
     world.write('10.0.0.2', KEY, 'private-key');
     flags('--service-x=usual', '--service-x=usual', '--service-x=private-flag');
     expect((await world.look()).stdout.match(/differs|private/g)).toEqual(['differs', 'differs']);

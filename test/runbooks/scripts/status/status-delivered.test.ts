@@ -8,15 +8,17 @@ import { withRecord } from '../../../../lib/kubeadm/runbooks/host-state/compare'
 import { planOf } from '../../plan-of';
 import { kubeadmShape } from '../../shapes';
 import { recordHost } from '../recorded-host';
-import { MANIFESTS, StatusHosts } from './status-hosts';
+import { MANIFESTS } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
 const AT = '10.0.0.2';
 const CONFIG = 'var/lib/kubelet/config.yaml';
 const REPAIR = './repair-host.sh --node master-2';
-let world: StatusHosts;
+const SHAPE = kubeadmShape(3);
+let world: StoredHosts;
 
 beforeEach(() => {
-  world = new StatusHosts(kubeadmShape(3));
+  world = new StoredHosts(SHAPE);
   world.write(AT, CONFIG, 'containerRuntimeEndpoint: unix:///run/containerd/containerd.sock\n');
   recordHost(world, AT, 'start');
 });

@@ -2,11 +2,13 @@
 import { readFileSync } from 'node:fs';
 
 import { kubeadmShape } from '../../shapes';
-import { MANIFESTS, StatusHosts } from './status-hosts';
+import { MANIFESTS } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
 const [FIRST, SECOND, THIRD] = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-let world: StatusHosts;
-beforeEach(() => (world = new StatusHosts(kubeadmShape(3))));
+const SHAPE = kubeadmShape(3);
+let world: StoredHosts;
+beforeEach(() => (world = new StoredHosts(SHAPE)));
 afterEach(() => world.end());
 
 const member = (n: number): string =>
@@ -138,6 +140,7 @@ describe('SSH connections', () => {
       .sort();
 
   test('a healthy cluster needs one to each host', async () => {
+    world.isLive = true;
     await world.expectVerdict(0, []);
     expect(connections()).toEqual([FIRST, SECOND, THIRD].map((address) => `ssh ${address}`));
   });

@@ -32,7 +32,9 @@ export type Finding = readonly [what: string, next: string];
 
 const DATE = `#!/bin/bash
 # The clock of a host is wrong by as many seconds as a file says.
-if [ "$*" = +%s ] && [ -e "\${DISK-}/clock" ]; then echo $(($(/usr/bin/date +%s) + $(cat "$DISK/clock"))); else exec /usr/bin/date "$@"; fi
+if [ "$*" != +%s ]; then exec /usr/bin/date "$@"; fi
+printf -v now '%(%s)T' "\${FIXED_TIME:--1}"
+if [ -e "\${DISK-}/clock" ]; then echo $((now + $(< "$DISK/clock"))); else echo "$now"; fi
 `;
 const CURL = `#!/bin/bash
 # The metrics of etcd are in a file. Between two looks there are three writes, each of which takes as many seconds as a file says.
@@ -74,15 +76,35 @@ const OBJECTS = {
 
 const STAT = `#!/bin/bash
 # Manifests were changed long ago, or as many seconds ago as a file says.
-if [ "$1 $2" = '-c %Z' ] && [ -e "$3" ]; then echo $(($(/usr/bin/date +%s) - $(cat "$DISK/seconds-changed" 2> /dev/null || echo 9000))); else exec /usr/bin/stat "$@"; fi
+if [ "$1 $2" = '-c %Z' ] && [ -e "$3" ]; then echo $((\${FIXED_TIME:-$(/usr/bin/date +%s)} - $(cat "$DISK/seconds-changed" 2> /dev/null || echo 9000))); else exec /usr/bin/stat "$@"; fi
 `;
 
+const filesByShape = new WeakMap<ClusterShape, ReadonlyMap<string, () => string>>();
+
+/** The runbooks of a cluster. Planning them is slow, so tests with the same shape share them. */
+function filesOf(shape: ClusterShape): ReadonlyMap<string, () => string> {
+  if (!filesByShape.has(shape)) {
+    const files = new Map(runbooksOf(shape).map(({ name, text }) => [name, text]));
+    const status = files.get('status.sh')!();
+    filesByShape.set(
+      shape,
+      files.set('status.sh', () => status),
+    );
+  }
+  return filesByShape.get(shape)!;
+}
+
 export class StatusHosts extends StubHosts {
+  /** In milliseconds. Tests derive recent times from it, so that the same test always has the same digest. */
+  public readonly createdAt = Date.now();
+  /** The text of status.sh. */
+  public statusScript: string;
   private readonly files: ReadonlyMap<string, () => string>;
 
   public constructor(private readonly shape: ClusterShape) {
     super(shape.masters);
-    this.files = new Map(runbooksOf(shape).map(({ name, text }) => [name, text]));
+    this.files = filesOf(shape);
+    this.statusScript = this.files.get('status.sh')!();
     this.showNodes(shape.masters.map(({ name }) => ({ name })));
     this.keep(`home/.kvorum/backups/${shape.name}/20260301T100000Z/etcd.db`, 'a snapshot');
     this.keep('queue', '- no tasks to handle.\n');
@@ -148,7 +170,7 @@ export class StatusHosts extends StubHosts {
 
   /** Runs status.sh. What it says has the paths and the ssh of real hosts. */
   public async look(args: readonly string[] = [], env: Readonly<Record<string, string>> = {}): Promise<Outcome> {
-    const { code, stdout, stderr } = await this.run(this.files.get('status.sh')!(), args, undefined, env);
+    const { code, stdout, stderr } = await this.run(this.statusScript, args, undefined, env);
     const plain = stdout.replaceAll(this.path('programs/ssh'), 'ssh').replaceAll(this.path('disks/'), '/disks/');
     return { code, stdout: plain.replace(/\/disks\/[\d.]+/g, '').replaceAll(this.path('home'), '~'), stderr };
   }

@@ -1,10 +1,11 @@
 /** status.sh speaks the language of its operator. */
 import { kubeadmShape } from '../../shapes';
-import { StatusHosts } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
-let world: StatusHosts;
+const SHAPE = kubeadmShape(3);
+let world: StoredHosts;
 beforeEach(() => {
-  world = new StatusHosts(kubeadmShape(3));
+  world = new StoredHosts(SHAPE);
   world.power('10.0.0.2', false);
 });
 afterEach(() => world.end());

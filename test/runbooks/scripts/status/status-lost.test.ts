@@ -3,9 +3,10 @@ import type { ClusterShape } from 'kvorum/operations';
 
 import { ARBITER, arbiterShape, deckhouseShape, etcdShape, kubeadmShape, mastersAlone } from '../../shapes';
 import type { Finding } from './status-hosts';
-import { CERTIFICATE, StatusHosts } from './status-hosts';
+import { CERTIFICATE } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
-let world: StatusHosts;
+let world: StoredHosts;
 afterEach(() => world.end());
 
 type Case = readonly [
@@ -17,7 +18,7 @@ type Case = readonly [
 ];
 
 async function says(...[, shape, change, code, findings]: Case): Promise<void> {
-  world = new StatusHosts(shape);
+  world = new StoredHosts(shape);
   change();
   await world.expectVerdict(code, findings);
 }
@@ -480,7 +481,7 @@ describe('Deckhouse', () => {
   ])('%s', says);
 
   test('cannot locate its masters while its API is down', async () => {
-    world = new StatusHosts(deckhouseShape(3, { machines: 'cloud' }));
+    world = new StoredHosts(deckhouseShape(3, { machines: 'cloud' }));
     world.keep('no-api', '');
     const { code, stdout } = await world.look();
     expect([code, stdout]).toEqual([

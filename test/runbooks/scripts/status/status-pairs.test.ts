@@ -1,12 +1,13 @@
 /** Two faults at once: there is always a next step, and no master is given up for what can be fixed. */
 import { sampleOf } from '../../../support/seed';
 import { kubeadmShape } from '../../shapes';
-import { CERTIFICATE, StatusHosts } from './status-hosts';
+import { CERTIFICATE } from './status-hosts';
+import { IS_UPDATING, StoredHosts } from './stored-hosts';
 
 /** A fault of a host, by its address. */
-type Fault = (world: StatusHosts, address: string) => void;
+type Fault = (world: StoredHosts, address: string) => void;
 
-const dies = (world: StatusHosts, address: string): void => world.stop(address, 'etcd', 'kube-apiserver');
+const dies = (world: StoredHosts, address: string): void => world.stop(address, 'etcd', 'kube-apiserver');
 
 /** What comes back when it is fixed. */
 const MENDED: Readonly<Record<string, Fault>> = {
@@ -37,11 +38,12 @@ const HARMLESS: Readonly<Record<string, Fault>> = {
   'API server that starts': (world, address) => world.write(address, 'silent-api'),
 };
 
+const SHAPE = kubeadmShape(3);
 const ALL = { ...MENDED, ...LOST, ...HARMLESS };
 const PAIRS = Object.keys(ALL).flatMap((one) => Object.keys(ALL).map((other) => [one, other] as const));
 
-test.each(sampleOf(PAIRS))('%s, and %s', async (one, other) => {
-  const world = new StatusHosts(kubeadmShape(3));
+test.each(IS_UPDATING ? PAIRS : sampleOf(PAIRS))('%s, and %s', async (one, other) => {
+  const world = new StoredHosts(SHAPE);
   try {
     ALL[one]!(world, '10.0.0.1');
     ALL[other]!(world, '10.0.0.2');

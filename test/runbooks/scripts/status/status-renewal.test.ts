@@ -1,9 +1,9 @@
 import { kubeadmShape } from '../../shapes';
-import { StatusHosts } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
-let world: StatusHosts;
+let world: StoredHosts;
 beforeEach(() => {
-  world = new StatusHosts(kubeadmShape(3, { joins: 'boot' }));
+  world = new StoredHosts(kubeadmShape(3, { joins: 'boot' }));
 });
 afterEach(() => world.end());
 

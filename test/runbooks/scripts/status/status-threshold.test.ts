@@ -1,9 +1,10 @@
 /** KVORUM_SLOW_ETCD_MS sets when status.sh reports etcd as slow. */
 import { kubeadmShape } from '../../shapes';
-import { StatusHosts } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
-let world: StatusHosts;
-beforeEach(() => (world = new StatusHosts(kubeadmShape(1))));
+const SHAPE = kubeadmShape(1);
+let world: StoredHosts;
+beforeEach(() => (world = new StoredHosts(SHAPE)));
 afterEach(() => world.end());
 
 test.each([
@@ -23,6 +24,7 @@ test.each([
 test.each(['0', '-1', '5001', '0300', '1.5', '300ms', ' 300', '99999999999999999999'])(
   '%j is rejected before any host is contacted',
   async (value) => {
+    world.isLive = true;
     expect(await world.look([], { KVORUM_SLOW_ETCD_MS: value })).toEqual({
       code: 5,
       stdout: '',

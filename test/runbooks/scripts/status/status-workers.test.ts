@@ -3,7 +3,7 @@ import type { ClusterShape } from 'kvorum/operations';
 
 import { deckhouseShape, kubeadmShape } from '../../shapes';
 import type { Finding } from './status-hosts';
-import { StatusHosts } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
 const WORKER = { name: 'worker-1', address: '10.0.0.21' };
 const KUBELET = 'var/lib/kubelet/pki/kubelet-client-current.pem';
@@ -13,7 +13,7 @@ const [kubeadm, onHosts, inCloud] = [
   deckhouseShape(3, { workers }),
   deckhouseShape(3, { workers, machines: 'cloud' }),
 ] as const;
-let world: StatusHosts;
+let world: StoredHosts;
 afterEach(() => world.end());
 
 type Case = readonly [name: string, shape: ClusterShape, change: () => void, finding: Finding];
@@ -103,7 +103,7 @@ test.each<Case>([
     ['worker-1 is not Ready: Kubelet stopped posting node status.', "ssh 10.0.0.21 'systemctl restart kubelet'"],
   ],
 ])('%s', async (_, shape, change, finding) => {
-  world = new StatusHosts(shape);
+  world = new StoredHosts(shape);
   const reason = 'Kubelet stopped posting node status.';
   world.showNodes([
     ...shape.masters.map(({ name }) => ({ name })),
@@ -117,7 +117,7 @@ test.each<Case>([
 
 describe('a Ready worker', () => {
   beforeEach(() => {
-    world = new StatusHosts(kubeadm);
+    world = new StoredHosts(kubeadm);
     world.showNodes([...kubeadm.masters.map(({ name }) => ({ name })), { name: WORKER.name, isMaster: false }]);
     world.write(WORKER.address, 'var/lib/kubelet/.keep');
   });
@@ -135,7 +135,7 @@ describe('a Ready worker', () => {
 });
 
 test('a worker that has the virtual address of the masters is told to remove it', async () => {
-  world = new StatusHosts(kubeadmShape(1, { workers, virtualIp: '10.0.0.100' }));
+  world = new StoredHosts(kubeadmShape(1, { workers, virtualIp: '10.0.0.100' }));
   world.showNodes([{ name: 'master-1' }, { name: 'worker-1', isMaster: false }]);
   world.power(WORKER.address, true);
   for (const address of ['10.0.0.1', WORKER.address]) world.write(address, 'addresses', '10.0.0.100\n');

@@ -4,14 +4,15 @@ import { rmSync } from 'node:fs';
 import { entriesOf } from '../../../support/folders';
 import { kubeadmShape } from '../../shapes';
 import type { Finding, StubNode } from './status-hosts';
-import { CERTIFICATE, CERTIFICATES, KUBECTL, MANIFESTS, StatusHosts } from './status-hosts';
+import { CERTIFICATE, CERTIFICATES, KUBECTL, MANIFESTS } from './status-hosts';
+import { StoredHosts } from './stored-hosts';
 
 const VIRTUAL_IP = '10.0.0.100';
 const SHAPE = kubeadmShape(3, { balancers: ['haproxy', 'keepalived'], virtualIp: VIRTUAL_IP, tokenExpires: true });
-let world: StatusHosts;
+let world: StoredHosts;
 
 beforeEach(() => {
-  world = new StatusHosts(SHAPE);
+  world = new StoredHosts(SHAPE);
   world.write('10.0.0.1', 'addresses', `${VIRTUAL_IP}\n`);
 });
 afterEach(() => world.end());
