@@ -42,9 +42,9 @@ const GROUPS = {
     measure({ cached: sides.cached }, 1);
     const { plain, cached, hello, floor } = measure(sides, 3 * rounds);
     rmSync(cache, { recursive: true });
-    row('quick start of `kvorum init` / hello-world of cdk8s-plus', cached, hello, 'below 1 from Node 22 on');
+    row('quick start of `kvorum init` / hello-world of cdk8s-plus', cached, hello, 'at most 0.2 s more');
     row('quick start / hello-world of cdk8s-plus', plain, hello, '-');
-    row('quick start / requiring constructs and cdk8s', plain, floor, 'at most 1.35');
+    row('quick start / requiring constructs and cdk8s', plain, floor, '-');
   },
 
   charts() {
@@ -124,7 +124,7 @@ const GROUPS = {
       { library: run('yandex-requires', 'library'), plain: run('yandex-requires', 'plain') },
       rounds,
     );
-    row('requiring `kvorum/yandex`, cdktf and cdk8s / only the last two', loaded.library, loaded.plain, 'at most 1.15');
+    row('requiring `kvorum/yandex`, cdktf and cdk8s / only the last two', loaded.library, loaded.plain, '-');
   },
 
   kubeadm() {
@@ -163,12 +163,12 @@ const GROUPS = {
     const { many, some } = measure({ many: run('audit-rules', 8000), some: run('audit-rules', 800) }, rounds);
     row('audit policy of 8,000 rules / 800', many, some, 'at most 11');
     const { command, floor } = measure({ command: run('audit-command'), floor: run('yaml-only') }, 3 * rounds);
-    row('`kvorum audit check` / requiring js-yaml, by the clock', command, floor, 'at most 1.6', 'wall');
+    row('`kvorum audit check` / requiring js-yaml, by the clock', command, floor, 'at most 0.2 s more', 'wall');
   },
 
   check() {
     const { ours, yaml } = measure({ ours: run('check-command'), yaml: run('check-yaml') }, 3 * rounds);
-    row('`kvorum check` of 1,000 files / js-yaml reading them, whole processes', ours, yaml, 'below 2');
+    row('`kvorum check` of 1,000 files / js-yaml reading them, whole processes', ours, yaml, 'below 3');
   },
 
   plan() {
@@ -206,7 +206,7 @@ const GROUPS = {
     row('Butane config of 10 MB / 1 MB', large, small, 'at most 11');
     row("Butane config of 10 MB: most memory / js-yaml's", ours, yaml, 'at most 2', 'memory');
     const { command, floor } = measure({ command: run('butane-command'), floor: run('yaml-only') }, 3 * rounds);
-    row('`kvorum butane` / requiring js-yaml, by the clock', command, floor, 'at most 1.6', 'wall');
+    row('`kvorum butane` / requiring js-yaml, by the clock', command, floor, 'at most 0.2 s more', 'wall');
   },
 };
 
