@@ -14,6 +14,7 @@ export const MANIFESTS = 'etc/kubernetes/manifests';
 export const CERTIFICATE = 'etc/kubernetes/pki/apiserver.crt';
 /** Certificates that every host has. */
 export const CERTIFICATES = [CERTIFICATE, 'etc/kubernetes/pki/etcd/server.crt'];
+const ETCD_CA = 'etc/kubernetes/pki/etcd/ca.crt';
 const PODS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 const VALID = 'ends 2099-01-01\n';
 
@@ -178,6 +179,10 @@ export class StatusHosts extends StubHosts {
   /** Runs a runbook up to a step. Where the operator has to confirm something, he does. */
   public async begin(name: string, args: readonly string[], step: string): Promise<Outcome> {
     const script = this.files.get(`${name}.sh`)!();
+    // Runbooks also check the etcd CA, and the openssl stub takes a file without a date for expired.
+    for (const address of this.addresses) {
+      if (this.read(address, ETCD_CA) === '') this.write(address, ETCD_CA, VALID);
+    }
     return this.run(script, [...args, '--until', step], { after: `Type ${this.shape.name}`, line: this.shape.name });
   }
 
