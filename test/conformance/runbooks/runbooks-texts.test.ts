@@ -10,6 +10,24 @@ import { sampleOf } from '../../support/seed';
 
 const NO_FINDINGS = { code: 0, stdout: '', stderr: '' };
 
+/** Lines with an intended finding that appears only in an assembled script. */
+const INTENDED = {
+  // pgrep fails while etcd is stopped, and `export` is meant to hide that.
+  SC2155: /^export PATH=.*\$\(pgrep /gm,
+  // status.sh does not call these functions on hosts without etcd, or without Kubernetes.
+  SC2317: /^ *(?:is_uniform|prevent_bootstrap|has_problem_before|unblock_or)\(\) /gm,
+  // new_address is emptied only for one call.
+  SC2030: /^dead_address=\$\(new_address= /gm,
+  SC2031: /^if \[ -n "\$new_address" \] && ! grep /gm,
+};
+
+function markIntendedLines(code: string): string {
+  return Object.entries(INTENDED).reduce(
+    (text, [id, line]) => text.replace(line, `# shellcheck disable=${id}\n$&`),
+    code,
+  );
+}
+
 /** The distinct blocks that run on hosts. Each begins with the variables that its script sends along. */
 function hostPrograms(scripts: readonly string[]): readonly string[] {
   const programs = scripts.flatMap((script) => {
@@ -19,9 +37,7 @@ function hostPrograms(scripts: readonly string[]): readonly string[] {
       const used = [...new Set(block.match(/\w+/g))].filter((word) => sent.has(word));
       // With a constant value, shellcheck would not ask for quotes.
       const variables = used.map((name) => `${name}=$1\n`).join('');
-      // pgrep fails while etcd is stopped, and `export` is meant to hide that.
-      const marked = block.replace(/^export PATH=.*\$\(pgrep /gm, '# shellcheck disable=SC2155\n$&');
-      return `#!/usr/bin/env bash\nset -euo pipefail\n${variables}main() {\n${marked}}\nmain\n`;
+      return `#!/usr/bin/env bash\nset -euo pipefail\n${variables}main() {\n${markIntendedLines(block)}}\nmain\n`;
     });
   });
   return [...new Set(programs)];
@@ -30,7 +46,7 @@ function hostPrograms(scripts: readonly string[]): readonly string[] {
 /** The distinct programs that run on the operator's machine. To shellcheck, host blocks and translations are only strings. */
 function operatorPrograms(scripts: readonly string[]): readonly string[] {
   const programs = scripts.map((script) =>
-    script
+    markIntendedLines(script)
       .replace(HOST_BLOCK, '$1$2')
       .replace(/^plan=\w+$/m, 'plan=0')
       .replace(/^ *'[^'\n]*'\) printf '%s\\n' '[^'\n]*' ;;\n/gm, ''),
