@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from '
 import { join } from 'node:path';
 
 import { link } from '../lab/files';
-import { checkout } from '../package/built';
+import { buildDeclarations, checkout } from '../package/built';
 import { textOf } from './guides';
 import { blocksOf } from './page';
 
@@ -55,6 +55,7 @@ export class Reader {
     private readonly run: (script: string) => Promise<string>,
     library = checkout,
   ) {
+    if (library === checkout) buildDeclarations();
     this.folder = home;
     this.project = join(home, 'my-cluster');
     this.program = join(this.project, 'cluster.ts');

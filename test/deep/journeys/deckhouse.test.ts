@@ -16,6 +16,7 @@ import { newFolder, pathsBelow, removeFolder } from '../../support/folders';
 import { inSequence } from '../../support/steps';
 
 const PAGE = 'start/deckhouse.md';
+const APPLY = 'npx kvorum apply --yes --wait 120';
 const MASTERS = HOSTS.slice(0, 3);
 
 describeConformance('the journey "deckhouse"', platformNeeds, () => {
@@ -24,9 +25,9 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
   let reader: Reader;
   const step = inSequence();
 
-  /** Applies the edited program. The input answers the question of a runbook. */
+  /** Applies the edited program, and commits it. */
   async function apply(): Promise<void> {
-    expect(await reader.type('npx kvorum apply --yes --wait 120 <<< prod')).toContain('No problems found');
+    expect(await reader.type(APPLY)).toContain('No problems found');
     expect(await reader.type("npx kvorum plan\ngit commit -am 'Change the cluster'")).toContain('nothing changes');
   }
 
@@ -102,6 +103,9 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
   step('goes from three masters to one, which keeps the data', async () => {
     await platform.hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     edit(reader.program, ['replicas: 3', 'replicas: 1'], [/.*'etcd-2'.*\n.*'etcd-3'.*\n/, '']);
+    // apply deletes no object, but prints the command.
+    const output = await reader.type(`${APPLY} || [ $? = 2 ]`);
+    await reader.type(/kubectl delete sshcredentials .*/.exec(output)![0]);
     await apply();
     await expectWhole(platform.hosts, ['etcd-1']);
     expect(await reader.type('kubectl get nodes -o name')).toBe('node/etcd-1\n');
