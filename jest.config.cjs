@@ -61,20 +61,13 @@ module.exports = {
       ...shared,
       displayName: 'unit',
       testMatch: ['<rootDir>/test/**/*.test.ts', '<rootDir>/examples/**/*.test.ts'],
-      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/(conformance|clusters|lab|package|deep)/', ...SLOW],
+      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/(conformance|lab|package|deep)/', ...SLOW],
     },
     { ...shared, displayName: 'slow', testRegex: SLOW },
     { ...compiled, displayName: 'package', testMatch: ['<rootDir>/test/package/**/*.test.ts'] },
     { ...compiled, displayName: 'conformance', testMatch: ['<rootDir>/test/conformance/**/*.test.ts'] },
     // From `kvorum init` to a working cluster on unmodified Debian hosts.
     { ...compiled, displayName: 'lab', testMatch: ['<rootDir>/test/lab/**/*.test.ts'] },
-    // A cluster of hosts that boot from Ignition configs. It prints how long each procedure takes.
-    {
-      ...shared,
-      testEnvironment: 'node',
-      displayName: 'clusters',
-      testMatch: ['<rootDir>/test/clusters/**/*.test.ts'],
-    },
     // What needs a cluster of its own, and minutes: only the deep tier runs it.
     { ...compiled, displayName: 'deep', testMatch: ['<rootDir>/test/deep/**/*.test.ts'] },
   ],
