@@ -1,6 +1,6 @@
 // Compares status.sh with that of another version, on Debian hosts of the lab: npm run bench:status OTHER [ROUNDS [FOLDER]].
 // OTHER is the folder of the other version, built. It needs root, and some minutes to create the cluster. With the operator's
-// FOLDER of a running test/deep/nights.test.ts, it uses that cluster instead.
+// FOLDER of a running test/deep/debian/workload-faults.test.ts, it uses that cluster instead.
 import { resolve } from 'node:path';
 
 import { compareCommands } from './compare-commands';
@@ -8,7 +8,7 @@ import { compareCommands } from './compare-commands';
 const [other = '', rounds = '7', folder] = process.argv.slice(2);
 
 void compareCommands({
-  suite: 'nights',
+  suite: 'formed',
   folder,
   rounds: Number(rounds),
   prepare: [
