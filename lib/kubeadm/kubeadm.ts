@@ -19,6 +19,7 @@ import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { reportCluster } from './cluster-findings';
 import { layoutOf } from './cluster-layout';
 import type { ClusterPlan } from './cluster-plan';
+import { changePlans, clusterRunbooks } from './cluster-runbooks';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { etcdQuota } from './configuration/etcd-flags';
@@ -36,7 +37,6 @@ import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { clusterImages } from './kubernetes/images';
-import { changePlans, clusterRunbooks } from './cluster-runbooks';
 import { keyDigests, requireKnownKeys } from './secrets/known-keys';
 import { validateCluster } from './validate-cluster';
 

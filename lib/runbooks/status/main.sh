@@ -14,7 +14,7 @@ while [ $# -gt 0 ]; do
   shift
 done
 
-# etcdctl gives up after five seconds, so a higher threshold would hide the slowest members.
+# Requests to etcd time out after five seconds, so a higher threshold would hide the slowest members.
 slow_etcd_ms=${KVORUM_SLOW_ETCD_MS:-300}
 if [[ ! $slow_etcd_ms =~ ^[1-9][0-9]{0,3}$ ]] || [ "$slow_etcd_ms" -gt 5000 ]; then
   tell 'KVORUM_SLOW_ETCD_MS is "%s". Set it to a whole number of milliseconds from 1 to 5000, without a unit' "$slow_etcd_ms" >&2
