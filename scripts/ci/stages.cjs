@@ -21,9 +21,43 @@ const STATIC_CHECKS = [
 ];
 
 /** Slow tests that need only Node and bash. Guards against data loss and leaks always belong in the gate. */
-const SLOW_TESTS = ['package/released-programs', 'package/released-locks'];
+const SLOW_TESTS = [
+  'package/(released-programs|released-locks|first-command|start-up|readme|synth-notes)',
+  // Data loss.
+  'runbooks/scripts/(?!walk|status/|tools|objects|typed-blocks).*',
+  '(kubeadm/installer|libvirt|terraform)/apply-script',
+  'deckhouse/(dhctl/bootstrap-script|nodes/host-groups)',
+  '(kubeadm/installer|libvirt|cluster)/changes',
+  'yandex/(moving-hosts|leaving-workers)',
+  'cluster/held-changes',
+  'changes/plan-laws',
+  'cli/adopt',
+  'app/writer/killed',
+  'package/killed-synth',
+  // Leaks.
+  'app/(leak|secrets)',
+  'existing/(secrets/no-leak|kubeadm)',
+  'hostile/ways-out',
+  'machine/cloud-init',
+  'package/(secrets|import)-command',
+  'changes/rows',
+  'cluster/foreign-strategies',
+  'yandex/yandex-cloud',
+  // The verdicts of status.sh, and the programs in the manual.
+  'runbooks/scripts/status/status(-lost|-etcd|-output|-threshold)?',
+  'docs/(snippets|docstrings|advice)',
+];
 
-const REAL_PROGRAMS = ['conformance/examples'];
+const REAL_PROGRAMS = [
+  'conformance/(examples|kubeadm/config-validate|machine/machine-hosts)',
+  // Data loss.
+  'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|selector)',
+  'conformance/etcd/etcd-backup',
+  'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
+  'conformance/terraform/terraform-(apply|workers|masters)',
+  // Leaks.
+  'conformance/(cli/apply|cli/diff|deckhouse/properties|hostile-texts|terraform/terraform-user-data)',
+];
 
 /** @typedef {import('./commands.cjs').Tally} Tally */
 

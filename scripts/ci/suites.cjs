@@ -54,7 +54,7 @@ const SUITES = {
   etcd: { tests: ['conformance/etcd', 'deep/etcd-.*'] },
   runbooks: {
     parts: {
-      stubs: { tests: ['runbooks/(?!scripts/walk).*'] },
+      stubs: { tests: ['runbooks/(?!scripts/walk).*'], env: { KVORUM_ANSWERS: 'live' } },
       etcd: { tests: ['conformance/runbooks'], judges: ['kubeadm-1.31'] },
       killed: { tests: ['deep/runbooks-.*'] },
     },
