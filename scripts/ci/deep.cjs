@@ -62,7 +62,13 @@ async function runParts(parts, minutes = Infinity) {
   for (const part of parts) {
     if (secondsSince(begin) + records.expectedSeconds(part.name) > minutes * 60) continue;
     commit ??= checkOut();
-    tallies.set(part.name, await runPart(part, commit));
+    // The working tree may have tests that the commit lacks.
+    const { PARTS: committed } = /** @type {{ PARTS: Part[] }} */ (require(join(checkout, 'scripts/ci/suites.cjs')));
+    const tested = committed.find(({ name }) => name === part.name);
+    tallies.set(
+      part.name,
+      tested ? await runPart(tested, commit) : sum([{ failed: [`${part.name}: commit it first`] }]),
+    );
   }
   if (tallies.size === 0) console.log(`Nothing that needs a run fits into ${minutes} minutes.`);
   printResults([...tallies.keys()]);
