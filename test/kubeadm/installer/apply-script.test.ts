@@ -120,6 +120,17 @@ it('restarts CoreDNS if its Pods share a node', () => {
   expect(apply('bootstrap', ['member', 'member', 'member', 'member']).steps).toBe('expire m1, wait m1, spread m1');
 });
 
+it('waits for the Node of a host that has joined, but has not registered yet', () => {
+  writeFileSync(join(hosts(), 'unregistered'), '1\n');
+  expect(apply('open', MEMBERS)).toMatchObject({ status: 0, stderr: '', steps: 'wait m1' });
+});
+
+it('does not wait again for a node that has not become Ready', () => {
+  writeFileSync(onHost('m1', 'wait-fails'), '');
+  const stderr = 'wait went wrong\nNot all nodes became Ready: see BOOT.md.\n';
+  expect(apply('open', MEMBERS)).toMatchObject({ status: 1, stderr, steps: 'wait m1' });
+});
+
 it('does not wait for the second CoreDNS Pod while only the first master is selected', () => {
   writeFileSync(join(hosts(), 'coredns'), 'm1\n\n');
   expect(apply('bootstrap', ['empty', 'empty', 'empty', 'empty'], 'm1')).toMatchObject({

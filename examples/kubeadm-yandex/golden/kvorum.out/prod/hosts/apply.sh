@@ -467,11 +467,19 @@ spread_coredns() {
 
 # wait_until_ready HOST...
 wait_until_ready() {
+  local error deadline=$((SECONDS + READY_SECONDS))
   if ! $has_network; then
     echo 'The hosts have joined. They become Ready once you have installed a Pod network.'
     return
   fi
-  kube wait --for=condition=Ready "--timeout=${READY_SECONDS}s" "${@/#/node/}" > /dev/null || fail 'Not all nodes became Ready: see BOOT.md.'
+  # kubeadm join can end before the kubelet has registered its Node, and kubectl does not wait for a missing object.
+  until error=$(kube wait --for=condition=Ready "--timeout=${READY_SECONDS}s" "${@/#/node/}" 2>&1 > /dev/null); do
+    if [[ $error != *'(NotFound)'* ]] || ((SECONDS > deadline)); then
+      echo "$error" >&2
+      fail 'Not all nodes became Ready: see BOOT.md.'
+    fi
+    sleep 1
+  done
   if $has_coredns; then spread_coredns || fail 'CoreDNS did not become ready: see BOOT.md.'; fi
   echo "The nodes are Ready ($SECONDS s). BOOT.md has the next steps."
 }
