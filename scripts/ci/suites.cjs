@@ -56,7 +56,8 @@ const SUITES = {
     parts: {
       stubs: { tests: ['runbooks/(?!scripts/walk).*'], env: { KVORUM_ANSWERS: 'live' } },
       etcd: { tests: ['conformance/runbooks'], judges: ['kubeadm-1.31'] },
-      killed: { tests: ['deep/runbooks-.*'] },
+      killed: { tests: ['deep/runbooks-killed'] },
+      life: { tests: ['deep/runbooks-life'] },
     },
   },
   terraform: { tests: ['conformance/terraform', 'deep/(cdktn|.*/yandex-cloud)'] },

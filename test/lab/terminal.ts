@@ -11,6 +11,9 @@ import { inNamespace } from './network';
 /** What the operator does when the terminal shows a text: type a line, or something else, such as booting a host. */
 export type Reaction = readonly [shown: RegExp, reaction: string | (() => Promise<void>)];
 
+/** What is left of a line that progress messages have redrawn. */
+const asSeen = (line: string): string => stripVTControlCharacters(line.trimEnd().split('\r').at(-1)!);
+
 /**
  * Runs a bash script, and returns what the terminal has shown.
  *
@@ -30,8 +33,7 @@ export async function runOnTerminal(lab: Lab, script: string, reactions: readonl
   const actions: Promise<void>[] = [];
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     const lines = (shown.slice(shown.lastIndexOf('\n') + 1) + text).split('\n').slice(0, -1);
-    // A progress line is redrawn many times.
-    for (const line of lines) tell(stripVTControlCharacters(line.trimEnd().split('\r').at(-1)!));
+    for (const line of lines) tell(asSeen(line));
     shown += text;
     unread += text;
     const [, reaction] = reactions.find(([pattern]) => pattern.test(unread)) ?? [];
@@ -47,6 +49,6 @@ export async function runOnTerminal(lab: Lab, script: string, reactions: readonl
   });
   const [code] = await once(child, 'close');
   await Promise.all(actions);
-  if (code !== 0) throw new Error(`exit code ${code}:\n${shown.slice(-4000)}`);
+  if (code !== 0) throw new Error(`exit code ${code}:\n${shown.split('\n').slice(-15).map(asSeen).join('\n')}`);
   return shown;
 }

@@ -54,7 +54,7 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
 
   step('removes a worker', async () => {
     journey.edit([/.*name: 'worker-1'.*\n/, '']);
-    await journey.apply([/Type prod to go on/, 'prod']);
+    await journey.apply();
     await journey.expectWorking(NODES);
   });
 
