@@ -102,9 +102,9 @@ export class Journey {
   }
 
   /** Applies the edited program, and commits it. */
-  public apply(...reactions: readonly Reaction[]): Promise<void> {
+  public apply(): Promise<void> {
     const commands = "npx kvorum apply\ngit commit -am 'Change the cluster'";
-    return this.keepingTheApiUp(() => this.reacting(reactions, () => this.reader.type(commands)));
+    return this.keepingTheApiUp(() => this.reader.type(commands));
   }
 
   /** Checks that the cluster has exactly these nodes, that they carry traffic, and that nothing is left to do or repair. */

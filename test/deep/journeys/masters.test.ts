@@ -49,7 +49,7 @@ describeConformance('the journey "masters"', { judges: labJudges() }, () => {
 
   step('goes back to one master', async () => {
     journey.edit(['replicas: 3', 'replicas: 1'], [OTHERS, '']);
-    await journey.apply([/Type prod to go on/, 'prod']);
+    await journey.apply();
     await expectMasters(['master-0']);
   });
 });

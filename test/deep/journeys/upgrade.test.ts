@@ -36,7 +36,7 @@ describeConformance('the journey "upgrade"', { judges: labJudges([FROM, CI_RELEA
   step(`upgrades it to ${CI_RELEASE}`, async () => {
     await journey.reader.type('kvorum.out/prod/runbooks/back-up.sh');
     journey.edit([`'${FROM}'`, `'${CI_RELEASE}'`]);
-    await journey.apply([/Type prod to go on/, 'prod']);
+    await journey.apply();
     await expectVersion(CI_RELEASE);
     expect(await journey.kubectl("get secret kept -o 'jsonpath={.data.word}'")).toBe(btoa('here'));
   });
