@@ -164,6 +164,6 @@ function stepsProblem(steps: readonly Step[]): string | undefined {
   return undefined;
 }
 
-function workOf({ commands, question, toType }: Step): string {
-  return JSON.stringify([commands, question, toType]);
+function workOf({ commands, question, fallback, toType }: Step): string {
+  return JSON.stringify([commands, question, fallback, toType]);
 }

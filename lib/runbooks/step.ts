@@ -68,6 +68,20 @@ export interface Step {
    * standard input there.
    */
   readonly question: string;
+  /**
+   * Bash code for the workstation that runs when the commands have failed twice, with their error in `$reason`. If it
+   * succeeds, the script continues without the step; if it also sets `again`, from the first step. If it fails, the
+   * script stops.
+   *
+   * @default - the commands are repeated until the time is up
+   */
+  readonly fallback?: string;
+  /**
+   * The messages that its code prints with `tell`, so that the script has their translations.
+   *
+   * @default - none
+   */
+  readonly messages?: readonly RunbookText[];
   /** What the operator should see when it is done. With `isByHand`, the operator's task. */
   readonly expect: RunbookText;
   /**

@@ -3,7 +3,7 @@ import type { Procedure } from '../../runbooks/procedure';
 import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
-import { backUp, findTools } from '../../runbooks/steps/backup';
+import { backUp, backUpResult, findTools } from '../../runbooks/steps/backup';
 import { checkMembers } from '../../runbooks/steps/members';
 import { checkKubectlTarget } from '../../runbooks/steps/nodes';
 import { checkUpgradeVersions } from '../../runbooks/steps/upgrade';
@@ -61,6 +61,7 @@ export function upgradeDeckhouse(
       // Masters get new control plane manifests one at a time.
       checkMembers(cluster, { id: 'members-after', seconds: 600 }),
       ...cluster.masters.map((host) => checkHostHealth(cluster, host, to)),
+      backUpResult(cluster),
     ],
     afterwards: text('Run `kvorum accept`, and apply the manifests of the next synth.'),
   };

@@ -4,6 +4,7 @@ import type { Procedure } from '../../runbooks/procedure';
 import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
+import { backUpResult } from '../../runbooks/steps/backup';
 import { handOverTo } from '../../runbooks/steps/leader';
 import {
   beforeUpgrade,
@@ -54,6 +55,7 @@ export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder
         checkMemberHealth(cluster, host),
       ]),
       ...(etcd.compare(to) < 0 ? [checkNewVersion(to)] : []),
+      backUpResult(cluster),
     ],
   };
 }

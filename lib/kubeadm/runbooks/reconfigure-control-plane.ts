@@ -105,7 +105,7 @@ export function reconfigurationOf(
     checks: [
       checkMembers(cluster),
       findTools(['serving']),
-      backUp(cluster, 24),
+      backUp(cluster),
       checkKubectlTarget(),
       ...cluster.masters.map((host) => confirmEdits(host, patches)),
     ],

@@ -6,7 +6,7 @@ import { renewOwnKubelets } from '../../runbooks/procedures/renew-kubelets';
 import { SINCE } from '../../runbooks/script/option';
 import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
-import { backUp, findTools } from '../../runbooks/steps/backup';
+import { backUpBeforeRepair, findTools } from '../../runbooks/steps/backup';
 import { ensureOwnKubeconfig } from '../../runbooks/steps/kubeconfig';
 import { handOver } from '../../runbooks/steps/leader';
 import { checkMembers } from '../../runbooks/steps/members';
@@ -41,7 +41,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
       // Members that have new certificates need a moment to find each other.
       checkMembers(cluster, { seconds: 120, back: LOST_MASTER }),
       findTools(['serving']),
-      backUp(cluster, 24),
+      backUpBeforeRepair(cluster, 24),
       ...cluster.masters.flatMap((host) => [
         renewOnMaster(cluster, host),
         restartPods(cluster, host),

@@ -8,6 +8,7 @@ import type { Procedure } from '../../runbooks/procedure';
 import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
+import { backUpResult } from '../../runbooks/steps/backup';
 import { handOverTo } from '../../runbooks/steps/leader';
 import { checkKubectlTarget, drainForRestart, uncordon } from '../../runbooks/steps/nodes';
 import {
@@ -93,6 +94,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
         upgradeWorker(host, kubernetes),
         uncordon(host),
       ]),
+      backUpResult(cluster),
     ],
   };
 }

@@ -56,7 +56,7 @@ export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }:
       // A master may still be booting after an interrupted run.
       checkMembers(cluster, { seconds: 300 }),
       findTools(['serving']),
-      backUp(cluster, 24),
+      backUp(cluster),
       ...(workers.length === 0 && moves.size === 0 ? [] : [checkKubectlTarget()]),
       ...cluster.masters
         .filter(changes)

@@ -10,8 +10,7 @@ export function backUpNow(cluster: RunbookCluster): Procedure {
     purpose: text('Takes a snapshot, verifies it, and copies it to your machine with the cluster keys.'),
     notFor: text('For scheduled backups, use `EtcdBackup`.'),
     needs: text('Private storage for the snapshot: it contains every Secret.'),
-    opening: 'touch "$work/begun"',
-    steps: [findTools(['serving']), backUp(cluster, 0), ...(cluster.hasKubernetes ? [checkBackupKeys(cluster)] : [])],
+    steps: [findTools(['serving']), backUp(cluster), ...(cluster.hasKubernetes ? [checkBackupKeys(cluster)] : [])],
     isForAnyLoss: true,
   };
 }

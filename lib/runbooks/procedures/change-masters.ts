@@ -5,7 +5,7 @@ import type { Procedure } from '../procedure';
 import { ONLY_ACCESS, requireNoAlerts } from '../procedure';
 import type { Refusal } from '../refusal';
 import type { Machine, Step } from '../step';
-import { backUp, findTools } from '../steps/backup';
+import { backUp, backUpBeforeRepair, findTools } from '../steps/backup';
 import { checkLostMaster, deadMaster, lostCases, NEW_ADDRESS, otherLostMasters } from '../steps/lost';
 import { changeOfMasters, checkMasterChange } from '../steps/masters';
 import {
@@ -74,7 +74,7 @@ export function replaceMasterWith(
     variables: ['dead_address', 'lost_addresses'],
     steps: [
       checkOtherMembers(cluster, machine),
-      ...prepare(cluster),
+      ...prepare(cluster, backUpBeforeRepair(cluster, 1)),
       waitForSilence(cluster, machine),
       ...removeOthersLost(cluster),
       removeLostMember(cluster, machine),
@@ -154,8 +154,8 @@ export function scaleMastersWith(
   };
 }
 
-function prepare(cluster: RunbookCluster): readonly Step[] {
-  return [findTools(['serving']), backUp(cluster), ...(cluster.hasKubernetes ? [checkKubectlTarget()] : [])];
+function prepare(cluster: RunbookCluster, backup = backUp(cluster)): readonly Step[] {
+  return [findTools(['serving']), backup, ...(cluster.hasKubernetes ? [checkKubectlTarget()] : [])];
 }
 
 function needsOf({ hasKubernetes }: RunbookCluster, needs: RunbookText): RunbookText {

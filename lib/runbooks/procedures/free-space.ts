@@ -4,7 +4,7 @@ import type { Procedure } from '../procedure';
 import { ONLY_ACCESS } from '../procedure';
 import type { Machine, Step } from '../step';
 import { stepId } from '../step';
-import { backUp, findTools } from '../steps/backup';
+import { backUpBeforeRepair, findTools } from '../steps/backup';
 import { handOver } from '../steps/leader';
 import { checkMembers } from '../steps/members';
 import { text } from '../text';
@@ -24,7 +24,7 @@ export function freeSpace(cluster: RunbookCluster): Procedure {
     steps: [
       checkMembers(cluster),
       findTools(['serving']),
-      backUp(cluster, 24),
+      backUpBeforeRepair(cluster, 24),
       compact(),
       ...cluster.masters.flatMap((host) => [
         defragment(cluster, host),

@@ -4,11 +4,12 @@ import type { Procedure } from '../procedure';
 import type { Refusal } from '../refusal';
 import { createRejection } from '../refusal';
 import type { Step } from '../step';
-import { findTools } from '../steps/backup';
+import { backUpResult, findTools } from '../steps/backup';
 import { checkSurvivor } from '../steps/members';
 import { startEtcd, stopControlPlane, stopEtcd } from '../steps/processes';
-import { beginRecovery, checkQuorumStillLost, endRecovery, findSurvivor, salvage } from '../steps/recovery';
+import { beginRecovery, checkQuorumStillLost, endRecovery, findSurvivor, ONLY_SURVIVOR_SERVES } from '../steps/recovery';
 import { prepareRestore, RESTORE_VARIABLES, restoredFolder, singleMemberLines, swapData } from '../steps/restore';
+import { DATABASE, salvage, WARN_OF_LOSS } from '../steps/salvage';
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
@@ -60,6 +61,7 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
         help: text('the master whose data is kept (default: the one with the newest data)'),
         otherwise: "''",
       },
+      DATABASE,
     ],
     opening: [
       findSurvivor(cluster, renewal, notWithIt),
@@ -67,6 +69,8 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
       `if [ "$mode" = run ]; then confirm "$cluster" && confirmed=${hasKubernetes ? 'stop-api' : 'stop-etcd'}; fi`,
       restoredFolder(cluster),
       singleMemberLines(cluster),
+      ONLY_SURVIVOR_SERVES,
+      WARN_OF_LOSS,
       ...(recovery.opening === undefined ? [] : [recovery.opening]),
     ].join('\n'),
     runsEtcd: true,
@@ -83,6 +87,7 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
       ...(startApi === undefined ? [] : [startApi]),
       checkSurvivor(cluster),
       ...more,
+      backUpResult(cluster),
       endRecovery(),
     ],
     afterwards,

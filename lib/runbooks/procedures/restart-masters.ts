@@ -4,7 +4,7 @@ import type { Procedure } from '../procedure';
 import { ONLY_ACCESS, requireNoAlerts } from '../procedure';
 import { SINCE } from '../script/option';
 import type { Step } from '../step';
-import { backUp, findTools } from '../steps/backup';
+import { backUpBeforeRepair, findTools } from '../steps/backup';
 import { checkMembers } from '../steps/members';
 import { reboot } from '../steps/processes';
 import type { RunbookText } from '../text';
@@ -32,7 +32,7 @@ export function restartMasters(
       // The previous run may have been interrupted while a master was booting.
       checkMembers(cluster, { seconds: 300 }),
       findTools(['serving']),
-      backUp(cluster, 24),
+      backUpBeforeRepair(cluster, 24),
       ...cluster.masters.flatMap((host) => [reboot(cluster, host), works(host)]),
     ],
   };

@@ -14,6 +14,8 @@ const ALWAYS: readonly RunbookText[] = [
   text('      This cannot be undone. Type %s to go on:'),
   text('It was not confirmed.'),
   text('      it failed, retrying: %s'),
+  text('      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:'),
+  text('It failed: %s'),
   text('      waiting: %s'),
   text('Timed out after %s seconds%s'),
   text('Stopped at the requested step.'),

@@ -2,7 +2,7 @@
 
 # @give_address@
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
-again='' announced='' passed=''
+again='' announced='' passed='' skipped=''
 harmless=@harmless@ in_turn=@in_turn@
 # @unset@
 # What an operator types again to go on with this run.
@@ -36,6 +36,8 @@ if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; the
 trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
+# The terminal, for steps whose output goes to the log.
+exec 8>&1
 mkdir -p "$backups"
 # @demand_addresses@
 command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"

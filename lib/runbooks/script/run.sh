@@ -11,6 +11,11 @@ echo busy \$(cat /run/kvorum.lock)"
 
 say() { printf '%s\n' "$*"; }
 note() { printf '%s\n' "$*" >> "$journal"; }
+# report TEXT: for the commands of a step. Prints on the terminal, and not only in the log.
+report() {
+  say "$*"
+  say "      $*" >&8
+}
 # refuse WHY: nothing was changed. An option is wrong, or somebody else is at work.
 refuse() {
   say "$operation: $*" >&2
@@ -141,10 +146,24 @@ confirm() {
   read -r typed <&7 || true
   if [ "$typed" != "$1" ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
 }
+# show_failure OUTPUT SECONDS_LEFT: reports a failed attempt. A failure that repeats is shown with its output, twice a minute.
+show_failure() {
+  # Times and process IDs do not make it another failure.
+  if [ "${reason//[0-9]/}" != "${shown//[0-9]/}" ]; then
+    tell '      it failed, retrying: %s' "$reason"
+    shown=$reason repeats=0 next_report=0
+  fi
+  repeats=$((repeats + 1))
+  if [ "$repeats" -lt 3 ] || [ "$SECONDS" -lt "$next_report" ] || [ "$2" -le 0 ]; then return; fi
+  tell '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:' "$repeats" "$2"
+  say "        ${1//$'\n'/$'\n'        }"
+  next_report=$((SECONDS + 30))
+}
 # step ID KIND SECONDS HOSTS TITLE WAY_BACK [PHRASE [HINT]]
 step() {
   local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' told='' shown='' failures=0 is_harmless title
-  if [ -n "$again" ]; then return; fi
+  local repeats=0 next_report=0 log_size output
+  if [ -n "$again" ] || [[ " $skipped " = *" $id "* ]]; then return; fi
   read -ra hosts <<< "$4"
   title=$(in_language "$5")
   current="$id, $title" way_back=$(in_language "$6")
@@ -178,6 +197,8 @@ step() {
       case " $harmless " in *" $kind "*) is_harmless=yes ;; *) is_harmless='' changed=yes ;; esac
       note "$(date -u +%FT%TZ) begins $id"
       read -ra hosts_left <<< "$undone"
+      : >> "$log"
+      log_size=$(wc -c < "$log")
       # Not as the condition of an `if`: bash would go on after the first command that fails.
       set +e
       (set -e; run "$kind" "${hosts_left[@]}")
@@ -186,10 +207,18 @@ step() {
       if [ "$status" = 0 ]; then
         acted=yes
       else
-        failures=$((failures + 1)) reason=$(tail -n 1 "$log")
-        # What changes nothing in the cluster does not depend on its mood.
-        if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
+        output=$(tail -c "+$((log_size + 1))" "$log" | tail -n 8)
+        output=${output:-a command failed without a message}
+        failures=$((failures + 1)) reason=${output##*$'\n'}
+        if [ "$failures" -gt 1 ] && declare -F "fallback_$kind" > /dev/null; then
+          "fallback_$kind" "${hosts_left[@]}" || give_up 20 "$(tell 'It failed: %s' "$reason")"
+          if [ -n "$again" ]; then return; fi
+          skipped="$skipped $id"
+          break
+        fi
+        # A step that changes nothing does not wait for the cluster to settle.
+        if [ "$failures" -gt 1 ] && [ "$is_harmless" = yes ]; then give_up 10 "$(tell 'It failed: %s' "$reason")"; fi
+        show_failure "$output" "$((begin + limit - SECONDS))"
         sleep 2
       fi
     else
@@ -202,7 +231,7 @@ step() {
       give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
-  case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
+  case " $passed $skipped " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then

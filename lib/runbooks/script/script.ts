@@ -142,13 +142,15 @@ function renderDefinitions(input: ScriptInput): string {
 }
 
 /** The functions for a kind of step: its check and its action. */
-function functionsOf({ kind, title, question, commands, toType }: Step, { parts }: RunbookCluster): readonly string[] {
+function functionsOf(step: Step, { parts }: RunbookCluster): readonly string[] {
+  const { kind, title, question, commands, fallback, toType } = step;
   const body = commands.map(commandLines).join('\n');
   const about = parts.itself === undefined ? 'about "$1"' : 'find_masters\nabout "$1"';
   return [
     `# ${title.en}`,
     `is_${kind}() {\n${about}\n${question}\n}`,
     ...(body === '' ? [] : [`do_${kind}() {\n${about}\n${body}\n}`]),
+    ...(fallback === undefined ? [] : [`fallback_${kind}() {\n${fallback}\n}`]),
     ...(toType === undefined ? [] : [`type_${kind}() {\n${toType}\n}`]),
     '',
   ];
@@ -208,8 +210,8 @@ function renderPreamble({ cluster, options, opening, steps }: ScriptInput): stri
 }
 
 /** The messages that a step prints for the operator. */
-function wordsOf({ title, back, isByHand, expect }: Step): readonly RunbookText[] {
-  return [title, back, ...(isByHand === true ? [expect] : [])];
+function wordsOf({ title, back, isByHand, expect, messages = [] }: Step): readonly RunbookText[] {
+  return [title, back, ...messages, ...(isByHand === true ? [expect] : [])];
 }
 
 function stepCall({ id, kind, seconds, hosts: names, title, back, confirm = '', isByHand, expect }: Step): string {

@@ -91,7 +91,18 @@ is_backup_has_keys() {
 
 # A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
-  recent=$(find "$backups" -path '*Z/etcd.db' @age@ -exec grep -alF @own@ {} + | sort | tail -n 1 || true)
+  # When this step began. An earlier start of the same command counts only if it went on to a later step.
+  begun=$(awk -v operation="$operation" -v mode="$mode" '
+    $1 == "END" { begun = resumes = "" }
+    $2 == operation { $1 = ""; if (!resumes || $0 != command) begun = resumes = ""; command = $0 }
+    $2 == "begins" { if ($3 == "@id@") begun = $1; else resumes = begun }
+    END { if (resumes || mode == "run") print begun }
+  ' "$journal" 2> /dev/null || true)
+  recent=''
+  for file in "$backups"/*Z/etcd.db; do
+    if [[ -z $begun || $file < $backups/${begun//[-:]/} ]]; then continue; fi
+    if grep -sqaF @own@ "$file"; then recent=$file && break; fi
+  done
   if [ -z "$recent" ]; then echo no && return; fi
   made=$(basename "$(dirname "$recent")")
   # @find_missing@
@@ -129,6 +140,27 @@ HOST
   on serving << 'HOST'
 rm -rf /var/lib/kvorum/backup
 HOST
+}
+
+# A repair must not depend on what it repairs.
+use_earlier_snapshot() {
+  local recent
+  recent=$(find "$backups" -path '*Z/etcd.db' -mmin -@minutes@ -exec grep -alF @own@ {} + | sort | tail -n 1 || true)
+  if [ -z "$recent" ]; then return 1; fi
+  tell 'warn  %s: no new snapshot could be taken: %s' backup "$reason"
+  tell '      Continuing with a snapshot that is %s minutes old: %s' "$((($(date +%s) - $(date -r "$recent" +%s)) / 60))" "$recent"
+}
+
+# The upgrade or recovery has succeeded, even without its last snapshot.
+warn_of_no_snapshot() {
+  tell 'warn  %s: no new snapshot could be taken: %s' final-backup "$reason"
+  tell 'Warning: there is no snapshot of the result. Take one: ./back-up.sh' >> "$work/at-the-end"
+}
+
+# Lines for a master that set etcd to the minor version that runs there.
+running_version() {
+  running=$(etcdctl endpoint status -w fields | sed -n 's/^"Version" : "\(3\.[0-9]*\).*/\1/p')
+  etcd=${running:-$etcd}
 }
 
 # The same for an etcd that is no part of a Kubernetes cluster.

@@ -1,8 +1,7 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
-import type { Step } from '../step';
-import type { RunbookText } from '../text';
+import type { RunbookCommand, Step } from '../step';
 import { text } from '../text';
 import source from './backup.sh';
 
@@ -41,33 +40,33 @@ export function findTools(hosts: readonly string[]): Step {
   };
 }
 
+/** Arguments of `grep -F` that match this cluster's snapshots. Another cluster of the same name may share the folder. */
+function ownSnapshots(cluster: RunbookCluster): string {
+  return cluster.parts.itself === undefined
+    ? cluster.masters.map(({ address }) => `-e ${cluster.peerUrl(address)}`).join(' ')
+    : `"$(for one in $addresses; do echo "${cluster.peerUrl('$one')}"; done)"`;
+}
+
 /**
- * Saves a snapshot, verifies it with a restore, and copies it to the workstation, with the control plane files.
- *
- * @param hours The maximum age of an existing snapshot that may be reused. With 0, only one from this run counts.
+ * Saves a snapshot, verifies it with a restore, and copies it to the workstation, with the control plane files. Each
+ * new run takes one, and a resumed run keeps its own.
  */
-export function backUp(cluster: RunbookCluster, hours = 1): Step {
-  const { etcd, hasKubernetes, masters, parts } = cluster;
-  // Another cluster of the same name may have its snapshots in the same folder.
-  const own =
-    parts.itself === undefined
-      ? masters.map(({ address }) => `-e ${cluster.peerUrl(address)}`).join(' ')
-      : `"$(for one in $addresses; do echo "${cluster.peerUrl('$one')}"; done)"`;
-  const age = hours === 0 ? '-newer "$work/begun"' : `-mmin -${hours * 60}`;
+export function backUp(cluster: RunbookCluster, id = 'backup'): Step {
+  const { etcd, hasKubernetes } = cluster;
   const tool = etcd.snapshotTool;
   return {
     ...BASH.step('back_up', {
-      age,
-      own,
+      id,
+      own: ownSnapshots(cluster),
       tool,
       archive: archiveTo('kubernetes.tar'),
       find_missing: hasKubernetes ? findMissing(cluster) : "missing=''",
     }),
     ...(hasKubernetes ? {} : { commands: BASH.commandsOf('do_back_up_etcd', { tool }) }),
-    id: 'backup',
+    id,
     title: text('A snapshot is verified by a test restore and copied to your machine'),
     hosts: ['workstation'],
-    expect: expected(hours),
+    expect: text('A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.'),
     look: 'ls -l "$backups"',
     seconds: 600,
     takes: '5 s',
@@ -75,6 +74,42 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
     effects: [{ type: 'save' }],
     isHarmless: true,
     isOfEtcd: true,
+  };
+}
+
+const NO_SNAPSHOT = text('warn  %s: no new snapshot could be taken: %s');
+
+/**
+ * Takes a snapshot like `backUp`. If that fails, it accepts an earlier one, and states its age.
+ *
+ * @param hours The maximum age of that snapshot.
+ */
+export function backUpBeforeRepair(cluster: RunbookCluster, hours: number): Step {
+  const step = backUp(cluster);
+  return {
+    ...step,
+    expect: text('{folder} If no snapshot can be taken, one from the last {hours} h is enough.', {
+      folder: step.expect,
+      hours,
+    }),
+    fallback: BASH.lines('use_earlier_snapshot', { minutes: hours * 60, own: ownSnapshots(cluster) }),
+    messages: [NO_SNAPSHOT, text('      Continuing with a snapshot that is %s minutes old: %s')],
+  };
+}
+
+/** Takes a snapshot at the end of an upgrade or a recovery, with the binaries of the etcd that runs by then. */
+export function backUpResult(cluster: RunbookCluster): Step {
+  const step = backUp(cluster, 'final-backup');
+  const [tools] = BASH.commandsOf('do_find_tools') as readonly RunbookCommand[];
+  return {
+    ...step,
+    kind: 'back_up_result',
+    title: text('A snapshot of the result is verified and copied to your machine'),
+    commands: [{ on: 'serving', run: `${BASH.lines('running_version')}\n${tools!.run}` }, ...step.commands],
+    fallback: BASH.lines('warn_of_no_snapshot'),
+    messages: [NO_SNAPSHOT, text('Warning: there is no snapshot of the result. Take one: ./back-up.sh')],
+    back: text('nothing to roll back'),
+    effects: [],
   };
 }
 
@@ -96,13 +131,4 @@ export function checkBackupKeys(cluster: RunbookCluster): Step {
     back: text('copy the missing files to the master from another one, then take the backup again'),
     effects: [],
   };
-}
-
-/** What the operator should see after the snapshot. An existing one counts if it is recent enough. */
-function expected(hours: number): RunbookText {
-  const folder = text('A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.');
-  if (hours === 0) return folder;
-  return hours === 1
-    ? text('{folder} A snapshot less than an hour old is recent enough.', { folder })
-    : text('{folder} A snapshot from the last {hours} hours is recent enough.', { folder, hours });
 }

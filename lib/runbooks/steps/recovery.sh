@@ -53,6 +53,10 @@ others_are_gone() {
   read -ra leaving <<< "${gone:-none}"
 }
 
+only_survivor_serves() {
+  avoid=" $masters " && avoid=${avoid/ $survivor / }
+}
+
 # Lines for the survivor: from here on a run that was ended can be known.
 begin_recovery() {
   mkdir -p /var/lib/kvorum
@@ -97,48 +101,6 @@ HOST
 do_fence_unit() {
   on "$1" << 'HOST'
 systemctl disable --now @unit@
-HOST
-}
-
-# The data of the surviving master is saved in a snapshot
-is_salvage() {
-  on "$1" << 'HOST'
-if [ -e "$restored" ] || [ -e /var/lib/kvorum/snapshot.db ]; then echo yes; else echo no; fi
-HOST
-}
-do_salvage() {
-  on "$1" << 'HOST'
-umask 077
-rm -rf /var/lib/kvorum/salvage
-mkdir -p /var/lib/kvorum/salvage/data
-cp -a @data_dir@/member /var/lib/kvorum/salvage/data/
-pid=
-trap 'if [ -n "$pid" ]; then kill "$pid"; fi' EXIT
-# Members that were lost are forgotten in this copy. It listens on loopback, and only to those with a certificate.
-etcd --data-dir=/var/lib/kvorum/salvage/data --force-new-cluster --listen-peer-urls=http://127.0.0.1:23791 \
-  --listen-client-urls=https://127.0.0.1:23790 --advertise-client-urls=https://127.0.0.1:23790 --client-cert-auth \
-  --trusted-ca-file="$ETCDCTL_CACERT" --cert-file=@pki@/server.crt --key-file=@pki@/server.key > /var/lib/kvorum/salvage/log 2>&1 &
-pid=$!
-export ETCDCTL_ENDPOINTS=https://127.0.0.1:23790
-until etcdctl get kvorum > /dev/null 2>&1; do
-  if kill -0 "$pid"; then continue; fi
-  pid=
-  grep -E 'unexpected removal of unknown remote peer|crc mismatch|failed to read WAL' /var/lib/kvorum/salvage/log
-  echo 'etcd cannot read its WAL. Using its database file instead: the last writes may be missing'
-  cp @data_dir@/member/snap/db /var/lib/kvorum/salvage/etcd.db
-  # A snapshot is a store that ends with its hash.
-  hash=$(sha256sum < /var/lib/kvorum/salvage/etcd.db | cut -c1-64 | sed 's/../\\x&/g')
-  printf '%b' "$hash" >> /var/lib/kvorum/salvage/etcd.db
-  break
-done
-if [ -n "$pid" ]; then
-  etcdctl snapshot save /var/lib/kvorum/salvage/etcd.db
-  kill "$pid"
-  wait "$pid" || true
-  pid=
-fi
-mv /var/lib/kvorum/salvage/etcd.db /var/lib/kvorum/snapshot.db
-rm -rf /var/lib/kvorum/salvage
 HOST
 }
 

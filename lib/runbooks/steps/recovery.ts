@@ -28,6 +28,9 @@ export function findSurvivor({ places }: RunbookCluster, renewal: string, notWit
  */
 export const OTHERS_ARE_GONE = BASH.lines('others_are_gone');
 
+/** Code that keeps the commands for a healthy master away from masters that return with the old cluster. */
+export const ONLY_SURVIVOR_SERVES = BASH.lines('only_survivor_serves');
+
 /** Wraps the first step that stops something on the survivor. From then on, an interrupted run is detected and resumed. */
 export function beginRecovery(step: Step): Step {
   const [first, ...others] = step.commands as readonly RunbookCommand[];
@@ -83,29 +86,6 @@ export function fence({ unit, places }: RunbookCluster): Step {
       dataDir: places.dataDir,
     }),
     effects: [{ type: 'fence', hosts: ['$others'] }],
-  };
-}
-
-/**
- * Takes a snapshot of the data on a host whose etcd is stopped. A copy of the data is started as a separate cluster on
- * loopback, so the snapshot includes the last writes that this member had received but not yet applied.
- */
-export function salvage({ places, etcd }: RunbookCluster): Step {
-  const pki = places.ca.slice(0, places.ca.lastIndexOf('/'));
-  return {
-    ...BASH.step('salvage', { data_dir: places.dataDir, pki }),
-    id: 'salvage',
-    title: text('The data of the surviving master is saved in a snapshot'),
-    hosts: ['$survivor'],
-    expect: text(
-      'An etcd {version} snapshot. The data itself is unchanged. If etcd cannot read its WAL, the snapshot is made from `member/snap/db`.',
-      { version: etcd.version },
-    ),
-    look: 'ls -l /var/lib/kvorum/snapshot.db',
-    seconds: 300,
-    takes: '5 s',
-    back: text('start its etcd again'),
-    effects: [{ type: 'salvage', hosts: ['$survivor'] }],
   };
 }
 

@@ -2,7 +2,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine } from '../../../runbooks/step';
-import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { backUpBeforeRepair, findTools } from '../../../runbooks/steps/backup';
 import { checkLostMaster, deadMaster, lostCases, otherLostMasters } from '../../../runbooks/steps/lost';
 import {
   checkMembersBeforeJoin,
@@ -46,7 +46,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
     steps: [
       checkOtherMembers(cluster, machine),
       findTools(['serving']),
-      backUp(cluster),
+      backUpBeforeRepair(cluster, 1),
       checkKubectlTarget(),
       pauseConverger(),
       waitForSilence(cluster, machine),

@@ -3,7 +3,7 @@ import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import { createRejection } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
-import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { backUpBeforeRepair, findTools } from '../../../runbooks/steps/backup';
 import { checkLostMaster, deadMaster, lostCases, otherLostMasters } from '../../../runbooks/steps/lost';
 import {
   checkMembersBeforeJoin,
@@ -85,7 +85,7 @@ export function giveNewMachine(
   return [
     checkOtherMembers(cluster, machine),
     findTools(['serving']),
-    backUp(cluster),
+    backUpBeforeRepair(cluster, 1),
     checkKubectlTarget(),
     waitForSilence(cluster, machine),
     ...removeOthersLost(cluster),

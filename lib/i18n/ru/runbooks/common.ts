@@ -18,6 +18,9 @@ export const COMMON: RunbookCatalogue = {
   '      This cannot be undone. Type %s to go on:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
   'It was not confirmed.': 'Нет подтверждения.',
   '      it failed, retrying: %s': '      не удалось, пробуем ещё раз: %s',
+  '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:':
+    '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:',
+  'It failed: %s': 'Не удалось: %s',
   '      waiting: %s': '      ждём: %s',
   'Timed out after %s seconds%s': 'Время ожидания (%s с) истекло%s',
   'Stopped at the requested step.': 'Выполнение остановлено на указанном шаге.',
@@ -283,8 +286,6 @@ export const COMMON: RunbookCatalogue = {
   'their data in {dataDir} is untouched: start etcd on them again':
     'их данные в {dataDir} не изменены: снова запустите на них etcd',
   'The data of the surviving master is saved in a snapshot': 'Данные уцелевшего master-узла сохранены в снимок',
-  'An etcd {version} snapshot. The data itself is unchanged. If etcd cannot read its WAL, the snapshot is made from `member/snap/db`.':
-    'Снимок etcd {version}. Сами данные не меняются. Если etcd не может прочитать WAL, снимок создаётся из `member/snap/db`.',
   'start its etcd again': 'запустите его etcd снова',
   'The recovery is complete': 'Восстановление кворума завершено',
   'The file is gone.': 'Файла нет.',
@@ -314,9 +315,6 @@ export const COMMON: RunbookCatalogue = {
   'Machines for {names}.': 'Машины для {names}.',
   'A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.':
     'Каталог с сегодняшней датой в `~/.kvorum/backups`. В нём все секреты кластера.',
-  '{folder} A snapshot less than an hour old is recent enough.': '{folder} Снимка за последний час достаточно.',
-  '{folder} A snapshot from the last {hours} hours is recent enough.':
-    '{folder} Снимка за последние {hours} ч достаточно.',
   'the master': 'master-узел',
   'Every etcd endpoint is healthy, and {master} returns `ok`. Ready alone proves nothing: a node stays Ready for 40 seconds after it fails.':
     'Каждый адрес etcd отвечает `healthy`, и сам {master} отвечает `ok`. То, что узел Ready, ещё ничего не значит: узел остаётся Ready ещё 40 секунд после отказа.',

@@ -7,11 +7,13 @@ import { HOST_STATE } from './host-state';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
+import { SNAPSHOTS } from './snapshots';
 import { STATUS } from './status';
 
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
   ...COMMON,
+  ...SNAPSHOTS,
   ...STATUS,
   ...DECKHOUSE,
   ...KUBEADM,

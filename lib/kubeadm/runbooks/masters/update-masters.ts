@@ -30,7 +30,7 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
       checkMembers(cluster, { seconds: 300 }),
       disableAutoReboots(cluster),
       findTools(['serving']),
-      backUp(cluster, 24),
+      backUp(cluster),
       ...cluster.masters.flatMap((host) => [
         fetchUpdate(host),
         // A download takes minutes.
