@@ -92,6 +92,9 @@ judges=(
   "node-22         node_binary         22.22.0"
   "node-24         node_binary         24.22.1"
   # For the lab in test/lab.
+  "etcd-3.6.5      go_command          go.etcd.io/etcd/server/v3 v3.6.5"
+  "etcdctl-3.6.5   go_command          go.etcd.io/etcd/etcdctl/v3 v3.6.5"
+  "etcdutl-3.6.5   go_command          go.etcd.io/etcd/etcdutl/v3 v3.6.5"
   "kubectl-1.34    kubernetes_command  $KUBERNETES kubectl"
   "kube-proxy      kubernetes_command  $KUBERNETES"
   "coredns         conda_or_go         coredns 1.8.4 bin/coredns github.com/coredns/coredns github.com/coredns/coredns"
@@ -111,6 +114,15 @@ optional=(butane butane-judge ignition-validate-2.26 ignition-judge-2.26)
 
 # CI does not need these, and many take long to build: they are installed only when named.
 on_request=(
+  "etcd-3.5.21     go_command         go.etcd.io/etcd/server/v3 v3.5.21"
+  "etcdctl-3.5.21  go_command         go.etcd.io/etcd/etcdctl/v3 v3.5.21"
+  "etcdutl-3.5.21  go_command         go.etcd.io/etcd/etcdutl/v3 v3.5.21"
+  "etcd-3.5.26     go_command         go.etcd.io/etcd/server/v3 v3.5.26"
+  "etcdctl-3.5.26  go_command         go.etcd.io/etcd/etcdctl/v3 v3.5.26"
+  "etcdutl-3.5.26  go_command         go.etcd.io/etcd/etcdutl/v3 v3.5.26"
+  "etcd-3.6.6      go_command         go.etcd.io/etcd/server/v3 v3.6.6"
+  "etcdctl-3.6.6   go_command         go.etcd.io/etcd/etcdctl/v3 v3.6.6"
+  "etcdutl-3.6.6   go_command         go.etcd.io/etcd/etcdutl/v3 v3.6.6"
   "kubeadm-1.31    kubernetes_command v1.31.4 kubeadm"
   "kubelet-1.31    kubernetes_command v1.31.4 kubelet"
   "kube-apiserver-1.31 kubernetes_command v1.31.4 kube-apiserver"
