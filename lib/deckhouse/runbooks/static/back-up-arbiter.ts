@@ -5,7 +5,7 @@ import type { Refusal } from '../../../runbooks/refusal';
 import type { Step } from '../../../runbooks/step';
 import { findTools } from '../../../runbooks/steps/backup';
 import { startEtcd, stopEtcd } from '../../../runbooks/steps/processes';
-import { salvage } from '../../../runbooks/steps/recovery';
+import { DATABASE, salvage, WARN_OF_LOSS } from '../../../runbooks/steps/salvage';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { withoutArbiter } from '../steps/arbiter';
@@ -27,6 +27,9 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
       'If a master can be powered on again: the cluster then recovers automatically. If etcd accepts writes, use `back-up`.',
     ),
     needs: text('Private storage for a snapshot that contains every Secret. Make sure that nobody else can read it.'),
+    options: [DATABASE],
+    opening: `identity=arbiter\n${WARN_OF_LOSS}`,
+    variables: ['identity'],
     runsEtcd: true,
     steps: [
       // Without etcdctl, a member would appear to have no quorum.
