@@ -12,6 +12,7 @@ import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, copyProps, FLAG, LIST, OBJECT, TEXT } from '../core/schema/props';
 import { instance, map, object, optional, text } from '../core/schema/schema';
 import { isPlain, passes } from '../core/schema/type-guards';
+import { BACKUP_FIELDS } from '../etcd/backup/backup-props';
 import { EtcdConnection } from '../etcd/connection';
 import type { EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
 import type {
@@ -120,7 +121,8 @@ const ETCD = object<EtcdOptions>({
   backup: OBJECT,
   external: optional(instance('an EtcdConnection of kvorum/etcd', (value) => value instanceof EtcdConnection)),
 });
-const BACKUP = object<EtcdBackupOptions>({ schedule: TEXT, hostPath: TEXT });
+const { version: _version, image: _image, toolImage: _toolImage, ...BACKUP_OPTIONS } = BACKUP_FIELDS;
+const BACKUP = object<EtcdBackupOptions>({ ...BACKUP_OPTIONS, schedule: TEXT, hostPath: TEXT });
 
 /**
  * Reads the props of a cluster once and validates them.

@@ -21,9 +21,10 @@ import { ExistingHosts } from '../roles/existing-hosts';
 import type { ConfiguredHost, EndpointPlan, HostPlan } from '../roles/plans';
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
 import type { ClusterStep } from '../topology/cluster-step';
-import { recordSteps } from '../topology/cluster-step';
+import { recordSteps, stepsOf } from '../topology/cluster-step';
 import { TOPOLOGY } from '../topology/codes';
 import type { Replicas } from '../topology/quorum';
+import { writeBackupScripts } from './backup-scripts';
 import { bindStrategies } from './bind-strategies';
 import type { MultiMasterClusterProps } from './cluster-props';
 import { checkClusterProps } from './cluster-props';
@@ -70,8 +71,6 @@ export class MultiMasterCluster extends Chart {
   public readonly hosts: HostPlan;
   /** Name and port of the API; undefined if the distribution provides its own endpoint. */
   public readonly endpoint: EndpointPlan | undefined;
-  /** What to do with the output, in order. The report contains these steps. */
-  public readonly steps: readonly ClusterStep[];
   private readonly context: OwnedContext;
   private readonly configured: readonly ConfiguredHost[];
 
@@ -104,17 +103,17 @@ export class MultiMasterCluster extends Chart {
       this.warnOfDefaults(given);
       watchPlainApp(this);
       this.context.deployed = deployedCluster(this, given.moved ?? {});
+      if (wantsRunbooks) writeBackupScripts(this.context);
       const choice = { distribution, infrastructure, endpoint, audit, etcd, scheduler };
       const cluster = withSecretTracking(secrets, () =>
         bindStrategies(this.context, choice, given.firstMaster, errors),
       );
       this.hosts = this.hostsOf(cluster.hosts);
       this.endpoint = cluster.endpoint;
-      this.steps = cluster.steps;
       this.configured = cluster.machines;
       const { defaultChild } = cluster.distribution;
       if (defaultChild !== undefined) this.node.defaultChild = defaultChild;
-      recordSteps(this, this.steps);
+      recordSteps(this, cluster.steps);
       const plans = this.context.deployed === undefined || !wantsRunbooks ? [] : cluster.changePlans();
       const earlier = new EarlierRuns(this.context);
       if (wantsRunbooks) writeRunbooks(this.context, cluster.runbooks(), plans, earlier);
@@ -130,6 +129,11 @@ export class MultiMasterCluster extends Chart {
       if (!isOwn) raise(wrapStrategyError(path, e));
       raise(joinErrors([e, ...others].flatMap((error) => error.all).map((error) => withProp(this, error))));
     }
+  }
+
+  /** What to do with the output, in order. The report contains these steps. */
+  public get steps(): readonly ClusterStep[] {
+    return stepsOf(this);
   }
 
   /**

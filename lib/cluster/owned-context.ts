@@ -49,7 +49,8 @@ export class OwnedContext implements ClusterContext {
         const message = `the app has a construct ${id} already: the chart with the secrets of this cluster would have that id`;
         raise(new KvorumError(CLUSTER.secretsChartTaken, this.chart, { message, given: id }));
       }
-      this.secrets = new Chart(this.root, id);
+      const { namespace } = this.chart;
+      this.secrets = new Chart(this.root, id, namespace === undefined ? {} : { namespace });
       this.adopt(this.secrets);
     }
     return this.secrets;

@@ -31,7 +31,10 @@ export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['
   for (const object of [chart, ...membersOf(chart)].flatMap((scope) => scope.node.findAll())) {
     if (!ApiObject.isApiObject(object)) continue;
     const { kind, name } = object;
-    const { namespace } = object.metadata;
+    // Locks have the cluster-scoped Deckhouse objects of the secrets chart without that chart's namespace.
+    const isInSecretsChart = membersOf(chart).includes(object.chart) && object.chart.node.id.endsWith('-secrets');
+    const namespace =
+      isInSecretsChart && PlatformObject.isPlatformObject(object) ? undefined : object.metadata.namespace;
     const key = [kind, ...(namespace === undefined ? [] : [namespace]), name].join('/');
     const read = PlatformObject.isPlatformObject(object) ? contentsOf : digestsIn;
     add(recorded, key, renderedManifest(object), known.has(key) ? undefined : read);

@@ -18,6 +18,8 @@ import { warnOfCopy } from '../etcd/backup/copy-rules';
 import type { IOffClusterCopy, Transport } from '../etcd/backup/off-cluster';
 import { OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
 import { RcloneRemote } from '../etcd/backup/rclone-remote';
+import { registerScheduledBackup } from '../etcd/backup/scheduled-backup';
+import { createStorageSecret } from '../etcd/backup/storage-access';
 import { ETCD } from '../etcd/codes';
 import { validateImage } from '../etcd/image';
 import {
@@ -183,6 +185,9 @@ export class DeckhouseArchiveCopy extends Construct {
     super(scope, id);
     const filled: Filled = { ...DEFAULTS, name: id, ...named };
     this.resource = createCronJob(this, 'Resource', filled, podSpec(filled));
+    createStorageSecret(this, filled.offCluster._access, this.resource);
+    // A new cluster has no archive to copy yet.
+    registerScheduledBackup({ cronJob: this.resource, offCluster: filled.offCluster, runsAtCreation: false });
     warnOfCopy(this, filled.offCluster, filled.encryption);
     if (filled.name.length > LONGEST_NAME && filled.offCluster instanceof RcloneRemote) {
       const details = {

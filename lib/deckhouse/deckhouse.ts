@@ -1,4 +1,5 @@
 import { throwIfProblems } from '../core/errors/diagnostic';
+import type { FindingDetails } from '../core/errors/error';
 import { KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
 import { rememberProps } from '../core/errors/given-props';
@@ -12,7 +13,7 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
 import type { DistributionPlan } from '../roles/plans';
-import type { DistributionInput, IDistribution } from '../roles/roles';
+import type { ClusterChoice, DistributionInput, IDistribution } from '../roles/roles';
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
@@ -104,6 +105,20 @@ export class Deckhouse implements IDistribution {
         message: 'this distribution has not been passed to a cluster yet',
       }),
     );
+  }
+
+  /** Deckhouse makes its own backups, which have only a schedule and a folder. */
+  public conflicts({ etcd }: ClusterChoice): readonly FindingDetails[] {
+    const allowed = ['schedule', 'hostPath'];
+    return Object.keys(etcd?.backup ?? {})
+      .filter((option) => !allowed.includes(option))
+      .map((option) => ({
+        message: `the etcd backup of Deckhouse has no option ${option}`,
+        property: `etcd.backup.${option}`,
+        given: option,
+        allowed: allowed.join(', '),
+        fix: 'remove it. For off-cluster copies, add a DeckhouseArchiveCopy to the cluster',
+      }));
   }
 
   /** Creates module settings, node groups, static nodes and the dhctl files. */

@@ -28,3 +28,9 @@ export function addEtcdBackup(
   const pkiPath = PLAIN_PATH_PATTERN.pattern.test(folder) ? folder : `${CERTIFICATES}/etcd`;
   new EtcdBackup(chart, 'etcd-backup', { version, image, toolImage, hostPath: BACKUP_FOLDER, pkiPath, ...backup });
 }
+
+/** The images that the options of `etcd.backup` name. */
+export function backupImages({ etcd }: ClusterOptions): readonly string[] {
+  const { offCluster, encryption, restoreImage } = etcd?.backup ?? {};
+  return [offCluster?._access?.image, encryption?._image, restoreImage].filter((image) => image !== undefined);
+}

@@ -1,5 +1,3 @@
-import { ApiObject } from 'cdk8s';
-
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterStep, StepCondition } from '../topology/cluster-step';
 import type { ClusterPlan } from './cluster-plan';
@@ -11,17 +9,22 @@ const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
 /** The steps that create the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
 export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
   const folder = `files/${context.folder}`;
-  const apply: ClusterStep = {
+  return [
+    ...(hasApplyScript(plan) ? scriptSteps(plan, folder) : [bootStep(plan, folder, nodesAreReady(plan))]),
+    applyObjectsStep(context),
+  ];
+}
+
+/** The step that applies the cluster's objects, if it has any at the synth. */
+export function applyObjectsStep({ chart }: ClusterContext): ClusterStep {
+  return {
     id: 'apply',
     title: 'Apply the objects of the cluster',
     where: 'workstation',
-    applies: [context.chart.node.path],
+    applies: [chart.node.path],
     delivers: 'manifest',
+    _needsObjects: true,
   };
-  return [
-    ...(hasApplyScript(plan) ? scriptSteps(plan, folder) : [bootStep(plan, folder, nodesAreReady(plan))]),
-    ...(context.chart.node.findAll().some((one) => ApiObject.isApiObject(one)) ? [apply] : []),
-  ];
 }
 
 function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] {

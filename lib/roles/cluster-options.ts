@@ -1,9 +1,13 @@
 import type { AuditPolicy } from '../audit/policy';
+import type { EtcdBackupProps } from '../etcd/backup/backup-props';
 import type { EtcdConnection } from '../etcd/connection';
 import type { SchedulerExtender } from './scheduler-extender';
 
-/** Options of the etcd backup. */
-export interface EtcdBackupOptions {
+/**
+ * Options of the etcd backup. kubeadm takes the props of `EtcdBackup`, except the etcd version and the images that come
+ * from the cluster. Deckhouse takes only `schedule` and `hostPath`, and rejects the others with KV2205.
+ */
+export interface EtcdBackupOptions extends Omit<EtcdBackupProps, 'version' | 'image' | 'toolImage' | 'hostPath'> {
   /**
    * Minute, hour, day of month, month, day of week.
    *

@@ -1,4 +1,7 @@
+import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
+
+import { membersOf } from './cluster-mark';
 
 /**
  * Where a step is run.
@@ -115,6 +118,12 @@ export interface ClusterStep {
    * @default - the command has exited with 0
    */
   readonly until?: StepCondition;
+  /**
+   * Whether the step is left out while the cluster has no objects. A program can add objects until the synth.
+   *
+   * @internal
+   */
+  readonly _needsObjects?: boolean;
 }
 
 const STEPS = Symbol.for('kvorum/ClusterSteps');
@@ -126,5 +135,15 @@ export function recordSteps(cluster: IConstruct, steps: readonly ClusterStep[]):
 
 /** The steps of a cluster, in order. Empty for other constructs. */
 export function stepsOf(construct: IConstruct): readonly ClusterStep[] {
-  return (construct as { [STEPS]?: readonly ClusterStep[] })[STEPS] ?? [];
+  const steps = (construct as { [STEPS]?: readonly ClusterStep[] })[STEPS] ?? [];
+  const optional = steps.find((step) => step._needsObjects === true);
+  if (optional === undefined || hasObjects(construct)) return steps;
+  const bypass = (id: string): readonly string[] => (id === optional.id ? (optional.after ?? []) : [id]);
+  return steps
+    .filter((step) => step !== optional)
+    .map((step) => ({ ...step, after: (step.after ?? []).flatMap(bypass) }));
+}
+
+function hasObjects(cluster: IConstruct): boolean {
+  return [cluster, ...membersOf(cluster)].some(({ node }) => node.findAll().some((one) => ApiObject.isApiObject(one)));
 }

@@ -1,3 +1,4 @@
+import { Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import { markedClusters, membersOf } from '../../topology/cluster-mark';
@@ -54,8 +55,9 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
   };
 }
 
-/** Applying a cluster includes the charts next to it, such as the chart of its secrets. */
+/** Applying a cluster includes the charts inside it and next to it, such as the chart of its secrets. */
 function chartsAppliedWith(cluster: IConstruct, path: string): readonly string[] {
   if (path !== cluster.node.path) return [path];
-  return [path, ...membersOf(cluster).map((member) => member.node.path)];
+  const inside = cluster.node.findAll().filter((one) => one !== cluster && Chart.isChart(one));
+  return [path, ...[...inside, ...membersOf(cluster)].map(({ node }) => node.path)];
 }

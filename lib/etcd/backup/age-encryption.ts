@@ -70,6 +70,11 @@ export class AgeEncryption {
     this.identity = secretName === undefined ? undefined : { secretName, key };
   }
 
+  /** @internal */
+  public get _image(): string {
+    return this.props.image;
+  }
+
   /** The container that encrypts a file. */
   public encrypt(from: string, to: string, volumeMounts: readonly VolumeMount[]): ContainerSpec {
     const recipients = this.props.recipients.map((recipient) => `--recipient=${recipient}`);

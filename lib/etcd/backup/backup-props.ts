@@ -1,4 +1,5 @@
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
+import type { FieldsOf } from '../../core/schema/schema';
 import { integer, object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { EtcdCronJobProps } from '../jobs/cron-job-props';
@@ -130,8 +131,8 @@ export interface EtcdBackupProps extends EtcdCronJobProps {
   readonly name?: string;
 }
 
-/** The schema of the props. */
-export const BACKUP_PROPS = object<EtcdBackupProps>({
+/** The schema fields of the props. */
+export const BACKUP_FIELDS: FieldsOf<EtcdBackupProps> = {
   ...CRON_JOB_FIELDS,
   version: required(VERSION),
   image: required(text(IMAGE_PATTERN)),
@@ -153,7 +154,10 @@ export const BACKUP_PROPS = object<EtcdBackupProps>({
   workSize: optional(text(SIZE_PATTERN)),
   memoryLimit: optional(text(SIZE_PATTERN)),
   name: optional(text({ ...CRON_JOB_NAME_PATTERN, maxLength: 46 })),
-});
+};
+
+/** The schema of the props. */
+export const BACKUP_PROPS = object<EtcdBackupProps>(BACKUP_FIELDS);
 
 /** Defaults of the props. */
 export const BACKUP_DEFAULTS = {

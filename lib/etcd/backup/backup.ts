@@ -15,6 +15,8 @@ import { backupPod, drillPod } from './backup-pods';
 import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
 import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
 import { warnOfCopy } from './copy-rules';
+import { registerScheduledBackup } from './scheduled-backup';
+import { createStorageSecret } from './storage-access';
 
 /**
  * Backups of an etcd on control-plane nodes, as kubeadm sets it up. A CronJob saves one snapshot per run, restores it,
@@ -48,6 +50,8 @@ export class EtcdBackup extends Construct {
       const cronJobs = [this.resource, ...(this.drill === undefined ? [] : [this.drill])] as const;
       createCronJobAlerts(this, cronJobs, { ...filled, ...filled.alerts, urgent: true });
     }
+    createStorageSecret(this, filled.offCluster?._access, this.resource);
+    registerScheduledBackup({ cronJob: this.resource, offCluster: filled.offCluster, runsAtCreation: !filled.suspend });
     this.advise(filled);
   }
 

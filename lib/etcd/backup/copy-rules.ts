@@ -14,9 +14,9 @@ export function warnOfCopy(scope: Construct, copy: IOffClusterCopy, encryption: 
 
 /** Warns about a restic image that may have no shell for the script. */
 export function warnOfShell(scope: Construct, copy: IOffClusterCopy): void {
-  if (!(copy instanceof ResticRepository) || OFFICIAL_RESTIC.test(copy._image)) return;
+  if (!(copy instanceof ResticRepository) || OFFICIAL_RESTIC.test(copy._access.image)) return;
   const message = 'this image may have no /bin/sh, which the scripts that run restic need';
-  Findings.of(scope).report(ETCD.maybeNoShell, { message, property: 'offCluster', given: copy._image });
+  Findings.of(scope).report(ETCD.maybeNoShell, { message, property: 'offCluster', given: copy._access.image });
 }
 
 // Mirrors keep the last two parts of the name.

@@ -3,6 +3,8 @@ import type { Schema } from '../../core/schema/schema';
 import { instance, integer, object, optional, required } from '../../core/schema/schema';
 import { validateImage } from '../image';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
+import type { StorageAccess } from './storage-access';
+import { validateEnvironment } from './storage-access';
 
 /** A copy of a folder to or from storage outside the cluster. */
 export interface Transport {
@@ -22,6 +24,8 @@ export interface Transport {
 export interface IOffClusterCopy {
   /** Whether the tool encrypts what it copies. */
   readonly encrypts: boolean;
+  /** @internal */
+  readonly _access?: StorageAccess;
   /** The containers that copy a folder to the storage. */
   copyTo(transport: Transport): readonly ContainerSpec[];
   /** The containers that fetch the newest copy. Its contents are then somewhere below the folder. */
@@ -63,9 +67,9 @@ export function retentionVariables({ keep, keepDays = 0 }: CopyRetention): Varia
   return { KEEP: String(keep), KEEP_DAYS: String(keepDays) };
 }
 
-/** Validates the image of a tool. */
-export function validateToolImage({ image }: { readonly image: string }): readonly Diagnostic[] {
-  return validateImage(image, 'image');
+/** Validates the image and the variables of a tool. */
+export function validateStorage({ image, environment }: Omit<StorageAccess, 'tool'>): readonly Diagnostic[] {
+  return [...validateImage(image, 'image'), ...validateEnvironment(environment)];
 }
 
 /** The container of a tool. It gets its settings from a Secret. */

@@ -2,12 +2,15 @@ import { BashSource } from '../../core/output/bash-source';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkProps } from '../../core/schema/props';
 import { object, optional, required, text } from '../../core/schema/schema';
+import type { SecretValue } from '../../core/secrets/secret-value';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { ContainerSpec } from '../jobs/pod';
 import { buildShellScript } from '../jobs/shell-functions';
 import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
-import { RETENTION, retentionVariables, toolContainer, validateToolImage } from './off-cluster';
+import { RETENTION, retentionVariables, toolContainer, validateStorage } from './off-cluster';
 import source from './rclone.sh';
+import type { StorageAccess } from './storage-access';
+import { ENVIRONMENT } from './storage-access';
 
 /** Props of `RcloneRemote`. */
 export interface RcloneRemoteProps {
@@ -18,6 +21,13 @@ export interface RcloneRemoteProps {
    * which configure the remote NAME.
    */
   readonly secretName: string;
+  /**
+   * The variables of that Secret. The backup then creates it, and `fetch-backup.sh` gets them too. Credentials must be
+   * SecretValues, whose final line break is dropped.
+   *
+   * @default - you create the Secret, and export its variables for `fetch-backup.sh`
+   */
+  readonly environment?: Readonly<Record<string, string | SecretValue>>;
   /**
    * Remote and path, for example `backups:etcd/prod`. The newest backup is in `latest` below it, and each backup also
    * in a separate folder.
@@ -42,6 +52,7 @@ const PROPS = object<RcloneRemoteProps>({
       maxLength: 512,
     }),
   ),
+  environment: optional(ENVIRONMENT),
   retention: optional(RETENTION),
 });
 
@@ -51,11 +62,14 @@ const BASH = new BashSource(source);
 export class RcloneRemote implements IOffClusterCopy {
   /** Always false: rclone copies what it gets. Use `encryption` of the backup. */
   public readonly encrypts = false;
+  /** @internal */
+  public readonly _access: StorageAccess;
   private readonly props: RcloneRemoteProps;
 
   /** @throws KV12xx for invalid props, KV4502 for an image without a fixed tag. */
   public constructor(props: RcloneRemoteProps) {
-    this.props = checkProps('', PROPS, props, validateToolImage);
+    this.props = checkProps('', PROPS, props, validateStorage);
+    this._access = { ...this.props, tool: 'rclone' };
   }
 
   /**

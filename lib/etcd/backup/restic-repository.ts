@@ -2,12 +2,15 @@ import { BashSource } from '../../core/output/bash-source';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkProps } from '../../core/schema/props';
 import { object, optional, required, text } from '../../core/schema/schema';
+import type { SecretValue } from '../../core/secrets/secret-value';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { ContainerSpec } from '../jobs/pod';
 import { buildShellScript } from '../jobs/shell-functions';
 import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
-import { RETENTION, retentionVariables, toolContainer, validateToolImage } from './off-cluster';
+import { RETENTION, retentionVariables, toolContainer, validateStorage } from './off-cluster';
 import source from './restic.sh';
+import type { StorageAccess } from './storage-access';
+import { ENVIRONMENT } from './storage-access';
 
 /** Props of `ResticRepository`. */
 export interface ResticRepositoryProps {
@@ -20,6 +23,13 @@ export interface ResticRepositoryProps {
    */
   readonly secretName: string;
   /**
+   * The variables of that Secret. The backup then creates it, and `fetch-backup.sh` gets them too. Credentials must be
+   * SecretValues, whose final line break is dropped.
+   *
+   * @default - you create the Secret, and export its variables for `fetch-backup.sh`
+   */
+  readonly environment?: Readonly<Record<string, string | SecretValue>>;
+  /**
    * Which of this cluster's snapshots to keep in the repository. The others are forgotten and pruned, so the
    * credentials must allow deletion: anybody who takes over the cluster can then also delete its backups.
    *
@@ -31,6 +41,7 @@ export interface ResticRepositoryProps {
 const PROPS = object<ResticRepositoryProps>({
   image: required(text(IMAGE_PATTERN)),
   secretName: required(text(SUBDOMAIN_PATTERN)),
+  environment: optional(ENVIRONMENT),
   retention: optional(RETENTION),
 });
 
@@ -43,16 +54,14 @@ const BASH = new BashSource(source);
 export class ResticRepository implements IOffClusterCopy {
   /** Always true: restic encrypts everything. */
   public readonly encrypts = true;
+  /** @internal */
+  public readonly _access: StorageAccess;
   private readonly props: ResticRepositoryProps;
 
   /** @throws KV12xx for invalid props, KV4502 for an image without a fixed tag. */
   public constructor(props: ResticRepositoryProps) {
-    this.props = checkProps('', PROPS, props, validateToolImage);
-  }
-
-  /** @internal */
-  public get _image(): string {
-    return this.props.image;
+    this.props = checkProps('', PROPS, props, validateStorage);
+    this._access = { ...this.props, tool: 'restic' };
   }
 
   /** `restic backup` of the folder, with tag and host; then `restic forget` if not all snapshots are kept. */

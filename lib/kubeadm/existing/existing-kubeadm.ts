@@ -22,6 +22,7 @@ import { validateEtcdFlag } from '../configuration/etcd-flags';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { addEtcdBackup } from '../etcd-backup';
+import { applyObjectsStep } from '../join-steps';
 import { validateBackup, validateGate } from '../validate-cluster';
 import type { ExistingPlan } from './configuration';
 import { auditFile, existingConfiguration } from './configuration';
@@ -83,7 +84,7 @@ export class ExistingKubeadm implements IDistribution {
         content: policy.content,
       });
     }
-    return {};
+    return { steps: [applyObjectsStep(context)] };
   }
 
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */

@@ -19,7 +19,7 @@ export function hardeningOf(
   if (hardening === false) return undefined;
   const own = hardening === true ? [] : (hardening.exemptNamespaces ?? []);
   const backup = etcd?.external === undefined ? etcd?.backup : undefined;
-  const ofBackup = backup === undefined ? [] : [chart.namespace ?? 'default'];
+  const ofBackup = backup === undefined ? [] : [backup.namespace ?? chart.namespace ?? 'default'];
   return { exemptNamespaces: [...new Set(['kube-system', ...networkNamespaces(network), ...ofBackup, ...own])].sort() };
 }
 

@@ -1,5 +1,6 @@
 import { balancerImages } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
+import { backupImages } from '../etcd-backup';
 
 /** The images that a cluster's hosts need, as far as the program defines them, sorted and without duplicates. */
 export function clusterImages(plan: ClusterPlan): readonly string[] {
@@ -15,7 +16,13 @@ export function clusterImages(plan: ClusterPlan): readonly string[] {
     .filter((image) => !leftOut.some((name) => image.includes(`/${name}:`)));
   const ofNetwork = [...(network.text ?? '').matchAll(IMAGE)].map(([, image = '']) => image);
   return [
-    ...new Set([...own, ...balancerImages(plan), ...ofNetwork, ...(toolImage === undefined ? [] : [toolImage])]),
+    ...new Set([
+      ...own,
+      ...balancerImages(plan),
+      ...backupImages(input),
+      ...ofNetwork,
+      ...(toolImage === undefined ? [] : [toolImage]),
+    ]),
   ].sort();
 }
 

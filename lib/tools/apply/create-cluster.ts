@@ -20,7 +20,7 @@ const BOOT_SECONDS = 300;
 /** A master has data, so the cluster must not be created. */
 class ClusterExists extends Error {}
 
-/** The steps that create a cluster, and its first backup. */
+/** The steps that create a cluster, and its first backups. */
 function creationTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
   // Objects that make masters or nodes cannot stay open rows, because the cluster is not complete without them.
   const canStayOpen = skipsManifests && withoutManifests(cluster.wanted) !== undefined;
@@ -29,7 +29,11 @@ function creationTasks(cluster: ClusterOutput, skipsManifests: boolean): readonl
     return canStayOpen ? [] : waitForManifests(cluster, task);
   });
   const backup = runbookTask(cluster, 'back-up', 'Take the first backup, and verify it');
-  return [...steps, ...(backup === undefined ? [] : [backup])];
+  // With GitOps, the CronJob may not exist yet.
+  const scheduled = skipsManifests
+    ? undefined
+    : runbookTask(cluster, 'run-scheduled-backup', 'Run the scheduled backup once', ['--new-cluster']);
+  return [...steps, backup, scheduled].filter((task) => task !== undefined);
 }
 
 /** What `apply` does with a cluster that is not in the lock. */

@@ -83,8 +83,9 @@ function distribution({ release, os }: Choices): Part {
 ${props}  // For the etcd backups: any image with a shell and curl.
   toolImage: 'docker.io/curlimages/curl:8.14.1',
 }),
-// A snapshot every six hours, on the masters. Copy them to another place, too: see EtcdBackup.
-etcd: { backup: {} },
+// A snapshot every six hours, on the masters. Add offCluster to copy them to another place, too.
+// A backup must leave 17 % of the disk free, because the kubelet evicts Pods below 15 %.
+etcd: { backup: { minimumFree: 17 } },
 // The namespace of the cluster's manifests. The backup needs privileged Pods.
 namespace: 'kube-system',
 `,

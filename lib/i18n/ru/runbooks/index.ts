@@ -7,6 +7,7 @@ import { HOST_STATE } from './host-state';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
+import { SCHEDULED_BACKUP } from './scheduled-backup';
 import { SNAPSHOTS } from './snapshots';
 import { STATUS } from './status';
 
@@ -15,6 +16,7 @@ export const RU: RunbookCatalogue = {
   ...COMMON,
   ...SNAPSHOTS,
   ...STATUS,
+  ...SCHEDULED_BACKUP,
   ...DECKHOUSE,
   ...KUBEADM,
   ...HOST_STATE,

@@ -1,0 +1,25 @@
+import type { RunbookCatalogue } from '../../catalogue';
+
+/** The messages about scheduled backups and their off-cluster copies. */
+export const SCHEDULED_BACKUP: RunbookCatalogue = {
+  '%s is not an option, or needs a value. See --help':
+    '%s: такого параметра нет или не указано его значение. См. --help',
+  '%s is not installed on this machine. Install it, and run this command again':
+    'На этой машине не установлен %s. Установите его и повторите команду',
+  '%s could not read the copy. Its settings are in %s': '%s не смог прочитать копию. Его настройки находятся в %s',
+  '%s could not read the copy. Export the variables of the Secret %s, and run this command again':
+    '%s не смог прочитать копию. Экспортируйте переменные из секрета %s и повторите команду',
+  'The copy %s is missing, incomplete or damaged. Find another one with --list, and fetch it with --copy':
+    'Копия %s отсутствует, неполна или повреждена. Найдите другую с помощью --list и скачайте её с помощью --copy',
+  'The copy is encrypted. Pass the file with the private age key: --identity FILE':
+    'Копия зашифрована. Укажите файл с закрытым ключом age: --identity FILE',
+  'The copy cannot be decrypted with the key in %s': 'Не удалось расшифровать копию ключом из %s',
+  'The backup was made at %s.': 'Резервная копия создана %s.',
+  'The snapshot contains all data of the cluster. Delete its folder after the restore.':
+    'Снимок содержит все данные кластера. После восстановления удалите его каталог.',
+  'The backup %s has succeeded.': 'Резервное копирование %s выполнено.',
+  'The backup %s has failed: %s': 'Резервное копирование %s завершилось с ошибкой: %s',
+  'The backup %s cannot run: %s': 'Не удаётся запустить резервное копирование %s: %s',
+  'No node is Ready, so the scheduled backup was not tested. Install a Pod network, then run %s':
+    'Нет узлов в состоянии Ready, поэтому резервное копирование по расписанию не проверено. Установите сеть подов и выполните %s',
+};

@@ -1,0 +1,79 @@
+# Each is NAMESPACE/NAME. An empty namespace is that of the kubectl context.
+cron_jobs=(@all@)
+is_new_cluster='' start_timeout=300
+while [ $# -gt 0 ]; do
+  if [ "$1" = --new-cluster ]; then
+    is_new_cluster=yes cron_jobs=(@at_creation@)
+  elif [[ $1 = --start-timeout && ${2-} =~ ^(0|[1-9][0-9]*)$ ]]; then
+    start_timeout=$2 && shift
+  elif [[ $1 = --lang && $# -gt 1 ]]; then
+    language=$2 && shift
+  else
+    tell '%s is not an option, or needs a value. See --help' "$1" >&2
+    exit 2
+  fi
+  shift
+done
+
+in_namespace() { kube ${namespace:+"--namespace=$namespace"} "$@"; }
+
+# Prints what keeps the Job's Pod from running, such as a missing image or Secret. Prints nothing while the Pod makes progress.
+find_obstacle() {
+  local pod started message template
+  template='{range .items[*]}{.metadata.name}|{.status.initContainerStatuses[0].containerID}|{.status.conditions[?(@.reason=="Unschedulable")].message}'
+  template+='{.status.initContainerStatuses[*].state.waiting.message}{.status.containerStatuses[*].state.waiting.message}{end}'
+  IFS='|' read -r pod started message <<< "$(in_namespace get pods --selector="job-name=$job" -o "jsonpath=$template")"
+  if [ -n "$started$message" ]; then
+    printf '%s\n' "$message"
+  else
+    # Only events show a rejected Pod, or a failed mount or network setup.
+    in_namespace get events --field-selector="type=Warning,involvedObject.name=${pod:-$job}" -o 'jsonpath={range .items[*]}{.message}{"\n"}{end}' | tail -n 1
+  fi
+}
+
+# The Job's own deadline ends a run that hangs.
+wait_for_job() {
+  local conditions obstacle shown='' last_progress=$SECONDS
+  while :; do
+    if conditions=$(in_namespace get job "$job" -o 'jsonpath={.status.conditions[?(@.status=="True")].type}' 2>&1); then
+      case " ${conditions##*$'\n'} " in
+        *' Complete '*) tell 'The backup %s has succeeded.' "$job" && return ;;
+        *' Failed '*) tell 'The backup %s has failed: %s' "$job" "$(job_failure "$job" in_namespace)" >&2 && return 1 ;;
+      esac
+      obstacle=$(find_obstacle)
+    else
+      obstacle=$conditions
+    fi
+    if [ -z "$obstacle" ]; then
+      last_progress=$SECONDS
+    elif [ $((SECONDS - last_progress)) -ge "$start_timeout" ]; then
+      # Otherwise it would start after the fix, at the same time as the next attempt.
+      in_namespace delete job "$job" --wait=false --ignore-not-found
+      tell 'The backup %s cannot run: %s' "$job" "$obstacle" >&2
+      return 1
+    elif [ "$obstacle" != "$shown" ]; then
+      shown=$obstacle
+      tell '      waiting: %s' "$obstacle"
+    fi
+    sleep 2
+  done
+}
+
+if [ -n "$is_new_cluster" ]; then
+  ready=$(kube get nodes -o 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}')
+  if [[ $ready != *True* ]]; then
+    tell 'No node is Ready, so the scheduled backup was not tested. Install a Pod network, then run %s' "$0"
+    exit 0
+  fi
+fi
+
+code=0
+for cron_job in "${cron_jobs[@]}"; do
+  namespace=${cron_job%/*} name=${cron_job#*/}
+  printf -v now '%(%s)T' -1
+  # The name ends with the minute, like that of a scheduled Job: the retention of rclone copies reads it.
+  prefix=${name:0:32}
+  job=${prefix%.}-manual-$RANDOM-$((now / 60))
+  in_namespace create job "$job" --from="cronjob/$name" && wait_for_job || code=1
+done
+exit "$code"

@@ -1,0 +1,68 @@
+import { quoteBashWord } from '../../core/output/bash-word';
+import { HELP, KUBECTL, requirements } from '../script/beginning';
+import { languageOf } from '../script/language';
+import { toComment } from '../script/quote';
+import { part } from '../script/script';
+import { extractBashMessages } from '../text';
+import fetchBackup from './fetch-backup.sh';
+import jobFailure from './job-failure.sh';
+import runScheduledBackup from './run-scheduled-backup.sh';
+
+/** Where the off-cluster copies of a backup are. */
+export interface CopySource {
+  readonly cluster: string;
+  readonly tool: 'rclone' | 'restic';
+  /** The name of the backup in the storage. */
+  readonly label: string;
+  /** rclone's remote and path. */
+  readonly destination: string;
+  /** The name of the Secret with the tool's variables. */
+  readonly secret: string;
+}
+
+/** The script that downloads an off-cluster copy. It needs neither the cluster nor Node. */
+export function renderFetchScript(source: CopySource): string {
+  const header = [
+    `Downloads the newest off-cluster copy of ${source.label} of the cluster ${source.cluster}, verifies it, and prints the snapshot's path.`,
+    `It needs ${source.tool}, and age for an encrypted copy. It does not contact the cluster.`,
+    '',
+    '  --identity FILE    the private age key, for an encrypted copy',
+    '  --to FOLDER        where to create the folder of the copy (default: below ~/.kvorum/fetched)',
+    '  --list             only list the copies',
+    '  --copy NAME        fetch this copy from the list',
+    "  --own-environment  ignore the program's `environment`, which is in the .env file next to this script",
+    '  --lang ru          print messages in Russian (the default if LANG is Russian)',
+    '',
+    `Without that file, export the variables of the Secret ${source.secret} first.`,
+    'Exit codes: 0 fetched, 1 failed, 2 invalid or missing options.',
+  ];
+  const values = Object.entries<string>({ ...source }).map(([name, value]) => [name, quoteBashWord(value)] as const);
+  return assemble(header, [part(fetchBackup, Object.fromEntries(values))]);
+}
+
+/**
+ * The script that runs the scheduled backups once.
+ *
+ * @param all The CronJobs, each as `NAMESPACE/NAME`.
+ * @param atCreation Those that run in a new cluster.
+ */
+export function renderRunScript(all: readonly string[], atCreation: readonly string[]): string {
+  const header = [
+    'Runs each scheduled backup now, waits for it, and shows its message if it fails.',
+    'It uses the current context of kubectl, or the command in KVORUM_KUBECTL.',
+    '',
+    '  --start-timeout SECONDS  how long a Pod may be blocked, for example by a missing image or Secret (default 300)',
+    '  --new-cluster            skip backups that are suspended, or cannot run in a new cluster yet',
+    '  --lang ru                print messages in Russian (the default if LANG is Russian)',
+    '',
+    'Exit codes: 0 no backup failed, 1 a backup failed, 2 invalid options.',
+  ];
+  const values = { all: all.map(quoteBashWord).join(' '), at_creation: atCreation.map(quoteBashWord).join(' ') };
+  return assemble(header, [KUBECTL, part(jobFailure), part(runScheduledBackup, values)]);
+}
+
+function assemble(header: readonly string[], parts: readonly string[]): string {
+  const language = languageOf(parts.flatMap(extractBashMessages));
+  const start = `#!/usr/bin/env bash\n${toComment(header.join('\n'))}`;
+  return `${[start, HELP, requirements(1), language, ...parts].join('\n\n')}\n`;
+}
