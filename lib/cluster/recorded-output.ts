@@ -166,7 +166,7 @@ export function digestsOfFiles(
 /** The content of a file without its secrets. Undefined if it cannot be produced, which the synth reports anyway. */
 function contentOf(file: OutputFile): string | undefined {
   try {
-    const content = file._produce();
+    const content = file._recordedContent ?? file._produce();
     if (SecretValue.isSecretValue(content)) return content.placeholder;
     return typeof content === 'string' ? content : Buffer.from(content).toString('base64');
   } catch {

@@ -1,3 +1,4 @@
+import { releaseRequiredBy } from './patch-levels';
 import { EtcdVersion } from './version';
 
 /** Image tags, by the first patch release that uses them. */
@@ -38,4 +39,12 @@ export function etcdOfKubernetes(version: string): EtcdVersion | undefined {
   return tags === undefined
     ? undefined
     : EtcdVersion.of(tagOfPatch(tags, minor > NEWEST_KUBERNETES ? Infinity : patch));
+}
+
+/** The etcd release that members need first in an upgrade between two Kubernetes releases. Undefined if there is none. */
+export function intermediateEtcd(from: string, to: string): string | undefined {
+  const before = etcdOfKubernetes(from);
+  const after = etcdOfKubernetes(to);
+  const isNewMinor = before !== undefined && after !== undefined && before.compare(after) < 0;
+  return isNewMinor ? releaseRequiredBy(after.version) : undefined;
 }

@@ -42,3 +42,15 @@ export function validatePatch(minor: number, patch: number | undefined): readonl
     ({ problem }) => problem,
   );
 }
+
+// The etcd upgrade guides. registry.k8s.io has both releases, with the suffix `-0`.
+const BEFORE_MINOR: Readonly<Record<string, string>> = { '3.6': '3.5.26', '3.7': '3.6.11' };
+
+/**
+ * The oldest release from which members may be upgraded to a minor version. Undefined if any will do.
+ *
+ * @param next `3.6`.
+ */
+export function releaseRequiredBy(next: string): string | undefined {
+  return BEFORE_MINOR[next];
+}

@@ -14,10 +14,13 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { createRejection, isRefusal } from '../runbooks/refusal';
 import { balancerFiles } from './balancers';
+import { installedControlPlane } from './changes/accepted-control-plane';
+import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './changes/anonymous-requests';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
 import { hostsInOtherZones } from './changes/moved-hosts';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
+import { limitsAnonymous } from './configuration/api-server';
 import { clusterConfiguration, controlPlaneOf } from './configuration/cluster-configuration';
 import { labelsAndTaints } from './configuration/node-configuration';
 import type { ExistingPlan } from './existing/configuration';
@@ -61,7 +64,7 @@ export function changePlans(
   machines?: MachineChanges,
 ): readonly (Plan | Refusal)[] {
   const runbooks = runbooksOf(plan, 'boot', deployed);
-  return [
+  const plans = [
     ...versionPlans(plan, deployed, runbooks),
     ...(hardeningPlans(plan, deployed, runbooks) ?? settingsPlans(plan, deployed, runbooks)),
     ...(plan.formerKey === undefined
@@ -71,6 +74,13 @@ export function changePlans(
     ...(machines?.hasLostMasters === true ? [runbooks.replaceMaster()] : []),
     ...(machines?.procedures(runbooks._cluster) ?? []).map((procedure) => runbooks._plan(procedure)),
   ];
+  // A missing flag waits for other changes, which may be urgent.
+  const addsFlag =
+    plans.length === 0 &&
+    limitsAnonymous(plan.props) &&
+    mayLackAnonymousLimit(deployed) &&
+    changedSettings(describeCluster(plan), deployed).length === 0;
+  return addsFlag ? [runbooks.reconfigureControlPlane(programSettings(plan))] : plans;
 }
 
 /** The change runbooks of a cluster whose hosts the user sets up. The user also installs the binaries of a new version. */
@@ -166,13 +176,16 @@ function settingsPlans(
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
+  return reconfigurePlans(plan, describeCluster(plan), programSettings(plan), deployed, runbooks);
+}
+
+function programSettings(plan: ClusterPlan): ReconfigureControlPlaneProps {
   const audit = plan.input.audit?.forApiServer();
-  const settings = {
+  return {
     configuration: toYaml(clusterConfiguration(plan, controlPlaneOf(plan))),
     ...(audit === undefined ? {} : { auditPolicy: { path: audit.path, content: audit.content } }),
     patches: PATCHES,
   };
-  return reconfigurePlans(plan, describeCluster(plan), settings, deployed, runbooks);
 }
 
 /** The runbook for the option `hardening`. Undefined if that has not changed. */
@@ -182,7 +195,7 @@ function hardeningPlans(
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] | undefined {
   const { fields = {}, tracked } = describeCluster(plan);
-  const changed = changedFields(deployed, { fields, tracked });
+  const changed = changedFields(deployed, { fields, tracked }).filter((key) => key !== ANONYMOUS_FIELD);
   if (!changed.some((key) => key.startsWith(HARDENING_FIELD))) return undefined;
   // The comparison with the lock rejects turning it off.
   if (plan.hardening === undefined) return [];
@@ -212,20 +225,25 @@ const IN_CONFIGURATION: readonly FieldChange[] = [
 /** The runbook for changed settings, if it can apply all of them to the masters. */
 function reconfigurePlans(
   plan: ClusterLayout,
-  { fields = {}, tracked }: ClusterDescription,
+  description: ClusterDescription,
   settings: ReconfigureControlPlaneProps,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
-  const changed = changedFields(deployed, { fields, tracked }).filter(
-    (key) => (fields[key] ?? deployed.fields[key])?.change === 'is set when the cluster is made',
-  );
+  const changed = changedSettings(description, deployed);
   if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return [];
   // The settings include the external etcd members, whose change has its own order of steps.
   if (etcdPlans(plan, deployed, runbooks).length > 0) return [];
   return [
     runbooks.reconfigureControlPlane({ ...settings, newCertificates: changed.some((key) => key.endsWith('certSANs')) }),
   ];
+}
+
+function changedSettings({ fields = {}, tracked }: ClusterDescription, deployed: ClusterRecord): readonly string[] {
+  return changedFields(deployed, { fields, tracked }).filter(
+    (key) =>
+      key !== ANONYMOUS_FIELD && (fields[key] ?? deployed.fields[key])?.change === 'is set when the cluster is made',
+  );
 }
 
 function masterPlans(
@@ -285,7 +303,7 @@ function runbooksOf(
   const external = input.etcd?.external;
   const servers = deployed === undefined ? external?.endpoints : recordedServers(deployed);
   const own = 'secrets' in props ? { ...plan, props } : undefined;
-  return new KubeadmRunbooks({
+  const runbooks = new KubeadmRunbooks({
     name: runbookName(name),
     kubernetes: version.version,
     etcd: external?.version ?? version.etcd,
@@ -305,4 +323,6 @@ function runbooksOf(
     ...(typeof own?.props.kubeProxy === 'string' && { kubeProxyMode: own.props.kubeProxy }),
     ...('secrets' in props ? {} : deployedFolders(props, deployed)),
   });
+  runbooks._controlPlane = own && installedControlPlane(own, deployed);
+  return runbooks;
 }

@@ -13,13 +13,16 @@ import type { DistributionInput, IDistribution } from '../roles/roles';
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
+import { isRefusal } from '../runbooks/refusal';
 import { balancerFiles, withVerifiableCa } from './balancers';
 import { renderBootGuide } from './boot-guide';
+import { mayLackAnonymousLimit, SETS_ANONYMOUS_LIMIT, withAnonymousLimit } from './changes/anonymous-requests';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { reportCluster } from './cluster-findings';
 import { layoutOf } from './cluster-layout';
 import type { ClusterPlan } from './cluster-plan';
 import { changePlans, clusterRunbooks } from './cluster-runbooks';
+import { limitsAnonymous } from './configuration/api-server';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { etcdQuota } from './configuration/etcd-flags';
@@ -36,7 +39,7 @@ import { hasApplyScript, usesInstaller } from './installer/installed-hosts';
 import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
-import { clusterImages } from './kubernetes/images';
+import { clusterImages, upgradeImages } from './kubernetes/images';
 import { keyDigests, requireKnownKeys } from './secrets/known-keys';
 import { validateCluster } from './validate-cluster';
 
@@ -106,7 +109,16 @@ export class Kubeadm implements IDistribution {
 
   /** What the lock records: the version, and settings that cannot change in a running cluster. */
   public describe(context: ClusterContext, input: DistributionInput): ClusterDescription {
-    return describeCluster(this.planOf(context, input));
+    const { deployed } = context;
+    const description = describeCluster(this.planOf(context, input));
+    if (!limitsAnonymous(this.props)) return description;
+    const isPostponed =
+      deployed !== undefined &&
+      mayLackAnonymousLimit(deployed) &&
+      !this.changePlans(context, input).some(
+        (plan) => !isRefusal(plan) && SETS_ANONYMOUS_LIMIT.includes(plan.operation),
+      );
+    return isPostponed ? description : withAnonymousLimit(description);
   }
 
   private planOf(context: ClusterContext, input: DistributionInput): ClusterPlan {
@@ -152,7 +164,12 @@ export class Kubeadm implements IDistribution {
     const guide = usesInstaller(plan) ? renderInstallGuide(plan, notes) : renderBootGuide(plan, notes);
     new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: guide });
     const images = clusterImages(plan).map((image) => `${image}\n`);
-    new OutputFile(files, 'images', { path: `${context.folder}/images.txt`, content: images.join('') });
+    const temporary = upgradeImages(plan, context.deployed?.version).map((image) => `${image}\n`);
+    const imageList = new OutputFile(files, 'images', {
+      path: `${context.folder}/images.txt`,
+      content: [...images, ...temporary].join(''),
+    });
+    imageList._recordedContent = images.join('');
     const write = (host: string, name: string, content: string | SecretValue): void => {
       new OutputFile(files, `${host}-${name}`, { path: `${context.folder}/hosts/${host}/${name}`, content });
     };

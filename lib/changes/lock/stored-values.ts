@@ -11,6 +11,8 @@ export const STORED = {
   externalEtcd: 'outside the cluster',
   /** The API servers use this endpoint of an external etcd. */
   usedEndpoint: 'used',
+  /** The API servers answer anonymous requests only on their health endpoints. */
+  healthOnly: 'health checks only',
   /** The disk has the size of its image. */
   imageSize: 'as the image',
   cloudBalancer: 'cloud load balancer',

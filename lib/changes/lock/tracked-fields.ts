@@ -49,7 +49,7 @@ export const OF_VERSION_1: TrackedFields = {
 
 /** Props that have been tracked since they were introduced. If an older record lacks one, the cluster does not set it. */
 const ALWAYS_TRACKED: TrackedFields = {
-  kubeadm: ['auditLog', 'certSANs', 'encryptionKeyNumber', 'folders', 'hardening'],
+  kubeadm: ['anonymousRequests', 'auditLog', 'certSANs', 'encryptionKeyNumber', 'folders', 'hardening'],
 };
 
 /** Fields that are tracked only if a record lists them. Some releases left out secrets without saying so. */

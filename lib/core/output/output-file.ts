@@ -92,6 +92,12 @@ export class OutputFile extends Construct {
   public readonly place: 'output' | 'stack';
   /** The mode that was set; undefined if the content determines it. */
   public readonly mode: number | undefined;
+  /**
+   * What the lock records instead of the content, if a part of that exists only while a runbook is pending.
+   *
+   * @internal
+   */
+  public _recordedContent: string | undefined;
   private readonly content: FileContent;
 
   /**

@@ -8,6 +8,7 @@ import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 import { machineConfigEffect } from './machine-config-effects';
 import { hostsInOtherZones } from './moved-hosts';
+import { reviseUpgradeRows } from './upgrade-rows';
 
 const SETTINGS_FILE = /^file\/.*\/kubeadm\/[^/]+\.yaml$/;
 
@@ -23,6 +24,7 @@ export const KUBEADM_RULES = {
     'is set when the cluster is made': needsRunbook('reconfigure-control-plane'),
   },
   diffHosts,
+  reviseFields: reviseUpgradeRows,
   presenceEffect: (key, { after }) =>
     kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
   machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),

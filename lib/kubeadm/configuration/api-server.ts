@@ -2,13 +2,12 @@ import { digestOf } from '../../core/digest';
 import { toYaml } from '../../core/output/yaml';
 import type { ClusterPlan } from '../cluster-plan';
 import type { KubeadmProps } from '../kubeadm-props';
+import { LIMITED_ANONYMOUS } from '../kubernetes/kubernetes-facts';
 import { checkedContent } from './api-server-files';
 import type { ComponentSettings, HostPathMount } from './component';
 import { fileFlag, mergeSettings, plainFlags } from './component';
 import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
-/** The first release in which a v1 configuration can limit anonymous requests to certain paths. */
-export const LIMITED_ANONYMOUS = 34;
 const ANONYMOUS_FILE = '/etc/kubernetes/authentication/config.yaml';
 const HEALTH_PAGES = ['/livez', '/readyz', '/healthz'];
 /** Longer than two load balancer checks, so that the balancer stops sending requests before the server closes its port. */
@@ -26,18 +25,26 @@ export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
     ...(encryption === 'none'
       ? []
       : [fileFlag('encryption-provider-config', 'encryption', ENCRYPTION_FILE, encryptionConfiguration(plan))]),
-    ...(limitsAnonymous(props) ? [anonymousSettings()] : []),
+    ...(limitsAnonymous(props)
+      ? [fileFlag('authentication-config', 'authentication', ANONYMOUS_FILE, renderAnonymousFile())]
+      : []),
     ownSettings(props),
   ]);
 }
 
-function limitsAnonymous({ files = [], kubernetesVersion }: KubeadmProps): boolean {
+/** Whether the library gives the API servers a file that limits anonymous requests. */
+export function limitsAnonymous({ files = [], kubernetesVersion }: KubeadmProps): boolean {
   return kubernetesVersion.isAtLeast(LIMITED_ANONYMOUS) && !files.some(({ flag }) => flag === 'authentication-config');
 }
 
 /** The API server files that a cluster lacks if it was created with an earlier Kubernetes version. */
+export function laterFiles(props: KubeadmProps): readonly { readonly path: string; readonly content: string }[] {
+  return limitsAnonymous(props) ? [{ path: ANONYMOUS_FILE, content: renderAnonymousFile() }] : [];
+}
+
+/** The paths of `laterFiles`. */
 export function filesOfLaterVersions(props: KubeadmProps): readonly string[] {
-  return limitsAnonymous(props) ? [ANONYMOUS_FILE] : [];
+  return laterFiles(props).map(({ path }) => path);
 }
 
 /** How long a Pod stays bound to an unreachable node. */
@@ -75,11 +82,10 @@ function ownSettings({ files = [], folders = [] }: KubeadmProps): ComponentSetti
 }
 
 /** Load balancers and joining hosts check health without credentials. All other anonymous requests are rejected. */
-function anonymousSettings(): ComponentSettings {
-  const text = toYaml({
+function renderAnonymousFile(): string {
+  return toYaml({
     apiVersion: 'apiserver.config.k8s.io/v1',
     kind: 'AuthenticationConfiguration',
     anonymous: { enabled: true, conditions: HEALTH_PAGES.map((path) => ({ path })) },
   });
-  return fileFlag('authentication-config', 'authentication', ANONYMOUS_FILE, text);
 }

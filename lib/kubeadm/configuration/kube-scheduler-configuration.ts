@@ -89,6 +89,11 @@ export interface ComponentVolume {
   readonly pathType: 'File';
 }
 
+/** The default path of the file on the masters. */
+export const SCHEDULER_FILE = '/etc/kubernetes/scheduler-configuration.yaml';
+/** The name of its volume. */
+export const SCHEDULER_VOLUME = 'scheduler-configuration';
+
 const PROPS = object<Partial<KubeSchedulerConfigurationProps>>({ extenders: LIST, hostPath: TEXT });
 
 const EXTRA = {
@@ -113,7 +118,7 @@ export class KubeSchedulerConfiguration {
 
   /** @throws KV12xx for invalid extenders, KV6501 and KV6502 for combinations that kube-scheduler rejects. */
   public constructor(props: KubeSchedulerConfigurationProps) {
-    const { extenders, hostPath = '/etc/kubernetes/scheduler-configuration.yaml' } = copyProps('', props, PROPS);
+    const { extenders, hostPath = SCHEDULER_FILE } = copyProps('', props, PROPS);
     const problems = [...validateList(extenders), ...validatePath(hostPath)];
     throwIfProblems('', problems);
     this.extenders = extenders;
@@ -139,7 +144,7 @@ export class KubeSchedulerConfiguration {
   /** The value of `scheduler.extraVolumes` in kubeadm's ClusterConfiguration. */
   public get extraVolumes(): readonly ComponentVolume[] {
     const { hostPath } = this;
-    return [{ name: 'scheduler-configuration', hostPath, mountPath: hostPath, readOnly: true, pathType: 'File' }];
+    return [{ name: SCHEDULER_VOLUME, hostPath, mountPath: hostPath, readOnly: true, pathType: 'File' }];
   }
 
   /**

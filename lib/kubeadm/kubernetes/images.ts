@@ -1,5 +1,7 @@
+import { intermediateEtcd } from '../../etcd/of-kubernetes';
 import { balancerImages } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
+import { REGISTRY } from '../configuration/cluster-configuration';
 import { backupImages } from '../etcd-backup';
 
 /** The images that a cluster's hosts need, as far as the program defines them, sorted and without duplicates. */
@@ -24,6 +26,13 @@ export function clusterImages(plan: ClusterPlan): readonly string[] {
       ...(toolImage === undefined ? [] : [toolImage]),
     ]),
   ].sort();
+}
+
+/** The images that only the upgrade from the deployed Kubernetes version needs. */
+export function upgradeImages({ props, input }: ClusterPlan, deployed: string | undefined): readonly string[] {
+  if (deployed === undefined || input.etcd?.external !== undefined) return [];
+  const etcd = intermediateEtcd(deployed, props.kubernetesVersion.version);
+  return etcd === undefined ? [] : [`${props.imageRepository ?? REGISTRY}/etcd:${etcd}-0`];
 }
 
 /** The image of a container in a manifest. */

@@ -27,6 +27,9 @@ export interface KubernetesFacts {
 /** The oldest external etcd that the newest patch releases of kubeadm accept. Some earlier ones accept 3.5.11. */
 export const OLDEST_EXTERNAL_ETCD = '3.5.24';
 
+/** The first release in which a v1 configuration can limit anonymous requests to certain paths. */
+export const LIMITED_ANONYMOUS = 34;
+
 type GateState = 'on' | 'off' | 'locked';
 
 function gates(states: Readonly<Record<string, GateState>>): readonly KubeadmFeatureGate[] {

@@ -39,6 +39,8 @@ import { restoreAddon } from './repairs/restore-addon';
 import { restoreAdminAccess } from './repairs/restore-admin-access';
 import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
 import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
+import type { InstalledControlPlane } from './steps/accepted-settings';
+import { withAcceptedSettings } from './steps/accepted-settings';
 import { withInstaller } from './steps/installer-steps';
 import { withoutMembers } from './steps/masters-alone';
 import { renewKubelets } from './steps/renew-kubelets';
@@ -141,6 +143,12 @@ const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDO
 export class KubeadmRunbooks extends Runbooks {
   /** @internal */
   declare public readonly _cluster: KubeadmRunbookCluster;
+  /**
+   * Set for a cluster that the library installs. Other clusters keep the settings in their ConfigMap.
+   *
+   * @internal
+   */
+  public _controlPlane: InstalledControlPlane | undefined;
 
   /**
    * @param props The cluster.
@@ -189,12 +197,22 @@ export class KubeadmRunbooks extends Runbooks {
     const ignored =
       ignorePreflightErrors.length === 0 ? '' : ` --ignore-preflight-errors=${ignorePreflightErrors.join()}`;
     const flags = `${patches === undefined ? '' : ` --patches=${patches}`}${ignored}`;
-    return this._plan(upgradeKubernetes(this._cluster, { version: to, folder: programs, flags, patches }));
+    return this._plan(
+      upgradeKubernetes(this._cluster, {
+        version: to,
+        folder: programs,
+        flags,
+        patches,
+        controlPlane: this._controlPlane,
+      }),
+    );
   }
 
   /** Changes the control plane's settings: component flags and the audit policy. */
   public reconfigureControlPlane(props: ReconfigureControlPlaneProps): Plan | Refusal {
-    return this._plan(reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props)));
+    return this._plan(
+      reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), this._controlPlane?.laterFiles),
+    );
   }
 
   /**
@@ -238,7 +256,7 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Restores a host's broken files to their planned content. */
   public repairHost(): Plan | Refusal {
-    return this._plan(repairHost(this._cluster));
+    return this._plan(repairHost(this._cluster, this._controlPlane?.accepted));
   }
 
   /** Regains administrator access with the CA on the masters. */
@@ -275,12 +293,11 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Restores the whole cluster from a snapshot. */
   public restoreCluster(): Plan | Refusal {
-    return this.ofEtcd('restore-cluster', () =>
-      withKeyOfSnapshot(
-        this._cluster,
-        restoreCluster(this._cluster, (host) => checkMasterHealth(this._cluster, host)),
-      ),
-    );
+    return this.ofEtcd('restore-cluster', () => {
+      const cluster = this._cluster;
+      const restore = restoreCluster(cluster, (host) => checkMasterHealth(cluster, host));
+      return withAcceptedSettings(cluster, withKeyOfSnapshot(cluster, restore), this._controlPlane?.accepted);
+    });
   }
 
   /** Recovers the cluster after it has lost the majority of its masters. */

@@ -83,6 +83,9 @@ do_apply_settings() {
   on "$1" << 'HOST'
 # @write_policy@
 # @new_manifests@
+while read -r file; do
+  if [ ! -e "$file" ]; then echo "$host lacks $file, which the new manifests mount. Restore the file first" >&2 && exit 1; fi
+done < <(awk '/^ *path: / { path = $NF } /^ *type: File$/ { print path }' "$new"/kube-*.yaml)
 # @hand_over@
 mkdir -p /var/lib/kvorum/manifests-before
 for pod in kube-scheduler kube-controller-manager kube-apiserver; do
@@ -116,7 +119,7 @@ new_manifests() {
   rm -rf "$new"
   mkdir -p "$new"
   {
-    kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
+# @print_settings@
 # @this_host@
 # @patches@
   } > "$new/kubeadm.conf"
@@ -134,6 +137,9 @@ new_manifests() {
     done < <(sed -n 's/^ *path: \(\/etc\/kubernetes\/.*\.yaml\)$/\1/p' "$new/$1.yaml")
     # @after_policy@
   }
+}
+print_stored_settings() {
+    kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
 }
 this_host() {
     printf '\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n'

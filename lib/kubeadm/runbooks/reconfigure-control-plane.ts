@@ -15,6 +15,8 @@ import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './reconfigure-control-plane.sh';
+import type { LaterFile } from './steps/later-files';
+import { addLaterFiles } from './steps/later-files';
 
 const BASH = new BashFile(source);
 
@@ -77,6 +79,7 @@ export interface Reconfiguration {
 export function reconfigureControlPlane(
   cluster: KubeadmRunbookCluster,
   props: ReconfigureControlPlaneProps,
+  laterFiles: readonly LaterFile[] = [],
 ): Procedure {
   const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props);
   return {
@@ -86,7 +89,7 @@ export function reconfigureControlPlane(
     needs: requireNoAlerts(ONLY_ACCESS),
     opening,
     variables,
-    steps: [...checks, store, ...restarts],
+    steps: [...checks, ...addLaterFiles(cluster, laterFiles), store, ...restarts],
   };
 }
 
@@ -112,7 +115,7 @@ export function reconfigurationOf(
     store: keepConfiguration(),
     restarts: cluster.masters.flatMap((host) => [
       checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
-      applySettings(cluster, host, auditPolicy?.path, patches),
+      applySettings(cluster, host, { policy: auditPolicy?.path, patches }),
       ...(newCertificates ? [certificateNames(cluster, host)] : []),
       checkMasterHealth(cluster, host),
     ]),
@@ -165,15 +168,24 @@ function keepConfiguration(): Step {
   };
 }
 
+/** What a master's new manifests are made from. */
+export interface ManifestSources {
+  /** The path of the new audit policy, if there is one. */
+  readonly policy?: string | undefined;
+  /** The folder with kubeadm patches. */
+  readonly patches: string | undefined;
+  /** Code for a master that prints the `ClusterConfiguration`. By default it reads the ConfigMap. */
+  readonly printSettings?: string;
+}
+
 /**
  * Restarts a master's components with the new settings, one at a time. Its etcd is not touched. Old manifests are not
  * moved to the folder for stopped manifests, because a recovery would start the API server from them.
  */
-function applySettings(
+export function applySettings(
   cluster: KubeadmRunbookCluster,
   { name }: RunbookHost,
-  policy: string | undefined,
-  patches: string | undefined,
+  { policy, patches, printSettings = BASH.lines('print_stored_settings') }: ManifestSources,
 ): Step {
   const ofPolicy = { path: policy ?? '', folder: policy?.replace(/\/[^/]*$/, '') ?? '' };
   return {
@@ -182,6 +194,7 @@ function applySettings(
       unless_policy: policy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
       new_manifests: BASH.lines('new_manifests', {
         this_host: BASH.lines('this_host'),
+        print_settings: printSettings,
         after_policy: policy === undefined ? '' : BASH.lines('after_policy', { path: policy }),
         patches: patchLines(patches),
       }),

@@ -1,6 +1,7 @@
 import { dirname } from 'node:path/posix';
 
 import { etcdOfKubernetes, NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
+import { releaseRequiredBy } from '../../etcd/patch-levels';
 import { BashFile } from '../../runbooks/bash-file';
 import { newerReleaseNotice } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
@@ -22,8 +23,12 @@ import {
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import type { InstalledControlPlane } from './steps/accepted-settings';
+import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from './steps/accepted-settings';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from './steps/etcd-guard';
+import { raiseEtcdPatch } from './steps/etcd-patch-release';
 import { downloadCommands } from './steps/installer-steps';
+import { addLaterFiles } from './steps/later-files';
 import source from './upgrade-kubernetes.sh';
 
 const BASH = new BashFile(source);
@@ -38,6 +43,8 @@ export interface NewKubernetes {
   readonly flags: string;
   /** The folder of the patches that the flags name. kvorum writes only to its own. */
   readonly patches: string | undefined;
+  /** Undefined if the cluster keeps the settings in its ConfigMap. */
+  readonly controlPlane: InstalledControlPlane | undefined;
 }
 
 /**
@@ -51,7 +58,8 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
   if (refused !== undefined) return refused;
   const brought = etcdOfKubernetes(version);
   const newEtcd = hasEtcd && brought !== undefined && etcd.compare(brought) < 0 ? brought : undefined;
-  return {
+  const patchRelease = newEtcd && releaseRequiredBy(newEtcd.version);
+  const procedure: Procedure = {
     name: 'upgrade-kubernetes',
     notice: newerReleaseNotice('Kubernetes', version, NEWEST_KUBERNETES),
     purpose: text('Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.', {
@@ -75,12 +83,10 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     steps: [
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
+      ...(patchRelease === undefined ? [] : raiseEtcdPatch(cluster, patchRelease, keepLeader(cluster))),
       ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd)]),
       installNewKubeadm(cluster, kubernetes),
-      ...masters.flatMap((host) => [
-        upgradeControlPlane(cluster, host, kubernetes, newEtcd !== undefined),
-        checkMasterHealth(cluster, host),
-      ]),
+      ...upgradeControlPlanes(cluster, kubernetes, newEtcd !== undefined),
       ...masters.flatMap((host) => [
         drainForUpgrade(host, kubernetes),
         withDownload(cluster, newKubelet(host, kubernetes), 'kubelet'),
@@ -97,6 +103,31 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       backUpResult(cluster),
     ],
   };
+  return withConfiguration(procedure, kubernetes.controlPlane?.upgraded);
+}
+
+/**
+ * The new version's settings are stored once the first master runs it, because the old version may reject them. The
+ * other masters get them with their upgrade, so only the first one restarts twice.
+ */
+function upgradeControlPlanes(
+  cluster: KubeadmRunbookCluster,
+  kubernetes: NewKubernetes,
+  hasNewEtcd: boolean,
+): readonly Step[] {
+  const { controlPlane } = kubernetes;
+  const [first = [], ...others] = cluster.masters.map((host) => [
+    upgradeControlPlane(cluster, host, kubernetes, hasNewEtcd),
+    checkMasterHealth(cluster, host),
+  ]);
+  if (controlPlane === undefined) return [...first, ...others.flat()];
+  return [
+    ...addLaterFiles(cluster, controlPlane.laterFiles),
+    ...first,
+    storeAcceptedSettings(cluster, controlPlane.upgraded),
+    ...others.flat(),
+    ...applyAcceptedSettings(cluster, controlPlane.upgraded),
+  ];
 }
 
 /** Puts the new kubeadm on all hosts. This changes nothing until it is run. */

@@ -223,6 +223,10 @@ const CHANGES: Changes = {
   uncordon: (now, { host }) => needsCheck(now) ?? { ...now, drained: now.drained.filter((name) => name !== host) },
   upgrade: (now, { part, host }) => {
     const { upgraded } = hostOf(now, host);
+    if (part === 'etcd') {
+      const ahead = [...now.members.keys()].find((name) => hostOf(now, name).upgraded.includes('control plane'));
+      if (ahead !== undefined) return `${ahead} got the next etcd minor version before ${host} had the required patch`;
+    }
     if (part === 'kubelet') {
       const old = [...now.members.keys()].find((name) => !hostOf(now, name).upgraded.includes('control plane'));
       if (old !== undefined) return `the kubelet of ${host} would be newer than the API server of ${old}`;

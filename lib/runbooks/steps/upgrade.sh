@@ -29,6 +29,7 @@ ready_for_etcd_3_6() {
 }
 ready_for_etcd_3_7() {
   if runs '(^|/)etcd .*--experimental-'; then echo "no: it has --experimental-* flags that @next@ does not support" && return; fi
+  if [ "${running##*.}" -lt @oldest@ ]; then echo "yes: warning: $host runs etcd $running; upgrade to 3.6.@oldest@ or later first" && return; fi
 }
 
 # The new {first} is installed

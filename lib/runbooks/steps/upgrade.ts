@@ -1,3 +1,4 @@
+import { releaseRequiredBy } from '../../etcd/patch-levels';
 import type { EtcdVersion } from '../../etcd/version';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
@@ -58,20 +59,18 @@ export function beforeUpgrade(cluster: RunbookCluster): readonly Step[] {
   ];
 }
 
-/** The oldest 3.5 patch release whose member list 3.6 takes over unchanged. */
-const OLDEST_3_5 = 26;
-
 /** Checks that every member can be upgraded to the next version. */
 export function checkEtcdUpgradable({ masterNames, etcd }: RunbookCluster, to: EtcdVersion): Step {
   const next = to.version;
   const isNew = etcd.compare(to) < 0;
   const more: Readonly<Record<string, string>> = { '3.6': 'ready_for_etcd_3_6', '3.7': 'ready_for_etcd_3_7' };
+  const oldest = releaseRequiredBy(next)?.split('.')[2] ?? 0;
   const name = isNew ? more[next] : undefined;
   return {
     ...BASH.step('ready_for_etcd', {
       next,
       version: etcd.version,
-      more: name === undefined ? '' : BASH.lines(name, { next, oldest: OLDEST_3_5 }),
+      more: name === undefined ? '' : BASH.lines(name, { next, oldest }),
     }),
     id: 'ready',
     title: text('Every member can be upgraded to etcd {next}', { next }),
@@ -80,7 +79,7 @@ export function checkEtcdUpgradable({ masterNames, etcd }: RunbookCluster, to: E
       isNew && next === '3.6'
         ? text(
             'etcd 3.5.{patch} or later on each host. With older versions, removed members reappear. Upgrade them to the latest 3.5 patch release first, one at a time.',
-            { patch: OLDEST_3_5 },
+            { patch: oldest },
           )
         : text('The running version is printed on each host.'),
     look: 'etcdctl endpoint status --cluster -w table',

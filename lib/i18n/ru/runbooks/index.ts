@@ -10,6 +10,7 @@ import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
 import { SCHEDULED_BACKUP } from './scheduled-backup';
 import { SNAPSHOTS } from './snapshots';
 import { STATUS } from './status';
+import { UPGRADES } from './upgrades';
 
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
@@ -21,6 +22,7 @@ export const RU: RunbookCatalogue = {
   ...KUBEADM,
   ...HOST_STATE,
   ...HARDENING,
+  ...UPGRADES,
   ...ETCD,
   ...LIBVIRT,
   ...MEMBERS_AND_RENEWAL,

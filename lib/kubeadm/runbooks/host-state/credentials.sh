@@ -98,6 +98,7 @@ find_settings() {
   done
   if [ -z "$settings" ]; then settings=$(cat /var/lib/kvorum/delivered/ClusterConfiguration.yaml 2> /dev/null || true); fi
   if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
+  # @use_accepted@
   if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 }
 write_settings() {

@@ -2,6 +2,8 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import type { AcceptedSettings } from '../steps/accepted-settings';
+import { useAcceptedSettings } from '../steps/accepted-settings';
 import { kubeadmApi } from '../steps/new-master';
 import { checkCredentials, COMPARE_FILES, COMPARE_HOST } from './compare';
 import credentialsSource from './credentials.sh';
@@ -22,13 +24,16 @@ type Lines<Name extends string> = Readonly<Record<Name, string>>;
 /** Script lines that check and sign credentials, and that find the cluster's kubeadm settings. */
 export function credentialLines(
   cluster: KubeadmRunbookCluster,
+  accepted?: AcceptedSettings,
 ): Lines<'endpoint' | 'credentials' | 'sign_kubeconfig' | 'find_settings' | 'write_settings'> {
   const values = { api: kubeadmApi(cluster), pki: cluster.pki };
   return {
     endpoint: cluster.endpoint,
     credentials: checkCredentials(cluster),
     sign_kubeconfig: CREDENTIALS.lines('sign_kubeconfig', values),
-    find_settings: CREDENTIALS.lines('find_settings'),
+    find_settings: CREDENTIALS.lines('find_settings', {
+      use_accepted: accepted === undefined ? '' : useAcceptedSettings(accepted),
+    }),
     write_settings: CREDENTIALS.lines('write_settings', values),
   };
 }
@@ -46,11 +51,11 @@ export function findAgreedFiles(cluster: KubeadmRunbookCluster): string {
 }
 
 /** The steps that restore the files of the host `$node`: shared keys first, because the others are verified with them. */
-export function restoreFiles(cluster: KubeadmRunbookCluster): readonly Step[] {
+export function restoreFiles(cluster: KubeadmRunbookCluster, accepted?: AcceptedSettings): readonly Step[] {
   const files = fileLines(cluster);
   const credentials = {
     ...files,
-    ...credentialLines(cluster),
+    ...credentialLines(cluster, accepted),
     write_kubelet_kubeconfig: CREDENTIALS.lines('write_kubelet_kubeconfig'),
   };
   return [

@@ -9,6 +9,8 @@ import { COMPARE_FILES, COMPARE_HOST, WORKS } from '../host-state/compare';
 import { restoreNode } from '../host-state/node';
 import { credentialLines, findAgreedFiles, restartServices, restoreFiles } from '../host-state/repair-steps';
 import source from './repair-host.sh';
+import type { AcceptedSettings } from '../steps/accepted-settings';
+import { withConfiguration } from '../steps/accepted-settings';
 import { reinstall } from '../steps/installer-steps';
 
 const BASH = new BashFile(source);
@@ -29,12 +31,14 @@ const BALANCERS: readonly Balancer[] = [
 /**
  * Restores what was delivered to one host: its files, credentials, services and Node. A component that responds keeps
  * its manifest, even if it was edited, unless `--manifest` names it.
+ *
+ * @param accepted The settings of the planned manifests. By default they are read from the ConfigMap.
  */
-export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
+export function repairHost(cluster: KubeadmRunbookCluster, accepted?: AcceptedSettings): Procedure {
   const { hasEtcd, masters, workers } = cluster;
-  const lines = linesOf(cluster);
+  const lines = linesOf(cluster, accepted);
   const { planned_manifests, works } = lines;
-  return {
+  const procedure: Procedure = {
     name: 'repair-host',
     purpose: text('Restores what was delivered to a host: its files, certificates, services, labels and taints.'),
     notFor: text('For a broken audit policy: `repair-api-server`. For lost etcd data: `replace-master`.'),
@@ -68,7 +72,7 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
     }),
     steps: [
       moveDuplicatesAway(),
-      ...restoreFiles(cluster),
+      ...restoreFiles(cluster, accepted),
       // Load balancers come first: the other components reach the API through them.
       ...(cluster.installer === undefined ? BALANCERS.map(restoreConfiguration) : [reinstall()]),
       restartServices(),
@@ -79,17 +83,18 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
       ...restoreNode(cluster.marks),
     ],
   };
+  return withConfiguration(procedure, accepted);
 }
 
 type Lines = Readonly<Record<'works' | 'planned_manifests' | 'pods' | 'only_with_data', string>>;
 
-function linesOf(cluster: KubeadmRunbookCluster): Lines {
+function linesOf(cluster: KubeadmRunbookCluster, accepted: AcceptedSettings | undefined): Lines {
   const { hasEtcd } = cluster;
   return {
     works: WORKS,
     only_with_data: BASH.lines('only_with_data', { data_dir: cluster.places.dataDir }),
     planned_manifests: BASH.lines('planned_manifests', {
-      ...credentialLines(cluster),
+      ...credentialLines(cluster, accepted),
       etcd_too: hasEtcd ? BASH.lines('etcd_too') : '',
     }),
     pods: `${hasEtcd ? 'etcd ' : ''}kube-apiserver kube-controller-manager kube-scheduler`,

@@ -1,0 +1,115 @@
+import { AuditPolicy } from '../../audit/policy';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { STORED } from '../../changes/lock/stored-values';
+import { toYaml } from '../../core/output/yaml';
+import { isPlain } from '../../core/schema/type-guards';
+import { recordedHosts } from '../../roles/runbook-hosts';
+import type { ClusterPlan } from '../cluster-plan';
+import { filesOfLaterVersions, laterFiles } from '../configuration/api-server';
+import { clusterConfiguration, controlPlaneOf } from '../configuration/cluster-configuration';
+import { fileFlag, mergeSettings } from '../configuration/component';
+import { SCHEDULER_FILE, SCHEDULER_VOLUME } from '../configuration/kube-scheduler-configuration';
+import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
+import { KubernetesVersion } from '../kubernetes/kubernetes-version';
+import type { AcceptedSettings, InstalledControlPlane } from '../runbooks/steps/accepted-settings';
+import { HARDENING_FIELD, recordedServers } from './describe-cluster';
+
+/**
+ * The control plane without the changes that are not accepted yet.
+ *
+ * @param deployed Undefined if there is no lock. The program then describes the cluster.
+ */
+export function installedControlPlane(plan: ClusterPlan, deployed: ClusterRecord | undefined): InstalledControlPlane {
+  const accepted = deployed === undefined ? plan : acceptedPlan(plan, deployed);
+  const upgraded = { ...accepted, props: { ...accepted.props, kubernetesVersion: plan.props.kubernetesVersion } };
+  return {
+    accepted: settingsOf(accepted, deployed, filesOfLaterVersions(accepted.props)),
+    upgraded: settingsOf(upgraded, deployed, []),
+    laterFiles: laterFiles(upgraded.props),
+  };
+}
+
+function settingsOf(
+  plan: ClusterPlan,
+  deployed: ClusterRecord | undefined,
+  optionalFiles: readonly string[],
+): AcceptedSettings {
+  const { scheduler: extenders = [], etcd } = plan.input;
+  // The lock has the scheduler's file only as a part of the machine configs, which may never reach a running master.
+  const hasExtenders = extenders.length > 0 || deployed?.machines?.[SCHEDULER_FILE] !== undefined;
+  const controlPlane = controlPlaneOf({ ...plan, input: { ...plan.input, scheduler: [] } });
+  const scheduler = mergeSettings([
+    ...(hasExtenders ? [fileFlag('config', SCHEDULER_VOLUME, SCHEDULER_FILE, '')] : []),
+    controlPlane.scheduler,
+  ]);
+  const external = etcd?.external?.kubeadm;
+  const servers = deployed === undefined ? external?.endpoints : recordedServers(deployed);
+  return {
+    configuration: toYaml({
+      ...clusterConfiguration(plan, { ...controlPlane, scheduler }),
+      ...(external && { etcd: { external: { ...external, endpoints: inOrderOf(external.endpoints, servers) } } }),
+    }),
+    optionalFiles: [...optionalFiles, ...(hasExtenders ? [SCHEDULER_FILE] : [])],
+  };
+}
+
+/** The lock sorts keys and some lists. The manifests have the program's order, and another one would restart components. */
+function inOrderOf(planned: unknown, recorded: unknown): unknown {
+  const sort = <T>(order: readonly T[], items: readonly T[]): readonly T[] => [
+    ...new Set([...order.filter((item) => items.includes(item)), ...items]),
+  ];
+  if (Array.isArray(planned) && Array.isArray(recorded)) return sort(planned, recorded);
+  if (!isPlain(planned) || !isPlain(recorded)) return recorded;
+  const keys = sort(Object.keys(planned), Object.keys(recorded));
+  return Object.fromEntries(keys.map((key) => [key, inOrderOf(planned[key], recorded[key])]));
+}
+
+/** The plan with the lock's values. It is only good for flags and volumes, because the lock has no file contents. */
+function acceptedPlan(plan: ClusterPlan, deployed: ClusterRecord): ClusterPlan {
+  const { fields, version } = deployed;
+  const hasAudit = fields['kubeadm audit']?.value !== STORED.none;
+  return {
+    ...plan,
+    masters: recordedHosts(deployed, 'master'),
+    hardening: Object.hasOwn(fields, HARDENING_FIELD) ? { exemptNamespaces: [] } : undefined,
+    input: { ...plan.input, audit: hasAudit ? (plan.input.audit ?? AuditPolicy.recommended()) : undefined },
+    props: {
+      ...plan.props,
+      ...Object.fromEntries(
+        RECORDED_PROPS.map((name) => [name, inOrderOf(plan.props[name], recordedProp(deployed, name))]),
+      ),
+      ...(version !== undefined && { kubernetesVersion: KubernetesVersion.of(version) }),
+      files: recordedFiles(deployed),
+    },
+  };
+}
+
+/** The props in the `ClusterConfiguration` that can change in a running cluster, in addition to `files`. */
+const RECORDED_PROPS: readonly (keyof KubeadmProps)[] = [
+  'auditLog',
+  'certSANs',
+  'encryption',
+  'extraArgs',
+  'featureGates',
+  'folders',
+  'kubeProxy',
+  'nodeFailure',
+];
+
+/** The lock has one field for a prop, or one for each of its properties. */
+function recordedProp({ fields }: ClusterRecord, name: string): unknown {
+  const prefix = `kubeadm ${name}.`;
+  const properties = Object.entries(fields)
+    .filter(([key]) => key.startsWith(prefix))
+    .map(([key, { value }]) => [key.slice(prefix.length), value] as const);
+  return properties.length > 0 ? Object.fromEntries(properties) : fields[`kubeadm ${name}`]?.value;
+}
+
+function recordedFiles(deployed: ClusterRecord): readonly ApiServerFile[] {
+  const files: ApiServerFile[] = [];
+  for (;;) {
+    const file = recordedProp(deployed, `files[${files.length}]`) as Omit<ApiServerFile, 'content'> | undefined;
+    if (file === undefined) return files;
+    files.push({ ...file, content: '' });
+  }
+}
