@@ -37,7 +37,11 @@ beforeEach(() => {
   mkdirSync(at('bin'));
   const script = (name: string, line: string) =>
     writeFileSync(at(`bin/${name}`), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
-  script('ssh', `/bin/cat "${folder()}/host-$3" 2> /dev/null || { echo "no route to $3" >&2; exit 255; }`);
+  script(
+    'ssh',
+    `shift $(($# - 2)); /bin/cat "${folder()}/host-$1" 2> /dev/null || { echo "no route to $1" >&2; exit 255; }`,
+  );
+  script('bash', 'exec /bin/bash "$@"');
   script('kubectl', `/bin/grep -qFf "${at('answering')}" "\${1#*=}" || { echo 'connection refused' >&2; exit 1; }`);
   process.env = { ...environment, PATH: at('bin'), KVORUM_SSH: 'ssh -l ops' };
   answers('https://');

@@ -6,7 +6,7 @@
 #
 #   KVORUM_DOCKER            the container command (default: docker, or else podman)
 #   KVORUM_INSTALLER_IMAGE   another installer image, for example with the tag of a patch release
-#   KVORUM_SSH               without connection.yml, how to log in: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
+#   KVORUM_SSH               without connection.yml, replaces the program's `login`: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
 #   DHCTL_CLI_*, *_PROXY     are passed to dhctl
 #
 # The state of dhctl is kept in ~/.kvorum/dhctl/. Do not remove it before the cluster is complete: nothing else knows its machines.
@@ -15,6 +15,7 @@
 
 # @cluster@
 here=$(cd "$(dirname "$0")" && pwd)
+read_logins "$here/.."
 image=${KVORUM_INSTALLER_IMAGE:-$image}
 # Two clusters may have the same name, but not the same first master.
 container=kvorum-dhctl-$cluster-${target//:/-}
@@ -56,7 +57,7 @@ choose_key() {
     mount "$SSH_AUTH_SOCK" /ssh/agent
     options+=(--env SSH_AUTH_SOCK=/ssh/agent)
   else
-    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Add -i KEY_FILE to KVORUM_SSH or, if it has a passphrase, run ssh-add")
+    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Set login.keyFile in the program or, if the key has a passphrase, run ssh-add")
   fi
 }
 
@@ -68,8 +69,8 @@ choose_login() {
   fi
   # @ssh_login@
   # The local user name is the default of ssh, and a cloud image does not have that user.
-  if [ "$user" = USER ] || { [ -n "$prefix" ] && [ -z "${KVORUM_SSH-}" ] && [ "$user" = "$(id -un)" ]; }; then
-    problems+=("the SSH user of the masters is unknown. Set KVORUM_SSH='ssh -l USER', for example with ubuntu")
+  if [ "$user" = USER ] || { [ -n "$prefix" ] && [[ -z ${KVORUM_SSH-} && ${ssh_words[1]-} != -l ]] && [ "$user" = "$(id -un)" ]; }; then
+    problems+=("the SSH user of the masters is unknown. Set it in the program, for example login: { user: 'ubuntu' }")
     return
   fi
   flags+=("${login[@]}")
@@ -90,10 +91,7 @@ check_not_created() {
 
 # Whether the first master of a finished installation has been reinstalled since.
 is_wiped() {
-  local ssh answer
-  read -ra ssh <<< "${KVORUM_SSH:-ssh -o BatchMode=yes -o ConnectTimeout=5}"
-  [ -z "$prefix" ] && answer=$("${ssh[@]}" "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null) &&
-    [ "${answer##*$'\n'}" = wiped ]
+  [ -z "$prefix" ] && [ "$(run_ssh "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null)" = wiped ]
 }
 
 # An existing login of the operator is replaced only if it does not work.
@@ -148,8 +146,8 @@ keep_addresses() {
   mkdir -p "${kept%/*}"
   printf 'format @format@\n%s\n' "$known" > "$kept.$$"
   mv "$kept.$$" "$kept"
-  echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them:"
-  echo "  export KVORUM_SSH='ssh -l $user -J ${bastion:-$user@${known##* }}'"
+  echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them, set in the program:"
+  echo "  login: { user: '$user', jumpHost: '${bastion:-$user@${known##* }}' }"
 }
 
 case $* in

@@ -21,7 +21,7 @@ if ! command -v openssl > /dev/null; then echo "no: openssl is needed to sign th
 # @find_ended@
 if [ -z "$ended" ]; then echo yes; else echo "no:$ended has expired"; fi
 HOST
-  if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
+  skip_if_lost "$1" "$status"
 }
 do_sign_ended() {
   on "$1" << 'HOST'

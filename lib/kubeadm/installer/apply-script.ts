@@ -1,6 +1,7 @@
 import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
 import type { PlannedHost } from '../../roles/plans';
+import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, workersOf } from '../cluster-plan';
@@ -39,7 +40,9 @@ export function createsMachines({ input }: ClusterLayout): boolean {
 export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane): string {
   const title = `Sets up the hosts of the cluster ${toPrintable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
   return source
-    .replace('# @includes@\n', () => [ssh, inspectHost, checks, join, create, update, runbookSteps].join('\n'))
+    .replace('# @includes@\n', () =>
+      [SSH_FUNCTIONS, ssh, inspectHost, checks, join, create, update, runbookSteps].join('\n'),
+    )
     .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
     .replace('@title@', () => title);
 }

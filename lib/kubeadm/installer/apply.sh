@@ -1,4 +1,4 @@
-#!/bin/bash
+#!/usr/bin/env bash
 # @title@
 #
 #   apply.sh [--create-cluster] [--check] [--accept-host-keys] [HOST...]
@@ -15,7 +15,7 @@
 #   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
 #
-# It logs in with `ssh ADDRESS`, and needs root or sudo without a password. KVORUM_SSH sets another command, for example
+# It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
 # KVORUM_SSH='ssh -l ops -J jump.example.org'.
 #
 # Exit codes: 0 done, 1 a check or a step failed, 64 invalid arguments.
@@ -49,8 +49,7 @@ reject() {
 }
 
 parse_arguments() {
-  selected=() accept_host_keys=false only_check=false may_create=false action=apply runbook_step=
-  [ "${KVORUM_ACCEPT_HOST_KEYS:-}" != 1 ] || accept_host_keys=true
+  selected=() only_check=false may_create=false action=apply runbook_step=
   while [ $# != 0 ]; do
     case $1 in
       --create-cluster)
@@ -60,7 +59,7 @@ parse_arguments() {
       --check) only_check=true ;;
       --check-hosts) action=check_hosts ;;
       --check-boot) action=check_boot ;;
-      --accept-host-keys) accept_host_keys=true ;;
+      --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
       --runbook-step)
         $has_installer || reject '--runbook-step is only for hosts with an installer'
         contains "${2:-}" "${RUNBOOK_STEPS[@]}" || reject "--runbook-step needs one of: ${RUNBOOK_STEPS[*]}"
@@ -139,6 +138,7 @@ apply() {
 
 parse_arguments "$@"
 cd "$(dirname "$0")/$cluster_directory"
+read_logins .
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
-ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1)
+ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1) # GNU only, with a fallback
 "$action"

@@ -19,16 +19,18 @@ stop_on_problems() {
 }
 
 inspect() {
-  local ports=(10250) interface
+  local ports=(10250) interface in_time=(timeout 180)
   if is_master "$1"; then ports+=("${master_ports[@]}"); fi
   interface=$(awk '$1 == "interface" { print $2; exit }' "hosts/$1/keepalived.conf" 2> /dev/null || true)
-  echo "before $(date +%s)"
-  call "$1" inspect_host "${address[$1]}" "${system[$1]}" "$interface" "${ports[@]}"
-  echo "after $(date +%s)"
+  {
+    echo "before $(date +%s)"
+    call "$1" inspect_host "${address[$1]}" "${system[$1]}" "$interface" "${ports[@]}"
+    echo "after $(date +%s)"
+  } > "$work/$1.facts"
 }
 
 # fact HOST NAME: what the inspection of a host printed under a name.
-fact() { sed -n "s/^$2 //p" "$work/$1.inspect"; }
+fact() { sed -n "s/^$2 //p" "$work/$1.facts"; }
 
 # inspect_hosts HOST...: sets their states, and `control` to the master that runs commands for the cluster.
 inspect_hosts() {

@@ -48,7 +48,7 @@ export function renderInstallGuide(plan: ClusterPlan, notes: readonly string[] =
     ...(props.phase === undefined
       ? ['Later, run it without `--create-cluster`: it joins new workers, and updates the other hosts.']
       : []),
-    "You can interrupt the script and run it again. For another user or a jump host, set `KVORUM_SSH='ssh -l ops -J JUMP_HOST'`.",
+    'You can interrupt the script and run it again. For another user or a jump host, set `login` of the cluster.',
     '',
     '## By hand: when all nodes are Ready',
     '',

@@ -1,8 +1,7 @@
-# --- SSH
+# --- hosts
 
-read -ra ssh <<< "${KVORUM_SSH:-ssh}"
-# The timeout includes the login at a jump host.
-ssh+=(-o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=10 -o ServerAliveCountMax=6)
+# An installation takes as long as it takes. Only the checks have time limits.
+in_time=()
 # By default, the sshd of a jump host drops connections once more than 10 are logging in.
 readonly MAX_PARALLEL=10
 
@@ -10,8 +9,8 @@ readonly MAX_PARALLEL=10
 on() {
   local arguments=
   [ $# = 1 ] || arguments=$(printf ' %q' "${@:2}")
-  "${ssh[@]}" -o StrictHostKeyChecking=yes "${address[$1]}" \
-    "if [ \"\$(id -u)\" = 0 ]; then exec bash -s --$arguments; else exec sudo -n bash -s --$arguments; fi"
+  run_ssh "${address[$1]}" "if [ \"\$(id -u)\" = 0 ]; then exec bash -s --$arguments; else exec sudo -n bash -s --$arguments; fi" \
+    -o StrictHostKeyChecking=yes
 }
 
 # call HOST FUNCTION ARGUMENT...: runs a function of this script on a host. The arguments travel on standard input, too.
@@ -36,7 +35,8 @@ in_parallel() {
   [ ${#running[@]} = 0 ] || wait "${running[@]}"
 }
 succeeded() { [ "$(< "$work/$2.$1.code")" = 0 ]; }
-last_line() { tr -d '\r' < "$work/$2.$1" | grep -v '^debug' | tail -n 1; }
+# last_line FUNCTION HOST: why the call failed.
+last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${address[$2]}"; }
 
 # run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one.
 run_step() {
@@ -50,15 +50,20 @@ run_step() {
   [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run the same command again."
 }
 
-connect() { "${ssh[@]}" -v -o "StrictHostKeyChecking=${2:-yes}" "${address[$1]}" true; }
+connect() {
+  local in_time=(timeout 60)
+  run_ssh "${address[$1]}" true -v -o "StrictHostKeyChecking=${2:-yes}"
+}
 # With a jump host, the last key is that of the target.
 fingerprint() { tr -d '\r' | sed -n 's/.*Server host key: //p' | tail -n 1; }
 
-# silent_hosts HOST...: those whose sshd did not answer the last `connect`.
+# silent_hosts HOST...: those whose sshd did not answer the last `connect`. A machine that boots, or its jump host, also refuses connections.
 silent_hosts() {
   local host
   for host; do
-    if ! succeeded connect "$host" && grep -qE 'Connection (refused|timed out|reset)|No route to host|is unreachable|connect failed' "$work/$host.connect"; then
+    if succeeded connect "$host"; then continue; fi
+    if [ "$(reachability "$(< "$work/$host.connect.code")" "$(< "$work/$host.connect")" "${address[$host]}")" = unreachable ] ||
+      grep -qE 'Connection (refused|timed out|reset)|ssh: connect to host|connect failed' "$work/$host.connect"; then
       echo "$host"
     fi
   done
@@ -75,15 +80,15 @@ verify_host_keys() {
     in_parallel connect "$@"
   done
   for host; do
-    if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then
-      fail "$host: its SSH host key has changed. If you have reinstalled it, run: ssh-keygen -R ${address[$host]}"
-    fi
-    if ! succeeded connect "$host" && grep -qE 'No \S+ host key is known' "$work/$host.connect"; then unknown+=("$host"); fi
+    if succeeded connect "$host"; then continue; fi
+    if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then problems+=("$host: $(last_line connect "$host")"); fi
+    if grep -qE 'No [^ ]+ host key is known' "$work/$host.connect"; then unknown+=("$host"); fi
   done
+  stop_on_problems
   [ ${#unknown[@]} != 0 ] || return 0
   echo 'These hosts are new. Compare their keys with "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub" on their consoles:'
   for host in "${unknown[@]}"; do echo "  $host ${address[$host]} $(fingerprint < "$work/$host.connect")"; done
-  if ! $accept_host_keys; then
+  if [ "${KVORUM_ACCEPT_HOST_KEYS-}" != 1 ]; then
     [ -t 0 ] || fail 'Nothing was changed. Run this on a terminal, or with --accept-host-keys.'
     read -rp 'Trust these keys? [y/N] ' answer
     [[ $answer = [yY]* ]] || fail 'Nothing was changed.'
@@ -92,6 +97,6 @@ verify_host_keys() {
     # A failed login is reported with the other problems.
     answer=$(connect "$host" accept-new 2>&1 < /dev/null | fingerprint || true)
     [ "$answer" = "$(fingerprint < "$work/$host.connect")" ] ||
-      fail "$host: it now offers a different key from the one shown. Run: ssh-keygen -R ${address[$host]}"
+      fail "$host: it now offers a different key from the one shown. Run: $(quote_words ssh-keygen -R "$(sed -n 's/.* host key is known for \([^ ]*\) .*/\1/p' "$work/$host.connect")")"
   done
 }

@@ -6,7 +6,7 @@ selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}")
 # Only runbooks change these items on members.
 protected=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*' '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
-compare() { run_installer "$1" diff "${selection[@]}"; }
+compare() { run_installer "$1" diff "${selection[@]}" > "$work/$1.differences"; }
 
 # compare_hosts HOST...: writes the items that differ to $work/HOST.items, and sets `changed` to the hosts that have some.
 compare_hosts() {
@@ -15,7 +15,7 @@ compare_hosts() {
   in_parallel compare "$@"
   for host; do
     succeeded compare "$host" || problems+=("$host: cannot compare its files: $(last_line compare "$host")")
-    grep -E '^(/|package |unit )' "$work/$host.compare" | sort -u > "$work/$host.items" || true
+    grep -E '^(/|package |unit )' "$work/$host.differences" | sort -u > "$work/$host.items" || true
     if [ -s "$work/$host.items" ]; then changed+=("$host"); fi
   done
 }

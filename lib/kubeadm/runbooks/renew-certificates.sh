@@ -11,7 +11,7 @@ done
 # @of_etcd_elsewhere@
 echo yes
 HOST
-  if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
+  skip_if_lost "$1" "$status"
 }
 do_renew_ended() {
   on "$1" << 'HOST'

@@ -15,7 +15,7 @@ export function renderMarkdown(cluster: RunbookCluster, procedure: Procedure, la
     { script: `${name}.sh` },
   );
   const access = text(
-    'It logs in with `ssh ADDRESS`, as root or as a user with passwordless sudo. To use another user: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
+    'It logs in with the `login` in the program, as root or as a user with passwordless sudo. To override it: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
     { script: `${name}.sh` },
   );
   return `${[

@@ -5,7 +5,7 @@ is_renew_own_kubelet() {
   on "$1" << 'HOST' || status=$?
 # @unless_kubelet@
 HOST
-  if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
+  skip_if_lost "$1" "$status"
 }
 do_renew_own_kubelet() {
   on "$1" << 'HOST'

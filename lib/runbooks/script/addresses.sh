@@ -22,7 +22,7 @@ asked() {
   masters='@masters@'
   kept=$HOME/.kvorum/addresses/@cluster@
   known='' addresses='' api=''
-  if is_known "$kept"; then known=$(sed '1{/^format /d}' "$kept" 2> /dev/null || true); fi
+  if is_known "$kept"; then known=$(sed '1{/^format /d;}' "$kept" 2> /dev/null || true); fi
   address_of() { awk -v name="$1" '$1 == name { print $2; found = 1; exit } END { exit !found }' <<< "$known"; }
   # find_masters: asks the API. After a minute, where it did not answer.
   find_masters() {
@@ -70,11 +70,21 @@ demand_addresses() {
   fi
 }
 
+ssh_settings() {
+  # --- hosts
+
+  # The limit is short, because a runbook checks a lost host many times.
+  connect_seconds=5
+  read_logins "$(dirname "$0")"
+}
+
 # Runs a command on a host.
 remote() {
   # remote ADDRESS COMMAND: runs a command there as root. It has no single quotes in it.
   remote() {
-    "${in_time[@]}" "${ssh[@]}" "$1" "echo; echo $mark; if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi" | answered
+    local login_name=''
+    if [ "$1" = "${new_address-}" ]; then login_name=${dead-}; fi
+    run_ssh "$1" "if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi"
   }
 }
 
@@ -82,11 +92,11 @@ remote() {
 remote_by_name() {
   # remote ADDRESS COMMAND: runs a command there as root, if that is still the same master. It has no single quotes in it.
   remote() {
-    local name command
-    name=$(awk -v address="$1" '$2 == address { print $1; exit }' <<< "$known")
+    local login_name command
+    login_name=$(awk -v address="$1" '$2 == address { print $1; exit }' <<< "$known")
     command="name=\$(@own_name@)
-if [ \"\${name%%.*}\" != \"${name%%.*}\" ]; then echo \"wrong-host: $1 is \$name now\" >&2; exit 255; fi
+if [ \"\${name%%.*}\" != \"${login_name%%.*}\" ]; then echo \"wrong-host: $1 is \$name now\" >&2; exit 255; fi
 $2"
-    "${in_time[@]}" "${ssh[@]}" "$1" "echo; echo $mark; if [ \"\$(id -u)\" = 0 ]; then $command; else sudo -n sh -c '$command'; fi" | answered
+    run_ssh "$1" "if [ \"\$(id -u)\" = 0 ]; then $command; else sudo -n sh -c '$command'; fi"
   }
 }

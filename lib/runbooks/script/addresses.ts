@@ -3,6 +3,7 @@ import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
 import source from './addresses.sh';
+import { SSH_FUNCTIONS } from './ssh';
 
 const BASH = new BashFile(source);
 
@@ -26,11 +27,11 @@ export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHos
   });
 }
 
-/** A shell function that runs a command on a host. If the addresses come from the API, the host first reports its name. */
+/** The shell functions that run a command on a host. If the addresses come from the API, the host first reports its name. */
 export function remoteFunction({ parts }: RunbookCluster): string {
-  return parts.itself === undefined
-    ? BASH.lines('remote')
-    : BASH.lines('remote_by_name', { own_name: parts.itself.name });
+  const remote =
+    parts.itself === undefined ? BASH.lines('remote') : BASH.lines('remote_by_name', { own_name: parts.itself.name });
+  return [SSH_FUNCTIONS, BASH.lines('ssh_settings'), remote].join('\n\n');
 }
 
 /** Code for a script that has to get the addresses from the API. Empty for other scripts. */

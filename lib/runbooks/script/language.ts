@@ -18,6 +18,8 @@ const ALWAYS: readonly RunbookText[] = [
   text('It failed: %s'),
   text('      waiting: %s'),
   text('Timed out after %s seconds%s'),
+  text('%s is in --powered-off, but it answers'),
+  text('these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s'),
   text('Stopped at the requested step.'),
   text('Nothing in the cluster had to be changed.'),
 ];

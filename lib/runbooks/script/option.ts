@@ -19,7 +19,7 @@ export interface ScriptOption {
    * - `address`: a host address.
    * - `file`: an existing file.
    * - `folder`: an existing folder.
-   * - `time`: anything that `date` parses, stored as seconds since 1970.
+   * - `time`: a time such as `2026-03-01 10:00`, or anything else that GNU date parses, stored as seconds since 1970.
    * - `word`: letters, digits and . _ - only.
    */
   readonly type: 'master' | 'masters' | 'host' | 'address' | 'file' | 'folder' | 'time' | 'word';
@@ -72,8 +72,7 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
       `is_known "$(dirname "$${variable}")/format" || refuse "--${name}: $${variable} has a newer format than this script supports. Use the runbooks of the newer kvorum"`,
     ].join('\n'),
     folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $${variable} is not a directory"; fi`,
-    // Only GNU date parses free-form dates, and the operator's machine may have another implementation.
-    time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(date -d "$${variable}" +%s) || refuse "--${name}: not a valid date or time"; fi`,
+    time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(parse_time "$${variable}") || refuse "--${name}: not a valid date or time"; fi`,
     word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,
   };

@@ -2,7 +2,7 @@
 
 # @give_address@
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
-again='' announced='' passed='' skipped=''
+again='' announced='' passed='' powered_off='' skipped=''
 harmless=@harmless@ in_turn=@in_turn@
 # @unset@
 # What an operator types again to go on with this run.
@@ -16,11 +16,24 @@ for word; do
   esac
 done
 value() { if [ $# -lt 2 ]; then refuse "$1 needs a value"; fi; }
+# parse_time TEXT: prints seconds since 1970. The date of macOS, which has -j, needs a complete time and its format.
+parse_time() {
+  local time=${1%Z} midnight='0000-00-00 00:00:00' flags=-j
+  if ! date -j > /dev/null 2>&1; then
+    date -d "$1" +%s # GNU only, with a fallback
+    return
+  fi
+  if [ "$time" != "$1" ]; then flags=-ju; fi
+  if [ "$1" = now ]; then date +%s && return; fi
+  [ ${#time} -le ${#midnight} ] && date "$flags" -f '%Y-%m-%d %H:%M:%S' "${time/T/ }${midnight:${#time}}" +%s
+}
 while [ $# -gt 0 ]; do
   case $1 in
     --check) mode=check ;;
     --lang) value "$@" && language=$2 && shift ;;
     --until) value "$@" && last_step=$2 && shift ;;
+    --powered-off) value "$@" && powered_off+=${powered_off:+,}$2 && shift ;;
+    --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
     # @take@
     *) refuse "$1 is not an option. --help names them" ;;
   esac
@@ -30,6 +43,9 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # @choose_cluster@
 # @check@
+for one in ${powered_off//,/ }; do
+  if [[ " $masters " != *" $one "* ]]; then refuse "--powered-off: $one is not one of $masters"; fi
+done
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='@ids@'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi

@@ -55,11 +55,14 @@ meet() {
   for host; do
     {
       status=0
-      on "$host" > "$work/unfit-$host" 2> /dev/null << 'HOST' || status=$?
+      on "$host" > "$work/unfit-$host" 2> "$work/met-$host" << 'HOST' || status=$?
 stranger
 newer_state
 HOST
-      if [ "$status" = 124 ]; then touch "$work/hangs-$host"; fi
+      case $status/$(reachability_of "$host" "$status" "$work/met-$host") in
+        124/* | */unreachable) touch "$work/no-answer-$host" ;;
+        */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/met-$host")" >&2 ;;
+      esac
     } &
   done
   wait_for_jobs || true
@@ -71,8 +74,7 @@ HOST
 # hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
-  # As little as one that does not answer.
-  if [ -e "$work/hangs-$1" ]; then return; fi
+  if [ -e "$work/no-answer-$1" ]; then return; fi
   while :; do
     : > "$lock"
     # The lock lives as long as its connection, which this shell keeps open and never writes to.
@@ -101,8 +103,8 @@ ask() {
   answer=$(set -e; "is_$1" "$2" 2> "$work/said-$2")
   status=$?
   set -e
-  case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=1 ;; esac
-  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(tail -n 1 "$work/said-$2")"; fi
+  case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=$((status ? status : 1)) ;; esac
+  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(failure_of "$2" "$status" "$work/said-$2")"; fi
 }
 # look KIND HOST...: sets undone to the hosts on which it is not done, unclear to those that do not say, reason, and remark.
 look() {

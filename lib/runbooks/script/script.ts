@@ -103,10 +103,12 @@ function renderHeader({ cluster, operation, purpose, options, notice = cluster.p
     ...help,
     '  --check      show which steps are done, and change nothing',
     '  --until STEP stop after this step',
+    '  --powered-off MASTER,...  confirm that these masters are off, if the script cannot tell and asks for it',
+    '  --accept-host-keys  trust the SSH keys of new hosts. A changed key is never accepted',
     '  --lang ru    print messages in Russian (the default if LANG is Russian)',
     '',
     `${operation}.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.`,
-    'Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.',
+    "Hosts are reached with ssh and the program's `login`, or with the command in KVORUM_SSH, which is called with an address and a command to run.",
     ...(cluster.hasKubernetes ? ['The local kubectl is used, or the command in KVORUM_KUBECTL.'] : []),
     'Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.',
   ];

@@ -1,19 +1,3 @@
-# --- hosts
-
-read -ra ssh <<< "${KVORUM_SSH:-ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 -o ServerAliveCountMax=3}"
-if [[ ${KVORUM_ACCEPT_HOST_KEYS:-} = 1 && ${ssh[0]##*/} = ssh ]]; then ssh+=(-o StrictHostKeyChecking=accept-new); fi
-# A host that hangs takes a question and never answers. Work on hosts takes as long as it takes.
-in_time=()
-if command -v timeout > /dev/null; then in_time=(timeout 60); fi
-
-# answered: what follows the mark. A host may print a banner before it.
-mark='--- kvorum ---'
-answered() {
-  local line
-  while IFS= read -r line; do
-    if [ "$line" = "$mark" ]; then exec cat; fi
-  done
-}
 # @remote@
 # on HOST: runs the text on standard input there, in a shell that knows the functions for hosts. The text is one function: of one
 # that arrives in part, nothing runs.
@@ -30,3 +14,7 @@ on() {
     printf '%s\n%s\n}\n' "$host_functions" "$text"
   } | remote "$(address_of "$host")" 'exec bash -s'
 }
+# failure_of HOST EXIT_CODE ERROR_FILE: why a command on a host failed, in one line.
+failure_of() { login_name=$1 ssh_reason "$2" "$(< "$3")" "$(address_of "$1" || echo ADDRESS)"; }
+# reachability_of HOST EXIT_CODE ERROR_FILE
+reachability_of() { reachability "$2" "$(< "$3")" "$(address_of "$1" || true)"; }

@@ -24,7 +24,7 @@ has_two_clusters() {
   wait
   for first in "${firsts[@]}"; do
     hear "$first"
-    shown+="; $(tell '%s: %s members, revision %s, %s keys, kube-system UID %s' "${sides[$first]}" "$(wc -w <<< "${said[$first members]}")" \
+    shown+="; $(tell '%s: %s members, revision %s, %s keys, kube-system UID %s' "${sides[$first]}" "$(($(wc -w <<< "${said[$first members]}")))" \
       "${said[$first revision]:-?}" "${said[$first keys]:-?}" "${said[$first uid]:-?}")"
     saves+="; $(at "$first" 'cat @data_dir@/member/snap/db') > $first.db"
   done

@@ -32,23 +32,22 @@ at() {
   # sudo would run only the first of several commands.
   if [[ -n ${said[$1 root]-} && ($command = *'; '* || $command = *' | '*) && $command != *[\"\$]* ]]; then command="sh -c \"$command\""; fi
   if [ "$quote" = "'" ]; then command=${command//"$quote"/"$escaped"}; fi
-  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]:+sudo }$command$quote"
+  echo "$(login_name=$1 show_login "$(address_of "$1" || echo "$1")") $quote${said[$1 root]:+sudo }$command$quote"
 }
 # words PROGRAM: what it said last on the host.
 words() {
   local last=${said[$host words-$1]-}
   echo "${last:+: $last}"
 }
-# last_of_ssh HOST: why nobody reaches it.
+# last_of_ssh HOST: why it could not be checked.
 last_of_ssh() {
-  grep -v '^ *$' "$work/ssh-$1" | tail -n 1 | sed -E -e 's/\r//' -e 's/^ssh: connect to host [^ ]+( port [0-9]+)?: //' -e 's/\.$//' || true
+  failure_of "$1" 255 "$work/ssh-$1" | sed -E -e "s/^ssh: connect to host $(address_of "$1" || true)( port [0-9]+)?: //" -e 's/\.$//'
 }
-# is_refused SAID: whether the host may well work, and does not let us in.
+# is_refused REASON: whether $host, or its jump host, has rejected us. A timeout is reported as "does not answer" even if the host's
+# state is unknown: the advice asks whether it is lost, and a recovery then needs --powered-off.
 is_refused() {
-  case $1 in
-    *denied* | *'erification failed'* | *resolve* | *sudo:* | *'not found'* | wrong-host:*) ;;
-    *) return 1 ;;
-  esac
+  case $1 in *denied* | *sudo:* | *'not found'* | wrong-host:*) return 0 ;; *'during banner exchange' | 'Timeout, server '*) return 1 ;; esac
+  [ ! -e "$work/hangs-$host" ] && [ "$(reachability_of "$host" 255 "$work/ssh-$host")" = unknown ]
 }
 # starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting fixes neither a manifest that the kubelet
 # cannot read nor a damaged log.

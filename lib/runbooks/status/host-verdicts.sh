@@ -193,7 +193,7 @@ check_clocks() {
     read -r asked answered <<< "${said[$host asked]-}"
     if [ -n "$clock" ]; then echo "$((clock - (asked + answered) / 2)) $((answered - asked + 5)) $host"; fi
   done)
-  case $(wc -l <<< "$all") in
+  case $(($(wc -l <<< "$all"))) in
     1) return ;;
     2) all+=$'\n0 5 -' ;;
   esac

@@ -53,7 +53,7 @@ export function statusScript(cluster: RunbookCluster): string {
     '  --lang ru        print messages in Russian (the default if LANG is Russian)',
     '',
     'A line that begins with ! reports a problem or a note, and ends with what to do about it.',
-    'Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.',
+    "Hosts are reached with ssh and the program's `login`, or with the command in KVORUM_SSH, which is called with an address and a command to run.",
     'etcd is reported as slow if a response or a write takes KVORUM_SLOW_ETCD_MS milliseconds or more (1 to 5000, default 300).',
     'Exit codes: 0 no problems, 4 problems found, 5 something could not be checked.',
   ];

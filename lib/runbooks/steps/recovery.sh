@@ -1,6 +1,6 @@
 # Finds the master with the newest data. Each master says how far it is; one that is in the middle of a recovery goes on with it.
 find_survivor() {
-  # progress_of HOST: how far its data are. serves: it takes writes; nothing: nobody answers.
+  # progress_of HOST: how far its data are. serves: it takes writes.
   progress_of() {
     on "$1" << 'HOST'
 if serves "$address"; then
@@ -16,16 +16,14 @@ status=$(etcdctl endpoint status -w fields) || { echo unknown && return; }
 awk -F ' : ' '/^"RaftTerm"/ { term = $2 } /^"RaftIndex"/ { i = $2 } END { printf "%d%012d\n", term, i }' <<< "$status"
 HOST
   }
-  silent='' others='' stopped='' found='' newest=0 identity=recovery-$(date +%s)
+  others='' stopped='' found='' newest=0 identity=recovery-$(date +%s)
+  read -ra hosts <<< "$masters"
+  probe_hosts progress_of "${hosts[@]}"
   for host in $masters; do
-    set +e
-    progress=$(progress_of "$host")
-    status=$?
-    set -e
-    # ssh ends with 255 where nobody answers. A host that answers, and cannot be asked, might go on beside the new cluster.
-    case $status in 0 | 255) ;; *) refuse "$host is reachable, but the check failed: exit code $status" ;; esac
+    case " $silent " in *" $host "*) continue ;; esac
+    progress=$(< "$work/probe-$host")
     case $progress in
-      '') silent="$silent $host" ;;
+      '') refuse "$host is reachable, but the check printed nothing" ;;
       serves) refuse "etcd has quorum: $host accepts writes. There is nothing to recover" ;;
       recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
       ended*) refuse "a certificate on $host has expired, so its etcd is unreachable: ${progress#ended }. @renewal@" ;;
@@ -67,16 +65,16 @@ begin_recovery() {
 is_still_silent() {
   case " $silent " in *" $1 "*) ;; *) echo yes && return ;; esac
   status=0
-  on "$1" <<< true > /dev/null 2>&1 || status=$?
-  if [ "$status" = 255 ]; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
+  log_in "$1" || status=$?
+  if is_host_lost "$1" "$status" "$work/said-$1"; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
 }
 
 # Quorum is still lost
 is_still_lost() {
   status=0
-  progress=$(progress_of "$1" 2> /dev/null) || status=$?
+  progress=$(progress_of "$1") || status=$?
   if [ "$progress" = serves ]; then echo "no: etcd has quorum again: $1 accepts writes" && return; fi
-  case " $silent " in *" $1 "*) if [ "$status" != 255 ]; then echo "no: it is reachable again. Rerun this script to include it" && return; fi ;; esac
+  case " $silent " in *" $1 "*) if ! is_host_lost "$1" "$status" "$work/said-$1"; then echo "no: it is reachable again. Rerun this script to include it" && return; fi ;; esac
   echo yes
 }
 

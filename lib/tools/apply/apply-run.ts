@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-import { masterAddresses } from '../kubeconfig/api-addresses';
+import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
 import { CommandError } from '../system/errors';
 import { takePidFile } from '../system/pid-file';
 import type { Ask } from '../system/question';
@@ -56,7 +56,7 @@ export class ApplyRun {
     this.journal = new Journal(folder);
     this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
     this.log = new RunLog(join(folder, 'apply.log'), out, Object.keys(wanted.hosts));
-    this.locks = new MasterLocks(this.log);
+    this.locks = new MasterLocks(this.log, (address) => sshTarget(this.cluster, address));
     this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters());
   }
 

@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 
 import { isRunning } from '../../app/writer/is-running';
 import { CommandError } from '../system/errors';
+import type { SshTarget } from '../system/ssh';
 import { sshCommand } from '../system/ssh';
 import type { TextSink } from '../system/text-sink';
 import type { LockStream, MasterState } from './master-session';
@@ -21,7 +22,10 @@ export type MasterStates = ReadonlyMap<string, MasterState>;
 export class MasterLocks {
   private readonly held = new Map<string, MasterSession>();
 
-  public constructor(private readonly out: TextSink) {}
+  public constructor(
+    private readonly out: TextSink,
+    private readonly targetAt: (address: string) => SshTarget,
+  ) {}
 
   /** A command that inherits these streams keeps the locks until it ends, even if this process is killed. */
   public get connections(): readonly LockStream[] {
@@ -42,7 +46,7 @@ export class MasterLocks {
     const result = new Map([first, ...others].map((address, i) => [address, states[i]!]));
     for (const [address, state] of result) {
       if (!canAsk || !hasUnknownKey(state)) continue;
-      await runCommand({ words: [...sshCommand({ isBatch: false }), address, 'true'] }, { asks: true });
+      await runCommand({ words: [...sshCommand(this.targetAt(address), { isBatch: false }), 'true'] }, { asks: true });
       result.set(address, await this.holdOne(address));
     }
     return result;
@@ -66,7 +70,7 @@ export class MasterLocks {
     this.held.delete(address);
     const start = Date.now();
     for (let attempt = 0; ; attempt++) {
-      const session = new MasterSession(address);
+      const session = new MasterSession(this.targetAt(address));
       const state = await session.ask('state');
       if (state.type === 'held') this.held.set(address, session);
       else await session.close();
@@ -87,13 +91,14 @@ export class MasterLocks {
 export function describeUnreachable(states: MasterStates): readonly string[] {
   return [...states].flatMap(([address, state]) => {
     if (state.type !== 'unreachable') return [];
-    const fix = hasUnknownKey(state)
-      ? 'Run this on a terminal, or with --accept-host-keys'
-      : "For another user or a jump host, set KVORUM_SSH='ssh -l USER -J JUMP_HOST'";
-    return `cannot run commands as root on the master ${address}: ${state.reason.replace(/\.$/, '')}. ${fix}`;
+    const problem = `cannot run commands as root on the master ${address}`;
+    if (state.hostKey === 'changed') return `${problem}: ${state.reason}`;
+    if (state.hostKey === 'new')
+      return `${problem}: its SSH host key is not known yet. Run this on a terminal, or with --accept-host-keys`;
+    return `${problem}: ${state.reason.replace(/\.$/, '')}. For another user or a jump host, set \`login\` in the program`;
   });
 }
 
 function hasUnknownKey(state: MasterState): boolean {
-  return state.type === 'unreachable' && state.reason.includes('Host key verification failed');
+  return state.type === 'unreachable' && state.hostKey === 'new';
 }

@@ -4,7 +4,8 @@ import { hostname } from 'node:os';
 import type { Stream } from 'node:stream';
 
 import { quoteBashWord } from '../../core/output/bash-word';
-import { sshCommand } from '../system/ssh';
+import type { SshTarget } from '../system/ssh';
+import { sshCommand, sshReason } from '../system/ssh';
 import source from './hold-master.sh';
 
 /** The input of a connection. The master keeps its lock as long as any process has it open. */
@@ -20,7 +21,7 @@ export type MasterState =
       readonly ca: string | undefined;
     }
   | { readonly type: 'busy'; readonly pid: number; readonly machine: string }
-  | { readonly type: 'unreachable'; readonly reason: string };
+  | { readonly type: 'unreachable'; readonly reason: string; readonly hostKey?: 'new' | 'changed' };
 
 const ROOT_SHELL = 'if [ "$(id -u)" = 0 ]; then exec bash -s; else exec sudo -n bash -s; fi';
 const ANSWER_MS = 60_000;
@@ -36,10 +37,10 @@ export class MasterSession {
   private hasEnded = false;
   private onNews: () => void = () => undefined;
 
-  public constructor(address: string) {
-    const [program = '', ...options] = sshCommand({ isBatch: true });
+  public constructor(private readonly target: SshTarget) {
+    const [program = '', ...options] = sshCommand(target, { isBatch: true });
     // In a group of its own, Ctrl-C does not free the lock before the running step has exited.
-    this.child = spawn(program, [...options, address, ROOT_SHELL], { env: process.env, detached: true });
+    this.child = spawn(program, [...options, ROOT_SHELL], { env: process.env, detached: true });
     this.child.stdout.setEncoding('utf8').on('data', (text: string) => {
       this.printed += text;
       this.onNews();
@@ -73,7 +74,14 @@ export class MasterSession {
       return { type, hasData: first === 'data', isBeingCreated: second === 'yes', ca: ca === 'none' ? undefined : ca };
     }
     if (type === 'busy') return { type, pid: Number(first), machine: second };
-    const reason = this.errors.trim().split('\n').at(-1)!.trim();
+    const reason = sshReason(this.target, this.errors);
+    if (this.errors.includes('Host key verification failed')) {
+      return {
+        type: 'unreachable',
+        reason,
+        hostKey: this.errors.includes('IDENTIFICATION HAS CHANGED') ? 'changed' : 'new',
+      };
+    }
     return { type: 'unreachable', reason: reason === '' ? 'no answer' : reason };
   }
 

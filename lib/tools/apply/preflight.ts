@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-import { masterAddresses } from '../kubeconfig/api-addresses';
+import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
 import { CommandError } from '../system/errors';
 import { kubectlCommand } from '../system/kubectl';
 import { sshCommand } from '../system/ssh';
@@ -13,7 +13,8 @@ import { formatCommand } from './tasks';
 /** One line for each program that the tasks call and that is not installed. */
 export function missingPrograms({ cluster }: ApplyRun, tasks: readonly Task[]): readonly string[] {
   const users = new Map<string, string>([[kubectlCommand()[0]!, 'apply']]);
-  if (masterAddresses(cluster.wanted, cluster.name).length > 0) users.set(sshCommand({ isBatch: true })[0]!, 'apply');
+  const [master] = masterAddresses(cluster.wanted, cluster.name);
+  if (master !== undefined) users.set(sshCommand(sshTarget(cluster, master), { isBatch: true })[0]!, 'apply');
   for (const { id, needs, commands, check, until } of tasks) {
     const called = [...commands, check, until?.command].flatMap((command) => command?.words[0] ?? []);
     for (const program of [...needs, ...called]) if (!users.has(program)) users.set(program, `the step ${id}`);

@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 
 import { toPrintable } from '../../core/errors/printable';
 import { CommandError } from '../system/errors';
-import { sshCommand } from '../system/ssh';
+import type { SshTarget } from '../system/ssh';
+import { sshCommand, sshReason } from '../system/ssh';
 
 /** The CA of a cluster and an administrator's certificate and key, each as base64 of PEM. */
 export interface AdminCredentials {
@@ -12,43 +13,42 @@ export interface AdminCredentials {
 }
 
 const ADMIN_CONFIG = '/etc/kubernetes/admin.conf';
-const READ = `if [ "$(id -u)" = 0 ]; then cat ${ADMIN_CONFIG}; else sudo -n cat ${ADMIN_CONFIG}; fi`;
+const MARK = '--- kvorum ---';
+const READ = `echo ${MARK}; if [ "$(id -u)" = 0 ]; then cat ${ADMIN_CONFIG}; else sudo -n cat ${ADMIN_CONFIG}; fi`;
 // Long enough for a person to confirm a host key, or to type a passphrase.
 const TIMEOUT_MS = 300_000;
 
 /**
- * Reads the credentials from the first master that is reachable over SSH. KVORUM_SSH sets the command, as for the
- * runbooks.
+ * Reads the credentials from the first master that is reachable over SSH.
  *
- * @param hosts Destinations for ssh.
  * @throws CommandError with each host's reason if none has the credentials.
  */
-export function fetchAdminCredentials(hosts: readonly string[]): AdminCredentials {
+export function fetchAdminCredentials(hosts: readonly SshTarget[]): AdminCredentials {
   const reasons: string[] = [];
   for (const host of hosts) {
     const result = fetchFrom(host);
     if (typeof result !== 'string') return result;
-    reasons.push(`  ${host}: ${toPrintable(result)}`);
+    reasons.push(`  ${host.address}: ${toPrintable(result)}`);
   }
-  const fix =
-    "Set another user or a jump host with KVORUM_SSH='ssh -l USER -J JUMP_HOST', or another master with --host.";
+  const fix = 'Set another user or a jump host with `login` in the program, or another master with --host.';
   throw new CommandError([`cannot read ${ADMIN_CONFIG} from a master`, ...reasons, fix].join('\n'));
 }
 
 /** The credentials, or why there are none. */
-function fetchFrom(host: string): AdminCredentials | string {
-  const [command = '', ...options] = sshCommand({ isBatch: false });
-  const { status, stdout, stderr, error } = spawnSync(command, [...options, host, READ], {
+function fetchFrom(host: SshTarget): AdminCredentials | string {
+  const [command = '', ...options] = sshCommand(host, { isBatch: false });
+  const { status, stdout, stderr, error } = spawnSync(command, [...options, READ], {
     encoding: 'utf8',
     env: process.env,
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: TIMEOUT_MS,
   });
   if (error !== undefined) return error.message;
-  if (status !== 0) return stderr.trim().split('\n').at(-1)!.trim() || `${command} exited with ${status}`;
-  // A login may print a banner before the file, so the output is not parsed as YAML.
+  if (status !== 0) return sshReason(host, stderr) || `${command} exited with ${status}`;
+  // A login may print a banner before the file.
+  const file = stdout.split(MARK).at(-1)!;
   const field = (name: string): string | undefined =>
-    new RegExp(`^[ -]+${name}-data: "?([A-Za-z0-9+/=]+)"?\\s*$`, 'm').exec(stdout)?.[1];
+    new RegExp(`^[ -]+${name}-data: "?([A-Za-z0-9+/=]+)"?\\s*$`, 'm').exec(file)?.[1];
   const [ca, certificate, key] = ['certificate-authority', 'client-certificate', 'client-key'].map(field);
   if (ca === undefined || certificate === undefined || key === undefined) return 'the file has no embedded certificate';
   return { ca, certificate, key };

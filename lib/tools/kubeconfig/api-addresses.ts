@@ -6,6 +6,8 @@ import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { stringAt } from '../../core/schema/fields-at';
 import { runbookName } from '../../roles/runbook-hosts';
 import { FORMAT } from '../../runbooks/script/format';
+import type { SynthesizedCluster } from '../project/deployed-clusters';
+import type { SshTarget } from '../system/ssh';
 
 /** A URL at which clients may reach the API. */
 export interface ApiAddress {
@@ -23,10 +25,16 @@ const API_SERVER_PORT = 6443;
  */
 export function masterAddresses(record: ClusterRecord, name: string): readonly string[] {
   const prefix = cloudPrefix(record);
-  if (prefix !== undefined) return lastKnownAddresses(name, prefix);
+  if (prefix !== undefined) return [...lastKnownMasters(name, prefix).keys()];
   return Object.values(record.hosts).flatMap(({ role, address }) =>
     role === 'master' && address !== undefined ? [address] : [],
   );
+}
+
+/** A host of a cluster, for logging in to it. */
+export function sshTarget({ name, folder, wanted }: SynthesizedCluster, address: string): SshTarget {
+  const prefix = cloudPrefix(wanted);
+  return { folder, address, name: prefix === undefined ? undefined : lastKnownMasters(name, prefix).get(address) };
 }
 
 /** The start of the names of the machines that dhctl creates. Undefined if it creates none. */
@@ -34,14 +42,16 @@ export function cloudPrefix({ fields }: ClusterRecord): string | undefined {
   return stringAt(fields, 'ClusterConfiguration cloud.prefix', 'value');
 }
 
-/** Reads the file that `bootstrap.sh` and the runbooks keep. Masters with another prefix belong to another cluster of the same name. */
-function lastKnownAddresses(name: string, prefix: string): readonly string[] {
+/** Names by address, from the file that `bootstrap.sh` and the runbooks keep. Masters with another prefix belong to another cluster of the same name. */
+function lastKnownMasters(name: string, prefix: string): ReadonlyMap<string, string> {
   const file = join(homedir(), '.kvorum', 'addresses', runbookName(name));
   const text = statSync(file, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(file, 'utf8') : '';
-  if (Number(/^format (\d+)\n/.exec(text)?.[1] ?? 1) > FORMAT) return [];
-  return [...text.matchAll(/^(\S+)-master-\d+ (\d+(?:\.\d+){3})\b/gm)]
-    .filter((match) => match[1] === prefix)
-    .map((match) => match[2]!);
+  if (Number(/^format (\d+)\n/.exec(text)?.[1] ?? 1) > FORMAT) return new Map();
+  return new Map(
+    [...text.matchAll(/^((\S+)-master-\d+) (\d+(?:\.\d+){3})\b/gm)]
+      .filter((match) => match[2] === prefix)
+      .map((match) => [match[3]!, match[1]!]),
+  );
 }
 
 /**

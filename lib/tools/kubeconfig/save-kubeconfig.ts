@@ -7,7 +7,7 @@ import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import { fetchAdminCredentials } from './admin-credentials';
-import { apiAddresses, masterAddresses } from './api-addresses';
+import { apiAddresses, masterAddresses, sshTarget } from './api-addresses';
 import { chooseAddress, renderKubeconfig, validateCredentials } from './kubeconfig-file';
 
 /** Options of `saveKubeconfig`. */
@@ -54,7 +54,9 @@ export function saveKubeconfig(
       `the program does not know the addresses of ${cluster.name}'s masters: name one with --host USER@ADDRESS`,
     );
   }
-  const credentials = fetchAdminCredentials(host === undefined ? masters : [host]);
+  const credentials = fetchAdminCredentials(
+    (host === undefined ? masters : [host]).map((address) => sshTarget(cluster, address)),
+  );
   const expiry = validateCredentials(cluster, credentials);
   const direct = masters.length === 0 ? [host!.replace(/^.*@/, '')] : masters;
   const addresses = server === undefined ? apiAddresses(cluster.wanted, direct) : [{ server, isSingleMaster: false }];

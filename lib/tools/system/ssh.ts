@@ -1,16 +1,45 @@
+import { spawnSync } from 'node:child_process';
+
+import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
+import { CommandError } from './errors';
+import source from './ssh.sh';
+
 /** The variable that tells ssh and the generated scripts to trust the keys of new hosts. */
 export const ACCEPT_HOST_KEYS = 'KVORUM_ACCEPT_HOST_KEYS';
 
-const BATCH = ['BatchMode=yes', 'ServerAliveInterval=10', 'ServerAliveCountMax=6'];
+/** A host to log in to. */
+export interface SshTarget {
+  /** The cluster's output folder, which has the program's login. */
+  readonly folder: string;
+  /** An address, or USER@ADDRESS. */
+  readonly address: string;
+  /** The host's name, if the program does not know its address. */
+  readonly name?: string | undefined;
+}
 
 /**
- * The command that logs in to a host, up to its address. KVORUM_SSH replaces it, as for the runbooks.
+ * The command that logs in to a host, including its address.
  *
  * @param isBatch Whether ssh must fail instead of asking.
  */
-export function sshCommand({ isBatch }: { readonly isBatch: boolean }): readonly string[] {
-  const setting = process.env.KVORUM_SSH?.trim() ?? '';
-  const usual = ['ConnectTimeout=10', ...(isBatch ? BATCH : [])].flatMap((option) => ['-o', option]);
-  const trust = process.env[ACCEPT_HOST_KEYS] === '1' ? ['-o', 'StrictHostKeyChecking=accept-new'] : [];
-  return [...(setting === '' ? ['ssh', ...usual] : setting.split(/\s+/)), ...trust];
+export function sshCommand(target: SshTarget, { isBatch }: { readonly isBatch: boolean }): readonly string[] {
+  return callTransport(target, 'print_command', isBatch ? 'yes' : '')
+    .split('\0')
+    .slice(0, -1);
+}
+
+/** Why ssh failed, in one line, given its error output. For a host key, the line ends with the fix. */
+export function sshReason(target: SshTarget, errors: string): string {
+  return callTransport(target, 'print_reason', errors.replaceAll('\0', '').slice(-10_000)).trim();
+}
+
+/** Commands use the scripts' own bash functions, so that both always log in the same way. */
+function callTransport({ folder, address, name = '' }: SshTarget, ...call: readonly string[]): string {
+  const { status, stdout, stderr, error } = spawnSync(
+    'bash',
+    ['-c', `${SSH_FUNCTIONS}\n${source}`, 'kvorum', folder, address, name, ...call],
+    { encoding: 'utf8', env: process.env, stdio: ['ignore', 'pipe', 'pipe'] },
+  );
+  if (status !== 0) throw new CommandError(`SSH access needs bash, which failed: ${error?.message ?? stderr.trim()}`);
+  return stdout;
 }

@@ -18,7 +18,7 @@ import { base64, PEM } from '../keys';
 const IMAGE = 'registry.deckhouse.io/deckhouse/ce/install:v1.76.0';
 const TOOLS = 'bash cat cut dirname env grep head id mkdir mktemp mv rm sed sleep sort ssh-keygen tail tee touch';
 const SSH = `#!/bin/bash
-if [[ " $* " != *' -G '* ]]; then exec cat "$HOME/../master-says"; fi
+if [[ " $* " != *' -G '* ]]; then printf 'Welcome\\n--- kvorum ---\\n' && exec cat "$HOME/../master-says"; fi
 if [ "$1" = -l ]; then echo "user $2"; else echo "user $(id -un)"; fi
 if [ "$3" = -J ]; then echo "proxyjump $4"; fi
 printf 'port 22\\nidentityfile ~/.ssh/missing\\nidentityfile ~/.ssh/first\\nidentityfile ~/.ssh/second\\n'
@@ -114,7 +114,7 @@ describe('the check', () => {
     expect([code, ...stderr.match(/(?<=^bootstrap.sh: ).{24}/gm)!]).toEqual([
       1,
       'docker or podman is not ',
-      'no SSH key was found. Ad',
+      'no SSH key was found. Se',
       'dhctl before 1.76 asks f',
     ]);
   });
@@ -209,7 +209,7 @@ describe('a second run', () => {
 
   it('starts over if the first master was reinstalled', async () => {
     await bootstrap();
-    docker.write('master-says', 'Welcome\nwiped\n');
+    docker.write('master-says', 'wiped\n');
     expect(await bootstrap()).toMatchObject(SUCCESS);
     expect(docker.lines('deeds')).toEqual(Array(2).fill('create ubuntu@192.0.2.10 with connection.yml'));
   });
@@ -247,7 +247,7 @@ describe('in a cloud', () => {
   });
 
   it('the user and the key are checked before a machine is created', async () => {
-    expect(await bootstrap()).toMatchObject(failure("Set KVORUM_SSH='ssh -l USER'"));
+    expect(await bootstrap()).toMatchObject(failure("login: { user: 'ubuntu' }"));
     rmSync(path('home/.ssh/second'));
     expect(await bootstrap(AS_OPS)).toMatchObject(failure('no SSH key that matches sshPublicKey'));
     expect(docker.lines('deeds')).toEqual([]);

@@ -5,13 +5,14 @@ import { join } from 'node:path';
 export const SSH_TO_NEW_MASTER = `#!/bin/bash
 lab=\${0%/programs/ssh}
 echo "ssh $*" >> "$lab/calls"
-if [ "$3 $4" = '-T -G' ]; then printf 'user %s\\nidentityfile ~/key\\n' "$2" && exit; fi
-case $3 in
-  10.77.0.11) if [ -e "$lab/installed" ]; then address=$3; else address=10.77.0.19; fi ;;
-  192.0.2.1[01]) address=10.77.0.1$((\${3: -1} + 1)) ;;
-  *) address=$3 ;;
+if [[ $* = *' -T -G '* ]]; then printf 'user %s\\nidentityfile ~/key\\n' "$2" && exit; fi
+set -- "\${@: -2}"
+case $1 in
+  10.77.0.11) if [ -e "$lab/installed" ]; then address=$1; else address=10.77.0.19; fi ;;
+  192.0.2.1[01]) address=10.77.0.1$((\${1: -1} + 1)) ;;
+  *) address=$1 ;;
 esac
-exec "$lab/../../ssh" "$address" "$4"
+exec "$lab/../../ssh" "$address" "$2"
 `;
 
 /** The stand-ins for docker and for dhctl in its image. `installer/docker` lists the files of their state. */

@@ -63,7 +63,7 @@ function apply(phase: Phase | 'preview', states: readonly string[], ...args: rea
     ].filter((one) => !facts.some((fact) => fact.split(' ')[0] === one.split(' ')[0]));
     if (state !== 'down') writeFileSync(join(hosts(), address), `${[...facts, ...defaults].join('\n')}\n`);
   });
-  const env = { PATH: process.env.PATH, HOSTS: hosts(), KVORUM_SSH: join(__dirname, 'ssh') };
+  const env = { PATH: `${__dirname}:${process.env.PATH}`, HOSTS: hosts() };
   const { status, stdout, stderr } = spawnSync(join(output, phase, 'out/lab/apply.sh'), args, {
     env,
     encoding: 'utf8',

@@ -2,8 +2,10 @@
 ssh_login() {
   # With -G, ssh only says how it would log in.
   user=USER port=22 keys=() bastion=''
-  read -ra own_ssh <<< "${KVORUM_SSH:-ssh}"
-  if [ "${own_ssh[0]}" = ssh ] && [ -n "$target" ]; then
+  read -ra ssh_words <<< "${KVORUM_SSH:-ssh}"
+  # A script also knows the program's login.
+  if [ -n "${logins-}" ]; then login_name=$target find_login "$target" && bastion=$jump_host; fi
+  if [[ -n ${is_openssh-} || ${ssh_words[0]} = ssh ]] && [ -n "$target" ]; then
     while read -r option value; do
       case $option in
         user) user=$value ;;
@@ -11,7 +13,7 @@ ssh_login() {
         identityfile) if [ -f "${value/#\~/$HOME}" ]; then keys+=("${value/#\~/$HOME}"); fi ;;
         proxyjump) bastion=${value//[][]/} ;;
       esac
-    done <<< "$("${own_ssh[@]}" -T -G "$target" || true)"
+    done <<< "$("${ssh_words[@]}" -T -G "$target" || true)"
   fi
   login=("--ssh-user=$user")
   if [ "$port" != 22 ]; then login+=("--ssh-port=$port"); fi

@@ -23,12 +23,15 @@ export const COMMON: RunbookCatalogue = {
   'It failed: %s': 'Не удалось: %s',
   '      waiting: %s': '      ждём: %s',
   'Timed out after %s seconds%s': 'Время ожидания (%s с) истекло%s',
+  '%s is in --powered-off, but it answers': '%s указан в --powered-off, но отвечает',
+  'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s':
+    'эти master-узлы, возможно, ещё работают. Исправьте подключение или убедитесь, что они выключены, и добавьте --powered-off %s',
   'Stopped at the requested step.': 'Выполнение остановлено на указанном шаге.',
   'Nothing in the cluster had to be changed.': 'В кластере ничего не пришлось менять.',
   '`{script}` runs all of these steps and checks the cluster before each one. You can interrupt and rerun it at any time. `--check` shows which steps are done and changes nothing.':
     '`{script}` выполняет все эти шаги и перед каждым проверяет состояние кластера. Его можно в любой момент прервать и запустить снова. `--check` показывает выполненные шаги и ничего не меняет.',
-  'It logs in with `ssh ADDRESS`, as root or as a user with passwordless sudo. To use another user: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.':
-    'Скрипт подключается командой `ssh АДРЕС` от root или от пользователя с sudo без пароля. Для другого пользователя: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
+  'It logs in with the `login` in the program, as root or as a user with passwordless sudo. To override it: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.':
+    'Скрипт подключается с параметрами `login` из программы, от root или от пользователя с sudo без пароля. Чтобы заменить их: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
   'When not to use it': 'Когда не запускать',
   Prerequisites: 'Предварительные требования',
   'Manual procedure': 'Выполнение вручную',
@@ -323,8 +326,8 @@ export const COMMON: RunbookCatalogue = {
   'The running version is printed on each host.': 'На каждом хосте выводится работающая версия.',
   'the path of the `apply.sh` that installs the hosts (see `BOOT.md`)':
     'путь к `apply.sh`, который настраивает хосты; он указан в `BOOT.md`',
-  '{task} If ssh rejects the host key of the new machine, run `ssh-keygen -R` with its address.':
-    '{task} Если ssh не принимает ключ новой машины, выполните `ssh-keygen -R` с её адресом.',
+  '{task} If ssh rejects the host key of the new machine, the script prints a command to run in another terminal.':
+    '{task} Если ssh не принимает ключ новой машины, выполните в другом терминале команду, которую выведет скрипт.',
   'Install {names} {version} from packages or by your usual method. {hint}':
     'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
   'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}':

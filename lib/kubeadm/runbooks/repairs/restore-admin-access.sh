@@ -13,7 +13,7 @@ if ! printf '%s\n' "$certificate" | openssl x509 -noout -checkend 0 > /dev/null;
 subject=$(printf '%s\n' "$certificate" | openssl x509 -noout -subject)
 if [[ $subject =~ kubeadm:cluster-admins|system:masters ]]; then echo yes; else echo "no: it is not an administrator's on $host"; fi
 HOST
-  if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
+  skip_if_lost "$1" "$status"
 }
 do_recreate_admin() {
   on "$1" << 'HOST'
@@ -80,5 +80,5 @@ if ! curl --silent --insecure --max-time 5 --output /dev/null "https://$address:
 said=$(kubectl "--server=https://$address:6443" --request-timeout=10s auth can-i '*' '*' --all-namespaces 2>&1 | tail -n 1 || true)
 if [ "$said" = yes ]; then echo yes; else echo "no: $said. Run repair-host.sh --node $host"; fi
 HOST
-  if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
+  skip_if_lost "$1" "$status"
 }
