@@ -56,6 +56,8 @@ export interface StatusParts {
   readonly clusterQuestions?: string;
   /** Code that evaluates all results together. */
   readonly afterwards: string;
+  /** The script that installs empty masters, relative to the cluster's folder. Undefined if there is none. */
+  readonly installer?: string | undefined;
   /** The URL by which clients outside the cluster reach the API, if hosts use another one. */
   readonly publicUrl?: string | undefined;
   /**

@@ -22,7 +22,7 @@ export interface RunbookText {
 
 /** Extracts the messages from bash code. Each is the first argument of `tell`, or follows the host in `found`. */
 export function extractBashMessages(lines: string): readonly RunbookText[] {
-  const said = lines.matchAll(/\b(?:tell|found (?:\d+|"\$\w+") \S+ (?:"[^"]*"|''|\S+)) '([^']*)'/g);
+  const said = lines.matchAll(/\b(?:tell|found [a-z][a-z-]+ (?:\d+|"\$\w+") \S+ (?:"[^"]*"|''|\S+)) '([^']*)'/g);
   const texts = [...said].map(([, en = '']) => en).filter((en) => /[a-z]{2}/.test(en));
   return texts.map((en) => ({ en, ru: CATALOGUES.ru[en] ?? en }));
 }

@@ -36,7 +36,7 @@ test('every message is a literal, so that its translation can be looked up', () 
 });
 
 test('bash messages are literals, too: each line of a verdict can be translated', () => {
-  const calls = bash.flatMap((lines) => lines.match(/\bfound (?:\d+|"\$\w+") \S+ .*/g) ?? []);
+  const calls = bash.flatMap((lines) => lines.match(/\bfound [a-z][a-z-]+ (?:\d+|"\$\w+") \S+ .*/g) ?? []);
   expect(calls.length).toBeGreaterThan(50);
   expect(calls.filter((call) => extractBashMessages(call).length === 0 && !call.includes("'%s"))).toEqual([]);
 });

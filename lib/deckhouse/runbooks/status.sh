@@ -62,7 +62,7 @@ copy_manifest_back() {
 # On static hosts it waits until Deckhouse has given up cleaning the machine. In a cloud Deckhouse or dhctl makes a new one.
 lost_static_worker() {
   lost_worker() {
-    echo "kubectl delete node $host && ./remove-nodes.sh --node $host"
+    echo "kubectl delete node $host && $(runbook_command remove-nodes "--node $host")"
   }
 }
 lost_cloud_worker() {
@@ -78,15 +78,15 @@ ask_for_reserve() {
 }
 check_reserve() {
   reserve=$(sed -n 's/^reserve \([^ ].*\)/\1/p' "$work"/* | head -n 1)
-  if [ -n "$reserve" ]; then found 75 4 '' 'Deckhouse may not use %s until you finish remove-nodes or adopt-nodes' "${reserve% }"; fi
+  if [ -n "$reserve" ]; then found instances-reserved 75 4 '' 'Deckhouse may not use %s until you finish remove-nodes or adopt-nodes' "${reserve% }"; fi
 }
 
 check_queue() {
     queue='-n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list'
     case ${said[$host api]-}/${said[$host queue]-} in
       ready/empty | silent/* | /*) ;;
-      ready/busy) found 75 4 '' 'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s' ./status.sh "kubectl $queue" ;;
-      *) found 10 5 '' 'cannot read the Deckhouse queue. See why: %s' "kubectl $queue" ;;
+      ready/busy) found deckhouse-queue-busy 75 4 '' 'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s' ./status.sh "kubectl $queue" ;;
+      *) found deckhouse-queue-unchecked 10 5 '' 'cannot read the Deckhouse queue. See why: %s' "kubectl $queue" ;;
     esac
 }
 
@@ -120,12 +120,12 @@ ask_for_keys() {
 check_keys() {
   if [[ -n $usable && -z $lock_holder$unfinished ]]; then
     if [ -n "${said[$usable unlisted-keys]-}" ] && [ "$code" = 0 ]; then
-      found 10 5 '' 'the Secret d8-pki could not be read, so the keys were not compared with it. Run again: %s' ./status.sh
+      found pki-secret-unchecked 10 5 '' 'the Secret d8-pki could not be read, so the keys were not compared with it. Run again: %s' ./status.sh
     fi
     while read -r file digest; do
       for host in $masters; do
         if ! grep -q "^shared $file " "$work/$host" || grep -q "^shared $file $digest" "$work/$host"; then continue; fi
-        found 49 4 "$host" '%s differs from the Secret d8-pki, from which Deckhouse delivers it. If it is the file that was changed, restore it: %s' "$file" "$(restore_host)"
+        found pki-secret-differs 49 4 "$host" '%s differs from the Secret d8-pki, from which Deckhouse delivers it. If it is the file that was changed, restore it: %s' "$file" "$(restore_host)"
       done
     done < <(lines_of "$usable" delivered)
   fi
@@ -135,20 +135,20 @@ ask_for_bashible() {
 }
 check_bashible() {
     if [ -n "${said[$host no-bashible]-}" ]; then
-      found 78 4 "$host" 'bashible.timer is off, so Deckhouse does not configure this node. Start it: %s' "$(at "$host" 'systemctl unmask bashible.timer; systemctl enable --now bashible.timer')"
+      found bashible-timer-off 78 4 "$host" 'bashible.timer is off, so Deckhouse does not configure this node. Start it: %s' "$(at "$host" 'systemctl unmask bashible.timer; systemctl enable --now bashible.timer')"
     fi
 }
 check_groups() {
   if [[ -n $usable && -z $lock_holder$unfinished ]]; then
     while read -r name kind value; do
-      found 76 4 "$name" 'it lacks the %s %s of its NodeGroup. Deckhouse should set it within a minute. If it does not: %s' "$kind" "$value" "$own_kubectl $kind node $name $value --overwrite"
+      found node-group-metadata-missing 76 4 "$name" 'it lacks the %s %s of its NodeGroup. Deckhouse should set it within a minute. If it does not: %s' "$kind" "$value" "$own_kubectl $kind node $name $value --overwrite"
     done < <(awk '
       $1 == "node-group" { group[$2] = $3 }
       $1 == "node-has" { has[$2, $3 " " $4] }
       $1 == "group-has" { planned[$2 SUBSEP $3 " " $4] }
       END { for (node in group) for (one in planned) { split(one, part, SUBSEP); if (part[1] == group[node] && !((node, part[2]) in has)) print node, part[2] } }' "$work/$usable" | sort)
     for name in $(lines_of "$usable" group-behind); do
-      found 89 0 '' 'some nodes of the NodeGroup %s do not have its latest configuration. They may wait for an approval. See %s' "$name" "$own_kubectl describe nodegroup $name"
+      found node-group-outdated 89 0 '' 'some nodes of the NodeGroup %s do not have its latest configuration. They may wait for an approval. See %s' "$name" "$own_kubectl describe nodegroup $name"
     done
   fi
 }

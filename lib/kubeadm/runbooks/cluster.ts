@@ -238,6 +238,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
     itself: undefined,
     status: {
       columns: ['api', 'kubelet'],
+      installer: props.installer,
       questions: [
         ...askForAddress,
         ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),

@@ -6,6 +6,8 @@ while [ $# -gt 0 ]; do
     is_new_cluster=yes cron_jobs=(@at_creation@)
   elif [[ $1 = --start-timeout && ${2-} =~ ^(0|[1-9][0-9]*)$ ]]; then
     start_timeout=$2 && shift
+  elif [[ $1 = --cron-job && ${2-} = */[a-z0-9]* ]]; then
+    cron_jobs=("$2") && shift
   elif [[ $1 = --lang && $# -gt 1 ]]; then
     language=$2 && shift
   else

@@ -52,6 +52,7 @@ export function renderRunScript(all: readonly string[], atCreation: readonly str
     'It uses the current context of kubectl, or the command in KVORUM_KUBECTL.',
     '',
     '  --start-timeout SECONDS  how long a Pod may be blocked, for example by a missing image or Secret (default 300)',
+    '  --cron-job NS/NAME       run only this CronJob, given with its namespace',
     '  --new-cluster            skip backups that are suspended, or cannot run in a new cluster yet',
     '  --lang ru                print messages in Russian (the default if LANG is Russian)',
     '',

@@ -17,20 +17,20 @@ check_clients() {
   local error program
   if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != ready ] || [ -n "${said[$host empty]-}" ]; then return; fi
   if [ -z "${said[$host admin]-}" ]; then
-    found 79 5 "$host" 'the requests of clients could not be tried there. They need curl 7.63 or newer. Check with %s' "$(at "$host" 'curl --version')"
+    found client-requests-unchecked 79 5 "$host" 'the requests of clients could not be tried there. They need curl 7.63 or newer. Check with %s' "$(at "$host" 'curl --version')"
     return
   elif has_failed admin; then
     case $error in
-      *'certificate problem'* | *'subject name'*) found 64 4 "$host" 'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s' "$error" "$(restore_host)" ;;
+      *'certificate problem'* | *'subject name'*) found api-certificate-untrusted 64 4 "$host" 'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s' "$error" "$(restore_host)" ;;
       *imeout* | *deadline* | *'oo many requests'* | *'again later'*) report_request "$(tell 'the API server does not answer an administrator')" ;;
-      *) found 64 4 "$host" 'administrator access with admin.conf fails: %s. Restore it: %s' "$error" "$(restore_admin)" ;;
+      *) found admin-access-failed 64 4 "$host" 'administrator access with admin.conf fails: %s. Restore it: %s' "$error" "$(restore_admin)" ;;
     esac
     return
   fi
   if has_failed through-endpoint && [ -z "${said[$host stopped-haproxy]-}" ]; then
-    found 71 4 "$host" 'its API server works, but a request through the endpoint %s fails: %s. %s' "${said[$host endpoint]-}" "$error" "$(unblock_or "$(repair "$(show_balancer)")" "$host")"
+    found endpoint-failed 71 4 "$host" 'its API server works, but a request through the endpoint %s fails: %s. %s' "${said[$host endpoint]-}" "$error" "$(unblock_or "$(repair "$(show_balancer)")" "$host")"
   elif has_failed through-public && ! has_problem_before 72; then
-    found 72 4 "$host" 'a request through the virtual address fails: %s. %s' "$error" "$(restore_virtual_address)"
+    found virtual-ip-failed 72 4 "$host" 'a request through the virtual address fails: %s. %s' "$error" "$(restore_virtual_address)"
   fi
   if has_failed token || { ! has_failed through-endpoint && has_failed token-through-endpoint; }; then report_request "$(tell 'a service account cannot authenticate')"; fi
   if has_failed discovery; then report_discovery; fi
@@ -51,8 +51,8 @@ check_clients() {
     # An API server that has just started rejects requests until it has read the roles.
     if ! has_failed "rejected-$program" || [ "${said[$host age-kube-apiserver]:-60}" -lt 60 ]; then continue; fi
     case $error in
-      *forbidden*) found 68 4 "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_default_roles)" ;;
-      *) found 68 4 "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_host)" ;;
+      *forbidden*) found component-forbidden 68 4 "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_default_roles)" ;;
+      *) found component-rejected 68 4 "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_host)" ;;
     esac
   done
 }
@@ -74,28 +74,28 @@ is_still_blocking() {
 # One object that the API server cannot read makes every list of its kind fail.
 report_unreadable() {
   if [[ $error =~ cacher\ \(([a-z0-9.-]+)\).*conversion\ webhook ]]; then
-    found 69 4 '' 'the API cannot list %s, which stops namespace deletion and garbage collection: %s. Repair the conversion webhook, and do not delete the CRD. If all versions have the same schema, it can do without: %s' \
+    found conversion-webhook-failed 69 4 '' 'the API cannot list %s, which stops namespace deletion and garbage collection: %s. Repair the conversion webhook, and do not delete the CRD. If all versions have the same schema, it can do without: %s' \
       "${BASH_REMATCH[1]}" "$error" "$own_kubectl patch crd ${BASH_REMATCH[1]} --type=merge -p '{\"spec\":{\"conversion\":{\"strategy\":\"None\",\"webhook\":null}}}'"
   elif has_problem_before 67; then
     # With a wrong encryption key, the objects are intact.
-    found 67 4 "$host" 'its API server cannot read stored objects: %s. Fix the other problems first, then check again: %s' "$error" ./status.sh
+    found stored-objects-unreadable 67 4 "$host" 'its API server cannot read stored objects: %s. Fix the other problems first, then check again: %s' "$error" ./status.sh
   elif [ "${#safe[@]}" = 0 ] || ! report_stored_object; then
-    found 67 4 "$host" 'its API server cannot read stored objects: %s. If an encryption key was removed, put it back. Otherwise save the object from etcd and delete it there, then %s' "$error" ./status.sh
+    found stored-objects-unreadable 67 4 "$host" 'its API server cannot read stored objects: %s. If an encryption key was removed, put it back. Otherwise save the object from etcd and delete it there, then %s' "$error" ./status.sh
   fi
 }
 # report_request WHAT: a request that depends only on the API server, its files and its default roles has failed with `error`.
 report_request() {
   if [ -n "$slowest" ] || is_young kube-apiserver; then
-    found 74 4 "$host" '%s: %s. etcd is slow, or the API server has just started. Check again in two minutes: %s' "$1" "$error" ./status.sh
+    found request-timed-out 74 4 "$host" '%s: %s. etcd is slow, or the API server has just started. Check again in two minutes: %s' "$1" "$error" ./status.sh
   elif [[ $error = *imeout* || $error = *deadline* || $error = *'oo many requests'* || $error = *'again later'* ]]; then
-    found 67 4 "$host" '%s: %s. Is a client flooding the API, or does a FlowSchema send requests to a priority level without capacity? Check with %s' "$1" "$error" \
+    found request-throttled 67 4 "$host" '%s: %s. Is a client flooding the API, or does a FlowSchema send requests to a priority level without capacity? Check with %s' "$1" "$error" \
       "$own_kubectl get flowschemas && $own_kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels"
   elif [[ $error = *orbidden* ]]; then
-    found 67 4 "$host" '%s: %s. %s' "$1" "$error" "$(restore_default_roles)"
+    found request-forbidden 67 4 "$host" '%s: %s. %s' "$1" "$error" "$(restore_default_roles)"
   elif [[ $error = *'"default" not found'* ]]; then
-    found 76 4 '' '%s: %s. The controller manager creates it within a minute, if it works. Then check again: %s' "$1" "$error" ./status.sh
+    found service-account-missing 76 4 '' '%s: %s. The controller manager creates it within a minute, if it works. Then check again: %s' "$1" "$error" ./status.sh
   else
-    found 67 4 "$host" '%s: %s. Restore the files of its API server: %s' "$1" "$error" "$(restore_host)"
+    found request-failed 67 4 "$host" '%s: %s. Restore the files of its API server: %s' "$1" "$error" "$(restore_host)"
   fi
 }
 restore_default_roles() {
@@ -105,14 +105,14 @@ restore_default_roles() {
 # report_kubelet_request NODE: kubectl logs and exec need this request.
 report_kubelet_request() {
   if [[ $error = *'dial tcp'* || $error = *imeout* || $error = *deadline* ]]; then
-    found 77 4 "$1" 'the API server on %s cannot connect to its kubelet, so kubectl logs and exec fail: %s. %s' "$host" "$error" "$(unblock_or_inspect "$host" "$1")"
+    found kubelet-unreachable 77 4 "$1" 'the API server on %s cannot connect to its kubelet, so kubectl logs and exec fail: %s. %s' "$host" "$error" "$(unblock_or_inspect "$host" "$1")"
   elif [[ $error = *orbidden* ]]; then
-    found 77 4 '' 'kubelets do not authorize the API server, so kubectl logs and exec fail: %s. Give its client certificate the role: %s' "$error" \
+    found kubelet-access-forbidden 77 4 '' 'kubelets do not authorize the API server, so kubectl logs and exec fail: %s. Give its client certificate the role: %s' "$error" \
       "$own_kubectl create clusterrolebinding kube-apiserver-kubelet-client --clusterrole=system:kubelet-api-admin --user=kube-apiserver-kubelet-client"
   elif [[ $error = *'tls: internal error'* ]]; then
-    found 77 4 "$1" 'its kubelet has no serving certificate, so kubectl logs and exec fail. %s' "$(issue_serving_certificate)"
+    found kubelet-serving-certificate-missing 77 4 "$1" 'its kubelet has no serving certificate, so kubectl logs and exec fail. %s' "$(issue_serving_certificate)"
   else
-    found 77 4 "$1" 'the API server on %s and its kubelet do not accept each other, so kubectl logs and exec fail: %s. Restore its files: %s' "$host" "$error" "$(for_host "$1" restore_host)"
+    found kubelet-untrusted 77 4 "$1" 'the API server on %s and its kubelet do not accept each other, so kubectl logs and exec fail: %s. Restore its files: %s' "$host" "$error" "$(for_host "$1" restore_host)"
   fi
 }
 # save COMMAND FILE: the command that keeps an output privately, and never overwrites an earlier copy.
@@ -125,7 +125,7 @@ set_aside() {
 }
 report_discovery() {
   if [[ $error =~ APIs:\ ([a-z0-9.-]+)/([a-z0-9]+): ]]; then
-    found 69 4 '' 'the API %s is unavailable, which stops namespace deletion and garbage collection. Repair the Service that %s shows. %s' \
+    found api-service-unavailable 69 4 '' 'the API %s is unavailable, which stops namespace deletion and garbage collection. Repair the Service that %s shows. %s' \
       "${BASH_REMATCH[1]}/${BASH_REMATCH[2]}" "$own_kubectl get apiservice ${BASH_REMATCH[2]}.${BASH_REMATCH[1]}" "$(set_aside apiservice "${BASH_REMATCH[2]}.${BASH_REMATCH[1]}")"
   else
     report_request "$(tell 'API discovery fails')"
@@ -142,7 +142,7 @@ report_write() {
   elif [[ $error =~ (exceeded|failed|for)\ quota:\ ([a-z0-9.-]+) ]]; then
     kind=ResourceQuota name=${BASH_REMATCH[2]} namespace=${3:-default}
   elif [[ $error = *imeout* || $error = *deadline* ]] && [ -z "$slowest" ] && grep -q '^webhook ' "$work/$usable"; then
-    found 63 4 '' '%s: %s. A webhook may hang. Find it in the log of the API server, then save and delete its configuration: %s' "$1" "$error" \
+    found webhook-hung 63 4 '' '%s: %s. A webhook may hang. Find it in the log of the API server, then save and delete its configuration: %s' "$1" "$error" \
       "$own_kubectl -n kube-system logs kube-apiserver-$host | grep -i 'calling webhook' | tail"
     return
   elif [[ $error != *'is forbidden'* || $error = *'"default" not found'* ]]; then
@@ -153,13 +153,13 @@ report_write() {
   if [ -n "${reported[$kind ${name:-${3-}}]-}" ]; then return; fi
   reported[$kind ${name:-${3-}}]=yes
   if [ "$severity" = 0 ]; then
-    found "$rank" 0 '' 'a policy rejects the test object of this script, so writing it was not checked: %s. If that is not intended, see %s' "$error" \
+    found writes-unchecked "$rank" 0 '' 'a policy rejects the test object of this script, so writing it was not checked: %s. If that is not intended, see %s' "$error" \
       "$own_kubectl get ${namespace:+-n $namespace }${kind:-limitranges} ${name:+$name }-o yaml"
   elif [ -n "$name" ]; then
-    found "$rank" 4 '' '%s, because of the %s %s: %s. %s' "$1" "$kind" "$name" "$error" "$(set_aside "${kind,,}" "$name" "$namespace")"
+    found admission-rejected "$rank" 4 '' '%s, because of the %s %s: %s. %s' "$1" "$kind" "$name" "$error" "$(set_aside "${kind,,}" "$name" "$namespace")"
   elif [[ -n ${3-} && $error = *'violates PodSecurity'* ]]; then
-    found "$rank" 4 '' '%s: %s. They need privileges: %s' "$1" "$error" "$own_kubectl label namespace $3 --overwrite pod-security.kubernetes.io/enforce=privileged"
+    found pod-security-rejected "$rank" 4 '' '%s: %s. They need privileges: %s' "$1" "$error" "$own_kubectl label namespace $3 --overwrite pod-security.kubernetes.io/enforce=privileged"
   else
-    found "$rank" 4 '' '%s: %s. Check the limits and labels of the namespace: %s' "$1" "$error" "$own_kubectl describe namespace ${3:-default}"
+    found namespace-rejected "$rank" 4 '' '%s: %s. Check the limits and labels of the namespace: %s' "$1" "$error" "$own_kubectl describe namespace ${3:-default}"
   fi
 }

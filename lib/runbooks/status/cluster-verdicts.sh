@@ -35,14 +35,14 @@ ask_cluster() {
 check_cluster() {
   local error word node
   if [ -z "$usable" ]; then
-    if [ "$code" = 0 ]; then found 10 5 '' 'no master has tried the requests of clients. Run again: %s' ./status.sh; fi
+    if [ "$code" = 0 ]; then found client-requests-unchecked 10 5 '' 'no master has tried the requests of clients. Run again: %s' ./status.sh; fi
     return
   fi
   host=$usable
   for word in objects system backends dns-pods pending-pods rights; do
     if [ "${said[$host listed-$word]-}" = ok ]; then continue; fi
     # With another problem, that one is the likely cause.
-    if [ "$code" = 0 ]; then found 10 5 '' 'the objects of the cluster could not be checked: %s. Run again: %s' "${said[$host listed-$word]-$(last_of_ssh "$host")}" ./status.sh; fi
+    if [ "$code" = 0 ]; then found objects-unchecked 10 5 '' 'the objects of the cluster could not be checked: %s. Run again: %s' "${said[$host listed-$word]-$(last_of_ssh "$host")}" ./status.sh; fi
     return
   done
   if has_failed others; then report_write "$(tell 'objects cannot be created')" ok; fi
@@ -68,8 +68,8 @@ check_rights() {
     case $owner in
       # It depends on the platform.
       rotation) ;;
-      built-in) found 68 4 '' '%s may no longer %s. %s' "$user" "$request" "$(restore_default_roles)" ;;
-      *) found 68 4 '' '%s may no longer %s, so it misses changes, and fails at its next start. Restore its rights: %s' "$owner" "$request" "$(restore_addon "$owner" "$(by_hand)")" ;;
+      built-in) found default-role-changed 68 4 '' '%s may no longer %s. %s' "$user" "$request" "$(restore_default_roles)" ;;
+      *) found addon-forbidden 68 4 '' '%s may no longer %s, so it misses changes, and fails at its next start. Restore its rights: %s' "$owner" "$request" "$(restore_addon "$owner" "$(by_hand)")" ;;
     esac
   done < <(lines_of "$usable" denied | awk '!seen[$1]++')
 }
@@ -81,7 +81,7 @@ check_replacements() {
   if ! has_failed replacement || [[ $error = *'cannot create resource'* ]]; then return; fi
   if [[ $error =~ pods\ \"([a-z0-9-]+)\.([a-z0-9.-]+)\" ]]; then namespace=${BASH_REMATCH[1]} name=${BASH_REMATCH[2]}; fi
   if [[ -n $name && $error = *'service account'* ]]; then
-    found 68 4 '' 'the Pods of %s could not be replaced: %s. Restore it: %s' "$name" "$error" "$(restore_addon "$name" "$(by_hand)")"
+    found addon-service-account-missing 68 4 '' 'the Pods of %s could not be replaced: %s. Restore it: %s' "$name" "$error" "$(restore_addon "$name" "$(by_hand)")"
   else
     report_write "$(tell 'the Pods of DNS or the network could not be replaced')" failed "$namespace"
   fi
@@ -98,7 +98,7 @@ HOST
     changes+=", $(tell '%s by %s %s min ago' "$object" "$manager" "$minutes")"
     : "${newest:=${namespace:+-n $namespace }$object}"
   done < <(lines_of "$usable" recent-change)
-  if [ -n "$newest" ]; then found 86 0 '' 'the latest changes that affect the whole cluster are %s. If no other advice helps, check them: %s' "${changes#, }" "$own_kubectl get $newest -o yaml"; fi
+  if [ -n "$newest" ]; then found recent-changes 86 0 '' 'the latest changes that affect the whole cluster are %s. If no other advice helps, check them: %s' "${changes#, }" "$own_kubectl get $newest -o yaml"; fi
 }
 
 check_webhooks() {
@@ -106,7 +106,7 @@ check_webhooks() {
   while read -r kind name _ policy service; do
     if [[ $policy != Fail || $service = - || -n ${reported[$kind $name]-} ]] || grep -q "^backend $service " "$work/$usable"; then continue; fi
     reported["$kind $name"]=yes
-    found 69 4 '' 'the %s %s rejects the requests that it covers, because its Service %s has no ready Pod. %s' "$kind" "$name" "$service" "$(set_aside "${kind,,}" "$name")"
+    found webhook-unavailable 69 4 '' 'the %s %s rejects the requests that it covers, because its Service %s has no ready Pod. %s' "$kind" "$name" "$service" "$(set_aside "${kind,,}" "$name")"
   done < <(lines_of "$usable" webhook)
 }
 
@@ -125,7 +125,7 @@ check_controllers() {
     done
     if [ -z "$age" ] || [ "${age#-}" -gt 60 ]; then
       if has_problem_before 69; then continue; fi
-      found 69 4 '' 'no %s is active: its lease was last renewed %s s ago, by %s. Delete the lease, so that a master takes it within a minute: %s. If none does: %s' "$program" "${age:-?}" "${holder:--}" \
+      found controller-lease-expired 69 4 '' 'no %s is active: its lease was last renewed %s s ago, by %s. Delete the lease, so that a master takes it within a minute: %s. If none does: %s' "$program" "${age:-?}" "${holder:--}" \
         "$own_kubectl -n kube-system delete lease $program" "$(restore_manifest "$program")"
       continue
     fi
@@ -135,7 +135,7 @@ check_controllers() {
       waiting=$(lines_of "$usable" unobserved | awk 'NR == 1 { print "Deployment", $1 }')
     fi
     if [ -n "$waiting" ] && ! has_problem_before 69; then
-      found 69 4 '' '%s on %s holds the lease, but has not handled the %s. Restart it: %s. If that does not help within two minutes: %s' "$program" "$holder" "$waiting" \
+      found controller-stuck 69 4 '' '%s on %s holds the lease, but has not handled the %s. Restart it: %s. If that does not help within two minutes: %s' "$program" "$holder" "$waiting" \
         "$(at "$host" "pkill -KILL -x ${program:0:15}")" "$(restore_manifest "$program")"
     fi
   done
@@ -144,9 +144,9 @@ check_controllers() {
     # Masters usually have a taint, so they do not count as a place for Pods while there are workers.
     waiting=$(lines_of "$usable" open-node | grep -vxF -e "${masters// /$'\n'}" || true)
     if [[ -z $waiting && -n $workers ]] || ! grep -q '^open-node ' "$work/$usable"; then
-      found 76 4 '' 'no worker accepts new Pods, because these nodes are cordoned: %s. %s' "$name" "$own_kubectl uncordon $name"
+      found all-workers-cordoned 76 4 '' 'no worker accepts new Pods, because these nodes are cordoned: %s. %s' "$name" "$own_kubectl uncordon $name"
     else
-      found 91 0 '' 'these nodes are cordoned: %s. If their maintenance is over: %s' "$name" "$own_kubectl uncordon $name"
+      found nodes-cordoned 91 0 '' 'these nodes are cordoned: %s. If their maintenance is over: %s' "$name" "$own_kubectl uncordon $name"
     fi
   fi
 }

@@ -6,18 +6,18 @@ check_members() {
   if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ] || [ -n "${said[$host empty]-}" ]; then return; fi
   check_member_list
   case $alarms in
-    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
+    *NOSPACE*) found etcd-quota-exceeded 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")" ;;
     *"memberID:${said[$host member-id]-} alarm:CORRUPT"*)
-      found 55 4 "$host" 'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s && %s. Then replace it. %s' \
+      found etcd-member-corrupt 55 4 "$host" 'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s && %s. Then replace it. %s' \
         "$(at "$host" '@stop_etcd@')" "$(etcdctl_elsewhere 'alarm disarm')" "$(replace_master)"
       ;;
     *[a-zA-Z]*)
-      if ! is_alarm_of_a_master; then found 55 4 '' 'etcd has an alarm that names none of the masters that answer: %s. If that member was replaced, clear it: %s' "$alarms" "$(etcdctl_at "${safe[0]-$host}" 'alarm disarm')"; fi
+      if ! is_alarm_of_a_master; then found etcd-alarm-stale 55 4 '' 'etcd has an alarm that names none of the masters that answer: %s. If that member was replaced, clear it: %s' "$alarms" "$(etcdctl_at "${safe[0]-$host}" 'alarm disarm')"; fi
       ;;
   esac
   read -r size quota <<< "${said[$host size]-}" || true
   if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
-    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
+    found etcd-quota-low 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
   fi
 }
 is_alarm_of_a_master() {
@@ -58,13 +58,13 @@ check_member_list() {
     esac
     if [[ -n $planned && $status$is_learner = ' started false' ]]; then continue; fi
     if [ -n "$lock_holder$unfinished" ]; then
-      found 75 4 '' 'etcd member %s at %s is %s. %s has not finished: let it finish, or run it again' "$id" "$place" "$what" "${lock_holder:-$unfinished}"
+      found etcd-member-changing 75 4 '' 'etcd member %s at %s is %s. %s has not finished: let it finish, or run it again' "$id" "$place" "$what" "${lock_holder:-$unfinished}"
     elif [ -n "$planned" ]; then
-      found 75 4 "$planned" 'its etcd member is %s. If it is joining, wait two minutes. Otherwise: %s' "$what" "$(for_host "$planned" replace_master)"
+      found etcd-member-joining 75 4 "$planned" 'its etcd member is %s. If it is joining, wait two minutes. Otherwise: %s' "$what" "$(for_host "$planned" replace_master)"
     elif [ -n "$name" ] && grep -q "^node $name|True|" "$work/$host"; then
-      found 75 4 '' 'etcd has a member on the node %s, which is not a master in your program. Add it to the program, or remove it: %s' "$name" "$(runbook scale-masters '' "$(remove_member)")"
+      found etcd-member-on-unplanned-node 75 4 '' 'etcd has a member on the node %s, which is not a master in your program. Add it to the program, or remove it: %s' "$name" "$(runbook scale-masters '' "$(remove_member)")"
     else
-      found 58 4 '' 'etcd member %s at %s is not in your program. It is %s. %s' "$id" "$place" "$what" "$(for_host '' where_data_is)$(tell 'Remove it: %s' "$(remove_member)")"
+      found etcd-member-unplanned 58 4 '' 'etcd member %s at %s is not in your program. It is %s. %s' "$id" "$place" "$what" "$(for_host '' where_data_is)$(tell 'Remove it: %s' "$(remove_member)")"
     fi
   done < <(lines_of "$host" member)
 }
@@ -78,6 +78,6 @@ has_wrong_url() {
   grep -qx "connects $address @peer_port@ ok" "$work/$name" || return 1
   # One member is changed at a time.
   if [ "${wrong_url:=$name}" != "$name" ]; then return; fi
-  found 56 4 "$name" 'the other etcd members look for it at %s, and would lose it at its next restart. Correct that: %s' "${url# }" "$(etcdctl_at "${safe[0]-$host}" "member update $id --peer-urls=$right")"
+  found etcd-peer-url-wrong 56 4 "$name" 'the other etcd members look for it at %s, and would lose it at its next restart. Correct that: %s' "${url# }" "$(etcdctl_at "${safe[0]-$host}" "member update $id --peer-urls=$right")"
 }
 remove_member() { runbook remove-etcd-member "--id $id" "$(etcdctl_at "${safe[0]-$host}" "member remove $id")"; }

@@ -32,13 +32,13 @@ has_two_clusters() {
     if reason=$(why_kept "$first"); then kept=$first && break; fi
   done
   if [ -z "$kept" ]; then
-    found 8 4 '' 'split brain: there are separate etcd clusters (%s). The figures do not show which has the data that you need, so remove nothing. Save the data of each, and decide which side to keep: %s' "${shown#; }" "${saves#; }"
+    found etcd-split-brain 8 4 '' 'split brain: there are separate etcd clusters (%s). The figures do not show which has the data that you need, so remove nothing. Save the data of each, and decide which side to keep: %s' "${shown#; }" "${saves#; }"
     return
   fi
   for first in "${firsts[@]}"; do
     if [ "$first" != "$kept" ]; then stopped+=("${sides[$first]}"); fi
   done
-  found 8 4 '' 'split brain: there are separate etcd clusters (%s). Keep %s: %s. Power off %s without erasing anything, then %s' "${shown#; }" "${sides[$kept]}" "$reason" "${stopped[*]}" ./status.sh
+  found etcd-split-brain 8 4 '' 'split brain: there are separate etcd clusters (%s). Keep %s: %s. Power off %s without erasing anything, then %s' "${shown#; }" "${sides[$kept]}" "$reason" "${stopped[*]}" ./status.sh
 }
 ask_side() {
   ask_host "$1" << 'HOST'
@@ -88,16 +88,15 @@ check_etcd_data() {
 
 # A member that has started a new cluster answers like a healthy one. No other master is given up on its word.
 check_empty() {
-  local empty=() others=() last
+  local empty=() others=()
   for host in $masters; do
     if [ -n "${said[$host empty]-}" ]; then empty+=("$host"); else others+=("$host"); fi
   done
   if [ "${#empty[@]}" = 0 ]; then return; fi
   if [ "${#others[@]}" != 0 ]; then
-    found 8 4 '' 'etcd on %s has started a new, empty cluster. Your data can only be on %s: do not replace or erase these. Power off %s, make sure that the others are on, then %s' "${empty[*]}" "${others[*]}" "${empty[*]}" ./status.sh
+    found etcd-member-empty 8 4 '' 'etcd on %s has started a new, empty cluster. Your data can only be on %s: do not replace or erase these. Power off %s, make sure that the others are on, then %s' "${empty[*]}" "${others[*]}" "${empty[*]}" ./status.sh
   else
-    last=$(last_backup)
-    found 8 4 '' 'etcd on %s has started a new, empty cluster, and has none of your objects. Restore a backup: %s' "${empty[*]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found etcd-cluster-empty 8 4 '' 'etcd on %s has started a new, empty cluster, and has none of your objects. Restore a backup: %s' "${empty[*]}" "$(restore_backup)"
   fi
 }
 
@@ -132,7 +131,7 @@ check_hashes() {
   for host in "${safe[@]}"; do
     read -r place revision hash compacted <<< "$(awk -v place="$(address_of "$host")" '$1 == place' "$work/hashes")"
     if [ -z "$hash" ]; then
-      found 89 0 "$host" 'its etcd data could not be compared with that of the other members. Run again: %s' ./status.sh
+      found etcd-data-unchecked 89 0 "$host" 'its etcd data could not be compared with that of the other members. Run again: %s' ./status.sh
       continue
     fi
     values[$host]=$hash
@@ -143,13 +142,13 @@ check_hashes() {
   read -r _ revision _ < "$work/hashes"
   usual=$(majority_value)
   if [ -z "$usual" ] || [ "$usual" = missing ]; then
-    found 54 4 '' 'the etcd members have different data at revision %s, and no majority agrees. Remove nothing. Save the data of each before you choose one: %s' "$revision" \
+    found etcd-data-no-majority 54 4 '' 'the etcd members have different data at revision %s, and no majority agrees. Remove nothing. Save the data of each before you choose one: %s' "$revision" \
       "$(for name in "${safe[@]}"; do printf '%s > %s.db; ' "$(at "$name" 'cat @data_dir@/member/snap/db')" "$name"; done)./status.sh --report"
     return
   fi
   for host in "${!values[@]}"; do
     if [ "${values[$host]}" = "$usual" ]; then continue; fi
-    found 54 4 "$host" 'its etcd data differs from that of the majority at revision %s (hash: %s, theirs: %s). %s' "$revision" "${values[$host]}" "$usual" "$(replace_master)"
+    found etcd-data-differs 54 4 "$host" 'its etcd data differs from that of the majority at revision %s (hash: %s, theirs: %s). %s' "$revision" "${values[$host]}" "$usual" "$(replace_master)"
   done
 }
 
@@ -158,7 +157,7 @@ check_bootstrap_flag() {
   for host in $masters; do
     # The repair restarts a member, so it is advised for one master at a time, and only in a healthy cluster.
     if [ -n "${said[$host may-bootstrap]-}" ] && [ "$code" = 0 ]; then
-      found 92 0 "$host" 'if its etcd data is lost, it will start a new, empty cluster. %s' "$(prevent_bootstrap)"
+      found etcd-may-bootstrap 92 0 "$host" 'if its etcd data is lost, it will start a new, empty cluster. %s' "$(prevent_bootstrap)"
       return
     fi
   done

@@ -2,13 +2,21 @@
 
 folder=$(dirname "$0")
 code=0 lock_holder='' unfinished='' usable='' safe=() serving=''
-# found RANK CODE HOST TEXT VALUE...: a line of the verdict about a host, or about the cluster. It ends with what to do. The lowest rank is done
-# first: it may be the reason of the others.
+# Advice is built in subshells, so a runbook's name reaches `found` inside it, between two of these characters.
+runbook_tag=$'\037'
+# found ID RANK CODE HOST TEXT VALUE...: records a finding about a host, or about the cluster. Monitoring relies on the ID, so it never changes.
+# The last value is the repair, if the text ends with it. The lowest rank is printed first: it may be the cause of the others.
 found() {
-  local rank=$1 severity=$2 about=$3
-  if [ "$code" != 5 ] && [ "$2" != 0 ]; then code=$2; fi
-  shift 3
-  printf '%s\t%s\t%s\t%s\n' "$rank" "$severity" "${about:--}" "$(tell "$@" | tr -d '\n' | tr '[:cntrl:]' ' ')" >> "$work/findings"
+  local id=$1 rank=$2 severity=$3 about=$4 message action runbooks=''
+  if [ "$code" != 5 ] && [ "$severity" != 0 ]; then code=$severity; fi
+  shift 4
+  message=$(tell "$@")
+  if [[ $1 = *%s ]]; then action=${!#}; else action=$message; fi
+  while [[ $message =~ $runbook_tag([A-Za-z0-9._-]+)$runbook_tag ]]; do
+    runbooks+=", ${BASH_REMATCH[1]}" message=${message//"${BASH_REMATCH[0]}"/} action=${action//"${BASH_REMATCH[0]}"/}
+  done
+  message=${message//$'\n'/} action=${action//$'\n'/} runbooks=${runbooks#, }
+  printf '%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$rank" "$severity" "${about:--}" "${message//[[:cntrl:]]/ }" "$id" "${runbooks:--}" "${action//[[:cntrl:]]/ }" >> "$work/findings"
 }
 # has_problem_before RANK: whether a problem with a lower rank has been found, which may explain this one.
 has_problem_before() {
@@ -22,9 +30,11 @@ for_host() {
   "$2"
 }
 own_kubectl=${KVORUM_KUBECTL:-kubectl}
+# runbook_command NAME [ARGUMENTS]: the command of a runbook, as a value for `found`.
+runbook_command() { echo "$runbook_tag$1$runbook_tag./$1.sh${2:+ $2}"; }
 # runbook NAME ARGUMENTS OTHERWISE: the command of a runbook if it lies here, or what to do without it.
 runbook() {
-  if [ -e "$folder/$1.sh" ]; then echo "./$1.sh${2:+ $2}"; else echo "$3"; fi
+  if [ -e "$folder/$1.sh" ]; then runbook_command "$1" "$2"; else echo "$3"; fi
 }
 # at HOST COMMAND [QUOTE]: as somebody types it who reaches the hosts in the same way as this script. In double quotes, $(...) runs here.
 at() {
@@ -85,7 +95,7 @@ restart_or() {
 is_young() { [ "${said[$host age-$1]:-120}" -lt 120 ] && [ -z "${said[$host crashes-$1]-}" ]; }
 # wait_for PROGRAM
 wait_for() {
-  found 62 4 "$host" '%s has been starting for %s s. It has two minutes in all. Then check again: %s' "$1" "${said[$host starting-$1]-${said[$host age-$1]-}}" ./status.sh
+  found component-starting 62 4 "$host" '%s has been starting for %s s. It has two minutes in all. Then check again: %s' "$1" "${said[$host starting-$1]-${said[$host age-$1]-}}" ./status.sh
 }
 # is_uniform: whether all hosts in `values` have the same value.
 is_uniform() {

@@ -102,6 +102,7 @@ if [ -z "$has_etcd" ] || ! has_two_clusters; then
   # @afterwards@
   if [ -n "$has_etcd" ]; then check_bootstrap_flag; fi
 fi
+if [ -n "$has_etcd" ]; then check_scheduled_backups; fi
 check_backup > "$work/last-backup"
 
 "print_$format"

@@ -21,18 +21,18 @@ check_pod_network() {
     case $name in kube-proxy | flannel | kube-flannel-ds) wanted=$planned ;; *) wanted=$((all < 2 ? all : 2)) ;; esac
     # Nodes that are not Ready have been reported.
     if [ $((desired - ready)) -gt "$unready" ] || { [ "$desired" -lt "$wanted" ] && [ "$(count_running_pods)" -lt "$wanted" ]; }; then
-      found 73 4 '' 'the DaemonSet %s has ready Pods on %s of %s nodes. See why: %s. If it was changed: %s' "$namespace/$name" "$ready" "$all" \
+      found daemon-set-not-ready 73 4 '' 'the DaemonSet %s has ready Pods on %s of %s nodes. See why: %s. If it was changed: %s' "$namespace/$name" "$ready" "$all" \
         "$own_kubectl -n $namespace get pods -o wide" "$(restore_addon "$name" "$own_kubectl -n $namespace rollout undo daemonset $name")"
     fi
   done < <(lines_of "$usable" daemon-set | sort -s -k 3,3nr)
   # Other Pod networks can replace kube-proxy.
   if [[ -z $proxy && $network != other ]] && { has_object ConfigMap/kube-proxy || [ -n "${said[$usable has-kube-proxy]-}" ]; }; then
-    found 73 4 '' 'the DaemonSet kube-proxy is missing, so changes of Services have no effect. Create it again: %s' "$(restore_addon kube-proxy "$(by_hand)")"
+    found kube-proxy-missing 73 4 '' 'the DaemonSet kube-proxy is missing, so changes of Services have no effect. Create it again: %s' "$(restore_addon kube-proxy "$(by_hand)")"
   fi
   if [[ -z $network && -n ${said[$usable flannel-node]-} ]]; then
-    found 73 4 '' 'the nodes use flannel, but its DaemonSet is missing. Create it again: %s' "$(restore_addon network "$(by_hand)")"
+    found flannel-missing 73 4 '' 'the nodes use flannel, but its DaemonSet is missing. Create it again: %s' "$(restore_addon network "$(by_hand)")"
   elif [ -z "$network" ]; then
-    found 93 0 '' 'the Pod network was not checked, because no DaemonSet of a known one exists. If it was deleted: %s' "$(restore_addon network "$own_kubectl get daemonsets -A")"
+    found pod-network-unchecked 93 0 '' 'the Pod network was not checked, because no DaemonSet of a known one exists. If it was deleted: %s' "$(restore_addon network "$own_kubectl get daemonsets -A")"
   fi
 }
 
@@ -47,10 +47,10 @@ check_dns() {
   local places name node failing=() restart="$own_kubectl -n kube-system rollout restart deployment -l k8s-app=kube-dns"
   places=$(lines_of "$usable" dns-pod | awk '$4 == "True" { print $2 }' | sort -u | xargs)
   if ! grep -q '^dns-pod ' "$work/$usable" && ! has_object ConfigMap/coredns && [[ -z ${said[$usable has-coredns]-} || ${said[$usable dns]-ok} = ok ]]; then
-    found 93 0 '' 'DNS was not checked, because the cluster has no CoreDNS. See %s' "$own_kubectl -n kube-system get pods"
+    found dns-unchecked 93 0 '' 'DNS was not checked, because the cluster has no CoreDNS. See %s' "$own_kubectl -n kube-system get pods"
     return
   elif [ -z "$places" ]; then
-    found 73 4 '' 'no DNS Pod is ready, so Pods cannot resolve names. See why: %s. If CoreDNS was changed or deleted: %s' \
+    found dns-down 73 4 '' 'no DNS Pod is ready, so Pods cannot resolve names. See why: %s. If CoreDNS was changed or deleted: %s' \
       "$own_kubectl -n kube-system logs -l k8s-app=kube-dns --tail=5" "$(restore_addon coredns "$restart")"
     return
   fi
@@ -60,12 +60,12 @@ check_dns() {
   if [ "${#failing[@]}" != 0 ]; then report_dns; fi
   while read -r name node _; do
     if ! is_ready "$node"; then continue; fi
-    found 74 4 '' 'the DNS Pod %s on %s is not ready. If it is more than two minutes old, see why: %s. If CoreDNS was changed: %s' "$name" "$node" \
+    found dns-pod-not-ready 74 4 '' 'the DNS Pod %s on %s is not ready. If it is more than two minutes old, see why: %s. If CoreDNS was changed: %s' "$name" "$node" \
       "$own_kubectl -n kube-system describe pod $name" "$(restore_addon coredns "$restart")"
     return
   done < <(lines_of "$usable" dns-pod | grep -v ' True$')
   if [[ $places != *' '* ]] && [ "$(grep -c '^node [^|]*|True|' "$work/$usable")" -gt 1 ]; then
-    found 88 0 '' 'all DNS Pods are on %s. If it fails, names do not resolve for six minutes. Spread them: %s' "$places" "$restart"
+    found dns-on-one-node 88 0 '' 'all DNS Pods are on %s. If it fails, names do not resolve for six minutes. Spread them: %s' "$places" "$restart"
   fi
 }
 # Asking each DNS Pod directly tells the Service, the Pod network and CoreDNS apart.
@@ -78,22 +78,22 @@ report_dns() {
     silent='' result=$(lines_of "$host" direct | grep -v -e ' ok' -e ' timeout$' | tail -n 1 || true)
     while read -r node _; do silent=$node; done < <(lines_of "$host" direct | grep ' timeout$' || true)
     if [ -n "$result" ]; then
-      found 73 4 '' 'CoreDNS answers %s for the name kubernetes.default. Check its Corefile and its rights, or restore it: %s' "${result#* }" "$(restore_addon coredns "$own_kubectl -n kube-system edit configmap coredns")"
+      found dns-answer-wrong 73 4 '' 'CoreDNS answers %s for the name kubernetes.default. Check its Corefile and its rights, or restore it: %s' "${result#* }" "$(restore_addon coredns "$own_kubectl -n kube-system edit configmap coredns")"
     elif [ "${state[${silent:--}]-}" = gone ]; then
       # That master has been reported.
       continue
     elif [ "$silent" = "$host" ] && ! grep -qs '^direct .* ok' "$work"/*; then
-      found 72 4 '' 'no DNS Pod answers, not even on its own node. %s' \
+      found dns-not-answering 72 4 '' 'no DNS Pod answers, not even on its own node. %s' \
         "$(unblock_or "$(tell 'Check for a NetworkPolicy in kube-system, or restore CoreDNS: %s' "$(restore_addon coredns "$own_kubectl -n kube-system edit configmap coredns")")" "$host")"
     elif [ -n "$silent" ]; then
-      found 73 4 "$host" 'it cannot reach the DNS Pod on %s, so the Pod network between them is broken. %s' "$silent" "$(repair_pod_network "$host" "$silent")"
+      found pod-network-broken 73 4 "$host" 'it cannot reach the DNS Pod on %s, so the Pod network between them is broken. %s' "$silent" "$(repair_pod_network "$host" "$silent")"
     elif ! grep -qE '^backend kube-system/(d8-)?kube-dns ' "$work/$usable"; then
-      found 73 4 '' 'the DNS Pods answer, but the Service kube-dns is missing or selects none of them. Restore it: %s' "$(restore_addon coredns "$own_kubectl -n kube-system describe service kube-dns")"
+      found dns-service-missing 73 4 '' 'the DNS Pods answer, but the Service kube-dns is missing or selects none of them. Restore it: %s' "$(restore_addon coredns "$own_kubectl -n kube-system describe service kube-dns")"
     elif ! grep -qsx 'dns ok' "$work"/*; then
-      found 73 4 '' 'the DNS Pods answer, but the DNS Service at %s answers no node. If %s shows another address or port: %s. Otherwise restore kube-proxy: %s' "${said[$host dns-address]}" \
+      found dns-service-down 73 4 '' 'the DNS Pods answer, but the DNS Service at %s answers no node. If %s shows another address or port: %s. Otherwise restore kube-proxy: %s' "${said[$host dns-address]}" \
         "$own_kubectl -n kube-system get service kube-dns -o yaml" "$(restore_addon coredns "$(by_hand)")" "$(restore_addon kube-proxy "$(restart_network "$host")")"
     else
-      found 73 4 "$host" 'it can reach the DNS Pods, but not the DNS Service at %s. %s' "${said[$host dns-address]}" "$(repair_pod_network "$host")"
+      found dns-service-unreachable 73 4 "$host" 'it can reach the DNS Pods, but not the DNS Service at %s. %s' "${said[$host dns-address]}" "$(repair_pod_network "$host")"
     fi
   done
 }
@@ -115,35 +115,35 @@ check_node_network() {
   local error program package pod
   if [ -n "${said[$host lacks-program]-}" ]; then
     read -r program package <<< "${said[$host lacks-program]}"
-    found 72 4 "$host" 'it cannot start Pods, because the program %s is missing or damaged. Install it again: %s' "$program" \
+    found pod-binary-missing 72 4 "$host" 'it cannot start Pods, because the program %s is missing or damaged. Install it again: %s' "$program" \
       "$(if [ -n "$package" ]; then at "$host" "apt-get install --reinstall -y $package"; else restore_host; fi)"
   elif [[ -n ${said[$host other-network]-} && $network = flannel ]]; then
-    found 72 4 "$host" 'new Pods get their network from %s, and not from flannel. Move it away: %s' "${said[$host other-network]}" "$(at "$host" "mv ${said[$host other-network]} /root/")"
+    found cni-config-unplanned 72 4 "$host" 'new Pods get their network from %s, and not from flannel. Move it away: %s' "${said[$host other-network]}" "$(at "$host" "mv ${said[$host other-network]} /root/")"
   elif [[ -n ${said[$host flannel-lacks]-} && $network = flannel ]]; then
-    found 72 4 "$host" 'it cannot start Pods, because %s is missing or damaged. flannel writes it when its Pod starts: %s' "${said[$host flannel-lacks]}" "$(restart_network "$host")"
+    found flannel-file-missing 72 4 "$host" 'it cannot start Pods, because %s is missing or damaged. flannel writes it when its Pod starts: %s' "${said[$host flannel-lacks]}" "$(restart_network "$host")"
   elif [[ -n ${said[$host stale-bridge]-} && $network = flannel ]]; then
-    found 72 4 "$host" 'it cannot start Pods, because the bridge cni0 has %s, which is not in its subnet. %s' "${said[$host stale-bridge]}" "$(restore_host)"
+    found bridge-address-stale 72 4 "$host" 'it cannot start Pods, because the bridge cni0 has %s, which is not in its subnet. %s' "${said[$host stale-bridge]}" "$(restore_host)"
   elif [[ -n ${said[$host no-pod-addresses]-} && $network = flannel ]]; then
-    found 72 4 "$host" 'it cannot start Pods, because all %s addresses of its subnet are reserved. Release those of Pods that are gone: %s' "${said[$host no-pod-addresses]}" \
+    found pod-addresses-exhausted 72 4 "$host" 'it cannot start Pods, because all %s addresses of its subnet are reserved. Release those of Pods that are gone: %s' "${said[$host no-pod-addresses]}" \
       "$(at "$host" 'ls /run/containerd/io.containerd.runtime.v2.task/k8s.io | grep -LFf - /var/lib/cni/networks/*/[0-9]* | xargs -r rm')"
   elif read -r pod error <<< "${said[$host no-sandbox]-}" && grep -qxF "pending $pod" "$work/$usable"; then
-    found 74 4 "$host" 'it cannot start the Pod %s: %s. If other Pods do not start there either, restart its network Pods: %s. If that does not help: %s' "$pod" "$error" "$(restart_network "$host")" "$(restore_host)"
+    found pod-start-failed 74 4 "$host" 'it cannot start the Pod %s: %s. If other Pods do not start there either, restart its network Pods: %s. If that does not help: %s' "$pod" "$error" "$(restart_network "$host")" "$(restore_host)"
   fi
   # The rest follows from any problem of the API or the network.
   if has_problem_before 74 || is_any_api_young; then return; fi
   for program in kube-proxy coredns flannel; do
     if ! has_failed "cannot-watch-$program"; then continue; fi
-    found 75 4 "$host" '%s cannot read from the API, so it misses changes: %s. %s' "$program" "$error" \
+    found api-watch-failed 75 4 "$host" '%s cannot read from the API, so it misses changes: %s. %s' "$program" "$error" \
       "$(unblock_or "$(tell 'Restore it: %s' "$(restore_addon "$program" "$(restart_network "$host")")")" "$host")"
   done
   if [ -n "${said[$host api-service]-}" ]; then
-    found 75 4 "$host" 'its Pods cannot reach the API at %s, which leads to %s. %s' "${said[$host api-service]}" "$(lines_of "$usable" 'backend default/kubernetes' | xargs)" "$(repair_pod_network "$host")"
+    found api-unreachable-from-pods 75 4 "$host" 'its Pods cannot reach the API at %s, which leads to %s. %s' "${said[$host api-service]}" "$(lines_of "$usable" 'backend default/kubernetes' | xargs)" "$(repair_pod_network "$host")"
   elif [ -n "${said[$host large-packets]-}" ]; then
-    found 75 4 "$host" 'small packets reach Pods, but large ones are lost. %s' "$(repair_mtu)"
+    found mtu-mismatch 75 4 "$host" 'small packets reach Pods, but large ones are lost. %s' "$(repair_mtu)"
   elif [[ -n ${said[$host pod-dns]-} && $network = flannel ]]; then
-    found 75 4 "$host" 'the host can use the DNS Service, but its Pods cannot. %s' "$(repair_pod_network "$host")"
+    found dns-unreachable-from-pods 75 4 "$host" 'the host can use the DNS Service, but its Pods cannot. %s' "$(repair_pod_network "$host")"
   elif [ -n "${said[$host pod-dns]-}" ]; then
-    found 89 0 "$host" 'the host can use the DNS Service, but its Pods cannot. If no network policy forbids it: %s' "$(restart_network "$host")"
+    found dns-unreachable-from-pods 89 0 "$host" 'the host can use the DNS Service, but its Pods cannot. If no network policy forbids it: %s' "$(restart_network "$host")"
   fi
 }
 is_any_api_young() {

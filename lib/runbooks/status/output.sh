@@ -1,12 +1,12 @@
 # --- output
 
-# The findings, most urgent first: code, hosts or `-`, and message, separated by tabs. What is true of several hosts is one line.
+# The findings, most urgent first: code, hosts or `-`, message, ID, runbooks or `-`, and repair, separated by tabs. What is true of several hosts is one line.
 merged_findings() {
   if [ ! -s "$work/findings" ]; then return; fi
   sort -s -n -k 1,1 "$work/findings" | awk -F '\t' -v OFS='\t' '
-    !($4 in hosts) { order[++count] = $4; codes[$4] = $2; hosts[$4] = $3; next }
+    !($4 in hosts) { order[++count] = $4; codes[$4] = $2; hosts[$4] = $3; details[$4] = $5 OFS $6 OFS $7; next }
     !index(", " hosts[$4] ", ", ", " $3 ", ") { hosts[$4] = hosts[$4] ", " $3 }
-    END { for (i = 1; i <= count; i++) print codes[order[i]], hosts[order[i]], order[i] }'
+    END { for (i = 1; i <= count; i++) print codes[order[i]], hosts[order[i]], order[i], details[order[i]] }'
 }
 
 print_text() {
@@ -36,11 +36,16 @@ print_text() {
 # json_string TEXT
 json_string() {
   local text=${1//[[:cntrl:]]/ }
+  # Redacting the finished JSON could remove its quotes.
+  if [ -n "$is_redacted" ]; then text=$(redact <<< "$text"); fi
   text=${text//\\/\\\\}
   printf '"%s"' "${text//\"/\\\"}"
 }
+# json_names NAMES: a list such as `a, b`, or `-` for an empty one.
+json_names() { if [ "$1" = - ]; then echo '[]'; else echo "[\"${1//, /\", \"}\"]"; fi; }
+# print_json [redacted]
 print_json() {
-  local column severity hosts message separator=''
+  local is_redacted=${1-} column severity hosts message id runbooks action separator=''
   declare -A words=([0]=note [4]=problem [5]=unknown)
   printf '{\n  "cluster": %s,\n  "exitCode": %s,\n  "masters": [' "$(json_string @cluster@)" "$code"
   for host in $masters; do
@@ -54,9 +59,9 @@ print_json() {
   done
   printf '\n  ],\n  "findings": ['
   separator=''
-  while IFS=$'\t' read -r severity hosts message; do
-    if [ "$hosts" = - ]; then hosts=''; else hosts="\"${hosts//, /\", \"}\""; fi
-    printf '%s\n    { "severity": "%s", "hosts": [%s], "message": %s }' "$separator" "${words[$severity]}" "$hosts" "$(json_string "$message")"
+  while IFS=$'\t' read -r severity hosts message id runbooks action; do
+    printf '%s\n    { "id": "%s", "severity": "%s", "hosts": %s, "message": %s, "repair": { "runbooks": %s, "action": %s } }' \
+      "$separator" "$id" "${words[$severity]}" "$(json_names "$hosts")" "$(json_string "$message")" "$(json_names "$runbooks")" "$(json_string "$action")"
     separator=,
   done < <(merged_findings)
   printf '\n  ]\n}\n'
@@ -68,7 +73,6 @@ write_report() {
   into=${into%.tar.gz}
   mkdir -p "$into"
   print_text > "$into/status.txt"
-  print_json > "$into/status.json"
   for file in "$folder"/*.journal; do
     if [ -e "$file" ]; then cp "$file" "$into/"; fi
   done
@@ -77,6 +81,7 @@ write_report() {
   done
   wait
   for file in "$into"/*; do redact < "$file" > "$work/redacted" && mv "$work/redacted" "$file"; done
+  print_json redacted > "$into/status.json"
   tar -czf - -C "$work/report" -- "${into##*/}" > "$report" || exit 5
   tell 'The report is in %s. Known forms of secrets are removed. Read it before you share it.' "$report" >&2
 }
@@ -93,15 +98,4 @@ for file in /var/log/pods/kube-system_{etcd,kube-apiserver,kube-controller-manag
   if [ -e "$file" ]; then show tail -n 500 "$file"; fi
 done
 HOST
-}
-# Removes private keys, tokens, passwords in URLs, the values of secret-looking names, and long base64 strings.
-redact() {
-  sed -E -e 's/-----BEGIN [A-Z ]*PRIVATE KEY-----.*-----END [A-Z ]*PRIVATE KEY-----/[removed]/' \
-    -e '/-----BEGIN [A-Z ]*PRIVATE KEY-----/,/-----END [A-Z ]*PRIVATE KEY-----/s/.*/[removed]/' \
-    -e 's/eyJ[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+\.[A-Za-z0-9_-]*/[removed]/g' \
-    -e 's/(^|[^a-z0-9])[a-z0-9]{6}\.[a-z0-9]{16}($|[^a-z0-9])/\1[removed]\2/g' \
-    -e 's#(://[^/:@ ]*:)[^/@ ]+@#\1[removed]@#g' \
-    -e 's/([Bb]earer |Basic |auth_pass |stats auth )[^ "\\]+/\1[removed]/g' \
-    -e 's/(([Pp]assword|PASSWORD|[Ss]ecret|SECRET|[Tt]oken|TOKEN|[_-][Kk]ey|_KEY)\\?"?(=|: ?)\\?"?)[^ ",\\]+/\1[removed]/g' \
-    -e 's#[A-Za-z0-9+/]{42,}=+|[A-Za-z0-9+]{100,}#[removed]#g'
 }

@@ -2,7 +2,9 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
+import jobFailure from '../scheduled-backup/job-failure.sh';
 import { COPIES } from '../steps/processes';
+import backupSource from './backup-questions.sh';
 import clientQuestions from './client-questions.sh';
 import clusterSource from './cluster-questions.sh';
 import hostQuestions from './host-questions.sh';
@@ -10,6 +12,7 @@ import networkQuestions from './network-questions.sh';
 import sharedState from './shared-state.sh';
 
 const HOST = new BashFile(hostQuestions);
+const BACKUPS = new BashFile(backupSource);
 const CLIENT = new BashFile(clientQuestions);
 const CLUSTER = new BashFile(clusterSource);
 const NETWORK = new BashFile(networkQuestions);
@@ -37,15 +40,25 @@ export const RECENT_CHANGES = [HOST.lines('opening'), CLUSTER.lines('requests'),
 );
 
 /** The questions about the objects of the cluster, for one master. */
-export function clusterQuestions({ parts }: RunbookCluster): string {
+export function clusterQuestions({ parts, hasEtcd, places }: RunbookCluster): string {
   return [
     HOST.lines('opening'),
     CLUSTER.lines('requests'),
     CLUSTER.lines('cluster', { system_pods: CLUSTER.lines('system_pods') }),
+    ...(hasEtcd ? [backupQuestions(places.dataDir)] : []),
     ...(parts.status.clusterQuestions === undefined
       ? []
       : [SHARED_STATE.lines('digests'), parts.status.clusterQuestions]),
     'finish',
+  ].join('\n');
+}
+
+/** The questions about the scheduled backups. */
+export function backupQuestions(dataDir: string): string {
+  return [
+    jobFailure.trimEnd(),
+    BACKUPS.lines('schedule'),
+    BACKUPS.lines('scheduled_backups', { data_dir: dataDir }),
   ].join('\n');
 }
 

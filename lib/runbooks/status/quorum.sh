@@ -14,9 +14,9 @@ check_speed() {
   if [ -z "$slowest" ]; then return; fi
   printf -v seconds '%d.%02d' $((most / 1000)) $((most % 1000 / 10))
   if [ "${#slow[@]}" = 1 ]; then
-    found "$rank" 4 "$slowest" 'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found etcd-slow "$rank" 4 "$slowest" 'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   else
-    found "$rank" 4 '' 'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found etcd-slow "$rank" 4 '' 'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   fi
 }
 
@@ -51,12 +51,12 @@ check_etcd() {
     return
   fi
   for host in "${given_up[@]}"; do
-    found 60 4 "$host" 'this master is no longer an etcd member. With its old disk it could form the old cluster again, so keep it powered off until the runbook asks for the host. %s' "$(for_good)"
+    found etcd-member-removed 60 4 "$host" 'this master is no longer an etcd member. With its old disk it could form the old cluster again, so keep it powered off until the runbook asks for the host. %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
-    found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover within five minutes. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
+    found master-unreachable 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover within five minutes. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
   done
-  for host in "${broken[@]}"; do found 60 4 "$host" '%s %s' "$(why_broken)" "$(for_good)"; done
+  for host in "${broken[@]}"; do found etcd-down 60 4 "$host" '%s %s' "$(why_broken)" "$(for_good)"; done
   # Without a majority the others wait for those that are lost.
   if [ -z "$serving" ] && { [ -n "$others" ] || [ "$lost" != 0 ]; }; then return; fi
   for host in "${waits[@]}"; do
@@ -64,7 +64,7 @@ check_etcd() {
     # The cause has been reported.
     if [ -n "${blocked[$host]-}" ]; then continue; fi
     if is_young etcd; then wait_for etcd && continue; fi
-    found 62 4 "$host" 'etcd is running but does not answer%s. %s' "$(words etcd)" "$(restart_or etcd 'pkill -KILL -x etcd' "$(put_back etcd)")"
+    found etcd-hung 62 4 "$host" 'etcd is running but does not answer%s. %s' "$(words etcd)" "$(restart_or etcd 'pkill -KILL -x etcd' "$(put_back etcd)")"
   done
 }
 # knows MASTER OTHER: whether the etcd of a master has the other one among its members.
@@ -131,13 +131,27 @@ replace_master() {
   if [ "$masters" = "$host" ]; then by_hand; else for_good; fi
 }
 by_hand() { tell 'Follow the documentation of your release'; }
+# restore_backup [INSTALLER]: the commands that restore the newest backup. The installer first sets up empty masters.
+restore_backup() {
+  local snapshot commands
+  snapshot=$(last_backup)
+  if [ -e "$folder/fetch-backup.sh" ]; then
+    printf '%s ' "$(tell '%s downloads the newest off-cluster copy, and prints its path, SNAPSHOT.' "$(runbook_command fetch-backup)")"
+    if [ -n "$snapshot" ]; then printf '%s ' "$(tell 'Use %s instead if that is newer.' "$snapshot")"; fi
+    snapshot=SNAPSHOT
+  fi
+  if [ -z "${1-}" ]; then runbook_command restore-cluster "--snapshot ${snapshot:-FILE}" && return; fi
+  commands="../$1 --create-cluster $masters && $(runbook_command restore-cluster "--snapshot ${snapshot:-SNAPSHOT}") && ./status.sh"
+  tell '%s in the project folder installs the masters and restores the data. Without Node: %s' "npx kvorum restore ${snapshot:-SNAPSHOT}" "$commands"
+}
+restore_on_new_masters() { restore_backup '@installer@'; }
 check_lost_majority() {
   local what='' left='' newest=0 readable='' last cure all=4
   last=$(last_backup)
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
   if [ "${#gone[@]}" = "$whole" ]; then
     host=${gone[0]}
-    found 60 5 '' 'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover within five minutes. If they are lost permanently, set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found all-masters-unreachable 60 5 '' 'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover within five minutes. If they are lost permanently, set up new ones, then %s' "${why[$host]}" "$(restore_on_new_masters)"
     return
   fi
   # The data of a running member with the newest ones are kept, before those of one that does not run. Nothing can be restored to a failed disk.
@@ -147,18 +161,18 @@ check_lost_majority() {
     if [ -z "$left" ] || [ "${said[$host progress]:-0}" -gt "$newest" ]; then left=$host newest=${said[$host progress]:-0}; fi
   done
   if [ -z "$left$readable" ] && [ "${#waits[@]}" = 0 ]; then
-    found 60 "$all" '' 'no master that answers has etcd data. If you can, power on another one. If all are lost permanently: %s' "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found etcd-data-lost 60 "$all" '' 'no master that answers has etcd data. If you can, power on another one. If all are lost permanently: %s' "$(restore_on_new_masters)"
     return
   fi
   if [ "$whole" = 1 ] && [ -n "$left" ]; then
     host=$left
     # Where only the log is damaged, the database is newer than any backup.
     if [ -z "$last" ] || [[ ${said[$host words-etcd]-} =~ walpb|wal:|WAL ]]; then
-      cure=$(tell 'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s' "$(at "$host" 'cat @data_dir@/member/snap/db') > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+      cure=$(tell 'Its database may still be readable, but may lack the last writes. Save it: %s. Then %s' "$(at "$host" 'cat @data_dir@/member/snap/db') > etcd.db" "$(runbook_command restore-cluster '--snapshot etcd.db')")
     else
-      cure="./restore-cluster.sh --snapshot $last"
+      cure=$(restore_backup)
     fi
-    found 60 4 "$host" '%s %s' "$(why_broken)" "$cure"
+    found etcd-down 60 4 "$host" '%s %s' "$(why_broken)" "$cure"
     return
   fi
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done
@@ -170,9 +184,9 @@ check_lost_majority() {
   elif [ "${#waits[@]}" != 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook back-up-arbiter '' "$(by_hand)")"
   else
-    cure=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+    cure=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" "$(runbook_command restore-cluster '--snapshot etcd.db')")
   fi
-  found 60 "$all" '' 'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover within five minutes. %s' "${what#, }" "$cure"
+  found quorum-lost 60 "$all" '' 'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover within five minutes. %s' "${what#, }" "$cure"
 }
 
 # Whether the host reaches the other members, or the other API servers.
@@ -192,13 +206,13 @@ check_peers() {
   else
     case $order in
       yes | slow | 'no: '*) ;;
-      *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
+      *) found peers-unchecked 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
     esac
   fi
 }
 # cut_off WHAT: the host does not reach something on another one that works.
 cut_off() {
   if [ -z "$slowest${blocked[$host]-}" ]; then
-    found 66 4 '' '%s cannot reach the %s on %s, which is running. %s' "$host" "$1" "$other" "$(unblock_or_inspect "$host" "$other")"
+    found peer-unreachable 66 4 '' '%s cannot reach the %s on %s, which is running. %s' "$host" "$1" "$other" "$(unblock_or_inspect "$host" "$other")"
   fi
 }

@@ -26,14 +26,31 @@ check_backup() {
   # @missing_keys@
   file=$(last_backup)
   if [ -e "${file%/*}/kubernetes.tar" ] && [ -n "$(missing_keys "${file%/*}")" ]; then
-    found 90 0 '' 'the last backup on this machine lacks keys: %s. Make a new one: %s' "$(missing_keys "${file%/*}")" ./back-up.sh
+    found backup-keys-missing 90 0 '' 'the last backup on this machine lacks keys: %s. Make a new one: %s' "$(missing_keys "${file%/*}")" "$(runbook_command back-up)"
     return
   fi
   if [ -z "$made" ]; then
-    found 90 0 '' 'there is no backup, neither on this machine nor on a master. Make one: %s' ./back-up.sh
+    found backup-missing 90 0 '' 'there is no backup, neither on this machine nor on a master. Make one: %s' "$(runbook_command back-up)"
   elif [ "$age" -ge 168 ]; then
-    found 90 0 '' 'the last backup is %s days old. Make one: %s' "$((age / 24))" ./back-up.sh
+    found backup-old 90 0 '' 'the last backup is %s days old. Make one: %s' "$((age / 24))" "$(runbook_command back-up)"
   fi
+}
+
+# This runs last, because other checks are skipped once there is a problem.
+check_scheduled_backups() {
+  local namespace name result subject message again
+  if [ -z "$usable" ]; then return; fi
+  if [ "$code" = 0 ] && [ "${said[$usable listed-backups]-}" != ok ]; then
+    found scheduled-backup-unchecked 90 0 '' 'the scheduled backups could not be checked: %s. Run again: %s' "${said[$usable listed-backups]-?}" ./status.sh
+  fi
+  while read -r namespace name result subject message; do
+    again=$(runbook run-scheduled-backup "--cron-job $namespace/$name" "$own_kubectl -n $namespace create job --from=cronjob/$name backup-\$RANDOM")
+    case $result in
+      failed) found scheduled-backup-failed 85 4 '' 'the last run of the scheduled backup %s has failed (Job %s): %s. Fix the cause, then run it: %s' "$namespace/$name" "$subject" "${message%.}" "$again" ;;
+      missed) found scheduled-backup-missed 85 4 '' 'the scheduled backup %s has missed at least two runs since %s. See why: %s. Then run it: %s' "$namespace/$name" "$subject" "$own_kubectl -n $namespace describe cronjob $name" "$again" ;;
+      suspended) found scheduled-backup-suspended 90 0 '' 'the scheduled backup %s is suspended, and has missed at least two runs since %s. Resume it, or run it once: %s' "$namespace/$name" "$subject" "$again" ;;
+    esac
+  done < <(lines_of "$usable" scheduled-backup)
 }
 
 # A run that was ended goes on where it was. Until then the cluster is between two states.
@@ -46,7 +63,7 @@ check_runs() {
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
       unfinished=$name
-      found 5 0 '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "./$name.sh${given:+ $given}"
+      found runbook-unfinished 5 0 '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "$(runbook_command "$name" "$given")"
     fi
   done
 }

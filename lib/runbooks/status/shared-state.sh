@@ -77,19 +77,19 @@ verdicts() {
     done
     usual=$(majority_value)
     if [ -n "$lock_holder$unfinished" ]; then
-      found 87 0 '' 'the masters differ in %s, which is expected until %s has finished' "$3" "${lock_holder:-$unfinished}"
+      found masters-changing 87 0 '' 'the masters differ in %s, which is expected until %s has finished' "$3" "${lock_holder:-$unfinished}"
       return
     fi
     for answers in "${compared[@]}"; do
       host=${answers##*/}
       if [ "${values[$host]-$usual}" = "$usual" ]; then continue; fi
       if [ -z "$usual" ]; then
-        found "$rank" "$severity" '' 'the masters differ in %s, and no majority agrees. Compare them with your program and your secrets folder before you change any: %s' "$3" "$(at "$host" 'ls -lt /etc/kubernetes/manifests @pki@')"
+        found masters-no-majority "$rank" "$severity" '' 'the masters differ in %s, and no majority agrees. Compare them with your program and your secrets folder before you change any: %s' "$3" "$(at "$host" 'ls -lt /etc/kubernetes/manifests @pki@')"
         return
       elif [ -n "${5-}" ]; then
-        found "$rank" "$severity" "$host" '%s differs from the other masters. If that is not intended, restore the planned manifest: %s' "$3" "$(restore_manifest "$5")"
+        found master-setting-differs "$rank" "$severity" "$host" '%s differs from the other masters. If that is not intended, restore the planned manifest: %s' "$3" "$(restore_manifest "$5")"
       else
-        found "$rank" "$severity" "$host" '%s differs from the other masters, which must all have the same file. Restore it: %s' "$3" "$(restore_host)"
+        found master-file-differs "$rank" "$severity" "$host" '%s differs from the other masters, which must all have the same file. Restore it: %s' "$3" "$(restore_host)"
       fi
     done
   }

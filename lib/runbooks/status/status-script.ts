@@ -36,6 +36,7 @@ import {
 } from './questions';
 import quorum from './quorum.sh';
 import records from './records.sh';
+import redact from './redact.sh';
 import sharedState from './shared-state.sh';
 import storedObjects from './stored-objects.sh';
 
@@ -48,7 +49,7 @@ export function statusScript(cluster: RunbookCluster): string {
     `Checks the cluster ${name} and changes nothing.`,
     ...(parts.notice === undefined ? [] : [parts.notice.en]),
     '',
-    '  --json           print the result as JSON, for monitoring',
+    '  --json           print the result as JSON, for monitoring. Each finding has a stable id, and its repair',
     '  --report [FILE]  also write an archive of the findings and the logs of all hosts, without secrets',
     '  --lang ru        print messages in Russian (the default if LANG is Russian)',
     '',
@@ -80,7 +81,7 @@ export function statusScript(cluster: RunbookCluster): string {
 
 function renderChecks(cluster: RunbookCluster): readonly string[] {
   const { name, hasEtcd, hasKubernetes, parts, places, unit, arbiter = '' } = cluster;
-  const { columns, verdict, renewal } = parts.status;
+  const { columns, verdict, renewal, installer = '' } = parts.status;
   const values = {
     cluster: quoteBashWord(name),
     columns: [...(hasEtcd ? ['etcd', 'version'] : []), ...columns, 'days'].join(' '),
@@ -97,7 +98,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
     part(findings),
     part(networkRules),
     part(hostVerdicts, { ...values, verdict, renewal }),
-    part(quorum, { ...values, may_lose_more: canLoseMore(cluster) ? 'yes' : '' }),
+    part(quorum, { ...values, installer, may_lose_more: canLoseMore(cluster) ? 'yes' : '' }),
     ...(hasEtcd
       ? [
           part(etcdViews, { ...values, hashes: hashQuestions(cluster) }),
@@ -114,6 +115,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
         ]
       : []),
     part(records, { missing_keys: missingKeys(cluster) }),
+    part(redact),
     part(output, values),
     part(main, {
       ...values,

@@ -13,10 +13,10 @@ etcdctl get "$key" --print-value-only | tr -c 'a-zA-Z0-9:._-' '?' | sed -E 's/^(
 HOST
     )
     if [ -z "$prefix" ]; then return 0; fi
-    found 67 4 '' 'the API cannot read the object %s, so lists of its kind fail: %s. Its stored value begins with %s. If that names an encryption key that you still have, add the key to the encryption configuration. Otherwise save the value and delete it: %s' "$key" "$error" "$prefix" \
+    found stored-objects-unreadable 67 4 '' 'the API cannot read the object %s, so lists of its kind fail: %s. Its stored value begins with %s. If that names an encryption key that you still have, add the key to the encryption configuration. Otherwise save the value and delete it: %s' "$key" "$error" "$prefix" \
       "$(save "$(etcdctl_at "${safe[0]}" "get $key -w json")" "etcd${key//\//-}.json") && $(etcdctl_at "${safe[0]}" "del $key")"
   elif [[ $error =~ cacher\ \(([a-z0-9]+) ]]; then
-    found 67 4 '' 'the API cannot read some stored %s: %s. Find the one for which kubectl get fails, among the last written keys. Save it with get -w json, then delete it with del: %s' "${BASH_REMATCH[1]}" "$error" \
+    found stored-objects-unreadable 67 4 '' 'the API cannot read some stored %s: %s. Find the one for which kubectl get fails, among the last written keys. Save it with get -w json, then delete it with del: %s' "${BASH_REMATCH[1]}" "$error" \
       "$(etcdctl_at "${safe[0]}" "get /registry/${BASH_REMATCH[1]}/ --prefix --keys-only --sort-by=MODIFY --order=DESCEND --limit=5")"
   else
     return 1

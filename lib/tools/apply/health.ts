@@ -6,12 +6,16 @@ import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import type { Outcome } from './run-command';
 import { pause, runCommand } from './run-command';
+import type { StatusFinding } from './status-findings';
+import { formatFinding, parseFindings } from './status-findings';
 import type { Task } from './tasks';
 import { formatCommand, runbookTask } from './tasks';
 
 const HARMLESS: readonly ChangeEffect[] = ['in place', 'new machines only', 'not compared'];
 /** How long components may take to come back after a change. */
 const SETTLE_SECONDS = 120;
+/** The exit code of `status.sh` if everything could be checked, and there are problems. */
+const PROBLEMS_FOUND = 4;
 
 /** The task that checks the cluster. Undefined if it has no runbooks. */
 export function statusTask(cluster: ClusterOutput): Task | undefined {
@@ -25,31 +29,51 @@ export function isRisky({ effect, delivery }: Row): boolean {
 
 /** The findings of `status.sh` as a problem, unless the cluster is healthy or the plan repairs it. */
 export async function healthProblems(run: ApplyRun): Promise<readonly string[]> {
-  const outcome = await askStatus(run);
+  const outcome = await askStatus(run, '--json');
   if (outcome === undefined || outcome.status === 0) return [];
-  const findings = outcome.output.split('\n').filter((line) => line.startsWith('! '));
-  // The first finding may be the reason of the others. A runbook checks for itself what else it needs.
-  const [first] = findings;
-  if (first !== undefined && run.cluster.rows.some((row) => repairs(row, first))) {
-    run.log.write(`The cluster is not healthy, and this change repairs it:\n  ${first}\n`);
+  const findings = parseFindings(outcome.stdout);
+  if (hasOnlyBackupProblems(outcome)) {
+    run.log.write(
+      findings
+        .filter(isBackupProblem)
+        .map(({ message }) => `warning: ${message}\n`)
+        .join(''),
+    );
     return [];
   }
-  const advice = findings.length > 0 ? findings.join('\n') : outcome.output.trim();
+  // The first finding may be the reason of the others. A runbook checks for itself what else it needs.
+  const first = findings.find((finding) => !isBackupProblem(finding));
+  if (first !== undefined && run.cluster.rows.some((row) => repairs(row, first))) {
+    run.log.write(`The cluster is not healthy, and this change repairs it:\n  ${formatFinding(first)}\n`);
+    return [];
+  }
+  const advice = findings.length > 0 ? findings.map(formatFinding).join('\n') : outcome.output.trim();
   return [
     `the change is risky, and the cluster is not healthy. In ${run.cluster.folder}/runbooks, status.sh says:\n${advice}`,
   ];
 }
 
-function repairs({ runbook, target, effect }: Row, finding: string): boolean {
+function repairs({ runbook, target, effect }: Row, { repair, hosts }: StatusFinding): boolean {
   if (runbook === undefined || effect !== 'needs a runbook') return false;
   const host = hostOfTarget(target, PLATFORMS);
-  return finding.includes(`./${runbook}.sh`) || (host !== undefined && finding.startsWith(`! ${host}: `));
+  return repair?.runbooks.includes(runbook) === true || (hosts.length === 1 && hosts[0] === host);
+}
+
+/** A failing backup does not make the cluster fragile, and only its next run clears the finding. */
+function isBackupProblem({ id }: StatusFinding): boolean {
+  return id === 'scheduled-backup-failed' || id === 'scheduled-backup-missed';
+}
+
+function hasOnlyBackupProblems(outcome: Outcome | undefined): boolean {
+  if (outcome?.status !== PROBLEMS_FOUND) return false;
+  const problems = parseFindings(outcome.stdout).filter(({ severity }) => severity !== 'note');
+  return problems.length > 0 && problems.every(isBackupProblem);
 }
 
 /**
  * Prints the verdict of `status.sh`. After a change, the cluster gets some time to settle.
  *
- * @returns The script's exit code. 0 if the cluster has no runbooks.
+ * @returns The script's exit code. 0 if the cluster has no runbooks, or if only its scheduled backups have problems.
  */
 export async function reportStatus(run: ApplyRun): Promise<number | null> {
   const seconds = run.hasStarted ? Math.min(SETTLE_SECONDS, run.options.waitSeconds) : 0;
@@ -57,17 +81,20 @@ export async function reportStatus(run: ApplyRun): Promise<number | null> {
   for (let attempt = 0; ; attempt++) {
     const outcome = await askStatus(run);
     if (outcome === undefined) return 0;
-    if (outcome.status === 0 || Date.now() >= deadline) {
+    const isHealthy =
+      outcome.status === 0 ||
+      (outcome.status === PROBLEMS_FOUND && hasOnlyBackupProblems(await askStatus(run, '--json')));
+    if (isHealthy || Date.now() >= deadline) {
       run.log.write(`$ ${formatCommand(statusTask(run.cluster)!.commands[0]!)}\n${outcome.output}`);
-      return outcome.status;
+      return isHealthy ? 0 : outcome.status;
     }
     await pause(attempt);
   }
 }
 
-async function askStatus({ cluster, api, log }: ApplyRun): Promise<Outcome | undefined> {
+async function askStatus({ cluster, api, log }: ApplyRun, ...options: readonly string[]): Promise<Outcome | undefined> {
   const command = statusTask(cluster)?.commands[0];
   if (command === undefined) return undefined;
   api.choose();
-  return log.during('status', [], () => runCommand(command));
+  return log.during('status', [], () => runCommand({ ...command, words: [...command.words, ...options] }));
 }

@@ -13,6 +13,19 @@ const LOCK = 'kvorum.lock.json';
 const BLOCK = 'touch blocked; while [ -e blocked ]; do sleep 0.1; done';
 const SUCCESS = { code: 0, err: '' };
 const saying = (text: string) => expect.stringContaining(text);
+const FAILED_BACKUP = { id: 'scheduled-backup-failed', message: 'the storage is unreachable' };
+
+/** A status.sh that has found problems. */
+function reporting(...problems: readonly { id: string; message: string; runbooks?: readonly string[] }[]): string {
+  const findings = problems.map(({ runbooks = [], ...rest }) => ({
+    ...rest,
+    severity: 'problem',
+    hosts: [],
+    repair: { runbooks },
+  }));
+  const text = problems.map(({ message }) => `! ${message}`).join('\n');
+  return `if [ "$2" = --json ]; then echo '${JSON.stringify({ findings })}'; else echo '${text}'; fi; exit 4`;
+}
 
 describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-keygen'] }, () => {
   let server: ApiServer;
@@ -59,6 +72,15 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       const lock = toy.read(LOCK);
       expect(await toy.kvorum('apply')).toMatchObject({ code: 0, out: saying('nothing changes') });
       expect([toy.ran(), toy.read(LOCK)]).toEqual([['status'], lock]);
+    });
+
+    it('runs its scheduled backup, and shows why that fails', async () => {
+      toy.edit({ isScheduled: true });
+      toy.on('run-scheduled-backup', 'echo "$2: no such bucket"; exit 1');
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('--new-cluster: no such bucket') });
+      toy.on('run-scheduled-backup');
+      expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
+      expect(toy.ran().slice(-3)).toEqual(['back-up', 'run-scheduled-backup', 'status']);
     });
 
     it('is not started by --dry-run, nor without consent', async () => {
@@ -214,7 +236,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     });
 
     it('is stopped by an unhealthy cluster only if it is risky', async () => {
-      toy.on('status', "echo '! m0: its disk is full. Run ./free-space.sh'; exit 4");
+      toy.on('status', reporting({ id: 'disk-full', message: 'its disk is full. Run ./free-space.sh' }, FAILED_BACKUP));
       toy.edit({ maps: { one: 'b' } });
       expect(await toy.kvorum('apply --yes --wait 0.1')).toMatchObject({ code: 4, out: saying('disk is full') });
       expect(await toy.openRows()).toEqual([]);
@@ -223,12 +245,24 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(toy.ran()).not.toContain('machines');
     });
 
+    it('is not stopped by a failed scheduled backup, and delivers the Secret that fixes it', async () => {
+      toy.on('status', reporting(FAILED_BACKUP));
+      toy.edit({ size: 2, secret: {} });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying(`! ${FAILED_BACKUP.message}`) });
+      expect([await toy.openRows(), await admin('get secrets -o name')]).toEqual([[], 'secret/word\n']);
+    });
+
     it('may repair an unhealthy cluster, and --yes does not answer its runbook', async () => {
       const journal = 'kvorum.out/toy/runbooks/scale-masters.journal';
-      toy.on('status', "echo '! too few masters. Run ./scale-masters.sh'; exit 4");
       toy.on('scale-masters', `read -r typed; [ "$typed" = sure ] || exit 30; echo END abc > ${journal}; rm on-status`);
       toy.edit({ replicas: 3 });
       toy.boot(2, 3);
+      toy.on('status', reporting({ id: 'disk-full', message: 'a log mentions ./scale-masters.sh' }));
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('not healthy') });
+      toy.on(
+        'status',
+        reporting(FAILED_BACKUP, { id: 'master-unplanned', message: 'any', runbooks: ['scale-masters'] }),
+      );
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('exited with 30') });
       expect(await toy.openRows()).toContain('masters');
       expect(await toy.kvorum('apply --yes', {}, 'sure\n')).toMatchObject(SUCCESS);

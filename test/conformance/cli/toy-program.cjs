@@ -6,7 +6,7 @@ const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue, SopsEncrypti
 const wish = JSON.parse(readFileSync('wish.json', 'utf8'));
 const { replicas = 1, size = 1, maps = { one: 'a' }, secret, manual = false, clusters = ['toy'] } = wish;
 
-const script = (name) => ({ name: `${name}.sh`, text: () => `#!/bin/sh\nexec ./step ${name}\n` });
+const script = (name) => ({ name: `${name}.sh`, text: () => `#!/bin/sh\nexec ./step ${name} "$@"\n` });
 const step = (id, more) => ({ id, title: `Step ${id}`, where: 'workstation', run: ['./step', id], ...more });
 
 const distribution = {
@@ -33,7 +33,7 @@ const distribution = {
     };
   },
   describe: () => ({ fields: { 'terraform/toy size': { value: size, change: 'stops' } } }),
-  operations: () => ['status', 'back-up'].map(script),
+  operations: () => ['status', 'back-up', ...(wish.isScheduled ? ['run-scheduled-backup'] : [])].map(script),
   changePlans: ({ deployed }) =>
     deployed.masters === replicas
       ? []

@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import {
   copyFileSync,
   cpSync,
@@ -15,7 +15,8 @@ import { join } from 'node:path';
 
 import { App, Chart, Testing, Yaml } from 'cdk8s';
 import { loadAll } from 'js-yaml';
-import { Findings } from 'kvorum';
+import { Findings, SecretValue } from 'kvorum';
+import { DeckhouseArchiveCopy } from 'kvorum/deckhouse';
 import { AgeEncryption, EtcdBackup, EtcdVersion, RcloneRemote, ResticRepository } from 'kvorum/etcd';
 import type { CopyRetention, EtcdBackupProps } from 'kvorum/etcd';
 
@@ -25,10 +26,11 @@ import { type Ended, PodRun, type PodOptions, type PodSpec } from '../../judges/
 import { podScriptFaults } from '../../judges/kubernetes/pod-script';
 import { freePorts } from '../../judges/loopback';
 import { smallImage } from '../../judges/machine/busybox';
-import { must, run } from '../../judges/run';
+import { must, run, until } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
-import { newFolder, removeFolder } from '../../support/folders';
+import { modeOf, newFolder, removeFolder } from '../../support/folders';
 import { AT_LENGTH } from '../../support/seed';
+import { FetchingProject } from './fetching-project';
 import { pathOfPrograms, programOf } from './restore-pods';
 
 const TOOLS = 'docker.io/curlimages/curl:8.14.1';
@@ -410,6 +412,107 @@ describeConformance('the backup', { judges }, () => {
       rmSync(join(identity, 'identity'));
       await run(judge('age-keygen'), ['--output', join(identity, 'identity')]);
       expect(await runPod(withEnv(podOf(drill), remote), options)).toMatchObject({ container: 'decrypt' });
+    });
+
+    /** Runs the backup with the Secret of a project. */
+    async function copyOffCluster(props: Partial<EtcdBackupProps>): Promise<FetchingProject> {
+      const image = `registry.example.com/etcd:${version}.30-0`;
+      const all = { version: EtcdVersion.of(version), image, toolImage: TOOLS, hostPath: '/srv/etcd', ...props };
+      const project = new FetchingProject(folder, (cluster) => new EtcdBackup(cluster, 'etcd-backup', all));
+      const [cronJob] = loadAll(readFileSync(join(folder, 'dist/prod.k8s.yaml'), 'utf8')) as CronJob[];
+      expect(await runPod(withEnv(withValue(podOf(cronJob), 'MIN_FREE', '0'), project.variables))).toBeUndefined();
+      return project;
+    }
+
+    async function expectRestorable(project: FetchingProject, ...args: readonly string[]): Promise<void> {
+      const { code, stdout, stderr } = await project.fetch(...args);
+      expect([code, stderr]).toEqual([0, expect.stringMatching(/was made at 2[\d :-]+ UTC/)]);
+      const snapshot = stdout.trimEnd();
+      expect(modeOf(join(snapshot, '..'))).toBe('0700');
+      const tool = programOf(version, version === '3.4' ? 'etcdctl' : 'etcdutl');
+      await must(tool, ['snapshot', 'restore', snapshot, `--data-dir=${snapshot}.restored`]);
+    }
+
+    const failure = (code: number, words: string) => ({ code, stdout: '', stderr: expect.stringContaining(words) });
+
+    once('fetch-backup.sh gets a restic copy with the credentials of the project', async () => {
+      const password = `it's "$HOME" \\`;
+      const environment = {
+        RESTIC_REPOSITORY: join(folder, 'repository'),
+        RESTIC_PASSWORD: SecretValue.unsafePlainText(`${password}\n`),
+      };
+      const project = await copyOffCluster({ offCluster: new ResticRepository({ ...RESTIC, environment }) });
+      expect([project.variables.RESTIC_PASSWORD, modeOf(project.script.replace(/sh$/, 'env'))]).toEqual([
+        password,
+        '0600',
+      ]);
+      await expectRestorable(project);
+      expect((await project.fetch('--list')).stdout).toContain('1 snapshots');
+      expect(await project.fetch('--own-environment')).toEqual(failure(1, 'Export the variables of the Secret restic'));
+      expect(await project.fetch('--copy')).toEqual(failure(2, 'needs a value'));
+      await must(judge('shellcheck'), [project.script]);
+    });
+
+    once('fetch-backup.sh decrypts an rclone copy from a server, and rejects a damaged one', async () => {
+      const { recipient, identity } = await ageKey();
+      const site = join(folder, 'site');
+      mkdirSync(site);
+      const address = `127.0.0.1:${(await freePorts(1))[0]}`;
+      const env = { HOME: folder };
+      const store = spawn(
+        judge('rclone'),
+        ['serve', 'webdav', site, `--addr=${address}`, '--user=backup', '--pass=word'],
+        { env, stdio: 'ignore' },
+      );
+      try {
+        await until('the store answers', () => fetch(`http://${address}`).then(Boolean, () => false));
+        const environment = {
+          RCLONE_CONFIG_STORE_TYPE: 'webdav',
+          RCLONE_CONFIG_STORE_URL: `http://${address}`,
+          RCLONE_CONFIG_STORE_USER: 'backup',
+          RCLONE_CONFIG_STORE_PASS: SecretValue.unsafePlainText(
+            await must(judge('rclone'), ['obscure', 'word'], { env }),
+          ),
+        };
+        const project = await copyOffCluster({
+          offCluster: new RcloneRemote({ ...RCLONE, destination: 'store:prod', environment }),
+          encryption: new AgeEncryption({ image: AGE, recipients: [recipient] }),
+        });
+        const key = ['--identity', join(identity, 'identity')];
+        expect(await project.fetch()).toEqual(failure(2, '--identity FILE'));
+        await must(judge('age-keygen'), ['--output', join(folder, 'other')]);
+        expect(await project.fetch('--identity', join(folder, 'other'))).toEqual(failure(1, 'cannot be decrypted'));
+        expect(readdirSync(join(folder, 'new home/.kvorum/fetched/prod'))).toEqual([]);
+        await expectRestorable(project, ...key);
+
+        writeFileSync(join(site, 'prod/etcd-backup/latest/snapshot.db.age'), 'damage', { flag: 'r+' });
+        expect(await project.fetch(...key)).toEqual(failure(1, 'damaged'));
+        const [copy] = /etcd-backup-\S+/.exec((await project.fetch('--list')).stdout)!;
+        await expectRestorable(project, ...key, '--copy', copy, '--to', folder);
+      } finally {
+        store.kill();
+      }
+    });
+
+    once("fetch-backup.sh gets Deckhouse's archive, with the keys next to it", async () => {
+      const { recipient, identity } = await ageKey();
+      const environment = {
+        RCLONE_CONFIG_SITE_TYPE: 'alias',
+        RCLONE_CONFIG_SITE_REMOTE: SecretValue.unsafePlainText(folder),
+      };
+      const offCluster = new RcloneRemote({ ...RCLONE, environment });
+      const encryption = new AgeEncryption({ image: AGE, recipients: [recipient] });
+      const props = { toolImage: TOOLS, offCluster, encryption, withKeys: true };
+      const project = new FetchingProject(folder, (cluster) => new DeckhouseArchiveCopy(cluster, 'copy', props));
+      mkdirSync(join(folder, 'etcd/prod/copy/latest'), { recursive: true });
+      const names = ['etcd-backup.tar.gz', 'kubernetes.tar'];
+      for (const name of names) {
+        await must('tar', ['-caf', name, 'backups'], { cwd: folder });
+        await must(judge('age'), ['-r', recipient, '-o', `etcd/prod/copy/latest/${name}.age`, name], { cwd: folder });
+      }
+      const archive = (await project.fetch('--identity', join(identity, 'identity'))).stdout.trimEnd();
+      expect(readFileSync(archive)).toEqual(readFileSync(join(folder, 'etcd-backup.tar.gz')));
+      expect(readdirSync(join(archive, '..')).sort()).toEqual(names);
     });
 
     once('removes old copies from a remote of rclone, and nothing else there', async () => {

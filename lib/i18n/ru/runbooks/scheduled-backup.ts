@@ -22,4 +22,17 @@ export const SCHEDULED_BACKUP: RunbookCatalogue = {
   'The backup %s cannot run: %s': 'Не удаётся запустить резервное копирование %s: %s',
   'No node is Ready, so the scheduled backup was not tested. Install a Pod network, then run %s':
     'Нет узлов в состоянии Ready, поэтому резервное копирование по расписанию не проверено. Установите сеть подов и выполните %s',
+  '%s downloads the newest off-cluster copy, and prints its path, SNAPSHOT.':
+    '%s скачает последнюю копию из внешнего хранилища и выведет путь к ней, SNAPSHOT.',
+  'Use %s instead if that is newer.': 'Если снимок %s новее, используйте его.',
+  '%s in the project folder installs the masters and restores the data. Without Node: %s':
+    '%s в каталоге проекта установит master-узлы и восстановит данные. Без Node: %s',
+  'the scheduled backups could not be checked: %s. Run again: %s':
+    'не удалось проверить резервное копирование по расписанию: %s. Повторите: %s',
+  'the last run of the scheduled backup %s has failed (Job %s): %s. Fix the cause, then run it: %s':
+    'последний запуск резервного копирования %s завершился с ошибкой (Job %s): %s. Устраните причину и запустите его: %s',
+  'the scheduled backup %s has missed at least two runs since %s. See why: %s. Then run it: %s':
+    'резервное копирование %s пропустило не менее двух запусков с %s. Выясните причину: %s. Затем запустите его: %s',
+  'the scheduled backup %s is suspended, and has missed at least two runs since %s. Resume it, or run it once: %s':
+    'резервное копирование %s приостановлено и пропустило не менее двух запусков с %s. Возобновите его или запустите один раз: %s',
 };

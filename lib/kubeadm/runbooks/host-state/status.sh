@@ -34,35 +34,35 @@ verdict() {
       # A worker's problem does not cause one of the control plane.
       case " $masters " in *" $host "*) is_master=yes ;; *) rank=71 ;; esac
       case ${said[$host record]-} in
-        none) found 95 0 "$host" 'its files were not compared, because the host has no record of what was delivered. %s' "$(@start_record@)" ;;
-        changing) found 90 0 "$host" 'its files were not compared, because a change is in progress or was interrupted. If no runbook and no apply.sh is running: %s' "$(at "$host" 'bash /etc/kvorum/record.sh end')" ;;
+        none) found host-record-missing 95 0 "$host" 'its files were not compared, because the host has no record of what was delivered. %s' "$(@start_record@)" ;;
+        changing) found host-change-unfinished 90 0 "$host" 'its files were not compared, because a change is in progress or was interrupted. If no runbook and no apply.sh is running: %s' "$(at "$host" 'bash /etc/kvorum/record.sh end')" ;;
       esac
       while read -r _ what item; do
         case $what in edited) accept=/etc/kubernetes/manifests/$item.yaml ;; *) accept=$item ;; esac
         accept=$(at "$host" "bash /etc/kvorum/record.sh add $accept")
         case $what in
-          missing) found "$rank" 4 "$host" '%s was delivered, but is missing. Restore it: %s' "$item" "$repair" ;;
-          changed) found "$rank" 4 "$host" '%s differs from what was delivered. If that is deliberate, accept it with %s. Otherwise restore it: %s' "$item" "$accept" "$repair" ;;
-          added) found "$rank" 4 "$host" '%s changes a service, but was not delivered. If that is deliberate, accept it with %s. Otherwise move it away: %s' "$item" "$accept" "$repair" ;;
-          damaged) found "$rank" 4 "$host" '%s or its key is missing or damaged, or does not belong to this host and cluster. Recreate it: %s' "$item" "$repair" ;;
-          parameter) found "$rank" 4 "$host" 'the kernel parameter %s is no longer set. If that comes back after a reboot, a file in /etc/sysctl.d overrides it. Set it: %s' "$item" "$repair" ;;
-          edited) found 62 4 "$host" 'the manifest of %s differs from what was delivered. If that is deliberate, accept it with %s. Otherwise restore it: %s' "$item" "$accept" "$(restore_manifest "$item")" ;;
+          missing) found file-missing "$rank" 4 "$host" '%s was delivered, but is missing. Restore it: %s' "$item" "$repair" ;;
+          changed) found file-changed "$rank" 4 "$host" '%s differs from what was delivered. If that is deliberate, accept it with %s. Otherwise restore it: %s' "$item" "$accept" "$repair" ;;
+          added) found file-added "$rank" 4 "$host" '%s changes a service, but was not delivered. If that is deliberate, accept it with %s. Otherwise move it away: %s' "$item" "$accept" "$repair" ;;
+          damaged) found credential-damaged "$rank" 4 "$host" '%s or its key is missing or damaged, or does not belong to this host and cluster. Recreate it: %s' "$item" "$repair" ;;
+          parameter) found kernel-parameter-changed "$rank" 4 "$host" 'the kernel parameter %s is no longer set. If that comes back after a reboot, a file in /etc/sysctl.d overrides it. Set it: %s' "$item" "$repair" ;;
+          edited) found manifest-changed 62 4 "$host" 'the manifest of %s differs from what was delivered. If that is deliberate, accept it with %s. Otherwise restore it: %s' "$item" "$accept" "$(restore_manifest "$item")" ;;
           broken)
             # The other components cannot answer without etcd, whatever their manifests say.
             if [ "$item" = etcd ] || [ "${said[$host etcd]-}" != silent ]; then
-              found 54 4 "$host" 'the manifest of %s was edited, and the component does not answer. Restore it: %s' "$item" "$repair"
+              found manifest-broken 54 4 "$host" 'the manifest of %s was edited, and the component does not answer. Restore it: %s' "$item" "$repair"
             fi
             ;;
-          disabled) found 78 4 "$host" '%s is disabled, and would not start after a reboot. Enable it: %s' "$item" "$repair" ;;
-          hung) found "$rank" 4 "$host" '%s runs, but does not answer. %s' "$item" "$repair" ;;
+          disabled) found service-disabled 78 4 "$host" '%s is disabled, and would not start after a reboot. Enable it: %s' "$item" "$repair" ;;
+          hung) found service-hung "$rank" 4 "$host" '%s runs, but does not answer. %s' "$item" "$repair" ;;
           looping | stopped)
             # The check of the programs reports these.
             if [ "${said[$host runtime]-}" = "$item" ]; then continue; fi
             if [[ -n ${said[$host stopped-$item]-} && (-n $is_master || $item = kubelet) ]]; then continue; fi
             if [ "$what" = stopped ]; then
-              found "$rank" 4 "$host" '%s should run, but does not%s. %s' "$item" "$(words "$item")" "$repair"
+              found service-stopped "$rank" 4 "$host" '%s should run, but does not%s. %s' "$item" "$(words "$item")" "$repair"
             else
-              found "$rank" 4 "$host" '%s fails each time that systemd starts it%s. Another restart will not help. Restore its files: %s' "$item" "$(words "$item")" "$repair"
+              found service-crash-loop "$rank" 4 "$host" '%s fails each time that systemd starts it%s. Another restart will not help. Restore its files: %s' "$item" "$(words "$item")" "$repair"
             fi
             ;;
         esac
@@ -97,16 +97,16 @@ check_marks() {
     IFS='|' read -r _ _ _ labels taints _ <<< "${nodes[$host]}"
     missing=$(missing_marks "$host" "$labels" "$taints" | xargs)
     if [[ $missing = *node-role.kubernetes.io/control-plane* ]]; then
-      found 72 4 "$host" 'its Node has lost the role of a master: it lacks %s. Ordinary Pods may be scheduled next to the keys of the CAs. Restore it: %s' "$missing" "$(repair 'kubeadm init phase mark-control-plane')"
+      found master-role-missing 72 4 "$host" 'its Node has lost the role of a master: it lacks %s. Ordinary Pods may be scheduled next to the keys of the CAs. Restore it: %s' "$missing" "$(repair 'kubeadm init phase mark-control-plane')"
     elif [ -n "$missing" ]; then
-      found 76 4 "$host" 'its Node lacks labels or taints that the program has: %s. Restore them: %s' "$missing" "$(runbook repair-host "--node $host" "$(by_hand)")"
+      found node-metadata-missing 76 4 "$host" 'its Node lacks labels or taints that the program has: %s. Restore them: %s' "$missing" "$(runbook repair-host "--node $host" "$(by_hand)")"
     fi
     for taint in $taints; do
       if [[ $taint =~ ^node\.kubernetes\.io/(not-ready|un[a-z]*able|.*-pressure|network-unavailable) || " $(planned_marks "$host") " = *" $taint "* ]]; then continue; fi
       if [[ $taint = node-role.kubernetes.io/* && " $masters " = *" $host "* ]]; then continue; fi
       rank=89 severity=0
       if [[ $taint = node.kubernetes.io/out-of-service* && ${nodes[$host]} = True* ]] || { [[ $taint != *:PreferNoSchedule ]] && have_all_workers "$taint"; }; then rank=76 severity=4; fi
-      found "$rank" "$severity" "$host" 'its Node has the taint %s, which is not in the program. If that is not deliberate: %s' "$taint" "$own_kubectl taint node $host ${taint%%=*}:${taint##*:}-"
+      found node-taint-unplanned "$rank" "$severity" "$host" 'its Node has the taint %s, which is not in the program. If that is not deliberate: %s' "$taint" "$own_kubectl taint node $host ${taint%%=*}:${taint##*:}-"
     done
   done
 }

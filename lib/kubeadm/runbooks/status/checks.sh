@@ -19,7 +19,7 @@ ask_for_token() {
 check_token() {
   for host in $masters; do
     if [ -z "${said[$host renews-token]-}" ]; then continue; fi
-    found 90 0 "$host" 'it keeps the bootstrap token valid, although the program does not allow new nodes to join. Run: %s' "$(at "$host" 'systemctl disable --now kvorum-token.timer')"
+    found bootstrap-token-renewed 90 0 "$host" 'it keeps the bootstrap token valid, although the program does not allow new nodes to join. Run: %s' "$(at "$host" 'systemctl disable --now kvorum-token.timer')"
   done
 }
 
@@ -29,7 +29,7 @@ check_servers() {
     servers=${servers% }
     case $servers in
       '' | '@planned@') ;;
-      *) found 75 4 "$host" 'the API server uses %s, but other etcd members are listed in your program. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Check which are correct, and fix the program or the cluster')")" ;;
+      *) found etcd-servers-differ 75 4 "$host" 'the API server uses %s, but other etcd members are listed in your program. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Check which are correct, and fix the program or the cluster')")" ;;
     esac
 }
 
@@ -37,20 +37,20 @@ check_servers() {
 check_node_plan() {
     case "$version " in
       v@planned@' ' | v@planned@.* | ' ') ;;
-      *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, but %s is the version in your program. %s' "$name" "${version#v}" @planned@ "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Set the same version in your program')")" ;; esac ;;
+      *) case " $masters " in *" $name "*) found kubernetes-version-differs 75 4 '' '%s runs Kubernetes %s, but %s is the version in your program. %s' "$name" "${version#v}" @planned@ "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Set the same version in your program')")" ;; esac ;;
     esac
     case "$labels/ $masters " in
       *" $name "*) ;;
-      *node-role.kubernetes.io/control-plane*) found 75 4 '' '%s is a master in the cluster, but not in your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
+      *node-role.kubernetes.io/control-plane*) found master-unplanned 75 4 '' '%s is a master in the cluster, but not in your program. %s' "$name" "$(runbook scale-masters '' "$(tell 'Was it added by hand? Add it to the program')")" ;;
     esac
 }
 check_missing() {
   for name in $masters @workers@; do
     if [ "${#nodes[@]}" = 0 ] || [ -n "${nodes[$name]-}" ] || [ "${state[$name]-answers}" != answers ] || [ -n "${said[$name blank]-}" ]; then continue; fi
     if [ -n "${said[$name joined]-}" ]; then
-      found 72 4 '' '%s has joined, but its Node is gone. Register it again, with its labels and taints: %s' "$name" "$(runbook repair-host "--node $name" "$(by_hand)")"
+      found node-deleted 72 4 '' '%s has joined, but its Node is gone. Register it again, with its labels and taints: %s' "$name" "$(runbook repair-host "--node $name" "$(by_hand)")"
     else
-      found 72 4 '' '%s is not registered as a node. %s' "$name" "$(@joins@)"
+      found node-not-registered 72 4 '' '%s is not registered as a node. %s' "$name" "$(@joins@)"
     fi
   done
 }
@@ -92,13 +92,13 @@ check_address() {
   done
   for host in $workers; do
     if [ -z "${said[$host holds]-}" ]; then continue; fi
-    found 70 4 "$host" 'it has the address %s, which belongs to the masters. Remove it: %s' @address@ "$(at "$host" "ip address del ${said[$host holds]}")"
+    found virtual-ip-on-worker 70 4 "$host" 'it has the address %s, which belongs to the masters. Remove it: %s' @address@ "$(at "$host" "ip address del ${said[$host holds]}")"
   done
   if [ "${#holders[@]}" -gt 1 ]; then
-    found 70 4 '' '%s hold the address %s at the same time. %s' "${holders[*]}" @address@ "$(unblock_or "$(
+    found virtual-ip-duplicated 70 4 '' '%s hold the address %s at the same time. %s' "${holders[*]}" @address@ "$(unblock_or "$(
       tell 'Is VRRP blocked between them? If not, restarting keepalived removes an address that was left behind: %s' \
         "$(at "${holders[0]}" 'systemctl restart keepalived'); $(at "${holders[1]}" 'systemctl restart keepalived')")" "${holders[@]}")"
   elif [ "${#holders[@]}" = 0 ] && [ -n "$runs" ] && [ -z "$silent" ]; then
-    found 71 4 '' 'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s' @address@ "$(at "$runs" 'systemctl restart keepalived')"
+    found virtual-ip-unassigned 71 4 '' 'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s' @address@ "$(at "$runs" 'systemctl restart keepalived')"
   fi
 }

@@ -11,15 +11,15 @@ check_kubeadm_objects() {
   if [ -n "$usable" ] && [ "${said[$usable listed-system]-}" = ok ]; then
     create='kubectl --kubeconfig=/etc/kubernetes/admin.conf -n kube-system create configmap'
     if ! has_object ConfigMap/kubeadm-config; then
-      found 78 4 '' 'the ConfigMap %s is missing, so no node can join or be upgraded. Create it again, from the copy on a master or from a backup: %s' kubeadm-config \
+      found kubeadm-config-map-missing 78 4 '' 'the ConfigMap %s is missing, so no node can join or be upgraded. Create it again, from the copy on a master or from a backup: %s' kubeadm-config \
         "$(at "$usable" "$create kubeadm-config --from-file=ClusterConfiguration=/var/lib/kvorum/delivered/ClusterConfiguration.yaml")"
     fi
     if ! has_object ConfigMap/kubelet-config; then
-      found 78 4 '' 'the ConfigMap %s is missing, so no node can join or be upgraded. Create it again, from the copy on a master or from a backup: %s' kubelet-config \
+      found kubeadm-config-map-missing 78 4 '' 'the ConfigMap %s is missing, so no node can join or be upgraded. Create it again, from the copy on a master or from a backup: %s' kubelet-config \
         "$(at "$usable" "$create kubelet-config --from-file=kubelet=/var/lib/kubelet/config.yaml")"
     fi
     if grep -q '^denied rotation ' "$work/$usable"; then
-      found 78 4 '' 'kubelets cannot renew their certificates, because their requests are no longer approved. Allow it again: %s' \
+      found kubelet-rotation-denied 78 4 '' 'kubelets cannot renew their certificates, because their requests are no longer approved. Allow it again: %s' \
         "$own_kubectl create clusterrolebinding kubeadm:node-certificate-rotation --clusterrole=system:certificates.k8s.io:certificatesigningrequests:selfnodeclient --group=system:nodes"
     fi
   fi

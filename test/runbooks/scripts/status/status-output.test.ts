@@ -20,7 +20,13 @@ test('--json has the table and the findings, whatever a log contains', async () 
       exitCode: 4,
       masters: [expect.objectContaining({ name: 'master-1', etcd: 'member', api: 'ready', version: null })],
       findings: [
-        { severity: 'problem', hosts: ['master-1'], message: expect.stringContaining(words.replace('\t', ' ')) },
+        {
+          id: 'component-down',
+          repair: { runbooks: ['repair-host'], action: expect.stringMatching(/^\.\/repair-host\.sh --node master-1/) },
+          severity: 'problem',
+          hosts: ['master-1'],
+          message: expect.stringContaining(words.replace('\t', ' ')),
+        },
       ],
     },
   ]);
@@ -41,6 +47,11 @@ test('--report has the findings and the logs, without secrets', async () => {
     `{"password":"${secret}"} AWS_SECRET_ACCESS_KEY=${secret}`,
     ...['-----BEGIN EC PRIVATE KEY-----', secret, '-----END EC PRIVATE KEY-----'],
     `key1 ${secret}${'A'.repeat(37)}=`,
+    `&Container{Name:db,Command:[mysql -p${secret}],Args:[a] ${secret}],WorkingDir:,Env:[]EnvVar{EnvVar{Name:a,Value:b, ${secret}`,
+    `\t${secret},ValueFrom:nil,},EnvVar{Name:dsn,Value:${secret},ValueFrom:nil,},},} start failed`,
+    `{"env":[{"name":"dsn","value":"a \\" ${secret}"}],"args":["--password","${secret}"]}`,
+    `err="{\\"name\\":\\"dsn\\",\\"value\\":\\"a ${secret}\\"}"`,
+    `DSN=${secret} run --password ${secret} --db-pass='a ${secret}' --token "a ${secret}" --port 5432`,
     'the last line',
   ];
   world.write('10.0.0.1', 'journal-kubelet', `${lines.join('\n')}\n`);
@@ -51,9 +62,7 @@ test('--report has the findings and the logs, without secrets', async () => {
   const names = execFileSync('tar', ['-tzf', archive], { encoding: 'utf8' }).trim().split('\n');
   expect(names.sort()).toEqual(['out/', 'out/master-1.log', 'out/status.json', 'out/status.txt']);
   const contents = execFileSync('tar', ['-xOzf', archive], { encoding: 'utf8' });
-  expect(contents.match(/No problems found|an ordinary line|the last line|hidden/g)?.sort()).toEqual([
-    'No problems found',
-    'an ordinary line',
-    'the last line',
-  ]);
+  expect(
+    contents.match(/No problems found|an ordinary line|the last line|start failed|--port 5432|hidden/g)?.sort(),
+  ).toEqual(['--port 5432', 'No problems found', 'an ordinary line', 'start failed', 'the last line']);
 });

@@ -1,0 +1,25 @@
+import { isPlain } from '../../core/schema/type-guards';
+
+/** A finding of `status.sh --json`. The script of an older library version has neither `id` nor `repair`. */
+export interface StatusFinding {
+  readonly id?: string;
+  readonly severity: 'note' | 'problem' | 'unknown';
+  readonly hosts: readonly string[];
+  readonly message: string;
+  readonly repair?: { readonly runbooks: readonly string[] };
+}
+
+/** The findings, most urgent first. Empty if the script failed before it printed them. */
+export function parseFindings(json: string): readonly StatusFinding[] {
+  try {
+    const result: unknown = JSON.parse(json);
+    return isPlain(result) && Array.isArray(result.findings) ? (result.findings as StatusFinding[]) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** A finding as `status.sh` prints it. */
+export function formatFinding({ hosts, message }: StatusFinding): string {
+  return `! ${hosts.length === 0 ? '' : `${hosts.join(', ')}: `}${message}`;
+}
