@@ -46,7 +46,7 @@ export const ETCD = {
     explanation:
       'Kubernetes recommends at least 3.4.22. Members of 3.5.0 to 3.5.2 can end up with different data. Up to 3.5.25, an upgrade to 3.6 can bring back ' +
       'removed members, and up to 3.5.19 it can turn members into learners.',
-    fix: 'with kubeadm, raise kubernetesVersion: the upgrade to 1.34 installs etcd 3.5.26 first, so you can acknowledge this until then; otherwise install the newest patch version, one member at a time',
+    fix: 'with kubeadm, raise kubernetesVersion: the upgrade to 1.34 installs a fixed etcd 3.5 first, so you can acknowledge this until then; otherwise install the newest patch version, one member at a time',
     source: 'etcd, issues 13766, 19557 and 20793',
   }),
   unknownPatch: defineFinding('etcd', {

@@ -46,5 +46,5 @@ export function intermediateEtcd(from: string, to: string): string | undefined {
   const before = etcdOfKubernetes(from);
   const after = etcdOfKubernetes(to);
   const isNewMinor = before !== undefined && after !== undefined && before.compare(after) < 0;
-  return isNewMinor ? releaseRequiredBy(after.version) : undefined;
+  return isNewMinor ? releaseRequiredBy(after.version)?.target : undefined;
 }

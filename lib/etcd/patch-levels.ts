@@ -43,14 +43,24 @@ export function validatePatch(minor: number, patch: number | undefined): readonl
   );
 }
 
-// The etcd upgrade guides. registry.k8s.io has both releases, with the suffix `-0`.
-const BEFORE_MINOR: Readonly<Record<string, string>> = { '3.6': '3.5.26', '3.7': '3.6.11' };
+/** The patch release that members need before the next minor version. */
+export interface RequiredRelease {
+  /** The oldest one that etcd's upgrade guide allows. */
+  readonly oldest: string;
+  /** The one that older members get. registry.k8s.io has it, with the suffix `-0`. */
+  readonly target: string;
+}
+
+const BEFORE_MINOR: Readonly<Record<string, RequiredRelease>> = {
+  '3.6': { oldest: '3.5.26', target: '3.5.30' },
+  '3.7': { oldest: '3.6.11', target: '3.6.11' },
+};
 
 /**
- * The oldest release from which members may be upgraded to a minor version. Undefined if any will do.
+ * The release from which members may be upgraded to a minor version. Undefined if any will do.
  *
  * @param next `3.6`.
  */
-export function releaseRequiredBy(next: string): string | undefined {
+export function releaseRequiredBy(next: string): RequiredRelease | undefined {
   return BEFORE_MINOR[next];
 }

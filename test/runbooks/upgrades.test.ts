@@ -3,9 +3,11 @@ import { KubernetesVersion } from 'kvorum/kubeadm';
 import { Operation, Plan } from 'kvorum/operations';
 
 import { KUBERNETES } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { prove } from '../../lib/runbooks/model/proof';
+import { initialSituation } from '../../lib/runbooks/model/situation';
 import { refusals } from '../support/errors';
 import { idsOf, planOf } from './plan-of';
-import { etcdShape, hosts, kubeadmShape, mastersAlone } from './shapes';
+import { clusterOf, etcdShape, hosts, kubeadmShape, mastersAlone } from './shapes';
 
 function commandsOf(plan: Plan, id: string): string {
   return JSON.stringify(plan.steps.find((step) => step.id === id)?.commands);
@@ -93,6 +95,32 @@ test('a version with etcd 3.6 requires members that can be upgraded to it', () =
   expect(plan.steps.find(({ id }) => id === 'ready')?.question).toContain('-lt 26');
   const later = planOf(Operation.upgradeKubernetes({ to: '1.35.1' }), kubeadmShape(3));
   expect(later.steps.some(({ id }) => id === 'ready')).toBe(false);
+});
+
+describe('the etcd patch release before a new minor version', () => {
+  const shape = kubeadmShape(3, { kubernetes: '1.33.4', etcd: EtcdVersion.of('3.5.21') });
+  const { steps } = planOf(Operation.upgradeKubernetes({ to: '1.34.3' }), shape);
+  const cluster = clusterOf(shape);
+  const gapOf = (damaged: typeof steps): string | undefined =>
+    prove(damaged, initialSituation(cluster, []), cluster.masterNames).gap?.reason;
+
+  test.each([
+    ['backup', 'no snapshot'],
+    ['members-etcd-master-1', 'have not been checked'],
+    ['etcd-master-2', 'master-2 has the old etcd'],
+  ])('is not proven without the step %s', (missing, reason) => {
+    expect(gapOf(steps.filter(({ id }) => id !== missing))).toContain(reason);
+  });
+
+  test('is not proven after a control plane upgrade', () => {
+    const late = steps.filter(({ id }) => id.endsWith('etcd-master-3'));
+    expect(gapOf([...steps.filter((step) => !late.includes(step)), ...late])).toContain('required patch');
+  });
+
+  test('is left to the runbooks of an external etcd', () => {
+    const alone = mastersAlone(3, { kubernetes: '1.33.4', etcd: EtcdVersion.of('3.5.21') });
+    expect(idsOf(planOf(Operation.upgradeKubernetes({ to: '1.34.3' }), alone))).not.toContain('etcd-image');
+  });
 });
 
 test('binaries are copied to their folder, or the operator installs them', () => {

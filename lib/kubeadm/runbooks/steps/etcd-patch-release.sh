@@ -2,7 +2,7 @@
 find_running() {
   running=$(etcdctl endpoint status -w json | sed -n 's/.*"version":"\([0-9][0-9.]*\).*/\1/p')
   if [ -z "$running" ]; then echo 'etcd does not report its version' >&2 && exit 1; fi
-  is_recent() { printf '%s\n' @version@ "$running" | sort -C -V; }
+  is_recent() { printf '%s\n' @oldest@ "$running" | sort -C -V; }
 }
 
 # Lines for a master: sets image to the patch release, with the repository and the tag format of the current image.

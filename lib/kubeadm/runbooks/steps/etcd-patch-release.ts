@@ -1,3 +1,4 @@
+import type { RequiredRelease } from '../../../etcd/patch-levels';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { checkMembers } from '../../../runbooks/steps/members';
@@ -11,14 +12,17 @@ const BASH = new BashFile(source);
  * Raises older etcd members to a patch release, one at a time. Only their manifests change: `kubeadm upgrade` replaces
  * those, but would keep an `imageTag` in its configuration permanently.
  *
- * @param version `3.5.26`.
  * @param handOver Code that moves the leadership away from the host.
  */
-export function raiseEtcdPatch(cluster: KubeadmRunbookCluster, version: string, handOver: string): readonly Step[] {
+export function raiseEtcdPatch(
+  cluster: KubeadmRunbookCluster,
+  { oldest, target: version }: RequiredRelease,
+  handOver: string,
+): readonly Step[] {
   const values = {
     version,
     hand_over: handOver,
-    find_running: BASH.lines('find_running', { version }),
+    find_running: BASH.lines('find_running', { oldest }),
     find_image: BASH.lines('find_image', { version }),
   };
   const pull: Step = {
@@ -26,7 +30,7 @@ export function raiseEtcdPatch(cluster: KubeadmRunbookCluster, version: string, 
     id: 'etcd-image',
     title: text('The host has the image of etcd {version}', { version }),
     hosts: cluster.masterNames,
-    expect: text('The commands succeed. Skip hosts that already run this etcd version or a later one.'),
+    expect: text('The commands succeed. Skip hosts that already run etcd {oldest} or later.', { oldest }),
     seconds: 600,
     back: text('nothing has been done yet'),
     effects: [],
@@ -36,7 +40,7 @@ export function raiseEtcdPatch(cluster: KubeadmRunbookCluster, version: string, 
   const raise = (host: string): Step => ({
     ...BASH.step('patch_etcd', values),
     id: `etcd-${host}`,
-    title: text('The etcd member runs {version} or later', { version }),
+    title: text('The etcd member runs {version} or later', { version: oldest }),
     hosts: [host],
     expect: text('The member reports the new version, and the API server on its host is ready.'),
     look: 'etcdctl endpoint status --cluster -w table',
