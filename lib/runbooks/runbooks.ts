@@ -8,6 +8,7 @@ import type { Procedure } from './procedure';
 import type { Refusal } from './refusal';
 import { isRefusal } from './refusal';
 import { statusScript } from './status/status-script';
+import { withDrainSupport } from './steps/drain';
 import { LANGUAGES } from './text';
 
 /**
@@ -48,6 +49,9 @@ export abstract class Runbooks {
    */
   protected _plan(procedure: Procedure | Refusal): Plan | Refusal {
     if (isRefusal(procedure)) return procedure;
-    return checkObservedState(this._cluster, procedure, this.observed) ?? Plan._of(this._cluster, procedure);
+    return (
+      checkObservedState(this._cluster, procedure, this.observed) ??
+      Plan._of(this._cluster, withDrainSupport(procedure))
+    );
   }
 }

@@ -133,6 +133,13 @@ export interface Step {
    */
   readonly isInTurn?: boolean;
   /**
+   * Whether it drains its host. The script then checks the disruption budgets first, and uncordons the node if the step
+   * is interrupted.
+   *
+   * @default false
+   */
+  readonly isDrain?: boolean;
+  /**
    * Whether it is about etcd members. Masters whose etcd runs on separate machines do not need it.
    *
    * @default false

@@ -127,7 +127,7 @@ function withHost(text: string, hosts: readonly string[]): string {
 }
 
 function withKubectl(lines: string): string {
-  return lines.replace(/\bkube /g, 'kubectl ');
+  return lines.replace(/\bkube(?: |_(?=drain ))/g, 'kubectl ');
 }
 
 const PLACES: Readonly<Record<CommandPlace, RunbookText>> = {

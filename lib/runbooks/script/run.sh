@@ -29,6 +29,8 @@ answer() {
 give_up() {
   local code=$1
   shift
+  # Under `kvorum apply`, one Ctrl-C arrives twice: from the terminal, and forwarded.
+  trap '' INT
   # What a host said to the last question is the diagnosis.
   cat "$work"/said-* >> "$log" 2> /dev/null || true
   {
@@ -203,7 +205,13 @@ step() {
       log_size=$(wc -c < "$log")
       # Not as the condition of an `if`: bash would go on after the first command that fails.
       set +e
-      (set -e; run "$kind" "${hosts_left[@]}")
+      if [[ " ${interruptible-} " = *" $kind "* ]]; then
+        # Bash delays a trap until a foreground command has ended, but not during `wait`.
+        (set -e; run "$kind" "${hosts_left[@]}") &
+        wait "$!"
+      else
+        (set -e; run "$kind" "${hosts_left[@]}")
+      fi
       status=$?
       set -e
       if [ "$status" = 0 ]; then

@@ -24,7 +24,7 @@ is_drain() {
   if [ -z "$left" ] && [ "$cordoned" = true ]; then echo yes; else echo "no: ${left%%$'\n'*}"; fi
 }
 do_drain() {
-  kube drain "$1" --ignore-daemonsets --delete-emptydir-data --force --timeout=300s
+  kube_drain "$1" --ignore-daemonsets --delete-emptydir-data --force --timeout=300s
 }
 
 # The Node object is deleted
@@ -51,7 +51,7 @@ do_forget_worker() {
 
 do_drain_for_restart() {
   # Pods without a controller would not come back: they are left to you. No node stays closed for a drain that fails.
-  kube drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=300s || { kube uncordon "$1"; return 1; }
+  kube_drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=300s || { kube uncordon "$1"; return 1; }
 }
 
 # The node is uncordoned

@@ -30,10 +30,11 @@ export function drain(machine: Machine): Step {
     title: text('The node is drained'),
     hosts: [machine.name],
     expect: text('Only DaemonSet Pods and static Pods are left.'),
-    look: 'kubectl get pods --all-namespaces -o wide',
+    look: 'kubectl get pods,poddisruptionbudgets --all-namespaces -o wide',
     seconds: 600,
     takes: '1 s',
-    back: text('kubectl uncordon'),
+    back: text('kubectl uncordon {node}', { node: machine.name }),
+    isDrain: true,
     effects: [],
   };
 }
@@ -97,7 +98,7 @@ export function uncordon({ name }: Machine): Step {
     look: 'kubectl get nodes',
     seconds: 60,
     takes: '1 s',
-    back: text('kubectl cordon'),
+    back: text('kubectl cordon {node}', { node: name }),
     effects: [{ type: 'uncordon', host: name }],
   };
 }

@@ -20,6 +20,7 @@ case "\${words[*]}" in
   'get node '*Ready*) cat "$node/ready" 2> /dev/null || true ;;
   'get nodes '*control-plane*) grep -l control-plane "$LAB"/nodes/*/labels | sed -E 's#.*/([^/]*)/labels#node/\\1#' ;;
   'get pods '*) node=\${words[3]#*nodeName=}; if [ ! -e "$LAB/nodes/\${node%%,*}/cordoned" ]; then echo ReplicaSet/web; fi ;;
+  'get poddisruptionbudgets --all-namespaces -o '*) ;;
   drain*) touch "$LAB/nodes/\${words[1]}/cordoned" && echo "drain \${words[1]}" >> "$LAB/changes" ;;
   'delete node '*) rm -r "$node" && echo "delete \${words[2]}" >> "$LAB/changes" ;;
   *) unknown_command "$@" ;;

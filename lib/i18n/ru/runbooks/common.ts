@@ -215,7 +215,6 @@ export const COMMON: RunbookCatalogue = {
     'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост',
   'The node is uncordoned': 'Узел снова принимает поды (uncordon)',
   'The node no longer shows `SchedulingDisabled`.': 'Пометки `SchedulingDisabled` нет.',
-  'kubectl cordon': 'kubectl cordon',
   'the cluster works without this machine, but has fewer spare members':
     'кластер работает и без этой машины, но с меньшим запасом',
   'nothing to roll back': 'откат не требуется',
@@ -243,7 +242,6 @@ export const COMMON: RunbookCatalogue = {
   'join the host to the cluster again as a worker': 'снова присоедините хост к кластеру как worker-узел',
   'The node is drained': 'Поды вытеснены с узла (drain)',
   'Only DaemonSet Pods and static Pods are left.': 'Остались только поды DaemonSet и статические поды.',
-  'kubectl uncordon': 'kubectl uncordon',
   'The Node object of the worker is deleted': 'Объект Node worker-узла удалён',
   'the last step of this runbook cleans everything up': 'последний шаг всё уберёт',
   'A temporary API server serves the snapshot on the loopback address of a master':

@@ -3,8 +3,8 @@ import type { RunbookCatalogue } from '../../catalogue';
 /** The sentences about etcd patch releases, the accepted control plane and drains. */
 export const UPGRADES: RunbookCatalogue = {
   'The host has the image of etcd {version}': 'На хосте есть образ etcd {version}',
-  'The commands succeed. Skip hosts that already run this etcd version or a later one.':
-    'Команды завершаются успешно. Пропустите хосты, где уже работает эта или более новая версия etcd.',
+  'The commands succeed. Skip hosts that already run etcd {oldest} or later.':
+    'Команды завершаются успешно. Пропустите хосты, где уже работает etcd {oldest} или новее.',
   'copy etcd.yaml from /var/lib/kvorum/manifests-before back to /etc/kubernetes/manifests':
     'скопируйте etcd.yaml из /var/lib/kvorum/manifests-before обратно в /etc/kubernetes/manifests',
   'The etcd member runs {version} or later': 'Участник etcd работает на версии {version} или новее',
@@ -20,4 +20,19 @@ export const UPGRADES: RunbookCatalogue = {
     'Перезапущены только компоненты, манифесты которых отличались.',
   'The masters have the file {path}': 'На master-узлах есть файл {path}',
   'The file exists on each master.': 'Файл есть на каждом master-узле.',
+  'warning: the PodDisruptionBudget %s will block the drain of %s: it requires %s of %s Pods. Add a replica.':
+    'предупреждение: PodDisruptionBudget %s заблокирует drain узла %s: он требует %s из %s подов. Добавьте реплику.',
+  'warning: the PodDisruptionBudget %s will block the drain of %s: its Pods have no other node to run on. Add a node.':
+    'предупреждение: PodDisruptionBudget %s заблокирует drain узла %s: для его подов нет другого узла. Добавьте узел.',
+  'warning: the PodDisruptionBudget %s will block the drain of %s: only %s of %s Pods are healthy. Fix the others.':
+    'предупреждение: PodDisruptionBudget %s заблокирует drain узла %s: исправны только %s из %s подов. Восстановите остальные.',
+  '  To accept downtime, relax the budget until the drain is done: %s':
+    '  Если простой допустим, ослабьте ограничение до завершения drain: %s',
+  'warning: the PodDisruptionBudgets could not be checked': 'предупреждение: не удалось проверить PodDisruptionBudget',
+  'waiting: the PodDisruptionBudget %s does not allow evicting the Pod %s':
+    'ожидание: PodDisruptionBudget %s не позволяет вытеснить под %s',
+  'The drain was stopped, and %s is uncordoned.': 'Drain остановлен, узел %s снова принимает поды.',
+  '%s is still cordoned. Run: %s': 'Узел %s по-прежнему не принимает поды. Выполните: %s',
+  'kubectl uncordon {node}': 'kubectl uncordon {node}',
+  'kubectl cordon {node}': 'kubectl cordon {node}',
 };

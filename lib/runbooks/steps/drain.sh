@@ -1,0 +1,119 @@
+# Functions for the operator's machine, in scripts that drain nodes.
+
+# shellcheck disable=SC2016 # Go templates have variables of their own
+budgets() {
+  # list_budgets OPTION...: namespace, name, expected, required and healthy Pods, allowed disruptions, and the label selector.
+  list_budgets() {
+    local template='{{range .items}}{{if .status.expectedPods}}{{.metadata.namespace}} {{.metadata.name}} '
+    template+='{{with .status}}{{.expectedPods}} {{.desiredHealthy}} {{.currentHealthy}} {{.disruptionsAllowed}}{{end}} '
+    template+='{{range $key, $value := .spec.selector.matchLabels}},{{$key}}={{$value}}{{end}}'
+    template+='{{range .spec.selector.matchExpressions}},{{if eq .operator "DoesNotExist"}}!{{end}}{{.key}}'
+    template+='{{if .values}} {{if eq .operator "NotIn"}}not{{end}}in ({{range $i, $value := .values}}{{if $i}},{{end}}{{$value}}{{end}}){{end}}'
+    template+='{{end}}{{"\n"}}{{end}}{{end}}'
+    kube get poddisruptionbudgets "$@" -o "go-template=$template" | sed 's/ ,/ /'
+  }
+  # list_pods NAMESPACE SELECTOR: node|name|owner|node selector|tolerations, of those that a drain evicts. A toleration is a pattern for taints.
+  list_pods() {
+    local template='{{range .items}}{{if not .metadata.deletionTimestamp}}{{.spec.nodeName}}|{{.metadata.name}}|{{range .metadata.ownerReferences}}{{.kind}}{{end}}|'
+    template+='{{range $key, $value := .spec.nodeSelector}},{{$key}}={{$value}}{{end}}|{{range .spec.tolerations}}'
+    template+='{{or .key "*"}}={{if eq (or .operator "") "Exists"}}*{{else}}{{or .value ""}}{{end}}:{{or .effect "*"}} {{end}}{{"\n"}}{{end}}{{end}}'
+    kube get pods -n "$1" "--selector=$2" --field-selector=status.phase=Running -o "go-template=$template" < /dev/null |
+      awk -F '|' '$3 != "DaemonSet" && $3 != "Node"'
+  }
+  # has_other_node POD CLOSED_NODES: whether the node selector and the tolerations in a line of list_pods allow another node.
+  has_other_node() {
+    local selector tolerations patterns pattern nodes name taints taint
+    local template='{{range .items}}{{if not .spec.unschedulable}}{{.metadata.name}}{{range .spec.taints}} {{.key}}={{or .value ""}}:{{.effect}}{{end}}{{"\n"}}{{end}}{{end}}'
+    IFS='|' read -r _ _ _ selector tolerations <<< "$1"
+    read -ra patterns <<< "$tolerations *:PreferNoSchedule"
+    nodes=$(kube get nodes "--selector=${selector#,}" -o "go-template=$template" < /dev/null) || return 0
+    while read -r name taints; do
+      if [[ -z $name || " $2 " = *" $name "* ]]; then continue; fi
+      for taint in $taints; do
+        for pattern in "${patterns[@]}"; do
+          # shellcheck disable=SC2053 # it is a pattern
+          if [[ $taint = $pattern ]]; then continue 2; fi
+        done
+        continue 2
+      done
+      return 0
+    done <<< "$nodes"
+    return 1
+  }
+  # warn_of_budgets NODES...: each argument lists the nodes that are closed during one drain, the drained one last.
+  warn_of_budgets() {
+    local budgets namespace name expected required healthy allowed selector pods closed evicted
+    budgets=$(list_budgets --all-namespaces) || return 1
+    while read -r namespace name expected required healthy allowed selector; do
+      if [ "${required:-0}" = 0 ]; then continue; fi
+      pods=$(list_pods "$namespace" "$selector") || return 1
+      for closed; do
+        evicted=$(awk -F '|' -v closed=" $closed " 'index(closed, " " $1 " ")' <<< "$pods")
+        if [ "$(grep -c . <<< "$evicted")" -le "$allowed" ]; then continue; fi
+        if [ "$required" -ge "$expected" ]; then
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: it requires %s of %s Pods. Add a replica.' "$namespace/$name" "${closed##* }" "$required" "$expected"
+        elif ! has_other_node "$evicted" "$closed"; then
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: its Pods have no other node to run on. Add a node.' "$namespace/$name" "${closed##* }"
+        elif [ "$allowed" = 0 ]; then
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: only %s of %s Pods are healthy. Fix the others.' "$namespace/$name" "${closed##* }" "$healthy" "$expected"
+        else
+          continue
+        fi
+        advise_relaxing "$namespace" "$name"
+        break
+      done
+    done <<< "$budgets"
+  }
+  advise_relaxing() {
+    tell '  To accept downtime, relax the budget until the drain is done: %s' \
+      "kubectl -n $1 patch pdb $2 --type=merge -p '{\"spec\":{\"minAvailable\":0,\"maxUnavailable\":null}}'"
+  }
+  # It only warns: a controller may move its Pods once their node is cordoned, and the drain may be urgent.
+  warn_of_budgets @drains@ || tell 'warning: the PodDisruptionBudgets could not be checked'
+}
+
+draining() {
+  interruptible=@kinds@
+  # report_blocked: copies the output of a drain, and reports each Pod that a budget holds back.
+  report_blocked() {
+    local line pod namespace name selector seen='' pattern='evicting pods/"([^"]+)" -n "([^"]+)".*isruption ?[bB]udget'
+    while IFS= read -r line; do
+      say "$line"
+      if [[ ! $line =~ $pattern ]]; then continue; fi
+      pod=${BASH_REMATCH[1]} namespace=${BASH_REMATCH[2]}
+      if [[ $seen = *" $namespace/$pod "* ]]; then continue; fi
+      while read -r _ name _ _ _ _ selector; do
+        if [[ -z $name || $(list_pods "$namespace" "$selector") != *"|$pod|"* ]]; then continue; fi
+        seen+=" $namespace/$pod "
+        report "$(tell 'waiting: the PodDisruptionBudget %s does not allow evicting the Pod %s' "$namespace/$name" "$pod")"
+        report "$(advise_relaxing "$namespace" "$name")"
+      done <<< "$(list_budgets -n "$namespace" < /dev/null)"
+    done
+  }
+  # kube_drain NODE OPTION...: `kubectl drain`, which clean_up can stop and revert.
+  kube_drain() {
+    local cordoned status=0
+    cordoned=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable}') || return 1
+    # A node that the operator has cordoned stays so. The file has the name of the step, because later steps need the cordon.
+    if [ "$cordoned" != true ]; then echo "$1" > "$work/cordoned-${current%%,*}"; fi
+    {
+      echo "$BASHPID" > "$work/drain" && [ ! -e "$work/stopping" ] && exec "${kubectl[@]}" --request-timeout=15s drain "$@" 2>&1
+    } | report_blocked || status=1
+    rm -f "$work/drain"
+    if [ "$status" = 0 ]; then rm -f "$work/cordoned-${current%%,*}"; fi
+    return "$status"
+  }
+  clean_up() {
+    local node
+    touch "$work/stopping"
+    # A background process ignores Ctrl-C, and would go on evicting Pods.
+    if [ -s "$work/drain" ]; then kill "$(cat "$work/drain")" || true; fi
+    if [ ! -s "$work/cordoned-${current%%,*}" ]; then return 0; fi
+    node=$(cat "$work/cordoned-${current%%,*}")
+    if kube uncordon "$node"; then
+      tell 'The drain was stopped, and %s is uncordoned.' "$node" >&8
+    else
+      tell '%s is still cordoned. Run: %s' "$node" "kubectl uncordon $node" >&8
+    fi
+  }
+}

@@ -1,0 +1,132 @@
+/** Disruption budgets and drains, with the real kubectl and API server. The test writes the status that controllers would. */
+import { Operation } from 'kvorum/operations';
+
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { describeConformance } from '../../judges/shared';
+import { planOf } from '../../runbooks/plan-of';
+import { onlySteps } from '../../runbooks/scripts/only-steps';
+import { StubHosts } from '../../runbooks/scripts/stub-hosts';
+import { hosts, kubeadmShape } from '../../runbooks/shapes';
+import { createWithStatus, mustKubectl, useRealKubectl } from './real-kubectl';
+
+const shape = kubeadmShape(1, { workers: [{ name: 'worker-0', address: '10.0.0.20' }] });
+const UPGRADE = planOf(Operation.upgradeKubernetes({ to: '1.35.1' }), shape).script();
+const REMOVAL = planOf(Operation.removeNodes({ nodes: ['worker-0'] }), shape).script();
+const TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
+const TOLERANT = { tolerations: [TAINT] };
+
+interface Workload {
+  readonly required?: number;
+  readonly expected?: number;
+  readonly spec?: object;
+  readonly selector?: object;
+}
+
+/** Two ready Pods on the worker, and their budget. */
+function workload(name: string, { required = 1, expected = 2, spec, selector }: Workload = {}): readonly object[] {
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name, uid: name, controller: true }];
+  const pods = [1, 2].map((i) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: `${name}-${i}`, labels: { app: name }, ownerReferences },
+    spec: { nodeName: 'worker-0', containers: [{ name, image: name }], ...spec },
+    status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+  }));
+  const budget = {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name },
+    spec: { minAvailable: required, selector: selector ?? { matchLabels: { app: name } } },
+    status: {
+      observedGeneration: 1,
+      expectedPods: expected,
+      desiredHealthy: required,
+      currentHealthy: 2,
+      disruptionsAllowed: 2 - required,
+    },
+  };
+  return [...pods, budget];
+}
+
+describeConformance('a planned drain', { judges: apiServerJudges }, () => {
+  let server: ApiServer;
+  let world: StubHosts;
+  const cordoned = (): Promise<string> => mustKubectl(server, 'get node worker-0 -o jsonpath={.spec.unschedulable}');
+
+  beforeAll(async () => {
+    server = await ApiServer.start();
+    await createWithStatus(server, [
+      { apiVersion: 'v1', kind: 'Node', metadata: { name: 'master-1' }, spec: { taints: [TAINT] } },
+      { apiVersion: 'v1', kind: 'Node', metadata: { name: 'worker-0', labels: { disk: 'ssd' } } },
+    ]);
+    await mustKubectl(server, 'taint nodes --all node.kubernetes.io/not-ready-');
+  });
+  afterAll(() => server.stop());
+
+  beforeEach(() => {
+    world = new StubHosts(hosts(1));
+    useRealKubectl(world, server);
+  });
+  afterEach(async () => {
+    world.end();
+    await mustKubectl(server, 'delete pods,pdb --all --force --grace-period=0 --wait=false');
+    await mustKubectl(server, 'uncordon worker-0');
+  });
+
+  test('budgets that it cannot meet are reported before the first step, with a fix that works', async () => {
+    const matchExpressions = [
+      { key: 'app', operator: 'In', values: ['strict', 'other'] },
+      { key: 'app', operator: 'NotIn', values: ['web'] },
+      { key: 'app', operator: 'Exists' },
+      { key: 'canary', operator: 'DoesNotExist' },
+    ];
+    await createWithStatus(server, [
+      ...workload('web'),
+      ...workload('strict', { required: 2, selector: { matchExpressions } }),
+      ...workload('pinned', { spec: { ...TOLERANT, nodeSelector: { disk: 'ssd' } } }),
+      ...workload('degraded', { required: 2, expected: 3, spec: TOLERANT }),
+      ...workload('movable', { spec: TOLERANT }),
+      ...workload('anywhere', { spec: { tolerations: [{ operator: 'Exists' }] } }),
+      ...workload('relaxed', { required: 0 }),
+      ...workload('elsewhere', { required: 2, spec: { nodeName: 'worker-9' } }),
+    ]);
+    const { code, stdout } = await world.run(UPGRADE, ['--until', 'members']);
+    expect(code).toBe(0);
+    expect(stdout.split('ok    members')[0]!.match(/(?<=^warning: the PodDisruptionBudget).*/gm)).toEqual([
+      ' default/degraded will block the drain of worker-0: only 2 of 3 Pods are healthy. Fix the others.',
+      ' default/pinned will block the drain of worker-0: its Pods have no other node to run on. Add a node.',
+      ' default/strict will block the drain of worker-0: it requires 2 of 2 Pods. Add a replica.',
+      ' default/web will block the drain of worker-0: its Pods have no other node to run on. Add a node.',
+    ]);
+    const fix = /kubectl (.* pdb web .*)/.exec(stdout)![1]!.replaceAll("'", '');
+    expect(await mustKubectl(server, `${fix} -o jsonpath={.spec.minAvailable}`)).toBe('0');
+  });
+
+  test('goes on if the budgets cannot be read', async () => {
+    world.override('kubectl', '*poddisruptionbudgets*) exit 1 ;;');
+    const { code, stdout } = await world.run(REMOVAL, ['--until', 'members']);
+    expect([code, stdout]).toEqual([0, expect.stringContaining('the PodDisruptionBudgets could not be checked')]);
+  });
+
+  test('that succeeds leaves the node cordoned, without a warning', async () => {
+    const { code, stdout } = await world.run(onlySteps(UPGRADE, /^drain-worker/));
+    expect([code, stdout, await cordoned()]).toEqual([0, expect.not.stringContaining('warning'), 'true']);
+  });
+
+  test.each([
+    ['an upgrade', '', UPGRADE],
+    ['a removal', '', REMOVAL],
+    ['the removal of a cordoned node', 'true', REMOVAL],
+  ])('in %s names the Pod and its budget, and an interruption reverts it', async (_, before, script) => {
+    await createWithStatus(server, [...workload('web'), ...workload('other', { required: 0 })]);
+    if (before === 'true') await mustKubectl(server, 'cordon worker-0');
+    const interrupt = { after: 'evicting the Pod', line: '', meanwhile: () => world.signal('SIGINT') };
+    const { code, stdout, stderr } = await world.run(onlySteps(script, /^drain-worker/), [], interrupt);
+    expect(stdout).toMatch(/waiting: the PodDisruptionBudget default\/web does not allow evicting the Pod web-\d\n/);
+    expect(stdout).not.toContain('default/other');
+    expect(stdout.includes('The drain was stopped, and worker-0 is uncordoned.')).toBe(before === '');
+    expect(world.find('runbook.log')).not.toContain('global timeout');
+    expect([code, stderr]).toEqual([30, expect.stringContaining('Rollback: kubectl uncordon worker-0\n')]);
+    expect(await cordoned()).toBe(before);
+  });
+});
