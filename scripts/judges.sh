@@ -118,8 +118,6 @@ on_request=(
   "etcdctl-3.5.21  go_command         go.etcd.io/etcd/etcdctl/v3 v3.5.21"
   "etcdutl-3.5.21  go_command         go.etcd.io/etcd/etcdutl/v3 v3.5.21"
   "etcd-3.5.30     go_command         go.etcd.io/etcd/server/v3 v3.5.30"
-  "etcdctl-3.5.30  go_command         go.etcd.io/etcd/etcdctl/v3 v3.5.30"
-  "etcdutl-3.5.30  go_command         go.etcd.io/etcd/etcdutl/v3 v3.5.30"
   "etcd-3.6.6      go_command         go.etcd.io/etcd/server/v3 v3.6.6"
   "etcdctl-3.6.6   go_command         go.etcd.io/etcd/etcdctl/v3 v3.6.6"
   "etcdutl-3.6.6   go_command         go.etcd.io/etcd/etcdutl/v3 v3.6.6"

@@ -26,6 +26,9 @@ const components = (...minors) =>
   );
 /** @type {(minor: number) => string[]} */
 const wholeRelease = (minor) => [...components(minor), `kubectl-1.${minor}`, `kube-proxy-1.${minor}`];
+/** @type {(version: string) => string[]} */
+const etcd = (version) => ['etcd', 'etcdctl', 'etcdutl'].map((name) => `${name}-${version}`);
+const BEFORE_UPGRADE = [...wholeRelease(33), ...etcd('3.5.21'), 'etcd-3.5.30'];
 
 const LIBRARY = '(?!(?:conformance|deep|lab|package|runbooks|hostile)/).*';
 
@@ -33,7 +36,8 @@ const LIBRARY = '(?!(?:conformance|deep|lab|package|runbooks|hostile)/).*';
 const SUITES = {
   change: { tests: ['deep/journeys/change'] },
   masters: { tests: ['deep/journeys/masters'] },
-  upgrade: { tests: ['deep/journeys/upgrade'], judges: wholeRelease(33) },
+  upgrade: { tests: ['deep/journeys/upgrade'], judges: BEFORE_UPGRADE },
+  disaster: { tests: ['deep/journeys/disaster'], judges: BEFORE_UPGRADE },
   deckhouse: { tests: ['deep/journeys/deckhouse'] },
   ignition: { tests: ['deep/journeys/ignition'] },
 
@@ -88,7 +92,7 @@ const SUITES = {
     parts: {
       'kubernetes-older': { tests: ['deep/kubernetes-older'], judges: components(31, 32, 33) },
       'kubernetes-newer': { tests: ['deep/kubernetes-newer'], judges: components(35, 36, 37) },
-      'upgrade-1.35': { tests: ['deep/upgrade-kubernetes'], judges: wholeRelease(35) },
+      'upgrade-1.35': { tests: ['deep/upgrade-kubernetes'], judges: [...wholeRelease(35), ...etcd('3.6.6')] },
       'yandex-provider': { tests: ['deep/yandex-provider'], judges: ['yandex-provider'] },
       npm: { tests: ['deep/npm-versions'] },
     },

@@ -40,6 +40,8 @@ export type Judge =
   | 'etcd-3.5'
   | 'etcdctl-3.5'
   | 'etcdutl-3.5'
+  | `${'etcd' | 'etcdctl' | 'etcdutl'}-${'3.5.21' | '3.6.5' | '3.6.6'}`
+  | 'etcd-3.5.30'
   | 'etcd-3.4'
   | 'etcdctl-3.4'
   | 'promtool'

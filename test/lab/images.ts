@@ -1,12 +1,12 @@
 /** The container images of a cluster. They have upstream's names and paths, but are made of the reference programs. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
 import { must } from '../judges/run';
 import { judge } from '../judges/shared';
 import { buildLayer } from './layers';
 import type { Layer } from './layers';
-import { binaryOf } from './releases';
+import { binaryOf, ETCD_IMAGES } from './releases';
 import type { Binary, LabRelease } from './releases';
 
 export interface Image {
@@ -38,7 +38,13 @@ export async function listImages(release: LabRelease): Promise<readonly Image[]>
   const images: Image[] = [];
   for (const reference of [...list.trim().split('\n'), ...FLANNEL_IMAGES, CURL_IMAGE, BUSYBOX_IMAGE]) {
     const [name = '', tag = ''] = reference.slice(reference.indexOf('/') + 1).split(':');
-    images.push({ name, tag, ...(await buildImage(basename(name), release)) });
+    if (name !== 'etcd') images.push({ name, tag, ...(await buildImage(basename(name), release)) });
+  }
+  // The tag comes from the binaries, so a cluster that asks for another version fails to pull.
+  for (const programs of ETCD_IMAGES[release]) {
+    const [version] = /[\d.]+/.exec(await must(judge(programs.etcd), ['--version']))!;
+    const files = Object.entries(programs).map(([name, one]) => [`usr/local/bin/${name}`, realpathSync(judge(one))]);
+    images.push({ name: 'etcd', tag: `${version}-0`, layers: [await buildLayer({ binaries: Object.fromEntries(files) })] });
   }
   return images;
 }
@@ -57,8 +63,6 @@ async function buildImage(name: string, release: LabRelease): Promise<Omit<Image
     case 'kube-controller-manager':
     case 'kube-scheduler':
       return { layers: [await withBinaries(name)] };
-    case 'etcd':
-      return { layers: [await withBinaries('etcd', 'etcdctl', 'etcdutl')] };
     case 'kube-proxy':
       return { layers: [await busybox(), await iptables(), await withShim(binaryOf(release, name))] };
     case 'coredns':

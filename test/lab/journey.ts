@@ -1,11 +1,12 @@
 /** A user who follows the manual on a terminal, with the packed package and the lab's hosts. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { edit, Reader } from '../docs/tutorial';
 import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { checkout } from '../package/built';
 import { EmptyRepo } from '../package/empty-repo';
+import { write } from './files';
 import { Lab } from './lab';
 import { expectFewFailedRequests } from './probe';
 import type { LabRelease } from './releases';
@@ -36,12 +37,25 @@ export class Journey {
 
   /** Starts a lab that serves these releases, without hosts. */
   public async start(releases: readonly LabRelease[] = [CI_RELEASE]): Promise<void> {
-    const { dependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
-    this.repo = new EmptyRepo(['cdk8s', 'constructs', ...Object.keys(dependencies)]);
-    this.repo.recordOrigin();
     await this.lab.up(releases);
-    const type = (script: string) => runOnTerminal(this.lab, script, [CONSENT, ...this.reactions]);
-    this.reader = new Reader(this.lab.home, type, join(this.repo.folder, 'node_modules/kvorum'));
+    this.openTerminal();
+  }
+
+  /** Continues with a cluster whose hosts have just booted from saved disks. */
+  public async resume(nodes: readonly string[]): Promise<void> {
+    this.openTerminal();
+    await this.reader.type('cd my-cluster\nrm -r node_modules\nnpm install\nnpm run synth\nexport KUBECONFIG=~/.kvorum/prod.conf');
+    await waitForTraffic(this.lab, this.kubeconfig, nodes);
+  }
+
+  /** Leaves the user only what the manual says to keep elsewhere: the git repository, and a copy of `secrets/`. */
+  public async loseHomeFolder(): Promise<void> {
+    const safe = join(this.lab.folder, 'safe');
+    await this.reader.type(`git clone --quiet --bare . ${safe}/repository\ncp -a secrets ${safe}`);
+    rmSync(this.lab.home, { recursive: true });
+    write(this.lab.ssh.knownHosts, '');
+    this.openTerminal();
+    await this.reader.type(`git clone --quiet ${safe}/repository my-cluster\ncd my-cluster\ncp -a ${safe}/secrets .`);
   }
 
   public async stop(): Promise<void> {
@@ -52,8 +66,6 @@ export class Journey {
   /** Boots hosts with unmodified Debian. */
   public async boot(...names: readonly string[]): Promise<void> {
     await this.lab.addStockHosts(Object.fromEntries(Object.entries(NUMBERS).filter(([name]) => names.includes(name))));
-    // The backup needs a quarter of its disk to be free, and the hosts' disk is this machine's.
-    for (const name of names) await this.lab.host(name).exec('mount --mkdir --types tmpfs backups /var/backups/etcd');
   }
 
   /** Creates the program and the keys as the tutorial does, with more options for `kvorum init`. */
@@ -116,6 +128,19 @@ export class Journey {
     expect(await this.reader.type('kvorum.out/prod/runbooks/status.sh')).toContain('No problems found');
   }
 
+  /** Checks a flag that the hardened program has only from Kubernetes 1.34 on. */
+  public async expectNoAnonymousAccess(): Promise<void> {
+    const request = "curl --silent --insecure --output /dev/null --write-out '%{http_code}' https://127.0.0.1:6443/version";
+    expect(await this.lab.execOn(MASTERS, request)).toEqual(MASTERS.map(() => '401'));
+  }
+
+  /** The snapshots that runbooks have taken, the oldest first. */
+  public snapshots(): readonly Buffer[] {
+    const folder = join(this.lab.home, '.kvorum/backups/prod');
+    const names = readdirSync(folder).filter((name) => name.endsWith('Z'));
+    return names.sort().map((name) => readFileSync(join(folder, name, 'etcd.db')));
+  }
+
   public kubectl(args: string): Promise<string> {
     return kubectl(this.lab, this.kubeconfig, args);
   }
@@ -123,5 +148,15 @@ export class Journey {
   /** A field of each Node. */
   public async ofNodes(field: string): Promise<readonly string[]> {
     return (await this.kubectl(`get nodes -o 'jsonpath={.items[*].${field}}'`)).split(' ');
+  }
+
+  private openTerminal(): void {
+    if (this.repo === undefined) {
+      const { dependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+      this.repo = new EmptyRepo(['cdk8s', 'constructs', ...Object.keys(dependencies)]);
+      this.repo.recordOrigin();
+    }
+    const type = (script: string) => runOnTerminal(this.lab, script, [CONSENT, ...this.reactions]);
+    this.reader = new Reader(this.lab.home, type, join(this.repo.folder, 'node_modules/kvorum'));
   }
 }

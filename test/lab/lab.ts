@@ -99,6 +99,13 @@ export class Lab {
     for (const host of hosts) await this.ssh.waitForLogin(host);
   }
 
+  /** Destroys hosts at the same moment. Packets to them are dropped, as behind a firewall. */
+  public async loseHosts(names: readonly string[]): Promise<void> {
+    const hosts = names.map((name) => this.host(name));
+    for (const { address } of hosts) await this.network.dropPacketsTo(address);
+    await Promise.all(hosts.map((host) => host.destroy()));
+  }
+
   /** Runs a shell command on the lab's network, as on an operator's machine. */
   public run(command: string, options: Parameters<typeof run>[2] = {}): Promise<Outcome> {
     const env = { ...this.environment, ...options.env };

@@ -58,6 +58,11 @@ export class Network {
     await ip(`-n ${this.namespace} link set ${portOf(address)} ${state}`);
   }
 
+  /** Makes packets from the gateway to an address vanish while no host has it, instead of failing with "No route to host". */
+  public async dropPacketsTo(address: string): Promise<void> {
+    await ip(`-n ${this.namespace} neighbor replace ${address} lladdr ${macOf(address)} dev br0 nud permanent`);
+  }
+
   /** Removes a host's cable and namespace, if it has them. */
   public async disconnect(namespace: string, address: string): Promise<void> {
     if (!existsSync(namespaceFile(namespace))) return;

@@ -11,7 +11,16 @@ import { link, write } from './files';
 /** The binaries that hosts download. */
 export const DOWNLOADS = ['kubeadm', 'kubelet', 'kubectl'] as const;
 
-const ETCD_3_6 = { etcd: 'etcd', etcdctl: 'etcdctl-3.6', etcdutl: 'etcdutl-3.6' } as const;
+const etcd = (version: '3.5.21' | '3.6.5' | '3.6.6') =>
+  ({ etcd: `etcd-${version}`, etcdctl: `etcdctl-${version}`, etcdutl: `etcdutl-${version}` }) as const;
+
+/** For each release, the etcd image that its kubeadm installs, and the one that an upgrade needs before the next minor version. */
+export const ETCD_IMAGES: Readonly<Record<LabRelease, readonly Record<'etcd' | 'etcdctl' | 'etcdutl', Judge>[]>> = {
+  // The two client tools of 3.5.30 cannot be downloaded everywhere that the tests run.
+  [RELEASES[33]]: [etcd('3.5.21'), { etcd: 'etcd-3.5.30', etcdctl: 'etcdctl-3.5', etcdutl: 'etcdutl-3.5' }],
+  [CI_RELEASE]: [etcd('3.6.5')],
+  [RELEASES[35]]: [etcd('3.6.6')],
+};
 
 const kubernetes = <Minor extends 33 | 35>(minor: Minor) =>
   ({
@@ -26,7 +35,7 @@ const kubernetes = <Minor extends 33 | 35>(minor: Minor) =>
 
 /** For each release, the names that scripts/judges.sh has for its binaries. */
 export const BINARIES = {
-  [RELEASES[33]]: { ...kubernetes(33), etcd: 'etcd-3.5', etcdctl: 'etcdctl-3.5', etcdutl: 'etcdutl-3.5' },
+  [RELEASES[33]]: kubernetes(33),
   [CI_RELEASE]: {
     kubeadm: 'kubeadm-1.34',
     kubelet: 'kubelet',
@@ -35,9 +44,8 @@ export const BINARIES = {
     'kube-controller-manager': 'kube-controller-manager',
     'kube-scheduler': 'kube-scheduler',
     'kube-proxy': 'kube-proxy',
-    ...ETCD_3_6,
   },
-  [RELEASES[35]]: { ...kubernetes(35), ...ETCD_3_6 },
+  [RELEASES[35]]: kubernetes(35),
 } as const;
 
 export type LabRelease = keyof typeof BINARIES;
@@ -50,7 +58,8 @@ const TOOLS: readonly Judge[] = [
 
 /** Everything that a lab with these releases needs from scripts/judges.sh. */
 export function labJudges(releases: readonly LabRelease[] = [CI_RELEASE]): readonly Judge[] {
-  return [...new Set([...TOOLS, ...releases.flatMap((release) => Object.values(BINARIES[release]))])];
+  const groups = releases.flatMap((release) => [BINARIES[release], ...ETCD_IMAGES[release]]);
+  return [...new Set([...TOOLS, ...groups.flatMap((group) => Object.values<Judge>(group))])];
 }
 
 /** The file of a binary. Its path names the version. */

@@ -19,28 +19,38 @@ const SAVED = ['hosts', 'home', 'ssh', 'servers/files/debian'];
  * @param form Starts the lab and creates the cluster. It runs unless disks were saved today, with the same code.
  */
 export async function formOrRestore(lab: Lab, inputs: readonly string[], form: () => Promise<void>): Promise<void> {
-  const saved = `${lab.folder}.saved`;
+  const saved = savedFolder(lab);
   const keyFile = join(saved, 'key');
+  if (existsSync(keyFile) && readFileSync(keyFile, 'utf8') === keyOf(inputs)) {
+    tell(`Booting the disks in ${saved}`);
+    await lab.up();
+    await copy(saved, lab.folder);
+  } else {
+    await form();
+    await saveDisks(lab, inputs);
+  }
+  for (const host of lab.hosts) await host.powerOn();
+}
+
+/** Cuts the power of all hosts, and saves their disks for `formOrRestore`. */
+export async function saveDisks(lab: Lab, inputs: readonly string[]): Promise<void> {
+  const saved = savedFolder(lab);
+  await Promise.all(lab.hosts.map((host) => host.powerOff()));
+  await must('rm', ['-rf', '--one-file-system', saved]);
+  mkdirSync(saved);
+  await copy(lab.folder, saved);
+  write(join(saved, 'key'), keyOf(inputs));
+}
+
+const savedFolder = (lab: Lab): string => `${lab.folder}.saved`;
+const copy = (from: string, to: string) => must('cp', ['--archive', '--parents', ...SAVED, to], { cwd: from });
+
+function keyOf(inputs: readonly string[]): string {
   const code = [
     textsBelow(join(__dirname, '../../lib')),
     textsBelow(__dirname),
     inputs.map((file) => readFileSync(file, 'utf8')),
   ];
   // The cluster's backups and tokens age.
-  const key = `${new Date().toDateString()} ${sha256(JSON.stringify(code))}`;
-  const copy = (from: string, to: string) => must('cp', ['--archive', '--parents', ...SAVED, to], { cwd: from });
-
-  if (existsSync(keyFile) && readFileSync(keyFile, 'utf8') === key) {
-    tell(`Booting the disks in ${saved}`);
-    await lab.up();
-    await copy(saved, lab.folder);
-  } else {
-    await must('rm', ['-rf', '--one-file-system', saved]);
-    await form();
-    await Promise.all(lab.hosts.map((host) => host.powerOff()));
-    mkdirSync(saved);
-    await copy(lab.folder, saved);
-    write(keyFile, key);
-  }
-  for (const host of lab.hosts) await host.powerOn();
+  return `${new Date().toDateString()} ${sha256(JSON.stringify(code))}`;
 }

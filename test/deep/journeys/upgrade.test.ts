@@ -1,43 +1,45 @@
 /** A kubeadm cluster on unmodified Debian hosts gets the next minor version: docs/how-to/upgrade.md. */
-import { CI_RELEASE, RELEASES } from '../../judges/kubernetes/releases';
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { describeConformance } from '../../judges/shared';
 import { Journey, MASTERS } from '../../lab/journey';
 import { labJudges } from '../../lab/releases';
+import { saveDisks } from '../../lab/saved-disks';
+import { deployShop, expectShopOpen } from '../../lab/shop';
 import { inSequence } from '../../support/steps';
-
-const FROM = RELEASES[33];
-const NODES = [...MASTERS, 'worker-0'];
+import { BOTH_RELEASES, createOldCluster, FROM, INPUTS, NODES, upgradeCluster } from './upgraded-cluster';
 
 jest.setTimeout(1_800_000);
 
-describeConformance('the journey "upgrade"', { judges: labJudges([FROM, CI_RELEASE]) }, () => {
+describeConformance('the journey "upgrade"', { judges: labJudges(BOTH_RELEASES) }, () => {
   const journey = new Journey('upgrade');
   const step = inSequence();
 
-  async function expectVersion(release: string): Promise<void> {
-    await journey.expectWorking(NODES);
+  async function expectVersions(release: string, etcd: string): Promise<void> {
     expect(await journey.ofNodes('status.nodeInfo.kubeletVersion')).toEqual(NODES.map(() => `v${release}`));
-    const versions = await journey.lab.execOn(MASTERS, '/proc/$(pidof kube-apiserver)/exe --version');
-    expect(versions).toEqual(MASTERS.map(() => `Kubernetes v${release}`));
+    const command = 'for name in kube-apiserver etcd; do /proc/$(pidof $name)/exe --version | sed -n 1p; done';
+    const versions = `Kubernetes v${release}\netcd Version: ${etcd}`;
+    expect(await journey.lab.execOn(MASTERS, command)).toEqual(MASTERS.map(() => versions));
   }
 
-  beforeAll(() => journey.start([FROM, CI_RELEASE]));
+  beforeAll(() => journey.start(BOTH_RELEASES));
   afterAll(() => journey.stop());
 
-  step(`creates a cluster with ${FROM}`, async () => {
-    await journey.boot(...NODES);
-    await journey.init();
-    journey.useMirrors(FROM);
-    await journey.install();
-    await journey.kubectl('create secret generic kept --from-literal=word=here');
-    await expectVersion(FROM);
+  step(`creates a cluster with ${FROM}`, () => createOldCluster(journey));
+
+  step('changes nothing while a disruption budget cannot be met', async () => {
+    await deployShop(journey, 'workers');
+    await expect(journey.reader.type('npx kvorum apply')).rejects.toThrow('default/shop');
+    await expectVersions(FROM, '3.5.21');
   });
 
   step(`upgrades it to ${CI_RELEASE}`, async () => {
-    await journey.reader.type('kvorum.out/prod/runbooks/back-up.sh');
-    journey.edit([`'${FROM}'`, `'${CI_RELEASE}'`]);
-    await journey.apply();
-    await expectVersion(CI_RELEASE);
-    expect(await journey.kubectl("get secret kept -o 'jsonpath={.data.word}'")).toBe(btoa('here'));
+    await upgradeCluster(journey);
+    await journey.expectWorking(NODES);
+    await expectShopOpen(journey);
+    await expectVersions(CI_RELEASE, '3.6.5');
+    await journey.expectNoAnonymousAccess();
+    expect(journey.snapshots().map((data) => data.includes('/registry/secrets/default/shop')).slice(-2)).toEqual([true, true]);
+    expect(journey.snapshots().map((data) => data.includes(`kube-apiserver:v${CI_RELEASE}`)).slice(-2)).toEqual([false, true]);
+    await saveDisks(journey.lab, INPUTS);
   });
 });

@@ -1,0 +1,27 @@
+/** The cluster that the journey "upgrade" leaves behind, and on which "disaster" continues. */
+import { CI_RELEASE, RELEASES } from '../../judges/kubernetes/releases';
+import type { Journey } from '../../lab/journey';
+import { MASTERS } from '../../lab/journey';
+import { deployShop } from '../../lab/shop';
+
+export const FROM = RELEASES[33];
+export const BOTH_RELEASES = [FROM, CI_RELEASE] as const;
+export const NODES = [...MASTERS, 'worker-0'];
+/** The files that its saved disks depend on. */
+export const INPUTS = [__filename];
+
+/** Creates a cluster with the older release, and sets the newer one in the program. */
+export async function createOldCluster(journey: Journey): Promise<void> {
+  await journey.boot(...NODES);
+  await journey.init();
+  journey.useMirrors(FROM);
+  await journey.install();
+  await journey.expectWorking(NODES);
+  journey.edit([`'${FROM}'`, `'${CI_RELEASE}'`]);
+}
+
+/** Upgrades it while an app with a disruption budget runs. */
+export async function upgradeCluster(journey: Journey): Promise<void> {
+  await deployShop(journey, 'all nodes');
+  await journey.apply();
+}
