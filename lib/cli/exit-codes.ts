@@ -16,7 +16,7 @@ export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
   differences:
     '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects; `apply`: changes are left for a person',
   runbookNeeded: '`plan`: a change needs a runbook',
-  notAsPlanned: '`verify`, `apply`: a cluster differs from the program',
-  unknown: '`verify`, `apply`: a cluster did not respond; `diff`: no permission to read some objects',
+  notAsPlanned: '`verify`, `apply`, `restore`: a cluster differs from the program',
+  unknown: '`verify`, `apply`, `restore`: a cluster did not respond; `diff`: no permission to read some objects',
   wrongUsage: 'invalid arguments: nothing was done',
 };

@@ -21,6 +21,7 @@ import type * as Import from './commands/import';
 import type * as Init from './commands/init';
 import type * as Kubeconfig from './commands/kubeconfig';
 import type * as Plan from './commands/plan';
+import type * as Restore from './commands/restore';
 import type * as Secrets from './commands/secrets';
 import type * as Verify from './commands/verify';
 import { EXIT } from './exit-codes';
@@ -39,6 +40,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   explain: () => (require('./commands/explain') as typeof Explain).explain,
   plan: () => (require('./commands/plan') as typeof Plan).plan,
   apply: () => (require('./commands/apply') as typeof Apply).apply,
+  restore: () => (require('./commands/restore') as typeof Restore).restore,
   diff: () => (require('./commands/diff') as typeof Diff).diff,
   accept: () => (require('./commands/accept') as typeof Accept).accept,
   verify: () => (require('./commands/verify') as typeof Verify).verify,

@@ -19,7 +19,18 @@ export async function useBackupStore(journey: Journey): Promise<void> {
   const address = `${lab.network.gateway}:8333`;
   const folder = join(lab.folder, 'store');
   mkdirSync(join(folder, 'prod'), { recursive: true });
-  const server = [judge('rclone'), 'serve', 'webdav', folder, '--addr', address, '--user', 'backup', '--pass', PASSWORD];
+  const server = [
+    judge('rclone'),
+    'serve',
+    'webdav',
+    folder,
+    '--addr',
+    address,
+    '--user',
+    'backup',
+    '--pass',
+    PASSWORD,
+  ];
   startDaemon('ip', inNamespace(lab.network.namespace, ...server), `${folder}.log`);
   for (const name of ['rclone', 'age'] as const) {
     const layer = await buildLayer({ binaries: { [`usr/local/bin/${name}`]: judge(name) } });

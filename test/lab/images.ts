@@ -44,7 +44,11 @@ export async function listImages(release: LabRelease): Promise<readonly Image[]>
   for (const programs of ETCD_IMAGES[release]) {
     const [version] = /[\d.]+/.exec(await must(judge(programs.etcd), ['--version']))!;
     const files = Object.entries(programs).map(([name, one]) => [`usr/local/bin/${name}`, realpathSync(judge(one))]);
-    images.push({ name: 'etcd', tag: `${version}-0`, layers: [await buildLayer({ binaries: Object.fromEntries(files) })] });
+    images.push({
+      name: 'etcd',
+      tag: `${version}-0`,
+      layers: [await buildLayer({ binaries: Object.fromEntries(files) })],
+    });
   }
   return images;
 }

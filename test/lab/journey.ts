@@ -44,7 +44,9 @@ export class Journey {
   /** Continues with a cluster whose hosts have just booted from saved disks. */
   public async resume(nodes: readonly string[]): Promise<void> {
     this.openTerminal();
-    await this.reader.type('cd my-cluster\nrm -r node_modules\nnpm install\nnpm run synth\nexport KUBECONFIG=~/.kvorum/prod.conf');
+    await this.reader.type(
+      'cd my-cluster\nrm -r node_modules\nnpm install\nnpm run synth\nexport KUBECONFIG=~/.kvorum/prod.conf',
+    );
     await waitForTraffic(this.lab, this.kubeconfig, nodes);
   }
 
@@ -130,7 +132,8 @@ export class Journey {
 
   /** Checks a flag that the hardened program has only from Kubernetes 1.34 on. */
   public async expectNoAnonymousAccess(): Promise<void> {
-    const request = "curl --silent --insecure --output /dev/null --write-out '%{http_code}' https://127.0.0.1:6443/version";
+    const request =
+      "curl --silent --insecure --output /dev/null --write-out '%{http_code}' https://127.0.0.1:6443/version";
     expect(await this.lab.execOn(MASTERS, request)).toEqual(MASTERS.map(() => '401'));
   }
 

@@ -33,7 +33,12 @@ export async function deployShop(journey: Journey, nodes: 'workers' | 'all nodes
   const template = { metadata: { labels }, spec: { ...pod, tolerations } };
   const items = [
     { apiVersion: 'v1', kind: 'Secret', metadata, stringData: { 'index.html': PAGE } },
-    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] } },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata,
+      spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] },
+    },
     { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas: 2, selector, template } },
     { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { minAvailable: 1, selector } },
   ];

@@ -5,6 +5,30 @@ import type { Command } from './command';
 
 const json = { type: 'boolean', description: 'print the result as JSON' } as const;
 
+/** The options of the commands that run steps. */
+const runOptions = {
+  context: {
+    type: 'string',
+    value: 'NAME',
+    description: 'the kubectl context (default: that of KUBECONFIG, or ~/.kvorum/CLUSTER.conf)',
+  },
+  server: {
+    type: 'string',
+    value: 'URL',
+    description: 'the address of the API for a new kubeconfig, such as a public one or an SSH tunnel',
+  },
+  'accept-host-keys': {
+    type: 'boolean',
+    description: 'trust the SSH keys of hosts that you have not connected to before',
+  },
+  wait: {
+    type: 'string',
+    value: 'SECONDS',
+    description: 'how long to wait for a host or a condition (default 3600)',
+  },
+  timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
+} as const;
+
 const POLICY = 'FILE is an audit policy in YAML or JSON; - reads standard input.';
 const IGNITION = 'FILE is an Ignition config, spec 3.0.0 to 3.7.0-experimental; - reads standard input.';
 const SECRETS = 'DIR is the folder with the secrets of one kubeadm cluster, for ClusterSecrets.fromDirectory.';
@@ -228,26 +252,24 @@ export const COMMANDS = {
       },
       adopt: { type: 'boolean', description: 'record a running cluster that is not in the lock, without asking' },
       done: { type: 'string', multiple: true, value: 'STEP', description: 'a step that a person has done' },
-      context: {
+      ...runOptions,
+    },
+  },
+  restore: {
+    positionals: 'SNAPSHOT [CLUSTER]',
+    completes: 'files',
+    summary: 'restore a cluster from an etcd snapshot, also if all masters are lost',
+    details:
+      "It verifies the snapshot and the keys, and asks for the cluster's name. If all masters of a kubeadm cluster are empty, it installs them. " +
+      'Then it runs restore-cluster.sh, writes the kubeconfig, and ends with status.sh. If it is interrupted, run it again.',
+    options: {
+      foreign: { type: 'boolean', description: 'accept a snapshot of masters with other addresses' },
+      round: {
         type: 'string',
-        value: 'NAME',
-        description: 'the kubectl context (default: that of KUBECONFIG, or ~/.kvorum/CLUSTER.conf)',
+        value: 'NUMBER',
+        description: 'a new number, to restore the same snapshot again (default 1)',
       },
-      server: {
-        type: 'string',
-        value: 'URL',
-        description: 'the address of the API for a new kubeconfig, such as a public one or an SSH tunnel',
-      },
-      'accept-host-keys': {
-        type: 'boolean',
-        description: 'trust the SSH keys of hosts that you have not connected to before',
-      },
-      wait: {
-        type: 'string',
-        value: 'SECONDS',
-        description: 'how long to wait for a host or a condition (default 3600)',
-      },
-      timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
+      ...runOptions,
     },
   },
   diff: {

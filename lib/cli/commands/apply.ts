@@ -1,6 +1,3 @@
-import { existsSync } from 'node:fs';
-
-import { quoteBashWord } from '../../core/output/bash-word';
 import type { ApplyOptions } from '../../tools/apply/apply-run';
 import { ApplyRun } from '../../tools/apply/apply-run';
 import { changeCluster, describeChanges } from '../../tools/apply/change-cluster';
@@ -10,7 +7,7 @@ import { createOrAdopt, describeCreation } from '../../tools/apply/create-cluste
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/open-rows';
-import { kubeconfigPath, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
+import { describeKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
 import { readProgram } from '../../tools/project/program';
@@ -61,16 +58,7 @@ export async function apply(
   }
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
   const run = new ApplyRun(cluster, options, out);
-  try {
-    run.log.note(`\n--- ${new Date().toISOString()} kvorum apply ${cluster.name}\n`);
-    return await applyCluster(run);
-  } catch (e) {
-    run.log.note(`${(e as Error).message}\n`);
-    throw e;
-  } finally {
-    if (run.hasRecorded) run.log.write(`Commit ${cluster.lockPath}.\n`);
-    await run.close();
-  }
+  return run.perform(() => applyCluster(run));
 }
 
 async function applyCluster(run: ApplyRun): Promise<number> {
@@ -86,10 +74,7 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const status = await reportStatus(run);
   const { rows } = run.cluster;
   run.log.write(describeOpenRows(name, rows));
-  const kubeconfig = kubeconfigPath(name);
-  if (outcome === 'created' && existsSync(kubeconfig)) {
-    run.log.write(`${name} is running. To use it:\n  export KUBECONFIG=${quoteBashWord(kubeconfig)}\n`);
-  }
+  if (outcome === 'created') run.log.write(`${name} is running.${describeKubeconfig(name)}\n`);
   if (status !== 0) return status === EXIT.notAsPlanned ? status : EXIT.unknown;
   const isLeftOnPurpose = run.options.skipsManifests && rows.every(({ delivery }) => delivery === 'manifest');
   return rows.length === 0 || isLeftOnPurpose ? EXIT.ok : EXIT.differences;

@@ -120,7 +120,7 @@ export class EtcdRunbooks extends Runbooks {
   public restoreCluster(): Plan | Refusal {
     const cluster = this._cluster;
     const beforeStop = cluster.etcd.bumpsRevision ? [] : [checkApiServersStopped(cluster)];
-    const procedure = restoreCluster(cluster, (host) => checkMemberHealth(cluster, host), beforeStop);
+    const procedure = restoreCluster(cluster, (host) => checkMemberHealth(cluster, host), { beforeStop });
     const afterwards = text('Start the API servers again. {more}', { more: procedure.afterwards! });
     return this._plan(beforeStop.length === 0 ? procedure : { ...procedure, afterwards });
   }

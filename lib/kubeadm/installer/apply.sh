@@ -12,6 +12,7 @@
 #   --check              only check, and list what would change
 #   --check-hosts        only check each host, whatever the state of the cluster
 #   --check-boot         only check that each host has booted: its sshd answers
+#   --check-host-keys    only check the SSH keys of the hosts, and ask about new ones
 #   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
 #
@@ -58,6 +59,7 @@ parse_arguments() {
         ;;
       --check) only_check=true ;;
       --check-hosts) action=check_hosts ;;
+      --check-host-keys) action=check_host_keys ;;
       --check-boot) action=check_boot ;;
       --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
       --runbook-step)
@@ -78,10 +80,14 @@ parse_arguments() {
   [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
 }
 
-check_hosts() {
-  local host
+check_host_keys() {
   boot_seconds=0
   verify_host_keys "${selected[@]}"
+}
+
+check_hosts() {
+  local host
+  check_host_keys
   inspect_hosts "${selected[@]}"
   for host in "${selected[@]}"; do
     # A runbook checks the hosts that it adds, and removes what an earlier installation has left.

@@ -44,6 +44,7 @@ import { withAcceptedSettings } from './steps/accepted-settings';
 import { withInstaller } from './steps/installer-steps';
 import { withoutMembers } from './steps/masters-alone';
 import { renewKubelets } from './steps/renew-kubelets';
+import { resetPodSubnets, verifyRestoredData } from './steps/restored-data';
 import { upgradeKubernetes } from './upgrade-kubernetes';
 
 /** Props of `KubeadmRunbooks.scaleMasters`. */
@@ -295,7 +296,8 @@ export class KubeadmRunbooks extends Runbooks {
   public restoreCluster(): Plan | Refusal {
     return this.ofEtcd('restore-cluster', () => {
       const cluster = this._cluster;
-      const restore = restoreCluster(cluster, (host) => checkMasterHealth(cluster, host));
+      const beforeApi = [verifyRestoredData(cluster), resetPodSubnets(cluster)];
+      const restore = restoreCluster(cluster, (host) => checkMasterHealth(cluster, host), { beforeApi });
       return withAcceptedSettings(cluster, withKeyOfSnapshot(cluster, restore), this._controlPlane?.accepted);
     });
   }

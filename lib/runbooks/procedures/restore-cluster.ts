@@ -26,16 +26,22 @@ function clientsOf({ etcd }: RunbookCluster): RunbookText {
       );
 }
 
+interface PlatformSteps {
+  /** What must be true before anything is stopped. */
+  readonly beforeStop?: readonly Step[];
+  /** The steps while etcd has the restored data, and no API server runs. */
+  readonly beforeApi?: readonly Step[];
+}
+
 /**
  * Restores the whole cluster from a snapshot: all masters at once, or the only one.
  *
  * @param works The platform's step that checks a host's health.
- * @param beforeStop What must be true before anything is stopped.
  */
 export function restoreCluster(
   cluster: RunbookCluster,
   works: (host: RunbookHost) => Step,
-  beforeStop: readonly Step[] = [],
+  { beforeStop = [], beforeApi = [] }: PlatformSteps,
 ): Procedure {
   const { masterNames: names, hasKubernetes } = cluster;
   const members = cluster.masters.map(({ name, address }) => `${name}=${cluster.peerUrl(address)}`).join(',');
@@ -59,6 +65,7 @@ export function restoreCluster(
       { ...stopEtcd(cluster, names), ...(hasKubernetes ? {} : { confirm: '$cluster' }) },
       swapData(cluster, names),
       startEtcd(cluster, names),
+      ...beforeApi,
       ...(hasKubernetes ? [startControlPlane(names)] : []),
       ...cluster.masters.map(works),
     ],

@@ -146,6 +146,8 @@ run() {
 # confirm PHRASE: the operator types it, or the run ends.
 confirm() {
   local typed=''
+  # kvorum restore asks before it installs the masters.
+  if [ "${KVORUM_CONFIRMED-}" = "$1" ]; then return; fi
   tell '      This cannot be undone. Type %s to go on:' "$1"
   read -r typed <&7 || true
   if [ "$typed" != "$1" ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi

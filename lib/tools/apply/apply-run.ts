@@ -34,7 +34,7 @@ export interface ApplyOptions {
   readonly synthesize: () => Promise<ClusterOutput>;
 }
 
-/** What the parts of one `kvorum apply` share. It must be closed. */
+/** What the parts of one `kvorum apply` or `kvorum restore` share. */
 export class ApplyRun {
   public readonly log: RunLog;
   public readonly journal: Journal;
@@ -51,11 +51,12 @@ export class ApplyRun {
     public cluster: ClusterOutput,
     public readonly options: ApplyOptions,
     out: TextSink,
+    private readonly command: 'apply' | 'restore' = 'apply',
   ) {
     const { folder, wanted } = cluster;
-    this.journal = new Journal(folder);
+    this.journal = new Journal(folder, command);
     this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
-    this.log = new RunLog(join(folder, 'apply.log'), out, Object.keys(wanted.hosts));
+    this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
     this.locks = new MasterLocks(this.log, (address) => sshTarget(this.cluster, address));
     this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters());
   }
@@ -88,9 +89,19 @@ export class ApplyRun {
     throw new CommandError(`nothing was changed${hint}`);
   }
 
-  public async close(): Promise<void> {
-    await this.locks.release();
-    this.api.close();
-    this.releasePidFile();
+  /** Does the work of the command, and then frees the locks. */
+  public async perform(work: () => Promise<number>): Promise<number> {
+    try {
+      this.log.note(`\n--- ${new Date().toISOString()} kvorum ${this.command} ${this.cluster.name}\n`);
+      return await work();
+    } catch (e) {
+      this.log.note(`${(e as Error).message}\n`);
+      throw e;
+    } finally {
+      if (this.hasRecorded) this.log.write(`Commit ${this.cluster.lockPath}.\n`);
+      await this.locks.release();
+      this.api.close();
+      this.releasePidFile();
+    }
   }
 }

@@ -1,6 +1,6 @@
 # Runs on a master as root, with its requests on standard input. The lock lasts as long as the connection.
 hold_master() {
-  local request data creating ca mark=/var/lib/kvorum/creating
+  local request data creating ca mark=/var/lib/kvorum/creating restore_mark=/var/lib/kvorum/installing-for
   exec 9>> /run/kvorum-apply.lock
   if ! flock -n 9; then
     echo "kvorum busy $(cat /run/kvorum-apply.lock)"
@@ -13,6 +13,8 @@ hold_master() {
       alive) continue ;;
       creating) mkdir -p "${mark%/*}" && touch "$mark" && sync "$mark" ;;
       created) rm -f "$mark" ;;
+      'installing '*) mkdir -p "${mark%/*}" && echo "${request#* }" > "$restore_mark" && sync "$restore_mark" ;;
+      installed) rm -f "$restore_mark" ;;
       end) return ;;
     esac
     data=empty creating=no ca=none
@@ -20,6 +22,6 @@ hold_master() {
     # After a day, somebody may have finished the cluster by hand.
     if [ -n "$(find "$mark" -mmin -1440 2> /dev/null)" ]; then creating=yes; fi
     if [ -s /etc/kubernetes/pki/ca.crt ]; then ca=$(tr -d '[:space:]' < /etc/kubernetes/pki/ca.crt); fi
-    echo "kvorum held $data $creating $ca"
+    echo "kvorum held $data $creating $ca $(cat "$restore_mark" 2> /dev/null)"
   done
 }

@@ -15,8 +15,8 @@ export class Journal {
   private readonly states = new Map<string, string>();
 
   /** @throws CommandError if a newer version of the library has written the file. */
-  public constructor(folder: string) {
-    const file = (this.file = join(folder, 'apply.journal'));
+  public constructor(folder: string, command = 'apply') {
+    const file = (this.file = join(folder, `${command}.journal`));
     const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
     for (const [word = '', id = ''] of lines.map((line) => line.split(' '))) {
       if (word === 'todo' || word === 'done') this.states.set(id, word);

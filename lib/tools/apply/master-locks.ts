@@ -5,7 +5,7 @@ import { CommandError } from '../system/errors';
 import type { SshTarget } from '../system/ssh';
 import { sshCommand } from '../system/ssh';
 import type { TextSink } from '../system/text-sink';
-import type { LockStream, MasterState } from './master-session';
+import type { LockStream, MasterMark, MasterState } from './master-session';
 import { MasterSession } from './master-session';
 import { pause, runCommand } from './run-command';
 
@@ -52,8 +52,8 @@ export class MasterLocks {
     return result;
   }
 
-  /** Tells the masters that the cluster is being created, or has been. A run from another machine can then continue. */
-  public async mark(request: 'creating' | 'created'): Promise<void> {
+  /** Leaves a mark on the masters, so that a run from another machine can continue. */
+  public async mark(request: MasterMark): Promise<void> {
     await Promise.all([...this.held.values()].map((session) => session.ask(request)));
   }
 

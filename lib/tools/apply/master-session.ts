@@ -11,12 +11,17 @@ import source from './hold-master.sh';
 /** The input of a connection. The master keeps its lock as long as any process has it open. */
 export type LockStream = Stream;
 
+/** Says that the cluster is being created, or that its masters are being installed for a snapshot, or that this is done. */
+export type MasterMark = 'creating' | 'created' | `installing ${string}` | 'installed';
+
 /** What a master has answered. */
 export type MasterState =
   | {
       readonly type: 'held';
       readonly hasData: boolean;
       readonly isBeingCreated: boolean;
+      /** The digest of the snapshot for which `kvorum restore` is installing it. Empty if there is none. */
+      readonly installingFor: string;
       /** The certificate of its cluster's CA, without white space. */
       readonly ca: string | undefined;
     }
@@ -63,15 +68,21 @@ export class MasterSession {
   /**
    * Asks for the master's state.
    *
-   * @param request `creating` first sets the mark that the cluster is being created, and `created` removes it.
+   * @param request A mark is set or removed first.
    */
-  public async ask(request: 'state' | 'creating' | 'created'): Promise<MasterState> {
+  public async ask(request: 'state' | MasterMark): Promise<MasterState> {
     this.printed = '';
     this.send(request);
     const [, answer = ''] = (await this.waitFor(/kvorum ((?:held|busy) .*)\r?\n/)) ?? [];
-    const [type, first, second = '', ca] = answer.split(' ');
+    const [type, first, second = '', ca, installingFor = ''] = answer.split(' ');
     if (type === 'held') {
-      return { type, hasData: first === 'data', isBeingCreated: second === 'yes', ca: ca === 'none' ? undefined : ca };
+      return {
+        type,
+        hasData: first === 'data',
+        isBeingCreated: second === 'yes',
+        installingFor,
+        ca: ca === 'none' ? undefined : ca,
+      };
     }
     if (type === 'busy') return { type, pid: Number(first), machine: second };
     const reason = sshReason(this.target, this.errors);

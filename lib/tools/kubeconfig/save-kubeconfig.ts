@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 
+import { quoteBashWord } from '../../core/output/bash-word';
 import { runbookName } from '../../roles/runbook-hosts';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError, UsageError } from '../system/errors';
@@ -32,6 +33,12 @@ export function validateServer(server: string | undefined): void {
 /** The default path of a cluster's kubeconfig. */
 export function kubeconfigPath(cluster: string): string {
   return join(homedir(), '.kvorum', `${runbookName(cluster)}.conf`);
+}
+
+/** The end of a message that says how to use that file. Empty if it does not exist. */
+export function describeKubeconfig(cluster: string): string {
+  const file = kubeconfigPath(cluster);
+  return existsSync(file) ? ` To use it:\n  export KUBECONFIG=${quoteBashWord(file)}` : '';
 }
 
 /**

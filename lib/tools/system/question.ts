@@ -28,7 +28,7 @@ export function terminalQuestion(): Ask | undefined {
 }
 
 /** Reads a line from the standard input. Undefined at the end of input. */
-function readLine(): string | undefined {
+export function readLine(): string | undefined {
   const bytes: number[] = [];
   const byte = Buffer.alloc(1);
   while (waitForByte(byte) === 1) {

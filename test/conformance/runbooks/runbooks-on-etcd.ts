@@ -157,7 +157,7 @@ export class EtcdLife {
     process.stdout.write(`etcd ${this.version}, ${operation.name}: ended ${kills} times, longest pause ${pause} ms\n`);
     expect([operation.name, pause < longest || pause]).toEqual([operation.name, true]);
     const again = await this.hosts.operate(path, args, typed);
-    const done = again.stdout.split('\n').filter((line) => /^ {6}/.test(line));
+    const done = again.stdout.split('\n').filter((line) => /^ {6}(?!backup:)/.test(line));
     expect([operation.name, again.code, done]).toEqual([operation.name, 0, []]);
   }
 
@@ -182,8 +182,8 @@ export class EtcdLife {
       // Its log is damaged, too, so that it does not start any more.
       await this.hosts.shell('etcd-2', 'systemctl stop etcd.service');
       this.damageLog('etcd-2');
-      expect(await this.hosts.operate(path, ['--survivor', 'etcd-2'])).toMatchObject({ code: 0 });
-      expect(readFileSync(path.replace(/sh$/, 'log'), 'utf8')).toContain('etcd cannot read its WAL');
+      const { code, stdout } = await this.hosts.operate(path, ['--survivor', 'etcd-2'], 'judged\ndatabase');
+      expect([code, stdout]).toEqual([0, expect.stringContaining('The last writes may be missing')]);
     }
     await expectWhole(this.hosts, ['etcd-2']);
     // There is a majority again: nothing is recovered twice.

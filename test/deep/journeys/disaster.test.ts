@@ -12,7 +12,10 @@ import { inSequence } from '../../support/steps';
 import { BOTH_RELEASES, createOldCluster, INPUTS, NODES, upgradeCluster } from './upgraded-cluster';
 
 const PAGE = 'broken/quorum.md';
-const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map((word): Reaction => [new RegExp(`Type ${word} to go on`), word]);
+const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map((word): Reaction => [
+  new RegExp(`Type ${word} to go on`),
+  word,
+]);
 
 jest.setTimeout(2_400_000);
 

@@ -26,9 +26,12 @@ describeConformance('the journey "upgrade"', { judges: labJudges(BOTH_RELEASES) 
 
   step(`creates a cluster with ${FROM}`, () => createOldCluster(journey));
 
-  step('changes nothing while a disruption budget cannot be met', async () => {
+  step('reports a disruption budget that no drain can meet, before any change', async () => {
     await deployShop(journey, 'workers');
-    await expect(journey.reader.type('npx kvorum apply')).rejects.toThrow('default/shop');
+    const shown = await journey.reader.type(
+      'npm run synth\nkvorum.out/prod/runbooks/upgrade-kubernetes.sh --until members',
+    );
+    expect(shown).toContain('default/shop will block the drain of worker-0');
     await expectVersions(FROM, '3.5.21');
   });
 
@@ -38,8 +41,18 @@ describeConformance('the journey "upgrade"', { judges: labJudges(BOTH_RELEASES) 
     await expectShopOpen(journey);
     await expectVersions(CI_RELEASE, '3.6.5');
     await journey.expectNoAnonymousAccess();
-    expect(journey.snapshots().map((data) => data.includes('/registry/secrets/default/shop')).slice(-2)).toEqual([true, true]);
-    expect(journey.snapshots().map((data) => data.includes(`kube-apiserver:v${CI_RELEASE}`)).slice(-2)).toEqual([false, true]);
+    expect(
+      journey
+        .snapshots()
+        .map((data) => data.includes('/registry/secrets/default/shop'))
+        .slice(-2),
+    ).toEqual([true, true]);
+    expect(
+      journey
+        .snapshots()
+        .map((data) => data.includes(`kube-apiserver:v${CI_RELEASE}`))
+        .slice(-2),
+    ).toEqual([false, true]);
     await saveDisks(journey.lab, INPUTS);
   });
 });

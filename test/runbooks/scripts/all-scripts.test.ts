@@ -216,17 +216,36 @@ describe('another cluster at the same addresses', () => {
   });
 });
 
-describe('back-up', () => {
-  const folders = (): readonly string[] => entriesOf(world.path('home/.kvorum/backups/prod'));
+describe('a step that keeps failing', () => {
+  const failing = (run: string) =>
+    world.run(script([step('join', { question: 'echo no', commands: [{ on: 'workstation', run }], seconds: 50 })]));
 
-  test('always takes a snapshot, and other runbooks report which one they reuse', async () => {
-    world.keep('home/.kvorum/backups/prod/20260301T100000Z/etcd.db', 'https://10.0.0.1:2380');
-    expect((await world.run(planOf(Operation.backUp(), THREE).script())).code).toBe(0);
-    expect(folders()).toHaveLength(2);
-    const taken = await world.run(planOf(Operation.freeSpace(), THREE).script(), ['--until', 'backup']);
-    expect(taken.stdout).toMatch(/^ok {4}backup: .* \(made at \d\d:\d\d UTC, \d{4}-\d\d-\d\d\)$/m);
-    expect(folders()).toHaveLength(2);
+  test('shows its cause, twice a minute', async () => {
+    const { code, stdout } = await failing('echo the disk is full; echo "process $BASHPID has gone"; false');
+    expect(code).toBe(20);
+    expect(stdout.match(/it failed, retrying/g)).toHaveLength(1);
+    expect(stdout.match(/in the same way.*\n +the disk is full\n/g)).toHaveLength(2);
   });
+
+  test('is not called the same failure if it changes', async () => {
+    const { stdout } = await failing('printf x >> "$work/tries"; cat "$work/tries"; echo; false');
+    expect(stdout).toContain('retrying: xxx\n');
+    expect(stdout).not.toContain('in the same way');
+  });
+
+  test('does not blame an earlier line of the log', async () => {
+    world.keep('runbook.log', 'all is well\n');
+    expect((await failing('false')).stdout).toContain('retrying: a command failed without a message');
+  });
+});
+
+test.each([
+  ['prod', 0],
+  ['stage', 30],
+])('with the name %s confirmed to kvorum restore, a prompt for prod ends with %d', async (name, code) => {
+  const commands = [{ on: 'workstation', run: 'touch "$work/done"' } as const];
+  const stop = step('stop', { question: 'answer test -e "$work/done"', commands, confirm: 'prod' });
+  expect(await world.run(script([stop]), [], undefined, { KVORUM_CONFIRMED: name })).toMatchObject({ code });
 });
 
 test('a hanging host is tried for a limited time, and the others do the work', async () => {

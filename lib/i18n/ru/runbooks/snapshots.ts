@@ -13,9 +13,18 @@ export const SNAPSHOTS: RunbookCatalogue = {
   '{folder} If no snapshot can be taken, one from the last {hours} h is enough.':
     '{folder} Если снимок сделать не удаётся, достаточно снимка за последние {hours} ч.',
   'warn  %s: no new snapshot could be taken: %s': 'warn  %s: не удалось сделать новый снимок: %s',
-  '      Continuing with a snapshot that is %s minutes old: %s': '      Используется снимок, сделанный %s мин назад: %s',
+  '      Continuing with a snapshot that is %s minutes old: %s':
+    '      Используется снимок, сделанный %s мин назад: %s',
   'A snapshot of the result is verified and copied to your machine':
     'Снимок итогового состояния проверен и скопирован на вашу машину',
   'Warning: there is no snapshot of the result. Take one: ./back-up.sh':
     'Внимание: снимка итогового состояния нет. Сделайте его: ./back-up.sh',
+  'etcd has the data of the snapshot, and the masters have its keys':
+    'В etcd — данные снимка, и на master-узлах есть его ключи',
+  'The namespaces that the cluster had when the snapshot was taken.':
+    'Пространства имён, которые были в кластере на момент снимка.',
+  'flannel uses no other Pod subnet than that of the restored Node':
+    'flannel использует только подсеть подов восстановленного объекта Node',
+  'The file is gone. Skip this step on masters that have no flannel, or are older than the snapshot.':
+    'Файла больше нет. Пропустите этот шаг на master-узлах без flannel и на тех, что старше снимка.',
 };

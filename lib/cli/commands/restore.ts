@@ -1,0 +1,68 @@
+import { accessSync, constants, statSync } from 'node:fs';
+
+import { ApplyRun } from '../../tools/apply/apply-run';
+import { synthesizeCluster } from '../../tools/apply/cluster-output';
+import { reportStatus } from '../../tools/apply/health';
+import { runTasks } from '../../tools/apply/run-tasks';
+import { runbookTask } from '../../tools/apply/tasks';
+import { describeKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
+import { parseTimeout } from '../../tools/project/planned-apps';
+import { readProgram } from '../../tools/project/program';
+import { restoreCluster } from '../../tools/restore/restore-cluster';
+import { CommandError, UsageError } from '../../tools/system/errors';
+import { readLine, terminalQuestion } from '../../tools/system/question';
+import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
+import type { TextSink } from '../../tools/system/text-sink';
+import type { Args } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+/** Restores a cluster from a snapshot, also after the loss of all masters. It does not change the lock. */
+export async function restore({ positionals, values }: Args<'restore'>, out: TextSink, err: TextSink): Promise<number> {
+  const [snapshot, name, another] = positionals;
+  if (snapshot === undefined || another !== undefined)
+    throw new UsageError('name one snapshot, and at most one cluster');
+  const { context, server, round } = values;
+  if (round !== undefined && !/^\d+$/.test(round))
+    throw new UsageError(`--round ${JSON.stringify(round)} is not a number`);
+  validateServer(server);
+  const seconds = parseTimeout(values.timeout);
+  const waitSeconds = parseTimeout(values.wait ?? '3600', '--wait');
+  if (!isReadableFile(snapshot)) throw new CommandError(`the snapshot ${snapshot} is not a file that can be read`);
+  const program = readProgram('.');
+  if (program === undefined)
+    throw new CommandError('there is no cdk8s.yaml with an `app`: run this in the folder of the program');
+  const synthesize = (): ReturnType<typeof synthesizeCluster> => synthesizeCluster(program, seconds, name, err);
+  if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
+
+  const ofApply = { yes: false, adopts: false, skipsManifests: false, runsAll: false, done: [] };
+  const options = { ...ofApply, context, server, waitSeconds, ask: terminalQuestion(), synthesize };
+  const run = new ApplyRun(await synthesize(), options, out, 'restore');
+  return run.perform(async () => {
+    await restoreCluster(run, { snapshot, isForeign: values.foreign === true, round, readLine });
+    return checkResult(run);
+  });
+}
+
+/** A cluster with problems is not backed up, because that snapshot would become the newest one. */
+async function checkResult(run: ApplyRun): Promise<number> {
+  const { name, lockPath, deployed, rows } = run.cluster;
+  const status = await reportStatus(run);
+  const backup = runbookTask(run.cluster, 'back-up', 'Back up the restored cluster');
+  if (status === 0 && backup !== undefined) await runTasks(run, [backup]);
+  run.journal.remove();
+  run.log.write(
+    `${name} is restored${status === 0 ? '' : ', but has the problems above'}.${describeKubeconfig(name)}\n`,
+  );
+  if (deployed === undefined) run.log.write(`It is not in ${lockPath}. To record it, run: kvorum apply --adopt\n`);
+  if (rows.length > 0) run.log.write('The program has changes that are not applied yet: see kvorum plan\n');
+  return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
+}
+
+function isReadableFile(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK);
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}

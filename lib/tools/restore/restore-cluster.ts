@@ -1,0 +1,138 @@
+import { runbookName } from '../../roles/runbook-hosts';
+import type { ApplyRun } from '../apply/apply-run';
+import type { ClusterOutput } from '../apply/cluster-output';
+import type { MasterStates } from '../apply/master-locks';
+import { describeUnreachable } from '../apply/master-locks';
+import { failedChecks, missingPrograms, stopOnProblems } from '../apply/preflight';
+import { runCommand } from '../apply/run-command';
+import { formatTasks, runTasks } from '../apply/run-tasks';
+import type { CommandLine, Task } from '../apply/tasks';
+import { runbookTask, tasksOf } from '../apply/tasks';
+import { CommandError } from '../system/errors';
+import { readSnapshot } from './read-snapshot';
+import { masterNames, validateProgram, validateSnapshot } from './validate-restore';
+
+/** The choices of the operator. */
+export interface RestoreOptions {
+  /** The path of the snapshot. */
+  readonly snapshot: string;
+  /** Whether it may come from masters at other addresses. */
+  readonly isForeign: boolean;
+  /** What distinguishes this restore from an earlier one of the same snapshot. */
+  readonly round: string | undefined;
+  /** Reads a line that the operator types. Undefined at the end of input. */
+  readonly readLine: () => string | undefined;
+}
+
+/**
+ * Restores a cluster from a snapshot with its runbook. If all masters are empty, it installs them first.
+ *
+ * @throws CommandError if a check or a step fails, or the operator declines.
+ */
+export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Promise<void> {
+  const { cluster } = run;
+  const restore = restoreTask(cluster, options);
+  const install = installTask(cluster);
+  if (install === undefined) {
+    rejectEmptyCluster(cluster, await run.holdMasters(true));
+    return runOnExistingMasters(run, restore);
+  }
+  const snapshot = await readSnapshot(options.snapshot);
+  stopOnProblems([
+    ...validateSnapshot(cluster, snapshot, options.isForeign),
+    ...missingPrograms(run, [install, restore]),
+  ]);
+  run.log.write(`${options.snapshot} is intact, and matches the keys of ${cluster.name}.\n`);
+
+  // One question for all new keys, since status.sh needs the workers too. Only a master's key can stop the restore.
+  await runCommand({ words: [install.commands[0]!.words[0]!, '--check-host-keys'] }, { echo: run.log, asks: true });
+  const states = await run.holdMasters();
+  if (findInstalledMasters(states, snapshot.digest).length === states.size) return runOnExistingMasters(run, restore);
+  stopOnProblems([...validateProgram(cluster), ...validateMasters(states, snapshot.digest)]);
+  stopOnProblems(await failedChecks(run, [install]));
+  run.log.write(`The masters of ${cluster.name} have no data. To restore it:\n${formatTasks([install, restore])}`);
+  confirm(run, options);
+
+  // No manifest is applied, so the empty cluster has no scheduled backup that could replace the real ones.
+  await runTasks(run, [install, restore], {
+    before: async (task) => {
+      if (task === install) {
+        // A master may have come back during the prompt.
+        stopOnProblems(validateMasters(await run.holdMasters(), snapshot.digest));
+        await run.locks.mark(`installing ${snapshot.digest}`);
+      } else {
+        await run.api.connect(true);
+        await run.locks.mark('installed');
+      }
+    },
+  });
+}
+
+/** The runbook verifies the snapshot on the masters, and asks. */
+async function runOnExistingMasters(run: ApplyRun, restore: Task): Promise<void> {
+  run.api.choose();
+  await runTasks(run, [restore]);
+  await run.api.connect(true);
+}
+
+function restoreTask(cluster: ClusterOutput, { snapshot, isForeign, round }: RestoreOptions): Task {
+  const task = runbookTask(cluster, 'restore-cluster', 'Restore the snapshot', [
+    ...['--snapshot', snapshot],
+    ...(isForeign ? ['--foreign', 'yes'] : []),
+    ...(round === undefined ? [] : ['--round', round]),
+  ]);
+  if (task === undefined) {
+    throw new CommandError(
+      `${cluster.name} has no runbook restore-cluster. If its etcd is external, use the runbooks of that etcd`,
+    );
+  }
+  // The API may be down.
+  return { ...task, commands: task.commands.map(({ words }) => ({ words })) };
+}
+
+/** The step that creates a kubeadm cluster, for the masters alone: the workers keep running. Undefined if there is none. */
+function installTask(cluster: ClusterOutput): Task | undefined {
+  const create = tasksOf(cluster).find(({ creates, isManual }) => creates === true && !isManual);
+  if (create === undefined || cluster.wanted.platform !== 'kubeadm') return undefined;
+  const forMasters = ({ words }: CommandLine): CommandLine => ({ words: [...words, ...masterNames(cluster.wanted)] });
+  return {
+    ...create,
+    id: 'install-masters',
+    title: 'Install the masters',
+    commands: create.commands.map(forMasters),
+    check: create.check && forMasters(create.check),
+  };
+}
+
+/** The masters with a control plane, except those that a restore of this snapshot is still installing. */
+function findInstalledMasters(states: MasterStates, digest: string): readonly string[] {
+  return [...states].flatMap(([address, state]) =>
+    state.type === 'held' && state.hasData && state.installingFor !== digest ? address : [],
+  );
+}
+
+function validateMasters(states: MasterStates, digest: string): readonly string[] {
+  const withData = findInstalledMasters(states, digest).map(
+    (address) =>
+      `the master ${address} is not empty, and its data may be newer than the snapshot. ` +
+      'Run status.sh to see how to recover from it, or reinstall its operating system',
+  );
+  return [...describeUnreachable(states), ...withData];
+}
+
+function rejectEmptyCluster({ name, wanted }: ClusterOutput, states: MasterStates): void {
+  if (states.size === 0 || [...states.values()].some((state) => state.type !== 'held' || state.hasData)) return;
+  const fix =
+    wanted.platform === 'kubeadm'
+      ? "If the program has a `phase`, set it to 'bootstrap' until they are up; otherwise install them as you did before"
+      : 'Bootstrap a new cluster from the same program';
+  stopOnProblems([`the masters of ${name} are empty, and this command cannot install them. ${fix}. Then run it again`]);
+}
+
+/** Asks the runbook's question before the installation, so that the runbook does not wait for the operator after it. */
+function confirm({ cluster, log }: ApplyRun, { readLine }: RestoreOptions): void {
+  const phrase = runbookName(cluster.name);
+  log.write(`Everything written after the snapshot is lost. Type ${phrase} to go on:\n`);
+  if (readLine() !== phrase) throw new CommandError('it was not confirmed, and nothing was changed');
+  process.env.KVORUM_CONFIRMED = phrase;
+}

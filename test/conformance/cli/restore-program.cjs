@@ -1,0 +1,41 @@
+// A kubeadm cluster whose scripts only note that they ran, and with which arguments.
+const { writeFileSync } = require('node:fs');
+const { basename } = require('node:path');
+
+const { ClusterApp, ExistingHosts, MultiMasterCluster } = require('kvorum');
+const { BalancerPrograms, NodeLocalEndpoint } = require('kvorum/balancer');
+const k = require('kvorum/kubeadm');
+const { MachineOs } = require('kvorum/machine');
+
+const { version = '1.34.3', phase } = require(`${process.cwd()}/wish.json`);
+
+const app = new ClusterApp();
+new MultiMasterCluster(app, 'toy', {
+  replicas: 3,
+  distribution: new k.Kubeadm({
+    kubernetesVersion: k.KubernetesVersion.of(version),
+    phase,
+    secrets: k.ClusterSecrets.fromDirectory(process.env.SECRETS),
+    programs: k.KubernetesPrograms.release(),
+    runtime: k.ContainerRuntime.containerdPackage(),
+    network: k.ClusterNetwork.flannel(),
+  }),
+  infrastructure: new ExistingHosts({
+    os: MachineOs.debian({ release: '13' }),
+    masters: [1, 2, 3].map((i) => ({ name: `m${i}`, address: `192.0.2.${i}` })),
+    workers: [{ name: 'w1', address: '192.0.2.9' }],
+  }),
+  endpoint: new NodeLocalEndpoint({
+    name: 'api.toy.internal',
+    port: 8443,
+    ca: k.Kubeadm.CA_FILE,
+    programs: BalancerPrograms.packages(),
+  }),
+});
+app.synth();
+
+for (const path of ['apply', 'runbooks/restore-cluster', 'runbooks/status', 'runbooks/back-up']) {
+  const name = basename(path);
+  const script = `#!/bin/sh\ncase $* in *--check*) exit ;; esac\necho "$* $KVORUM_CONFIRMED" > given-${name}\nexec ./step ${name}\n`;
+  writeFileSync(`kvorum.out/toy/${path}.sh`, script);
+}

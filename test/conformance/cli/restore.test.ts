@@ -1,0 +1,138 @@
+/** The command's checks and order, with real snapshots. The journey "disaster" runs it with the real scripts. */
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { readSnapshot } from '../../../lib/tools/restore/read-snapshot';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { kubectl } from '../../judges/kubernetes/kubectl';
+import { must } from '../../judges/run';
+import { describeConformance, judge } from '../../judges/shared';
+import { newFolder, removeFolder } from '../../support/folders';
+import { ToyProject } from './toy-project';
+
+const INSTALL = 'for i in 1 2 3; do mkdir -p "$MASTERS/192.0.2.$i/var/lib/etcd/member"; done';
+const WHOLE_RUN = ['apply', 'restore-cluster', 'status', 'back-up'];
+
+describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.6', 'sops'] }, () => {
+  const folder = newFolder();
+  const at = (name: string): string => join(folder, name);
+  const env = { SECRETS: at('secrets') };
+  let server: ApiServer;
+  let toy: ToyProject;
+  const restore = (line = 'own', typed = 'toy\n') => toy.kvorum(`restore ${at(line)}`, env, typed);
+
+  async function saveSnapshot(name: string, address: string, ca: string, key: number): Promise<void> {
+    const [etcdctl, peer] = [judge('etcdctl-3.6'), `https://${address}:2380`];
+    const lines = [
+      'set -e; ip link set lo up',
+      `${judge('etcd')} --data-dir ${name}.etcd --initial-advertise-peer-urls ${peer} --initial-cluster default=${peer} &`,
+      `until ${etcdctl} put ca < ${ca}; do kill -0 $!; done`,
+      `${etcdctl} put secret k8s:enc:secretbox:v1:key${key}:${name}`,
+      `${etcdctl} snapshot save ${name}`,
+    ];
+    await must('unshare', ['--net', '--pid', '--kill-child', 'bash', '-c', lines.join('\n')], { cwd: folder });
+  }
+
+  async function expectRejected(outcome: ReturnType<typeof restore>, ...reasons: readonly string[]): Promise<void> {
+    const { code, err } = await outcome;
+    for (const reason of reasons) expect(err).toContain(reason);
+    expect([code, toy.ran()]).toEqual([1, []]);
+  }
+
+  beforeAll(async () => {
+    initSecrets(at('secrets'), 'ECDSA-P256');
+    await Promise.all([
+      saveSnapshot('own', '192.0.2.1', 'secrets/pki/ca.crt', 1),
+      saveSnapshot('moved', '192.0.2.77', 'secrets/pki/ca.crt', 1),
+      saveSnapshot('other', '192.0.2.77', 'secrets/pki/etcd/ca.crt', 2),
+    ]);
+    server = await ApiServer.start();
+    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'm1' } };
+    await kubectl(server.kubeconfig, ['create', '-f', '-'], JSON.stringify(node));
+  });
+  afterAll(async () => {
+    await server.stop();
+    removeFolder(folder);
+  });
+  beforeEach(() => {
+    toy = new ToyProject(server.kubeconfig);
+    copyFileSync(join(__dirname, 'restore-program.cjs'), toy.at('main.cjs'));
+    toy.boot(2, 3);
+    toy.on('apply', INSTALL);
+  });
+  afterEach(() => toy.remove());
+
+  test('installs only the masters, asks once, and backs up after the check', async () => {
+    await expectRejected(restore('own', 'yes\n'), 'it was not confirmed');
+    expect(await restore()).toMatchObject({ code: 0, out: expect.stringContaining('toy is restored.') });
+    expect(toy.ran()).toEqual(WHOLE_RUN);
+    expect(toy.read('given-apply')).toMatch(/^--create-cluster m1 m2 m3 toy$/m);
+    expect(toy.read('given-restore-cluster')).toBe(`--snapshot ${at('own')} toy\n`);
+  });
+
+  test('leaves the question to the runbook if the masters have data, and does not back up a cluster with problems', async () => {
+    for (const i of [1, 2, 3]) toy.write(`masters/192.0.2.${i}/var/lib/etcd/member/wal`, '');
+    toy.on('status', 'exit 4');
+    expect(await restore('moved --foreign --round 2 --wait 1')).toMatchObject({ code: 4 });
+    expect([...new Set(toy.ran())]).toEqual(['restore-cluster', 'status']);
+    expect(toy.read('given-restore-cluster')).toBe(`--snapshot ${at('moved')} --foreign yes --round 2 \n`);
+  });
+
+  test('creates nothing while a master has data or does not answer', async () => {
+    toy.write('masters/192.0.2.2/var/lib/etcd/member/wal', '');
+    rmSync(toy.at('masters/192.0.2.3'), { recursive: true });
+    await expectRejected(restore(), 'the master 192.0.2.2 is not empty', 'on the master 192.0.2.3');
+  });
+
+  test('continues its own installation, but not that for another snapshot', async () => {
+    toy.on('apply', 'mkdir -p "$MASTERS/192.0.2.1/var/lib/etcd/member"; exit 1');
+    expect([(await restore()).code, toy.ran()]).toEqual([1, ['apply']]);
+    await expectRejected(restore('moved --foreign'), 'the master 192.0.2.1 is not empty');
+    toy.on('apply', INSTALL);
+    toy.on('restore-cluster', 'exit 20');
+    expect([(await restore()).code, toy.ran()]).toEqual([1, ['apply', 'restore-cluster']]);
+    toy.on('restore-cluster');
+    expect([(await restore()).code, toy.ran()]).toEqual([0, WHOLE_RUN.slice(1)]);
+  });
+
+  test('reports everything in which a snapshot differs from the cluster', async () => {
+    await expectRejected(
+      restore('other'),
+      'another CA',
+      'with key 2, but the program has key 1',
+      'addresses: 192.0.2.77',
+    );
+  });
+
+  test('does not install another version than the lock has', async () => {
+    await restore('other');
+    expect(await toy.kvorum('accept --adopt', env)).toMatchObject({ code: 0 });
+    toy.edit({ version: '1.34.4' });
+    await expectRejected(restore(), 'the program has 1.34.4 on m1');
+  });
+
+  test('says how to get masters that it cannot install', async () => {
+    toy.edit({ phase: 'steady' });
+    await expectRejected(restore(), "set it to 'bootstrap'");
+  });
+
+  test.each<[string, (data: Buffer) => Buffer, string]>([
+    ['an empty file', () => Buffer.alloc(0), 'is not an etcd snapshot'],
+    [
+      'an encrypted one',
+      (data) => Buffer.concat([Buffer.from('age-encryption.org/v1\n'), data]),
+      'is not an etcd snapshot',
+    ],
+    ['half of one', (data) => data.subarray(0, 8192), 'is truncated'],
+    ['one without its last byte', (data) => data.subarray(0, -1), 'is damaged'],
+    ['a changed byte', (data) => data.fill(data[9000]! ^ 1, 9000, 9001), 'is damaged'],
+  ])('rejects %s', async (_, damage, reason) => {
+    writeFileSync(at('damaged'), damage(readFileSync(at('own'))));
+    await expect(readSnapshot(at('damaged'))).rejects.toThrow(reason);
+  });
+
+  test("reads a copy of etcd's database file", async () => {
+    expect((await readSnapshot(at('own.etcd/member/snap/db'))).members).toEqual(new Set(['192.0.2.1']));
+  });
+});
