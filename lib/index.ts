@@ -35,7 +35,18 @@ export type {
   SchedulerExtender,
 } from './roles';
 export { HostAddress } from './topology';
-export type { ClusterStep, Host, HostRole, Replicas, SshAccess, StepCondition, StepFile, StepWord } from './topology';
+export type {
+  ClusterLogin,
+  ClusterStep,
+  Host,
+  HostLogin,
+  HostRole,
+  Replicas,
+  SshAccess,
+  StepCondition,
+  StepFile,
+  StepWord,
+} from './topology';
 
 // Files and secrets.
 export { FileContent, OutputFile, SecretValue, SSH_KEY_PLACEHOLDER } from './core';

@@ -34,6 +34,7 @@ judges=(
   "promtool        debian_file         prometheus 2.42 usr/bin/promtool"
   "nmcli           debian_file         network-manager 1.42 usr/bin/nmcli libnm0"
   "busybox         debian_file         busybox-static 1:1.35 bin/busybox"
+  "sshd            debian_file         openssh-server 1:9 usr/sbin/sshd libwrap0"
   "age             debian_file         age 1.1 usr/bin/age"
   "age-keygen      debian_file         age 1.1 usr/bin/age-keygen"
   "sops            conda_or_go         go-sops 3.13.1 bin/sops github.com/getsops/sops/v3 github.com/getsops/sops/v3/cmd/sops"

@@ -23,6 +23,8 @@ import type {
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
 import type { SchedulerExtender } from '../roles/scheduler-extender';
 import { TOPOLOGY } from '../topology/codes';
+import type { ClusterLogin } from '../topology/login';
+import { LOGIN } from '../topology/login';
 import type { Replicas } from '../topology/quorum';
 import { REPLICAS } from '../topology/quorum';
 import { CLUSTER } from './codes';
@@ -53,6 +55,13 @@ export interface MultiMasterClusterProps extends ChartProps {
    * @default - depends on the distribution
    */
   readonly endpoint?: IApiEndpoint | FormerEndpoint;
+  /**
+   * How scripts and commands log in to the hosts: user, port, key file and jump host. `KVORUM_SSH` replaces it. Changing
+   * it does not change the cluster.
+   *
+   * @default - `ssh ADDRESS`, with your SSH configuration
+   */
+  readonly login?: ClusterLogin;
   /**
    * The audit policy of the API server.
    *
@@ -106,6 +115,7 @@ const PROPS = object<Partial<MultiMasterClusterProps>>({
   distribution: ANYTHING,
   infrastructure: ANYTHING,
   endpoint: ANYTHING,
+  login: optional(LOGIN),
   audit: ANYTHING,
   etcd: OBJECT,
   scheduler: LIST,

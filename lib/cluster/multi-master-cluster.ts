@@ -32,6 +32,7 @@ import { CLUSTER } from './codes';
 import { deployedCluster, watchChanges } from './deployment';
 import { EarlierRuns } from './earlier-runs';
 import { compareHosts } from './hosts-of-app';
+import { reportUnusedSsh, writeLogin } from './login';
 import { OwnedContext } from './owned-context';
 import { watchPlainApp } from './plain-app';
 import { validateParts, validateSecrets } from './remaining-errors';
@@ -117,6 +118,8 @@ export class MultiMasterCluster extends Chart {
       const plans = this.context.deployed === undefined || !wantsRunbooks ? [] : cluster.changePlans();
       const earlier = new EarlierRuns(this.context);
       if (wantsRunbooks) writeRunbooks(this.context, cluster.runbooks(), plans, earlier);
+      if (given.login !== undefined) writeLogin(this.context, cluster.hosts, given.login);
+      reportUnusedSsh(this.context, cluster.hosts, distribution);
       const recorded = { ...cluster, context: this.context, platform: distribution.name, moved: given.moved };
       watchChanges(recorded, plans, earlier);
       // Cloud clusters each have their own network, so equal addresses there are different machines.

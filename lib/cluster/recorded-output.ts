@@ -17,6 +17,7 @@ import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
 import { membersOf } from '../topology/cluster-mark';
+import { LOGIN_FILE } from '../topology/login';
 
 /** The digests and the contents of one kind of output. */
 export interface Recorded {
@@ -140,6 +141,7 @@ export function digestsOfFiles(
     'runbooks/',
     'create/',
     'BOOT.md',
+    LOGIN_FILE,
     'shape.json',
     'plan.json',
     'keys.json',

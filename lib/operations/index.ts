@@ -2,7 +2,7 @@ export { ClusterShape } from './cluster-shape';
 export type { DeckhousePlatform, DeckhouseShapeProps } from './cluster-shape';
 export { Operation } from './operation';
 export type { ReplaceMasterProps, ScaleMastersProps } from './operation';
-export { filesOf, runbooksOf } from './runbooks';
+export { filesOf, loginFileOf, runbooksOf } from './runbooks';
 
 export { KubeadmRunbooks } from '../kubeadm/runbooks/kubeadm-runbooks';
 export type {

@@ -111,4 +111,21 @@ export const ROLES = {
     fix: 'enlarge etcdDiskSize, or lower quota-backend-bytes of etcd',
     source: 'kvorum',
   }),
+  unusedSsh: defineFinding('roles', {
+    code: 'KV2213',
+    level: 'warning',
+    title: 'an SSH prop of the hosts has no effect',
+    explanation:
+      'Only Deckhouse and its installer log in with `ssh` and `installerSsh`. Scripts and commands use `login`.',
+    fix: "remove it, and set your own login on the cluster, for example login: { user: 'ops' }",
+    source: 'kvorum',
+  }),
+  unknownLoginHost: defineFinding('roles', {
+    code: 'KV2214',
+    level: 'warning',
+    title: 'a login is for a host that the cluster does not have',
+    explanation: 'The keys of `login.hosts` are the names of hosts in the program or in the lock.',
+    fix: 'correct the name, or remove the entry',
+    source: 'kvorum',
+  }),
 } as const;

@@ -77,7 +77,8 @@ export interface ExistingHostsProps {
    */
   readonly arbiter?: ExistingHost;
   /**
-   * SSH access to the hosts. Groups and individual hosts can have their own.
+   * Deckhouse's own SSH access to the hosts. Groups and individual hosts can have their own. Scripts and commands use
+   * `login` of the cluster instead.
    *
    * @default - hosts are prepared by hand; Deckhouse then writes no StaticInstances
    */

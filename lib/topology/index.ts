@@ -3,6 +3,7 @@ export { HostAddress } from './host-address';
 export type { HostAddressState } from './host-address';
 export { groupOf } from './host';
 export type { Host, HostRole, NodeOptions, SshAccess } from './host';
+export type { ClusterLogin, HostLogin } from './login';
 export { etcdMembersOf, isQuorate, mastersOf, quorumOf, REPLICAS, tolerated } from './quorum';
 export type { Replicas } from './quorum';
 export type { AddressHolder, ApiRoute, EtcdMemberPlace } from './api-route';

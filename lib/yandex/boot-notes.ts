@@ -4,13 +4,13 @@ import type { YandexCloudProps } from './yandex-cloud-props';
 export function bootNotes({ os, masters, publicApi = false }: YandexCloudProps): readonly string[] {
   const jump =
     (masters.publicAddresses ?? false) === false
-      ? 'Add `-J USER@JUMP_HOST` unless you are in the network of the machines.'
-      : 'From outside the network, add `-J USER@ADDRESS`, with a `public_address` that `apply.sh` has printed.';
+      ? 'Add `jumpHost` unless you are in the network of the machines.'
+      : 'From outside the network, add `jumpHost`, with a `public_address` that `apply.sh` has printed.';
   const steps =
     os.setup === 'installer'
       ? [
           '1. `./apply.sh` creates the machines. cloud-init gives them their users and SSH keys, and no key of the cluster.',
-          `2. \`hosts/apply.sh\` installs them: see below. Set \`KVORUM_SSH='ssh -l USER'\`. ${jump}`,
+          `2. \`hosts/apply.sh\` installs them: see below. Set \`user\` in the program's \`login\`. ${jump}`,
         ]
       : [
           '1. `./apply.sh` creates the machines, and passes each its config in the metadata.',

@@ -51,7 +51,7 @@ const SLOW_TESTS = [
 const REAL_PROGRAMS = [
   'conformance/(examples|kubeadm/config-validate|machine/machine-hosts)',
   // Data loss.
-  'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|selector)',
+  'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|selector|ssh)',
   'conformance/etcd/etcd-backup',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',

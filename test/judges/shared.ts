@@ -84,6 +84,7 @@ export type Judge =
   | 'conntrack'
   | 'nft'
   | 'ssh'
+  | 'sshd'
   | 'fish'
   | 'zsh'
   | 'butane'

@@ -8,6 +8,8 @@ import type { Host } from './host';
 import { inNamespace } from './network';
 import type { Network } from './network';
 
+const FIRST_LOGIN = ['-l', 'ops', '-o', 'BatchMode=yes', '-o', 'StrictHostKeyChecking=accept-new'];
+
 export class Ssh {
   /** The file with the key that the hosts accept for the user `ops`. */
   public readonly publicKey: string;
@@ -26,19 +28,15 @@ export class Ssh {
 
   public async setUp(): Promise<void> {
     const { folder } = this;
-    const settings = [
-      ...[`Include ${folder}/hosts/*`, 'Host *', 'User ops', `IdentityFile ${folder}/key`, 'IdentitiesOnly yes'],
-      ...[
-        'BatchMode yes',
-        `UserKnownHostsFile ${this.knownHosts}`,
-        'StrictHostKeyChecking accept-new',
-        'LogLevel ERROR',
-      ],
-    ];
-    write(join(folder, 'config'), `${settings.join('\n')}\n`);
+    this.writeConfig(['User ops', 'BatchMode yes', 'StrictHostKeyChecking accept-new', 'LogLevel ERROR']);
     write(this.knownHosts, '');
     write(this.command, `#!/bin/sh\nexec ${judge('ssh')} -F ${folder}/config "$@"\n`, 0o755);
     await must('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'lab', '-f', join(folder, 'key')]);
+  }
+
+  /** From now on, ssh behaves as on a new laptop: it has only the key, knows no user, and asks about new hosts. */
+  public useStockSettings(): void {
+    this.writeConfig([]);
   }
 
   /** Makes `ssh NAME` work. */
@@ -50,13 +48,33 @@ export class Ssh {
     await must('ssh-keygen', ['-f', this.knownHosts, '-R', address]);
   }
 
+  /** Logs in once, and confirms the key of a new host. */
+  public async trustKey({ address }: Host): Promise<void> {
+    await must('ip', inNamespace(this.network.namespace, this.command, ...FIRST_LOGIN, address, 'true'));
+  }
+
   public async waitForLogin({ name }: Host): Promise<void> {
-    const login = [this.command, '-o', 'ConnectTimeout=2', '-o', 'UserKnownHostsFile=/dev/null', name, 'true'];
+    const login = [
+      this.command,
+      ...FIRST_LOGIN,
+      '-o',
+      'ConnectTimeout=2',
+      '-o',
+      'UserKnownHostsFile=/dev/null',
+      name,
+      'true',
+    ];
     await until(`${name} accepts a login`, async () => {
       const { code } = await run('ip', inNamespace(this.network.namespace, ...login));
       // Each attempt takes CPU time from the booting hosts.
       if (code !== 0) await new Promise((resolve) => setTimeout(resolve, 500));
       return code === 0;
     });
+  }
+
+  private writeConfig(settings: readonly string[]): void {
+    const { folder, knownHosts } = this;
+    const files = [`IdentityFile ${folder}/key`, 'IdentitiesOnly yes', `UserKnownHostsFile ${knownHosts}`];
+    write(join(folder, 'config'), [`Include ${folder}/hosts/*`, 'Host *', ...files, ...settings, ''].join('\n'));
   }
 }

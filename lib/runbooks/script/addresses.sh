@@ -80,20 +80,18 @@ ssh_settings() {
 
 # Runs a command on a host.
 remote() {
-  # remote ADDRESS COMMAND: runs a command there as root. It has no single quotes in it.
+  # remote HOST COMMAND: runs a command there as root. It has no single quotes in it.
   remote() {
-    local login_name=''
-    if [ "$1" = "${new_address-}" ]; then login_name=${dead-}; fi
-    run_ssh "$1" "if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi"
+    login_name=$1 run_ssh "$(address_of "$1")" "if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi"
   }
 }
 
 # The same after the host has said its name: another machine may have the address by now. status.sh looks for the marker `wrong-host:`.
 remote_by_name() {
-  # remote ADDRESS COMMAND: runs a command there as root, if that is still the same master. It has no single quotes in it.
+  # remote HOST COMMAND: runs a command there as root, if that is still the same master. It has no single quotes in it.
   remote() {
-    local login_name command
-    login_name=$(awk -v address="$1" '$2 == address { print $1; exit }' <<< "$known")
+    local login_name=$1 command
+    set -- "$(address_of "$1")" "$2"
     command="name=\$(@own_name@)
 if [ \"\${name%%.*}\" != \"${login_name%%.*}\" ]; then echo \"wrong-host: $1 is \$name now\" >&2; exit 255; fi
 $2"

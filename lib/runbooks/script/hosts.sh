@@ -26,12 +26,12 @@ HOST
 }
 # send FILE HOST PATH, fetch HOST PATH FILE: a copy takes its name when it is whole.
 send() {
-  remote "$(address_of "$2")" "mkdir -p ${3%/*} && umask 077 && cat > $3.part && mv $3.part $3" < "$1"
+  remote "$2" "mkdir -p ${3%/*} && umask 077 && cat > $3.part && mv $3.part $3" < "$1"
 }
 fetch() {
   local host=$1
   if [ "$host" = serving ]; then host=$(serving); fi
-  remote "$(address_of "$host")" "cat $2" < /dev/null > "$3.part"
+  remote "$host" "cat $2" < /dev/null > "$3.part"
   mv "$3.part" "$3"
 }
 is_powered_off() { [[ ,$powered_off, = *",$1,"* ]]; }

@@ -80,7 +80,7 @@ hold() {
   while :; do
     : > "$lock"
     # The lock lives as long as its connection, which this shell keeps open and never writes to.
-    exec {connection}> >({ in_time=() && remote "$(address_of "$1")" "$take_lock" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
+    exec {connection}> >({ in_time=() && remote "$1" "$take_lock" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
     until [ -s "$lock" ]; do sleep 0.05; done
     read -r state pid machine what < "$lock"
     if [ "$state" = held ]; then return; fi

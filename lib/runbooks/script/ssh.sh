@@ -51,7 +51,7 @@ quote_words() {
 }
 
 # find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, and jump_host. A caller sets
-# login_name to the host's name if the program may not know its address.
+# login_name to the host's name if it knows it.
 find_login() {
   local name at user port jump key jump_words=(ssh "${@:2}")
   ssh_words=("${ssh[@]}") jump_host=''

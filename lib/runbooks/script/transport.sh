@@ -12,7 +12,7 @@ on() {
     printf 'host=%q address=%q\n' "$host" "$(address_of "$host")"
     for name in $shared; do printf '%s=%q\n' "$name" "${!name-}"; done
     printf '%s\n%s\n}\n' "$host_functions" "$text"
-  } | remote "$(address_of "$host")" 'exec bash -s'
+  } | remote "$host" 'exec bash -s'
 }
 # failure_of HOST EXIT_CODE ERROR_FILE: why a command on a host failed, in one line.
 failure_of() { login_name=$1 ssh_reason "$2" "$(< "$3")" "$(address_of "$1" || echo ADDRESS)"; }

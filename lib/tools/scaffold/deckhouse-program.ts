@@ -2,7 +2,7 @@ import { DeckhouseRelease } from '../../deckhouse/release';
 import { newZones } from '../../deckhouse/rules/yandex/zones';
 import type { Choices } from './choices';
 import type { Part } from './program-part';
-import { numbers, quoteItems, sshPublicKey } from './program-part';
+import { login, numbers, quoteItems, sshPublicKey } from './program-part';
 
 const NETWORKS = "{ podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' }";
 
@@ -10,7 +10,7 @@ const NETWORKS = "{ podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0
 export function deckhouseParts(choices: Choices): readonly Part[] {
   const machines =
     choices.infrastructure === 'hosts' ? [sshHosts(choices)] : [sshPublicKey(choices), dhctlYandex(choices)];
-  return [distribution(choices), ...machines];
+  return [distribution(choices), ...machines, login('ubuntu')];
 }
 
 function distribution({ release, infrastructure: machines }: Choices): Part {
@@ -40,7 +40,7 @@ function sshHosts({ masters }: Choices): Part {
   // dhctl sets up the first master, and the cluster the others.
   masters: [
 ${rows.join('')}  ],
-  // The private key itself, from the environment: SSH_KEY="$(cat ~/.ssh/id_ed25519)" npm run synth
+  // The cluster's own login, with the private key itself: SSH_KEY="$(cat ~/.ssh/id_ed25519)" npm run synth
   ssh: { user: 'ubuntu', privateKey: SecretValue.fromEnv('SSH_KEY') },
 }),
 `,

@@ -2,7 +2,7 @@ import { NEW_ZONES } from '../../yandex/facts/zones';
 import type { Choices } from './choices';
 import { needsSshKey } from './choices';
 import type { Part } from './program-part';
-import { numbers, quoteItems, sshPublicKey } from './program-part';
+import { login, numbers, quoteItems, sshPublicKey } from './program-part';
 
 /** An operating system with its public image, and where its hosts get their software. All values are expressions or names. */
 interface System {
@@ -59,7 +59,7 @@ const SYSTEMS: Readonly<Record<Choices['os'], System>> = {
 
 /** The parts of a kubeadm program. */
 export function kubeadmParts(choices: Choices): readonly Part[] {
-  return [distribution(choices), ...infrastructure(choices), endpoint(choices)];
+  return [distribution(choices), ...infrastructure(choices), login('ops'), endpoint(choices)];
 }
 
 function distribution({ release, os }: Choices): Part {

@@ -34,3 +34,13 @@ export function quoteItems(words: readonly string[]): string {
 export function numbers(count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => i);
 }
+
+/** The operator's SSH login. */
+export function login(user: string): Part {
+  return {
+    imports: {},
+    code: `// How scripts log in: as root, or as a user with sudo without a password. Also: port, keyFile, jumpHost.
+login: { user: '${user}' },
+`,
+  };
+}

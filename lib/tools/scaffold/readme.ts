@@ -86,14 +86,14 @@ function kubeadmSteps(choices: Choices): string {
 }
 
 function installSteps({ infrastructure, os }: Choices): readonly string[] {
-  const apply = commands("export KVORUM_SSH='ssh -l ops'", APPLY);
+  const apply = commands(APPLY);
   switch (infrastructure) {
     case 'hosts':
       return [
         os === 'flatcar'
           ? `The next command waits while you install each host with its own file from \`${OUTPUT}/hosts/\`:\n` +
             '`flatcar-install -d DISK -V 4593.2.5 -i HOST.ign`.'
-          : 'Replace `ops` with a user who may use sudo without a password; for a jump host, add `-J JUMP_HOST`:',
+          : 'In `login`, replace `ops` with a user who may use sudo without a password; for a jump host, add `jumpHost`. Then:',
         apply,
       ];
     case 'libvirt':
@@ -115,9 +115,9 @@ function installSteps({ infrastructure, os }: Choices): readonly string[] {
           'npm run synth',
           `${OUTPUT}/apply.sh`,
           'ssh ops@PUBLIC_ADDRESS true   # confirms the host key of the jump host',
-          "export KVORUM_SSH='ssh -l ops -J ops@PUBLIC_ADDRESS'",
-          `${APPLY} --server https://API_ADDRESS:6443`,
         ),
+        "Add `jumpHost: 'ops@PUBLIC_ADDRESS'` to `login` in `cluster.ts`, then:",
+        commands(`${APPLY} --server https://API_ADDRESS:6443`),
       ];
   }
 }
@@ -125,7 +125,7 @@ function installSteps({ infrastructure, os }: Choices): readonly string[] {
 function deckhouseSteps(choices: Choices): string {
   return [
     'You need Docker or Podman, ssh and kubectl. Put your values into `cluster.ts`, then:',
-    commands(`export ${deckhouseSecret(choices)}`, "export KVORUM_SSH='ssh -l ubuntu'", APPLY),
+    commands(`export ${deckhouseSecret(choices)}`, APPLY),
     '`node_modules/kvorum/docs/start/deckhouse.md` has the details.',
   ].join('\n\n');
 }

@@ -61,7 +61,10 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
     docker.write('programs/ssh', SSH_TO_NEW_MASTER);
     symlinkSync(hosts.kubectl!, join(docker.programs, 'kubectl'));
     reader = new Reader(home, async (script) => {
-      const file = hosts.write('typed', `export PATH=${docker.programs}:$PATH; unset KVORUM_KUBECTL\n${script}`);
+      const file = hosts.write(
+        'typed',
+        `export PATH=${docker.programs}:$PATH; unset KVORUM_KUBECTL KVORUM_SSH\n${script}`,
+      );
       const { code, stdout, stderr } = await hosts.operate(file, [], '');
       if (code !== 0) throw new Error(`exit code ${code}\n${stdout}${stderr}`);
       return stdout;

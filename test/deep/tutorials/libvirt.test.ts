@@ -45,9 +45,7 @@ describeConformance('the libvirt tutorial', { judges: [...LIBVIRT_JUDGES, 'xorri
 
   test('kvorum apply starts the machines, and waits for them', async () => {
     const output = await reader.follow(PAGE, 'Install', (commands) =>
-      commands
-        .replace('ssh -l ops', 'no-answer')
-        .replace('npx kvorum apply', '! KVORUM_KUBECTL=false $& --yes --wait 1'),
+      commands.replace('npx kvorum apply', '! KVORUM_SSH=no-answer KVORUM_KUBECTL=false $& --yes --wait 1'),
     );
     expect(output).toContain('the cluster is created only if every master answers');
     expect((await lab.domains('node3', '--state-running')).toSorted()).toEqual(

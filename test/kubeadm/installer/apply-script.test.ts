@@ -502,3 +502,8 @@ it('rejects an unknown host, and the output of a preview', () => {
   app.synth();
   expect(apply('preview', empty)).toMatchObject({ status: 1, stderr: expect.stringContaining('preview'), steps: '' });
 });
+
+it('a login banner is neither a changed file nor a fact about the host', () => {
+  writeFileSync(join(hosts(), 'banner'), '/-------\nproblem reports go to the help desk\n');
+  expect(apply('steady', MEMBERS, '--check')).toMatchObject({ status: 0, stdout: 'All hosts are up to date.\n' });
+});

@@ -1,0 +1,83 @@
+import { join } from 'node:path';
+
+import type { ClusterLogin, ExistingHostsProps } from 'kvorum';
+import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+
+import { sshCommand } from '../../lib/tools/system/ssh';
+import { debianCluster } from '../kubeadm/debian-cluster';
+import { errorsOf } from '../support/errors';
+import { foundOf } from '../support/findings';
+import { freshFolder, textsBelow } from '../support/folders';
+import { stderrOf } from '../support/stderr';
+
+const folder = freshFolder();
+const masters = [0, 1, 2].map((i) => ({ name: `m${i}`, address: `10.77.0.1${i}` }));
+const ssh = { user: 'deployer', privateKey: SecretValue.fromEnv('SSH_KEY') };
+
+function deckhouse(login?: ClusterLogin, hosts: Partial<ExistingHostsProps> = {}): ClusterApp {
+  const app = ClusterApp.forTesting({ kvorumOutdir: folder() });
+  const infrastructure = new ExistingHosts({ masters, ssh, ...hosts });
+  new MultiMasterCluster(app, 'prod', { replicas: 3, infrastructure, ...(login && { login }) });
+  return app;
+}
+
+function synth(login?: ClusterLogin): Record<string, string> {
+  stderrOf(() => deckhouse(login).synth());
+  return textsBelow(join(folder(), 'prod'));
+}
+
+const loginAt = (address: string): string =>
+  sshCommand({ folder: join(folder(), 'prod'), address }, { isBatch: true })
+    .join(' ')
+    .split(' -o ')[0]!;
+
+it("commands use the login of all hosts, with a host's own values", () => {
+  synth({ user: 'ops', keyFile: '/keys/a', hosts: { m1: { user: 'root', port: 2222 } } });
+  expect(['10.77.0.10', '10.77.0.11', 'me@10.77.0.11'].map(loginAt)).toEqual([
+    'ssh -l ops -i /keys/a',
+    'ssh -l root -p 2222 -i /keys/a',
+    'ssh -p 2222 -i /keys/a',
+  ]);
+});
+
+it("Deckhouse's own SSH access is not the operator's login", () => {
+  synth();
+  expect(loginAt('10.77.0.10')).toBe('ssh');
+});
+
+it('a login changes neither the record of the cluster nor a script', () => {
+  const file = expect.stringContaining('* - ops ');
+  const before = synth();
+  expect(synth({ user: 'ops' })).toEqual({ ...before, 'login.txt': file, 'runbooks/login.txt': file });
+});
+
+it.each<readonly [ClusterLogin, string]>([
+  [{ user: '-oProxyCommand=x' }, 'login.user'],
+  [{ port: 0 }, 'login.port'],
+  [{ keyFile: 'relative' }, 'login.keyFile'],
+  [{ keyFile: '/a\nb' }, 'login.keyFile'],
+  [{ hosts: { m1: { jumpHost: 'a b' } } }, 'login.hosts.m1.jumpHost'],
+])('rejects %j', (login, expected) => {
+  expect(errorsOf(() => deckhouse(login)).map(({ property }) => property)).toEqual([expected]);
+});
+
+const warnings = (app: ClusterApp, code: string) => foundOf(app, code).map(({ property }) => property);
+
+it('warns about the login of a host that does not exist', () => {
+  expect(warnings(deckhouse({ hosts: { m1: {}, m9: {} } }), 'KV2214')).toEqual(['login.hosts.m9']);
+});
+
+it.each<readonly [readonly string[], Partial<ExistingHostsProps>]>([
+  [[], {}],
+  [['infrastructure.ssh'], { ssh }],
+  [['infrastructure.installerSsh'], { installerSsh: ssh }],
+  [['infrastructure'], { masters: masters.map((host) => ({ ...host, ssh })) }],
+])('kubeadm warns about the unused props %j', (expected, hosts) => {
+  const app = ClusterApp.forTesting();
+  debianCluster(app, {}, hosts);
+  expect(warnings(app, 'KV2213')).toEqual(expected);
+});
+
+it('Deckhouse uses them, and does not warn', () => {
+  expect(warnings(deckhouse(undefined, { installerSsh: ssh }), 'KV2213')).toEqual([]);
+});

@@ -1,0 +1,98 @@
+/** The SSH transport with the real client and server. ssh-network.sh describes the hosts. */
+import { join } from 'node:path';
+
+import type { ClusterLogin } from 'kvorum';
+import { loginFileOf, Operation } from 'kvorum/operations';
+
+import { SSH_FUNCTIONS } from '../../../lib/runbooks/script/ssh';
+import { run } from '../../judges/run';
+import { describeConformance, judge } from '../../judges/shared';
+import { planOf } from '../../runbooks/plan-of';
+import { StubHosts } from '../../runbooks/scripts/stub-hosts';
+import { hosts, kubeadmShape } from '../../runbooks/shapes';
+
+const NETWORK = join(__dirname, 'ssh-network.sh');
+const OPS = { user: 'ops', keyFile: '~/my key' };
+const PROBE = `probe() {
+  local code=0
+  run_ssh "$1" 'echo data' 2> errors || code=$?
+  reachability "$code" "$(< errors)" "$1"
+  if [ "$code" != 0 ]; then ssh_reason "$code" "$(< errors)" "$1" | tee reason; fi
+}`;
+const REACHED = 'data\nreachable\n';
+const DEFAULT_KEY = 'cp ~/"my key" ~/.ssh/id_ed25519';
+
+describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
+  let world: StubHosts;
+  beforeEach(() => (world = new StubHosts(hosts(3))));
+  afterEach(() => world.end());
+
+  async function output(login: ClusterLogin, commands: string, KVORUM_SSH = ''): Promise<string> {
+    world.keep('login.txt', loginFileOf({ ...OPS, ...login }).text());
+    const script = ['set -euo pipefail', SSH_FUNCTIONS, PROBE, 'read_logins .', commands].join('\n');
+    const options = { cwd: world.path(''), env: { HOME: world.path('home'), KVORUM_SSH } };
+    const { code, stdout, stderr } = await run('bash', [NETWORK, judge('sshd'), 'bash', '-c', script], options);
+    expect([code, stderr]).toEqual([0, '']);
+    return stdout;
+  }
+
+  test.each<ClusterLogin>([
+    { port: 2222 },
+    { jumpHost: 'ops@10.0.0.4:22' },
+    { user: 'other', jumpHost: '10.0.0.3', hosts: { m1: { user: 'ops', jumpHost: 'none' } } },
+  ])('logs in with %j, and drops the login noise', async (login) => {
+    expect(await output(login, 'login_name=m1 probe 10.0.0.1')).toBe(REACHED);
+  });
+
+  test.each<readonly [string, ClusterLogin, string, RegExp]>([
+    ['dropped packets', {}, 'connect_seconds=1 probe 10.0.0.2', /^unreachable\n.*Connection timed out/],
+    ['no route', {}, 'probe 10.0.0.3', /^unreachable\n.*No route to host/],
+    ['no route from a jump host', { jumpHost: 'ops@10.0.0.4' }, 'probe 10.0.0.3', /^unreachable\n.*No route/],
+    [
+      'dropped packets behind a jump host',
+      { jumpHost: 'ops@10.0.0.4' },
+      'connect_seconds=1 probe 10.0.0.2',
+      /^unknown\n.*timed out/,
+    ],
+    ['a dead jump host', { jumpHost: '10.0.0.3' }, 'probe 10.0.0.1', /^unknown\n.*10\.0\.0\.3 port 22: No route/],
+    ['a hung sshd', { port: 23 }, 'connect_seconds=1 probe 10.0.0.1', /^unknown\n.*during banner exchange/],
+    ['a refused connection', { port: 24 }, 'probe 10.0.0.1', /^unknown\n.*Connection refused/],
+    ['a refused login', { user: 'other' }, 'probe 10.0.0.1', /^unknown\n.*Permission denied/],
+    ['no network on this machine', {}, 'probe 192.0.2.1', /^unknown\n.*Network is unreachable/],
+  ])('classifies %s', async (_, login, commands, expected) => {
+    expect(await output(login, commands)).toMatch(expected);
+  });
+
+  test.each([
+    ['ssh -l ops', '10.0.0.1', REACHED],
+    ['ssh -J ops@10.0.0.4', '10.0.0.3', /^unreachable/],
+    ['ssh -q -J 10.0.0.3', '10.0.0.1', /^unknown/],
+    ['ssh -J ops@10.0.0.4,10.0.0.3', '10.0.0.1', /^unknown/],
+  ])('KVORUM_SSH=%s replaces the login, for %s', async (command, address, expected) => {
+    expect(await output({ port: 24 }, `${DEFAULT_KEY}; probe ${address}`, command)).toMatch(expected);
+  });
+
+  test('the printed command forgets a changed key, and the new one needs consent', async () => {
+    const commands = `echo "[10.0.0.1]:2222 $(< ~/"my key.pub")" > ~/.ssh/known_hosts
+      KVORUM_ACCEPT_HOST_KEYS=1 probe 10.0.0.1
+      eval "$(sed 's/.*run: //' reason)" &> /dev/null
+      probe 10.0.0.1
+      KVORUM_ACCEPT_HOST_KEYS=1 probe 10.0.0.1`;
+    expect((await output({ port: 2222 }, commands)).split('\n')).toEqual([
+      ...['unknown', expect.stringContaining("run: ssh-keygen -R '[10.0.0.1]:2222'")],
+      ...['unknown', expect.stringMatching(/not known yet.*: ssh -l ops -p 2222 -i '.*my key' 10\.0\.0\.1 true$/)],
+      ...REACHED.split('\n'),
+    ]);
+  });
+
+  test('recover-quorum with KVORUM_SSH treats a master that drops packets as lost', async () => {
+    for (const address of ['10.0.0.2', '10.0.0.3']) world.power(address, false);
+    world.keep('recover.sh', planOf(Operation.recoverQuorum(), kubeadmShape(3)).script());
+    const script = `export HOST_SHELL="env STUBS=$STUBS BASH_ENV=$BASH_ENV UNKNOWN_COMMANDS=$UNKNOWN_COMMANDS $KVORUM_SSH 10.0.0.1"
+      KVORUM_SSH='${judge('ssh')} -l ops' PATH='${process.env.PATH}' KVORUM_KUBECTL=$LAB/programs/kubectl \\
+        bash ${NETWORK} ${judge('sshd')} bash -c '${DEFAULT_KEY}; bash "$LAB/recover.sh"'`;
+    const { stdout, stderr } = await world.run(script);
+    expect(stderr).toContain('It was not confirmed');
+    expect(stdout).toMatch(/The data of master-1 is kept\.\n.*: master-2 master-3\n/);
+  });
+});
