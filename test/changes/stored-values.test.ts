@@ -18,6 +18,7 @@ describe('the identifiers in locks', () => {
       stackedEtcd: 'on the masters',
       externalEtcd: 'outside the cluster',
       usedEndpoint: 'used',
+      healthOnly: 'health checks only',
       imageSize: 'as the image',
       cloudBalancer: 'cloud load balancer',
       externalBalancer: 'external load balancer',

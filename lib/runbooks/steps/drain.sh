@@ -1,8 +1,8 @@
 # Functions for the operator's machine, in scripts that drain nodes.
 
-# shellcheck disable=SC2016 # Go templates have variables of their own
 budgets() {
   # list_budgets OPTION...: namespace, name, expected, required and healthy Pods, allowed disruptions, and the label selector.
+  # shellcheck disable=SC2016 # Go templates have variables of their own
   list_budgets() {
     local template='{{range .items}}{{if .status.expectedPods}}{{.metadata.namespace}} {{.metadata.name}} '
     template+='{{with .status}}{{.expectedPods}} {{.desiredHealthy}} {{.currentHealthy}} {{.disruptionsAllowed}}{{end}} '
@@ -13,6 +13,7 @@ budgets() {
     kube get poddisruptionbudgets "$@" -o "go-template=$template" | sed 's/ ,/ /'
   }
   # list_pods NAMESPACE SELECTOR: node|name|owner|node selector|tolerations, of those that a drain evicts. A toleration is a pattern for taints.
+  # shellcheck disable=SC2016 # Go templates have variables of their own
   list_pods() {
     local template='{{range .items}}{{if not .metadata.deletionTimestamp}}{{.spec.nodeName}}|{{.metadata.name}}|{{range .metadata.ownerReferences}}{{.kind}}{{end}}|'
     template+='{{range $key, $value := .spec.nodeSelector}},{{$key}}={{$value}}{{end}}|{{range .spec.tolerations}}'

@@ -114,13 +114,18 @@ describeConformance('a planned drain', { judges: apiServerJudges }, () => {
   });
 
   test.each([
-    ['an upgrade', '', UPGRADE],
-    ['a removal', '', REMOVAL],
-    ['the removal of a cordoned node', 'true', REMOVAL],
-  ])('in %s names the Pod and its budget, and an interruption reverts it', async (_, before, script) => {
+    ['an upgrade', '', UPGRADE, false],
+    ['a removal on a terminal', '', REMOVAL, true],
+    ['the removal of a cordoned node', 'true', REMOVAL, false],
+  ])('in %s names the Pod and its budget, and an interruption reverts it', async (_, before, script, isOnTerminal) => {
     await createWithStatus(server, [...workload('web'), ...workload('other', { required: 0 })]);
     if (before === 'true') await mustKubectl(server, 'cordon worker-0');
-    const interrupt = { after: 'evicting the Pod', line: '', meanwhile: () => world.signal('SIGINT') };
+    const meanwhile = (): void => {
+      // A terminal signals the script's process group, and `kvorum apply` then forwards its own signal.
+      if (isOnTerminal) process.kill(-Number.parseInt(world.read('10.0.0.1', 'run/kvorum.lock')!), 'SIGINT');
+      world.signal('SIGINT');
+    };
+    const interrupt = { after: 'evicting the Pod', line: '', meanwhile };
     const { code, stdout, stderr } = await world.run(onlySteps(script, /^drain-worker/), [], interrupt);
     expect(stdout).toMatch(/waiting: the PodDisruptionBudget default\/web does not allow evicting the Pod web-\d\n/);
     expect(stdout).not.toContain('default/other');
