@@ -1,8 +1,10 @@
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterLogin, ExistingHostsProps } from 'kvorum';
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
 
+import { describeUnreachable, MasterLocks } from '../../lib/tools/apply/master-locks';
 import { sshCommand } from '../../lib/tools/system/ssh';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { errorsOf } from '../support/errors';
@@ -59,6 +61,21 @@ it.each<readonly [ClusterLogin, string]>([
   [{ hosts: { m1: { jumpHost: 'a b' } } }, 'login.hosts.m1.jumpHost'],
 ])('rejects %j', (login, expected) => {
   expect(errorsOf(() => deckhouse(login)).map(({ property }) => property)).toEqual([expected]);
+});
+
+it.each([
+  ['', '--accept-host-keys'],
+  [
+    'REMOTE HOST IDENTIFICATION HAS CHANGED!\nHost key for [10.77.0.10]:2222 has changed and you have requested strict checking.',
+    "run: ssh-keygen -R '[10.77.0.10]:2222'",
+  ],
+])('`kvorum apply` names the fix for a rejected host key (%#)', async (warning, fix) => {
+  const mock = join(folder(), 'ssh');
+  writeFileSync(mock, `#!/bin/sh\necho '${warning}\nHost key verification failed.' >&2; exit 255\n`, { mode: 0o755 });
+  const environment = jest.replaceProperty(process, 'env', { ...process.env, KVORUM_SSH: mock });
+  const locks = new MasterLocks(process.stdout, (address) => ({ folder: folder(), address }));
+  const states = await locks.hold(['10.77.0.10'], false).finally(() => environment.restore());
+  expect(describeUnreachable(states)).toEqual([expect.stringContaining(fix)]);
 });
 
 const warnings = (app: ClusterApp, code: string) => foundOf(app, code).map(({ property }) => property);

@@ -2,14 +2,17 @@
 import { join } from 'node:path';
 
 import type { ClusterLogin } from 'kvorum';
+import { ClusterApp } from 'kvorum';
 import { loginFileOf, Operation } from 'kvorum/operations';
 
 import { SSH_FUNCTIONS } from '../../../lib/runbooks/script/ssh';
 import { run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
+import { debianCluster } from '../../kubeadm/debian-cluster';
 import { planOf } from '../../runbooks/plan-of';
 import { StubHosts } from '../../runbooks/scripts/stub-hosts';
 import { hosts, kubeadmShape } from '../../runbooks/shapes';
+import { stderrOf } from '../../support/stderr';
 
 const NETWORK = join(__dirname, 'ssh-network.sh');
 const OPS = { user: 'ops', keyFile: '~/my key' };
@@ -83,6 +86,23 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
       ...['unknown', expect.stringMatching(/not known yet.*: ssh -l ops -p 2222 -i '.*my key' 10\.0\.0\.1 true$/)],
       ...REACHED.split('\n'),
     ]);
+  });
+
+  test('apply.sh names the command for a changed key behind a jump host, and then shows the new key', async () => {
+    const app = ClusterApp.forTesting({ kvorumOutdir: world.path('out') });
+    debianCluster(app);
+    stderrOf(() => app.synth());
+    world.keep('apply.sh', world.find('out/lab/apply.sh')!.replace('10.77.0.11', '10.0.0.1'));
+    world.keep('ca.crt', 'BEGIN CERTIFICATE');
+    const commands = `sed -i /10.0.0.1/d ~/.ssh/known_hosts && echo "[10.0.0.1]:2222 $(< ~/"my key.pub")" >> ~/.ssh/known_hosts
+      check() { bash apply.sh --check-hosts m1 "$@" 2>&1 || true; }
+      eval "$(check --accept-host-keys | sed -n 's/.*run: //p')" &> /dev/null
+      check
+      check --accept-host-keys`;
+    // The login is rejected after the key exchange, so nothing runs on this machine.
+    expect(await output({ user: 'other', port: 2222, jumpHost: 'ops@10.0.0.4' }, commands)).toMatch(
+      /m1 10\.0\.0\.1 ssh-ed25519 SHA256:.*\nNothing was changed[^]*m1: cannot run commands .*Permission denied/,
+    );
   });
 
   test('recover-quorum with KVORUM_SSH treats a master that drops packets as lost', async () => {

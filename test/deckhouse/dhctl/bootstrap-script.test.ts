@@ -7,6 +7,7 @@ import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvor
 import type { IInfrastructure, SshAccess } from 'kvorum';
 import { Cni, Deckhouse, DeckhouseRelease, DhctlCloud } from 'kvorum/deckhouse';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
+import { loginFileOf } from 'kvorum/operations';
 
 import { InstallerContainer } from '../../judges/deckhouse/installer-container';
 import type { Outcome } from '../../judges/run';
@@ -183,6 +184,18 @@ describe('without connection.yml', () => {
     expect(await bootstrap({ KVORUM_SSH: 'ssh -l ops -J me@[198.51.100.1]:2222' })).toMatchObject(SUCCESS);
     expect(docker.lines('deeds')).toEqual(['create ops@192.0.2.10 with first']);
     expect(docker.lines('calls').join()).toContain('-host=198.51.100.1 --ssh-bastion-port=2222 --ssh-bastion-user=me');
+  });
+
+  it("dhctl gets the program's login", async () => {
+    createKey('first');
+    synth(hosts());
+    docker.write(
+      'out/prod/login.txt',
+      loginFileOf({ user: 'ops', keyFile: '~/.ssh/first', jumpHost: 'me@gate' }).text(),
+    );
+    expect(await bootstrap()).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds')).toEqual(['create ops@192.0.2.10 with first']);
+    expect(docker.lines('calls').join()).toContain('-host=gate --ssh-bastion-port=22 --ssh-bastion-user=me');
   });
 
   it('a key with a passphrase has to be in the agent', async () => {

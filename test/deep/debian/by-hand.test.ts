@@ -40,7 +40,7 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
       writeFileSync(lab.ssh.knownHosts, `10.77.0.12 ssh-ed25519 ${key}\n`);
       const outcome = await site.run('$out/apply.sh --accept-host-keys');
       writeFileSync(lab.ssh.knownHosts, known);
-      expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('m2: its SSH host key has changed') });
+      expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('run: ssh-keygen -R 10.77.0.12') });
     });
 
     it('reports the problems of all hosts before it changes anything', async () => {
