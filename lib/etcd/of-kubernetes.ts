@@ -1,4 +1,3 @@
-import { releaseRequiredBy } from './patch-levels';
 import { EtcdVersion } from './version';
 
 /** Image tags, by the first patch release that uses them. */
@@ -46,5 +45,5 @@ export function intermediateEtcd(from: string, to: string): string | undefined {
   const before = etcdOfKubernetes(from);
   const after = etcdOfKubernetes(to);
   const isNewMinor = before !== undefined && after !== undefined && before.compare(after) < 0;
-  return isNewMinor ? releaseRequiredBy(after.version)?.target : undefined;
+  return isNewMinor ? after._requiredRelease?.target : undefined;
 }

@@ -4,7 +4,8 @@ import { hasMark } from '../core/mark';
 import type { Schema } from '../core/schema/schema';
 import { instance } from '../core/schema/schema';
 import { ETCD } from './codes';
-import { validatePatch } from './patch-levels';
+import type { RequiredRelease } from './patch-levels';
+import { releaseRequiredBy, validatePatch } from './patch-levels';
 
 /** The program that handles snapshot files. */
 export type SnapshotTool = 'etcdctl' | 'etcdutl';
@@ -141,6 +142,15 @@ export class EtcdVersion {
   /** Known bugs of this patch version that a later one has fixed. Empty if only the minor version is known. */
   public get knownFaults(): readonly string[] {
     return validatePatch(this.minor, this.patch);
+  }
+
+  /**
+   * The release that members need before an upgrade to this minor version. Undefined if any will do.
+   *
+   * @internal
+   */
+  public get _requiredRelease(): RequiredRelease | undefined {
+    return releaseRequiredBy(this.version);
   }
 
   /** The version number, for example `3.6`. */

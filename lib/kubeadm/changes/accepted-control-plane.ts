@@ -9,6 +9,7 @@ import { filesOfLaterVersions, laterFiles } from '../configuration/api-server';
 import { clusterConfiguration, controlPlaneOf } from '../configuration/cluster-configuration';
 import { fileFlag, mergeSettings } from '../configuration/component';
 import { SCHEDULER_FILE, SCHEDULER_VOLUME } from '../configuration/kube-scheduler-configuration';
+import { PATCHES } from '../hosts/paths';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
 import { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import type { AcceptedSettings, InstalledControlPlane } from '../runbooks/steps/accepted-settings';
@@ -49,6 +50,7 @@ function settingsOf(
       ...clusterConfiguration(plan, { ...controlPlane, scheduler }),
       ...(external && { etcd: { external: { ...external, endpoints: inOrderOf(external.endpoints, servers) } } }),
     }),
+    patches: PATCHES,
     optionalFiles: [...optionalFiles, ...(hasExtenders ? [SCHEDULER_FILE] : [])],
   };
 }

@@ -118,8 +118,9 @@ new_manifests() {
   new=/run/kvorum-manifests
   rm -rf "$new"
   mkdir -p "$new"
+  # @find_settings@
   {
-# @print_settings@
+    printf '%s\n' "$settings"
 # @this_host@
 # @patches@
   } > "$new/kubeadm.conf"
@@ -138,8 +139,8 @@ new_manifests() {
     # @after_policy@
   }
 }
-print_stored_settings() {
-    kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
+find_stored_settings() {
+  settings=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
 }
 this_host() {
     printf '\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n'

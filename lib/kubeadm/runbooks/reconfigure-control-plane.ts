@@ -174,8 +174,8 @@ export interface ManifestSources {
   readonly policy?: string | undefined;
   /** The folder with kubeadm patches. */
   readonly patches: string | undefined;
-  /** Code for a master that prints the `ClusterConfiguration`. By default it reads the ConfigMap. */
-  readonly printSettings?: string;
+  /** Code for a master that sets `settings` to the `ClusterConfiguration`. By default it reads the ConfigMap. */
+  readonly findSettings?: string;
 }
 
 /**
@@ -185,7 +185,7 @@ export interface ManifestSources {
 export function applySettings(
   cluster: KubeadmRunbookCluster,
   { name }: RunbookHost,
-  { policy, patches, printSettings = BASH.lines('print_stored_settings') }: ManifestSources,
+  { policy, patches, findSettings = BASH.lines('find_stored_settings') }: ManifestSources,
 ): Step {
   const ofPolicy = { path: policy ?? '', folder: policy?.replace(/\/[^/]*$/, '') ?? '' };
   return {
@@ -194,7 +194,7 @@ export function applySettings(
       unless_policy: policy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
       new_manifests: BASH.lines('new_manifests', {
         this_host: BASH.lines('this_host'),
-        print_settings: printSettings,
+        find_settings: findSettings,
         after_policy: policy === undefined ? '' : BASH.lines('after_policy', { path: policy }),
         patches: patchLines(patches),
       }),

@@ -1,7 +1,6 @@
 import { dirname } from 'node:path/posix';
 
 import { etcdOfKubernetes, NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
-import { releaseRequiredBy } from '../../etcd/patch-levels';
 import { BashFile } from '../../runbooks/bash-file';
 import { newerReleaseNotice } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
@@ -58,7 +57,6 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
   if (refused !== undefined) return refused;
   const brought = etcdOfKubernetes(version);
   const newEtcd = hasEtcd && brought !== undefined && etcd.compare(brought) < 0 ? brought : undefined;
-  const patchRelease = newEtcd && releaseRequiredBy(newEtcd.version);
   const procedure: Procedure = {
     name: 'upgrade-kubernetes',
     notice: newerReleaseNotice('Kubernetes', version, NEWEST_KUBERNETES),
@@ -83,7 +81,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     steps: [
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
-      ...(patchRelease === undefined ? [] : raiseEtcdPatch(cluster, patchRelease, keepLeader(cluster))),
+      ...(newEtcd === undefined ? [] : raiseEtcdPatch(cluster, newEtcd, keepLeader(cluster))),
       ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd)]),
       installNewKubeadm(cluster, kubernetes),
       ...upgradeControlPlanes(cluster, kubernetes, newEtcd !== undefined),

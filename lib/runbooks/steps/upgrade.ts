@@ -1,4 +1,3 @@
-import { releaseRequiredBy } from '../../etcd/patch-levels';
 import type { EtcdVersion } from '../../etcd/version';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
@@ -64,7 +63,7 @@ export function checkEtcdUpgradable({ masterNames, etcd }: RunbookCluster, to: E
   const next = to.version;
   const isNew = etcd.compare(to) < 0;
   const more: Readonly<Record<string, string>> = { '3.6': 'ready_for_etcd_3_6', '3.7': 'ready_for_etcd_3_7' };
-  const oldest = releaseRequiredBy(next)?.oldest.split('.')[2] ?? 0;
+  const oldest = to._requiredRelease?.oldest.split('.')[2] ?? 0;
   const name = isNew ? more[next] : undefined;
   return {
     ...BASH.step('ready_for_etcd', {

@@ -35,9 +35,6 @@ find_images() {
   if [ ! -e "$file" ]; then file=/var/lib/kvorum/manifests-before/kube-apiserver.yaml; fi
   settings=$(sed -nE 's|^ *image: (.+)/kube-apiserver:(v[0-9.]+).*|imageRepository: \1\nkubernetesVersion: \2|p' "$file")
 }
-print_settings() {
-    printf '%s\n' "$settings"
-}
 
 # The ConfigMap kubeadm-config has the settings of the program
 is_store_accepted() {

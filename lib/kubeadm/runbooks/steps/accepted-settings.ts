@@ -4,7 +4,6 @@ import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
-import { PATCHES } from '../../hosts/paths';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { applySettings } from '../reconfigure-control-plane';
 import source from './accepted-settings.sh';
@@ -16,6 +15,8 @@ const BASH = new BashFile(source);
 export interface AcceptedSettings {
   /** The kubeadm `ClusterConfiguration`, as YAML. */
   readonly configuration: string;
+  /** The folder on the masters with kubeadm patches. */
+  readonly patches: string;
   /** The paths of files whose flags and volumes count only if the running cluster already uses them. */
   readonly optionalFiles: readonly string[];
 }
@@ -70,10 +71,9 @@ export function storeAcceptedSettings({ masterNames }: KubeadmRunbookCluster, se
 
 /** Restarts the components whose manifests differ from the settings, one master at a time. */
 export function applyAcceptedSettings(cluster: KubeadmRunbookCluster, settings: AcceptedSettings): readonly Step[] {
-  const printSettings = `${findAccepted(settings)}\n${BASH.lines('print_settings')}`;
   return cluster.masters.flatMap((host) => [
     {
-      ...applySettings(cluster, host, { patches: PATCHES, printSettings }),
+      ...applySettings(cluster, host, { patches: settings.patches, findSettings: findAccepted(settings) }),
       title: text('The control plane on the host has the settings of the program'),
       expect: text('Only components whose manifests differed have restarted.'),
     },

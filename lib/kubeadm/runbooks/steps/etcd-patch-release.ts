@@ -1,4 +1,4 @@
-import type { RequiredRelease } from '../../../etcd/patch-levels';
+import type { EtcdVersion } from '../../../etcd/version';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { checkMembers } from '../../../runbooks/steps/members';
@@ -12,13 +12,12 @@ const BASH = new BashFile(source);
  * Raises older etcd members to a patch release, one at a time. Only their manifests change: `kubeadm upgrade` replaces
  * those, but would keep an `imageTag` in its configuration permanently.
  *
+ * @param next The minor version that requires the patch release.
  * @param handOver Code that moves the leadership away from the host.
  */
-export function raiseEtcdPatch(
-  cluster: KubeadmRunbookCluster,
-  { oldest, target: version }: RequiredRelease,
-  handOver: string,
-): readonly Step[] {
+export function raiseEtcdPatch(cluster: KubeadmRunbookCluster, next: EtcdVersion, handOver: string): readonly Step[] {
+  if (next._requiredRelease === undefined) return [];
+  const { oldest, target: version } = next._requiredRelease;
   const values = {
     version,
     hand_over: handOver,
