@@ -250,7 +250,17 @@ test('these runs produce every kind of stored answer that stub hosts can compute
   // Tests write these lines themselves: the questions need a real node, or a kubectl that evaluates templates.
   const given = [
     ...['api-service', 'dns', 'flannel-lacks', 'lacks-program', 'large-packets', 'no-pod-addresses', 'other-network'],
-    ...['pod-dns', 'stale-bridge', 'cordoned-node', 'denied', 'group-has', 'node-group', 'node-has', 'open-node'],
+    ...[
+      'pod-dns',
+      'scheduled-backup',
+      'stale-bridge',
+      'cordoned-node',
+      'denied',
+      'group-has',
+      'node-group',
+      'node-has',
+      'open-node',
+    ],
     ...['pending', 'unscheduled', 'webhook'],
   ];
   expect([...new Set(stored.flatMap(kindsOf))].filter((kind) => !produced.has(kind)).sort()).toEqual(given.sort());
