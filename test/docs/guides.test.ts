@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import { ALL } from '../../lib/cli/args/command-table';
 import { parse } from '../../lib/cli/args/parse';
+import { renderFetchScript, renderRunScript } from '../../lib/runbooks/scheduled-backup/scripts';
 import { scriptsOf, SHAPES } from '../runbooks/every-plan';
 import { kubeadmShape } from '../runbooks/shapes';
 import { GUIDES, textOf } from './guides';
@@ -32,7 +33,11 @@ it.each([...new Set([...found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g), ...elsewh
   },
 );
 
-const scripts = [...Object.values(SHAPES), kubeadmShape(5)].flatMap(scriptsOf);
+const scripts = [
+  ...[...Object.values(SHAPES), kubeadmShape(5)].flatMap(scriptsOf),
+  renderRunScript([], []),
+  renderFetchScript({ cluster: 'prod', tool: 'restic', label: 'etcd-backup', destination: '', secret: 'restic' }),
+];
 
 it.each(found(/(?:(?<!\.)\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook accepts: %s', (line) => {
   const words = [line.split(' ')[0]!, ...(line.match(/--[a-z-]+/g) ?? [])];

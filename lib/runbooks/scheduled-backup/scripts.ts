@@ -26,6 +26,8 @@ export function renderFetchScript(source: CopySource): string {
     `Downloads the newest off-cluster copy of ${source.label} of the cluster ${source.cluster}, verifies it, and prints the snapshot's path.`,
     `It needs ${source.tool}, and age for an encrypted copy. It does not contact the cluster.`,
     '',
+    '  fetch-backup.sh [--identity FILE] [--to FOLDER] [--list] [--copy NAME] [--own-environment]',
+    '',
     '  --identity FILE    the private age key, for an encrypted copy',
     '  --to FOLDER        where to create the folder of the copy (default: below ~/.kvorum/fetched)',
     '  --list             only list the copies',
@@ -50,6 +52,8 @@ export function renderRunScript(all: readonly string[], atCreation: readonly str
   const header = [
     'Runs each scheduled backup now, waits for it, and shows its message if it fails.',
     'It uses the current context of kubectl, or the command in KVORUM_KUBECTL.',
+    '',
+    '  run-scheduled-backup.sh [--start-timeout SECONDS] [--cron-job NS/NAME] [--new-cluster]',
     '',
     '  --start-timeout SECONDS  how long a Pod may be blocked, for example by a missing image or Secret (default 300)',
     '  --cron-job NS/NAME       run only this CronJob, given with its namespace',

@@ -73,6 +73,7 @@ scheduled_backups() {
       check_cron_job < /dev/null || return
     done <<< "$cron_jobs"
   }
+  # shellcheck disable=SC2071 # the times are strings
   check_cron_job() {
     local template jobs owner job created result ended failed=0 failed_job now until
     template='{{range .items}}{{with .metadata.ownerReferences}}{{(index . 0).name}}{{else}}-{{end}} {{.metadata.name}} {{.metadata.creationTimestamp}}'
