@@ -12,6 +12,7 @@ export const INPUTS = [__filename];
 
 /** Creates a cluster with the older release, and sets the newer one in the program. */
 export async function createOldCluster(journey: Journey): Promise<void> {
+  journey.lab.ssh.useStockSettings();
   await journey.boot(...NODES);
   await journey.init();
   journey.useMirrors(FROM);
