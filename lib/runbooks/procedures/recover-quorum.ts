@@ -7,7 +7,13 @@ import type { Step } from '../step';
 import { backUpResult, findTools } from '../steps/backup';
 import { checkSurvivor } from '../steps/members';
 import { startEtcd, stopControlPlane, stopEtcd } from '../steps/processes';
-import { beginRecovery, checkQuorumStillLost, endRecovery, findSurvivor, ONLY_SURVIVOR_SERVES } from '../steps/recovery';
+import {
+  beginRecovery,
+  checkQuorumStillLost,
+  endRecovery,
+  findSurvivor,
+  ONLY_SURVIVOR_SERVES,
+} from '../steps/recovery';
 import { prepareRestore, RESTORE_VARIABLES, restoredFolder, singleMemberLines, swapData } from '../steps/restore';
 import { DATABASE, salvage, WARN_OF_LOSS } from '../steps/salvage';
 import type { RunbookText } from '../text';
