@@ -49,6 +49,7 @@ describe('the etcd version of a new Kubernetes release', () => {
     const shape = kubeadmShape(3, { kubernetes: `1.${minor - 1}`, etcd: before! });
     const ids = idsOf(planOf(Operation.upgradeKubernetes({ to: `1.${minor}.0` }), shape));
     expect([minor, ids.includes('ready')]).toEqual([minor, before!.version !== after!.version]);
+    expect(ids.includes('raft-snapshot')).toBe(ids.includes('ready'));
   });
 
   test('is assumed unchanged for a Kubernetes that is newer than the library, and the runbook says so', () => {

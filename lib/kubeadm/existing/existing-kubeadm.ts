@@ -22,7 +22,6 @@ import { validateEtcdFlag } from '../configuration/etcd-flags';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { addEtcdBackup } from '../etcd-backup';
-import { applyObjectsStep } from '../join-steps';
 import { validateBackup, validateGate } from '../validate-cluster';
 import type { ExistingPlan } from './configuration';
 import { auditFile, existingConfiguration } from './configuration';
@@ -84,7 +83,7 @@ export class ExistingKubeadm implements IDistribution {
         content: policy.content,
       });
     }
-    return { steps: [applyObjectsStep(context)] };
+    return {};
   }
 
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */

@@ -26,6 +26,7 @@ import type { InstalledControlPlane } from './steps/accepted-settings';
 import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from './steps/accepted-settings';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from './steps/etcd-guard';
 import { raiseEtcdPatch } from './steps/etcd-patch-release';
+import { ensureRaftSnapshot } from './steps/raft-snapshot';
 import { downloadCommands } from './steps/installer-steps';
 import { addLaterFiles } from './steps/later-files';
 import source from './upgrade-kubernetes.sh';
@@ -82,7 +83,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
       ...(newEtcd === undefined ? [] : raiseEtcdPatch(cluster, newEtcd, keepLeader(cluster))),
-      ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd)]),
+      ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd), ensureRaftSnapshot(cluster)]),
       installNewKubeadm(cluster, kubernetes),
       ...upgradeControlPlanes(cluster, kubernetes, newEtcd !== undefined),
       ...masters.flatMap((host) => [

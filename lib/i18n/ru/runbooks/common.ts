@@ -210,6 +210,9 @@ export const COMMON: RunbookCatalogue = {
   'The host is a master': 'Хост стал master-узлом',
   'remove the file': 'удалите файл',
   'The host is a worker': 'Хост — worker-узел',
+  'The etcd member has a raft snapshot': 'У участника etcd есть снимок журнала raft',
+  'A `.snap` file. Without it, the new etcd can lose the members that joined last.':
+    'Файл `.snap`. Без него новый etcd может потерять участников, которые присоединились последними.',
   'Every member can be upgraded to etcd {next}': 'Каждый участник может перейти на etcd {next}',
   'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host':
     'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост',
