@@ -16,7 +16,7 @@ export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly 
 }
 
 /** The step that applies the cluster's objects, if it has any at the synth. */
-export function applyObjectsStep({ chart }: ClusterContext): ClusterStep {
+function applyObjectsStep({ chart }: ClusterContext): ClusterStep {
   return {
     id: 'apply',
     title: 'Apply the objects of the cluster',
