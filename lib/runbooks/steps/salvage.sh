@@ -16,7 +16,7 @@ fail_if_full() {
   if ! grep -qi 'no space left' <<< "$1" && [ "$(df -Pk /var/lib/kvorum | awk 'END { print $4 }')" -gt 1024 ]; then return; fi
   fail "the disk of /var/lib/kvorum is full. Free $(($(du -sm @data_dir@/member | cut -f1) * 2)) MB there, for example with journalctl --vacuum-size=100M. Delete nothing in @data_dir@/member"
 }
-write() { error=$("$@" 2>&1) || { fail_if_full "$error" && fail "$error"; }; }
+write() { output=$("$@" 2>&1) || { fail_if_full "$output" && fail "$output"; }; }
 fail_with_etcd_error() {
   error=$(grep -a -m 1 '^panic' "$folder/log" || grep -a -m 1 -E '"level":"(fatal|panic)"' "$folder/log" || tail -n 1 "$folder/log")
   error=${error%%,\"stacktrace\"*}

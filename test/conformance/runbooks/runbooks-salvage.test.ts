@@ -42,8 +42,9 @@ describeConformance('the salvage of a real etcd', { judges: etcdJudges }, () => 
   });
 
   step('names a busy port', async () => {
-    const urls = '--listen-client-urls=http://127.0.0.1:23790 --advertise-client-urls=http://127.0.0.1:23790';
-    const pid = await onSurvivor(`etcd --data-dir=/var/tmp/other ${urls} > /dev/null 2>&1 & echo $!`);
+    const urls =
+      '--listen-peer-urls=http://127.0.0.1:23792 --listen-client-urls=http://127.0.0.1:23790 --advertise-client-urls=http://127.0.0.1:23790';
+    const pid = await onSurvivor(`setsid etcd --data-dir=/var/tmp/other ${urls} > /dev/null 2>&1 & echo $!`);
     await until('the port is busy', async () => (await onSurvivor('ss -Hlnt sport = 23790')) !== '');
     const { code, stdout, stderr } = await hosts.operate(script);
     expect([code, stderr]).toEqual([20, expect.stringContaining('port 23790 is in use')]);

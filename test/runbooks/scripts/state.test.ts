@@ -93,18 +93,18 @@ describe('a backup', () => {
   });
 
   test('is not written into another backup from the same second', async () => {
-    // Each look at the clock finds it one second later.
-    const date = 'echo >> "$LAB/looks"; printf "20260301T1000%02dZ\\n" "$(wc -l < "$LAB/looks")"';
+    // Each look at the clock finds it one second later, and after the start of the run.
+    const date = 'echo >> "$LAB/looks"; printf "20990301T1000%02dZ\\n" "$(wc -l < "$LAB/looks")"';
     world.keep(
       'programs/date',
       `#!/bin/bash\nif [ "$2" = +%Y%m%dT%H%M%SZ ]; then ${date}; else exec /usr/bin/date "$@"; fi\n`,
       0o755,
     );
-    const taken = ['20260301T100001Z', '20260301T100002Z'];
+    const taken = ['20990301T100001Z', '20990301T100002Z'];
     for (const stamp of taken) world.keep(`home/.kvorum/backups/prod/${stamp}/other`, '');
     expect((await world.run(plan.script())).code).toBe(0);
     for (const stamp of taken) expect(entriesOf(world.path(`home/.kvorum/backups/prod/${stamp}`))).toEqual(['other']);
-    expect(world.find('home/.kvorum/backups/prod/20260301T100003Z/etcd.db')).toBeDefined();
+    expect(world.find('home/.kvorum/backups/prod/20990301T100003Z/etcd.db')).toBeDefined();
   });
 });
 
