@@ -208,7 +208,7 @@ step() {
       # Not as the condition of an `if`: bash would go on after the first command that fails.
       set +e
       if [[ " ${interruptible-} " = *" $kind "* ]]; then
-        # Bash delays a trap until a foreground command has ended, but not during `wait`.
+        # Bash delays a trap until a foreground command has exited, but not during `wait`.
         (set -e; run "$kind" "${hosts_left[@]}") &
         wait "$!"
       else

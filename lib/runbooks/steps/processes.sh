@@ -8,11 +8,7 @@ HOST
 }
 do_stop_api() {
   on "$1" << 'HOST'
-mkdir -p /etc/kubernetes/stopped
-# @move_copies@
-for pod in kube-apiserver kube-controller-manager kube-scheduler; do
-  if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
-done
+# @stop@
 HOST
 }
 
@@ -41,11 +37,7 @@ HOST
 }
 do_stop_etcd() {
   on "$1" << 'HOST'
-mkdir -p /etc/kubernetes/stopped
-# @move_copies@
-for pod in etcd; do
-  if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
-done
+# @stop@
 HOST
 }
 
@@ -91,6 +83,22 @@ do_reboot() {
 # @hand_over@
 systemd-run --quiet --on-active=1s systemctl reboot
 HOST
+}
+
+stop_static_pods() {
+  mkdir -p /etc/kubernetes/stopped
+  # @move_copies@
+  for pod in @pods@; do
+    if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
+  done
+  # The kubelet notices within 20 seconds. But if it has not reached an API server since it started, it stops nothing.
+  for ((half_seconds = 0; half_seconds <= 90; half_seconds++)); do
+    pids=$(pgrep -f '@processes@') || break
+    for pid in $pids; do
+      case $half_seconds in 70) kill "$pid" || true ;; 90) kill -KILL "$pid" || true ;; esac
+    done
+    sleep 0.5
+  done
 }
 
 # Lines for a host: what is stopped does not start again from a copy of its manifest.

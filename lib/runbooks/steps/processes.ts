@@ -1,5 +1,5 @@
 import { BashFile } from '../bash-file';
-import type { RunbookCluster } from '../cluster';
+import type { EtcdPlaces, RunbookCluster } from '../cluster';
 import type { Machine, Step } from '../step';
 import { stepId } from '../step';
 import { text } from '../text';
@@ -16,13 +16,28 @@ export const COPIES = BASH.lines('copies');
 /** Code for a host that prevents a stopped component from starting again from a copy of its manifest. */
 export const MOVE_COPIES = BASH.lines('move_copies', { copies: COPIES });
 
+const API_PODS = 'kube-apiserver kube-controller-manager kube-scheduler';
+
+/** Code for a host that stops its API server and the components that use it. */
+export const STOP_API_PODS = stopStaticPods(API_PODS, '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler) ');
+
+/** Code for a host that stops the static Pod of its etcd member. */
+export function stopEtcdPod({ dataDir }: EtcdPlaces): string {
+  return stopStaticPods('etcd', `^([^ ]*/)?etcd .*--data-dir=${dataDir}( |$)`);
+}
+
+/** @param processes A pattern for `pgrep -f` that matches only the processes of these Pods. */
+function stopStaticPods(pods: string, processes: string): string {
+  return BASH.lines('stop_static_pods', { move_copies: MOVE_COPIES, pods, processes });
+}
+
 /**
  * Stops the API servers of some masters, and the components that use them. The kubelet treats every file in the
  * manifests folder as a Pod, so the manifests of stopped components are kept next to that folder.
  */
 export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Step {
   return {
-    ...BASH.step('stop_api', { move_copies: MOVE_COPIES }),
+    ...BASH.step('stop_api', { stop: STOP_API_PODS }),
     id,
     title: text('The API servers on these masters are stopped'),
     hosts,
@@ -57,16 +72,16 @@ export function startControlPlane(hosts: readonly string[]): Step {
 }
 
 /** Stops etcd on some hosts, one at a time. A leader that stops together with all others waits 7 seconds for a successor. */
-export function stopEtcd({ unit }: RunbookCluster, hosts: readonly string[]): Step {
+export function stopEtcd({ unit, places }: RunbookCluster, hosts: readonly string[]): Step {
   return {
-    ...BASH.step('stop_etcd', { move_copies: MOVE_COPIES }),
+    ...BASH.step('stop_etcd', { stop: stopEtcdPod(places) }),
     ...(unit === undefined ? {} : { commands: BASH.commandsOf('do_stop_etcd_unit', { unit }) }),
     id: 'stop-etcd',
     title: text('etcd is stopped'),
     hosts,
     expect: text('No etcd process is left.'),
     look: 'pgrep -af etcd',
-    seconds: 60,
+    seconds: 60 * hosts.length,
     takes: '2 to 8 s',
     back:
       unit === undefined

@@ -86,13 +86,8 @@ HOST
 }
 do_fence() {
   on "$1" << 'HOST'
-systemctl stop kubelet
-mkdir -p /etc/kubernetes/stopped
-# @move_copies@
-for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
-  if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
-done
-systemctl start kubelet
+# @stop_api@
+# @stop_etcd@
 HOST
 }
 

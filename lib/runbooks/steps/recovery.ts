@@ -1,7 +1,7 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookCommand, Step } from '../step';
-import { MOVE_COPIES } from './processes';
+import { STOP_API_PODS, stopEtcdPod } from './processes';
 import { text } from '../text';
 import source from './recovery.sh';
 
@@ -73,15 +73,14 @@ export function checkQuorumStillLost(cluster: RunbookCluster): Step {
 /** Prevents etcd on some hosts from coming back while a new cluster is built from one copy of the data. */
 export function fence({ unit, places }: RunbookCluster): Step {
   return {
-    ...BASH.step('fence', { move_copies: MOVE_COPIES }),
+    ...BASH.step('fence', { stop_api: STOP_API_PODS, stop_etcd: stopEtcdPod(places) }),
     ...(unit === undefined ? {} : { commands: BASH.commandsOf('do_fence_unit', { unit }) }),
     id: 'fence',
     title: text('The other reachable masters are stopped'),
     hosts: ['$others'],
     expect: text('No etcd process is left on them. Unreachable masters must be powered off.'),
     look: 'pgrep -af etcd',
-    seconds: 120,
-    takes: '10 s',
+    seconds: 180,
     back: text('their data in {dataDir} is untouched: start etcd on them again', {
       dataDir: places.dataDir,
     }),

@@ -18,10 +18,7 @@ HOST
 }
 do_stop_arbiter() {
   on "$1" << 'HOST'
-mkdir -p /etc/kubernetes/stopped
-for pod in etcd; do
-  if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
-done
+# @stop@
 HOST
 }
 
