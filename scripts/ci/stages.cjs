@@ -51,12 +51,12 @@ const SLOW_TESTS = [
 const REAL_PROGRAMS = [
   'conformance/(examples|kubeadm/config-validate|machine/machine-hosts)',
   // Data loss.
-  'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|selector|ssh)',
+  'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh)',
   'conformance/etcd/etcd-backup',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',
   // Leaks.
-  'conformance/(cli/apply|cli/diff|deckhouse/properties|hostile-texts|terraform/terraform-user-data)',
+  'conformance/(cli/apply|cli/restore|cli/diff|deckhouse/properties|hostile-texts|terraform/terraform-user-data)',
 ];
 
 /** @typedef {import('./commands.cjs').Tally} Tally */

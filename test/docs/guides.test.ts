@@ -41,6 +41,6 @@ const scripts = [
 
 it.each(found(/(?:(?<!\.)\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook accepts: %s', (line) => {
   const words = [line.split(' ')[0]!, ...(line.match(/--[a-z-]+/g) ?? [])];
-  const usages = scripts.map((script) => /^# {3}[a-z-]+\.sh.*/m.exec(script)?.[0] ?? '');
+  const usages = scripts.map((script) => script.match(/^# {3}(?:[a-z-]+\.sh.*|--[a-z-]+)/gm)?.join(' ') ?? '');
   expect(usages.filter((usage) => words.every((word) => usage.includes(word)))).not.toEqual([]);
 });

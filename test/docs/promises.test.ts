@@ -72,6 +72,7 @@ it('the library loads no module that opens connections or starts processes', () 
     'tools/project/program-digest.ts',
     'tools/system/kubectl.ts',
     'tools/system/shell.ts',
+    'tools/system/ssh.ts',
   ];
   const others = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.ts'))

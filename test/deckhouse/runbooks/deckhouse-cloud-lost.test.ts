@@ -25,7 +25,16 @@ test('nothing is removed from a master whose kubelet still reports', () => {
 
 test.each([3, 5, 7])('%i masters: after quorum loss one survives, and the other nodes are deleted', (count) => {
   const plan = planOf(Operation.recoverQuorum(), count);
-  expect(idsOf(plan).slice(-7)).toEqual(['kubectl', 'nodes', 'queue', 'works', 'converger-off', 'fencing', 'end']);
+  expect(idsOf(plan).slice(-8)).toEqual([
+    'kubectl',
+    'nodes',
+    'queue',
+    'works',
+    'converger-off',
+    'fencing',
+    'final-backup',
+    'end',
+  ]);
   expect(plan.markdown()).toMatch(/delete the other master machines[^]*One dhctl converge recreates all of them/);
 });
 

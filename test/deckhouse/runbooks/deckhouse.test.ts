@@ -79,7 +79,7 @@ test('a new release is approved only after the queue, the members and Kubernetes
   const operation = Operation.upgradeDeckhouse({ to: '1.77', oldestKubernetes: '1.32' });
   expect(idsOf(operation.plan(deckhouseShape(1, { release: '1.76' })) as Plan)).toEqual([
     ...['members', 'tools', 'backup', 'kubectl', 'queue', 'kubernetes'],
-    ...['release', 'queue-after', 'members-after', 'works-master-1'],
+    ...['release', 'queue-after', 'members-after', 'works-master-1', 'final-backup'],
   ]);
   expect(refusals(() => Operation.upgradeDeckhouse({ to: 'v1.77' }))).toEqual(['KV1206 to']);
 });

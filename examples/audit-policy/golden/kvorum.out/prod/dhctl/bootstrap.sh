@@ -6,7 +6,7 @@
 #
 #   KVORUM_DOCKER            the container command (default: docker, or else podman)
 #   KVORUM_INSTALLER_IMAGE   another installer image, for example with the tag of a patch release
-#   KVORUM_SSH               without connection.yml, how to log in: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
+#   KVORUM_SSH               without connection.yml, replaces the program's `login`: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
 #   DHCTL_CLI_*, *_PROXY     are passed to dhctl
 #
 # The state of dhctl is kept in ~/.kvorum/dhctl/. Do not remove it before the cluster is complete: nothing else knows its machines.
@@ -34,6 +34,164 @@ export LC_ALL=C
 umask 077
 read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
 kube() { "${kubectl[@]}" --request-timeout=15s "$@"; }
+# --- SSH
+
+# Every script and command logs in through these functions.
+read -ra ssh <<< "${KVORUM_SSH:-ssh}"
+ssh[0]=${ssh[0]:-ssh}
+# Any other command, and a script that is given by its path alone, gets only an address and a command to run.
+is_openssh=''
+if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
+if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
+connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+# A hung host accepts a command and never answers. Callers empty this for work that may take long.
+in_time=(timeout 60)
+
+# macOS has no `timeout`. Like that program, this ends the command's whole process group, and returns 124.
+if ! command -v timeout > /dev/null; then
+  # shellcheck disable=SC2317 # it is called through in_time
+  timeout() {
+    {
+      (
+        set -m
+        "${@:2}" <&0 >&3 3>&- &
+        set +em
+        exec 2> /dev/null
+        echo $!
+        wait $!
+        echo $?
+      ) | (
+        read -r pid
+        trap 'kill -KILL -- "-$pid" "$pid" 2> /dev/null || true' EXIT
+        read -rt "$1" exit_code || exit 124
+        trap - EXIT
+        exit "$exit_code"
+      )
+    } 3>&1
+  }
+fi
+
+# read_logins FOLDER: loads the program's `login`, unless KVORUM_SSH replaces it.
+read_logins() {
+  if [[ ${KVORUM_SSH-} != *[![:space:]]* && -e $1/login.txt ]]; then logins=$(< "$1/login.txt"); fi
+}
+
+# quote_words WORD...: prints them as a shell command line.
+quote_words() {
+  local word line='' quote="'" escaped="'\\''"
+  for word; do
+    if [[ ! $word =~ ^[A-Za-z0-9_@%+=:,./-]+$ ]]; then word=$quote${word//$quote/"$escaped"}$quote; fi
+    line+=" $word"
+  done
+  printf '%s\n' "${line# }"
+}
+
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, and jump_host. A caller sets
+# login_name to the host's name if it knows it.
+find_login() {
+  local name at user port jump key jump_words=(ssh "${@:2}")
+  ssh_words=("${ssh[@]}") jump_host=''
+  [ -n "$logins" ] || return 0
+  while read -r name at user port jump key; do
+    [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
+    if [[ $user != - && $1 != *@* ]]; then ssh_words+=(-l "$user"); fi
+    if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
+    if [ "$key" != - ]; then
+      if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
+      ssh_words+=(-i "$key") jump_words+=(-i "$key")
+    fi
+    if [ "$jump" = - ]; then return; fi
+    if [ "$jump" != none ]; then jump_host=$jump; fi
+    if [[ $jump = none || ${#jump_words[@]} = 1 ]]; then
+      ssh_words+=(-J "$jump")
+    else
+      # With -J, the login at the jump host would get neither the key nor the time limits.
+      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "ssh://$jump")")
+    fi
+    return 0
+  done <<< "$logins"
+}
+
+# show_login ADDRESS: the command with which a person logs in there.
+show_login() {
+  find_login "$1"
+  if [ -n "$logins" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
+}
+
+# build_ssh ADDRESS [OPTION...]: sets ssh_words to the whole command, up to the address. ssh takes the first value of an option,
+# so those in KVORUM_SSH win.
+build_ssh() {
+  local seconds=$connect_seconds shared_options=(-o "ServerAliveInterval=$connect_seconds" -o ServerAliveCountMax=4)
+  if [ -n "$ssh_batch" ]; then shared_options+=(-o BatchMode=yes); fi
+  if [ "${KVORUM_ACCEPT_HOST_KEYS-}" = 1 ]; then shared_options+=(-o StrictHostKeyChecking=accept-new); fi
+  # A jump host's "No route to host" is logged at the level INFO.
+  find_login "$1" "${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO
+  if [ -n "$is_openssh" ]; then
+    # The limit includes the login at a jump host.
+    if [[ -n $jump_host || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
+    ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
+  fi
+  ssh_words+=("$1")
+}
+
+# run_ssh ADDRESS COMMAND [OPTION...]: prints the command's output, without anything that the login prints before it.
+run_ssh() {
+  local line
+  build_ssh "$1" "${@:3}"
+  "${in_time[@]}" "${ssh_words[@]}" "echo; echo $output_mark; $2" | (
+    while IFS= read -r line; do
+      if [ "$line" = "$output_mark" ]; then exec cat; fi
+    done
+  )
+}
+
+# reachability EXIT_CODE ERRORS ADDRESS: classifies a call of ssh.
+#   reachable    the command ran, and the exit code is its own
+#   unreachable  nothing answers at the address: the connection timed out, or there is no route to the host
+#   unknown      the host may be running: it hangs, refuses the connection or the login, has another key, or its jump host fails
+reachability() {
+  local errors=${2//$'\r'/} dead='(Connection timed out|Operation timed out|No route to host|Host is down)'
+  local last=${errors##*$'\n'}
+  if [ "$1" = 124 ]; then
+    echo unknown
+  elif [ "$1" != 255 ]; then
+    echo reachable
+  elif [ -z "$is_openssh" ]; then
+    if [[ $last =~ denied|erification\ failed|resolve ]]; then echo unknown; else echo unreachable; fi
+  elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
+    echo unreachable
+  elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
+    # The last jump host reports it. Each hop after a dead one adds a line with UNKNOWN.
+    echo unreachable
+  else
+    echo unknown
+  fi
+}
+
+# ssh_reason EXIT_CODE ERRORS ADDRESS: why a call of ssh failed, in one line. For a host key, it ends with the fix.
+ssh_reason() {
+  local line reason='' entry='' file=''
+  if [ "$1" = 124 ]; then echo 'it hangs: no answer within the time limit' && return; fi
+  while read -r line; do
+    case $line in
+      '' | debug[123]:*) ;;
+      'Offending '*' key in '*) file=${line#* key in } ;;
+      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
+      # These only follow the cause.
+      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
+      *) reason=$line ;;
+    esac
+  done <<< "${2//$'\r'/}"
+  if [ "$reason" != 'Host key verification failed.' ]; then
+    printf '%s\n' "$reason"
+  elif [ -n "$entry" ]; then
+    # ssh names the entry as it is stored, with its port.
+    entry=${entry%% *}
+    echo "the SSH host key of $entry has changed. If you have reinstalled it, run: $(quote_words ssh-keygen -R "$entry" ${file:+-f "${file%:*}"})"
+  else
+    echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
+  fi
+}
 
 cluster=prod
 image=registry.deckhouse.io/deckhouse/ce/install:v1.76.0
@@ -45,6 +203,7 @@ public_key=''
 has_connection=''
 asks_password=''
 here=$(cd "$(dirname "$0")" && pwd)
+read_logins "$here/.."
 image=${KVORUM_INSTALLER_IMAGE:-$image}
 # Two clusters may have the same name, but not the same first master.
 container=kvorum-dhctl-$cluster-${target//:/-}
@@ -86,7 +245,7 @@ choose_key() {
     mount "$SSH_AUTH_SOCK" /ssh/agent
     options+=(--env SSH_AUTH_SOCK=/ssh/agent)
   else
-    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Add -i KEY_FILE to KVORUM_SSH or, if it has a passphrase, run ssh-add")
+    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Set login.keyFile in the program or, if the key has a passphrase, run ssh-add")
   fi
 }
 
@@ -98,8 +257,10 @@ choose_login() {
   fi
   # With -G, ssh only says how it would log in.
   user=USER port=22 keys=() bastion=''
-  read -ra own_ssh <<< "${KVORUM_SSH:-ssh}"
-  if [ "${own_ssh[0]}" = ssh ] && [ -n "$target" ]; then
+  read -ra ssh_words <<< "${KVORUM_SSH:-ssh}"
+  # A script also knows the program's login.
+  if [ -n "${logins-}" ]; then login_name=$target find_login "$target" && bastion=$jump_host; fi
+  if [[ -n ${is_openssh-} || ${ssh_words[0]} = ssh ]] && [ -n "$target" ]; then
     while read -r option value; do
       case $option in
         user) user=$value ;;
@@ -107,7 +268,7 @@ choose_login() {
         identityfile) if [ -f "${value/#\~/$HOME}" ]; then keys+=("${value/#\~/$HOME}"); fi ;;
         proxyjump) bastion=${value//[][]/} ;;
       esac
-    done <<< "$("${own_ssh[@]}" -T -G "$target" || true)"
+    done <<< "$("${ssh_words[@]}" -T -G "$target" || true)"
   fi
   login=("--ssh-user=$user")
   if [ "$port" != 22 ]; then login+=("--ssh-port=$port"); fi
@@ -115,8 +276,8 @@ choose_login() {
     login+=("--ssh-bastion-host=${BASH_REMATCH[3]}" "--ssh-bastion-port=${BASH_REMATCH[5]:-22}" "--ssh-bastion-user=${BASH_REMATCH[2]:-$user}")
   fi
   # The local user name is the default of ssh, and a cloud image does not have that user.
-  if [ "$user" = USER ] || { [ -n "$prefix" ] && [ -z "${KVORUM_SSH-}" ] && [ "$user" = "$(id -un)" ]; }; then
-    problems+=("the SSH user of the masters is unknown. Set KVORUM_SSH='ssh -l USER', for example with ubuntu")
+  if [ "$user" = USER ] || { [ -n "$prefix" ] && [[ -z ${KVORUM_SSH-} && ${ssh_words[1]-} != -l ]] && [ "$user" = "$(id -un)" ]; }; then
+    problems+=("the SSH user of the masters is unknown. Set it in the program, for example login: { user: 'ubuntu' }")
     return
   fi
   flags+=("${login[@]}")
@@ -137,10 +298,7 @@ check_not_created() {
 
 # Whether the first master of a finished installation has been reinstalled since.
 is_wiped() {
-  local ssh answer
-  read -ra ssh <<< "${KVORUM_SSH:-ssh -o BatchMode=yes -o ConnectTimeout=5}"
-  [ -z "$prefix" ] && answer=$("${ssh[@]}" "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null) &&
-    [ "${answer##*$'\n'}" = wiped ]
+  [ -z "$prefix" ] && [ "$(run_ssh "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null)" = wiped ]
 }
 
 # An existing login of the operator is replaced only if it does not work.
@@ -195,8 +353,8 @@ keep_addresses() {
   mkdir -p "${kept%/*}"
   printf 'format 1\n%s\n' "$known" > "$kept.$$"
   mv "$kept.$$" "$kept"
-  echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them:"
-  echo "  export KVORUM_SSH='ssh -l $user -J ${bastion:-$user@${known##* }}'"
+  echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them, set in the program:"
+  echo "  login: { user: '$user', jumpHost: '${bastion:-$user@${known##* }}' }"
 }
 
 case $* in

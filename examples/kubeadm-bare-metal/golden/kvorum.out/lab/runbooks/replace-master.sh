@@ -7,10 +7,12 @@
 #   --address    the address of the new machine, if it differs from the old one
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
+#   --powered-off MASTER,...  confirm that these masters are off, if the script cannot tell and asks for it
+#   --accept-host-keys  trust the SSH keys of new hosts. A changed key is never accepted
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
 # replace-master.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
-# Hosts are reached with ssh, or with the command in KVORUM_SSH, which is called with an address and a command to run.
+# Hosts are reached with ssh and the program's `login`, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
@@ -47,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=3dbdba108322110b
+plan=b9577d8e1c2f4bc8
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -170,25 +172,174 @@ stranger() {
 }
 FUNCTIONS
 
+# --- SSH
+
+# Every script and command logs in through these functions.
+read -ra ssh <<< "${KVORUM_SSH:-ssh}"
+ssh[0]=${ssh[0]:-ssh}
+# Any other command, and a script that is given by its path alone, gets only an address and a command to run.
+is_openssh=''
+if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
+if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
+connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+# A hung host accepts a command and never answers. Callers empty this for work that may take long.
+in_time=(timeout 60)
+
+# macOS has no `timeout`. Like that program, this ends the command's whole process group, and returns 124.
+if ! command -v timeout > /dev/null; then
+  # shellcheck disable=SC2317 # it is called through in_time
+  timeout() {
+    {
+      (
+        set -m
+        "${@:2}" <&0 >&3 3>&- &
+        set +em
+        exec 2> /dev/null
+        echo $!
+        wait $!
+        echo $?
+      ) | (
+        read -r pid
+        trap 'kill -KILL -- "-$pid" "$pid" 2> /dev/null || true' EXIT
+        read -rt "$1" exit_code || exit 124
+        trap - EXIT
+        exit "$exit_code"
+      )
+    } 3>&1
+  }
+fi
+
+# read_logins FOLDER: loads the program's `login`, unless KVORUM_SSH replaces it.
+read_logins() {
+  if [[ ${KVORUM_SSH-} != *[![:space:]]* && -e $1/login.txt ]]; then logins=$(< "$1/login.txt"); fi
+}
+
+# quote_words WORD...: prints them as a shell command line.
+quote_words() {
+  local word line='' quote="'" escaped="'\\''"
+  for word; do
+    if [[ ! $word =~ ^[A-Za-z0-9_@%+=:,./-]+$ ]]; then word=$quote${word//$quote/"$escaped"}$quote; fi
+    line+=" $word"
+  done
+  printf '%s\n' "${line# }"
+}
+
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, and jump_host. A caller sets
+# login_name to the host's name if it knows it.
+find_login() {
+  local name at user port jump key jump_words=(ssh "${@:2}")
+  ssh_words=("${ssh[@]}") jump_host=''
+  [ -n "$logins" ] || return 0
+  while read -r name at user port jump key; do
+    [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
+    if [[ $user != - && $1 != *@* ]]; then ssh_words+=(-l "$user"); fi
+    if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
+    if [ "$key" != - ]; then
+      if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
+      ssh_words+=(-i "$key") jump_words+=(-i "$key")
+    fi
+    if [ "$jump" = - ]; then return; fi
+    if [ "$jump" != none ]; then jump_host=$jump; fi
+    if [[ $jump = none || ${#jump_words[@]} = 1 ]]; then
+      ssh_words+=(-J "$jump")
+    else
+      # With -J, the login at the jump host would get neither the key nor the time limits.
+      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "ssh://$jump")")
+    fi
+    return 0
+  done <<< "$logins"
+}
+
+# show_login ADDRESS: the command with which a person logs in there.
+show_login() {
+  find_login "$1"
+  if [ -n "$logins" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
+}
+
+# build_ssh ADDRESS [OPTION...]: sets ssh_words to the whole command, up to the address. ssh takes the first value of an option,
+# so those in KVORUM_SSH win.
+build_ssh() {
+  local seconds=$connect_seconds shared_options=(-o "ServerAliveInterval=$connect_seconds" -o ServerAliveCountMax=4)
+  if [ -n "$ssh_batch" ]; then shared_options+=(-o BatchMode=yes); fi
+  if [ "${KVORUM_ACCEPT_HOST_KEYS-}" = 1 ]; then shared_options+=(-o StrictHostKeyChecking=accept-new); fi
+  # A jump host's "No route to host" is logged at the level INFO.
+  find_login "$1" "${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO
+  if [ -n "$is_openssh" ]; then
+    # The limit includes the login at a jump host.
+    if [[ -n $jump_host || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
+    ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
+  fi
+  ssh_words+=("$1")
+}
+
+# run_ssh ADDRESS COMMAND [OPTION...]: prints the command's output, without anything that the login prints before it.
+run_ssh() {
+  local line
+  build_ssh "$1" "${@:3}"
+  "${in_time[@]}" "${ssh_words[@]}" "echo; echo $output_mark; $2" | (
+    while IFS= read -r line; do
+      if [ "$line" = "$output_mark" ]; then exec cat; fi
+    done
+  )
+}
+
+# reachability EXIT_CODE ERRORS ADDRESS: classifies a call of ssh.
+#   reachable    the command ran, and the exit code is its own
+#   unreachable  nothing answers at the address: the connection timed out, or there is no route to the host
+#   unknown      the host may be running: it hangs, refuses the connection or the login, has another key, or its jump host fails
+reachability() {
+  local errors=${2//$'\r'/} dead='(Connection timed out|Operation timed out|No route to host|Host is down)'
+  local last=${errors##*$'\n'}
+  if [ "$1" = 124 ]; then
+    echo unknown
+  elif [ "$1" != 255 ]; then
+    echo reachable
+  elif [ -z "$is_openssh" ]; then
+    if [[ $last =~ denied|erification\ failed|resolve ]]; then echo unknown; else echo unreachable; fi
+  elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
+    echo unreachable
+  elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
+    # The last jump host reports it. Each hop after a dead one adds a line with UNKNOWN.
+    echo unreachable
+  else
+    echo unknown
+  fi
+}
+
+# ssh_reason EXIT_CODE ERRORS ADDRESS: why a call of ssh failed, in one line. For a host key, it ends with the fix.
+ssh_reason() {
+  local line reason='' entry='' file=''
+  if [ "$1" = 124 ]; then echo 'it hangs: no answer within the time limit' && return; fi
+  while read -r line; do
+    case $line in
+      '' | debug[123]:*) ;;
+      'Offending '*' key in '*) file=${line#* key in } ;;
+      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
+      # These only follow the cause.
+      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
+      *) reason=$line ;;
+    esac
+  done <<< "${2//$'\r'/}"
+  if [ "$reason" != 'Host key verification failed.' ]; then
+    printf '%s\n' "$reason"
+  elif [ -n "$entry" ]; then
+    # ssh names the entry as it is stored, with its port.
+    entry=${entry%% *}
+    echo "the SSH host key of $entry has changed. If you have reinstalled it, run: $(quote_words ssh-keygen -R "$entry" ${file:+-f "${file%:*}"})"
+  else
+    echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
+  fi
+}
+
 # --- hosts
 
-read -ra ssh <<< "${KVORUM_SSH:-ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 -o ServerAliveCountMax=3}"
-if [[ ${KVORUM_ACCEPT_HOST_KEYS:-} = 1 && ${ssh[0]##*/} = ssh ]]; then ssh+=(-o StrictHostKeyChecking=accept-new); fi
-# A host that hangs takes a question and never answers. Work on hosts takes as long as it takes.
-in_time=()
-if command -v timeout > /dev/null; then in_time=(timeout 60); fi
+# The limit is short, because a runbook checks a lost host many times.
+connect_seconds=5
+read_logins "$(dirname "$0")"
 
-# answered: what follows the mark. A host may print a banner before it.
-mark='--- kvorum ---'
-answered() {
-  local line
-  while IFS= read -r line; do
-    if [ "$line" = "$mark" ]; then exec cat; fi
-  done
-}
-# remote ADDRESS COMMAND: runs a command there as root. It has no single quotes in it.
+# remote HOST COMMAND: runs a command there as root. It has no single quotes in it.
 remote() {
-  "${in_time[@]}" "${ssh[@]}" "$1" "echo; echo $mark; if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi" | answered
+  login_name=$1 run_ssh "$(address_of "$1")" "if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi"
 }
 # on HOST: runs the text on standard input there, in a shell that knows the functions for hosts. The text is one function: of one
 # that arrives in part, nothing runs.
@@ -203,8 +354,12 @@ on() {
     printf 'host=%q address=%q\n' "$host" "$(address_of "$host")"
     for name in $shared; do printf '%s=%q\n' "$name" "${!name-}"; done
     printf '%s\n%s\n}\n' "$host_functions" "$text"
-  } | remote "$(address_of "$host")" 'exec bash -s'
+  } | remote "$host" 'exec bash -s'
 }
+# failure_of HOST EXIT_CODE ERROR_FILE: why a command on a host failed, in one line.
+failure_of() { login_name=$1 ssh_reason "$2" "$(< "$3")" "$(address_of "$1" || echo ADDRESS)"; }
+# reachability_of HOST EXIT_CODE ERROR_FILE
+reachability_of() { reachability "$2" "$(< "$3")" "$(address_of "$1" || true)"; }
 # about HOST: the name and address of the host that a step is about. Other hosts get them, too.
 about() {
   its_name=$1 its_address=$(address_of "$1" || true)
@@ -233,13 +388,64 @@ HOST
 }
 # send FILE HOST PATH, fetch HOST PATH FILE: a copy takes its name when it is whole.
 send() {
-  remote "$(address_of "$2")" "mkdir -p ${3%/*} && umask 077 && cat > $3.part && mv $3.part $3" < "$1"
+  remote "$2" "mkdir -p ${3%/*} && umask 077 && cat > $3.part && mv $3.part $3" < "$1"
 }
 fetch() {
   local host=$1
   if [ "$host" = serving ]; then host=$(serving); fi
-  remote "$(address_of "$host")" "cat $2" < /dev/null > "$3.part"
+  remote "$host" "cat $2" < /dev/null > "$3.part"
   mv "$3.part" "$3"
+}
+is_powered_off() { [[ ,$powered_off, = *",$1,"* ]]; }
+# is_host_lost HOST EXIT_CODE ERROR_FILE: whether a failed call shows that the host is off. If ssh cannot tell, the operator must.
+is_host_lost() {
+  # In a cloud, the API no longer lists a machine that was deleted.
+  if [ "$2" = 255 ] && [ -n "${api-}" ] && ! address_of "$1" > /dev/null; then return 0; fi
+  case $(reachability_of "$@") in
+    unreachable) return 0 ;;
+    unknown) is_powered_off "$1" ;;
+    *) return 1 ;;
+  esac
+}
+# skip_if_lost HOST EXIT_CODE: ends a step's check. A lost host has nothing to do.
+skip_if_lost() {
+  if [ "$2" = 0 ]; then return; fi
+  if is_host_lost "$1" "$2" "$work/said-$1"; then echo "yes: $1 does not answer" && return; fi
+  if [ "$(reachability_of "$1" "$2" "$work/said-$1")" = unknown ]; then
+    echo "$1 may be running (if it is off, add --powered-off $1): $(failure_of "$1" "$2" "$work/said-$1")" >&2
+  fi
+  return 1
+}
+log_in() { on "$1" <<< true; }
+# probe_hosts FUNCTION HOST...: calls it for all at once, with the output in $work/probe-HOST, and sets `silent` to the lost hosts.
+# Any other failure ends the script: that host could keep running next to a recovered cluster.
+probe_hosts() {
+  local host code file unknown='' probes=()
+  silent=''
+  for host in "${@:2}"; do
+    "$1" "$host" > "$work/probe-$host" 2> "$work/probe-errors-$host" &
+    probes+=($!)
+  done
+  for host in "${@:2}"; do
+    code=0 file=$work/probe-errors-$host
+    wait "${probes[0]}" || code=$?
+    probes=("${probes[@]:1}")
+    if [ "$code" = 0 ]; then
+      if is_powered_off "$host"; then refuse "$(tell '%s is in --powered-off, but it answers' "$host")"; fi
+    elif is_host_lost "$host" "$code" "$file"; then
+      silent="$silent $host"
+    elif [ "$(reachability_of "$host" "$code" "$file")" = unknown ]; then
+      unknown+=,$host
+      say "$host: $(failure_of "$host" "$code" "$file")" >> "$work/unknown-hosts"
+    else
+      cat "$file" >&2
+      refuse "$host is reachable, but the check failed: exit code $code"
+    fi
+  done
+  if [ -z "$unknown" ]; then return; fi
+  unknown=$powered_off$unknown
+  refuse "$(tell 'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s' "${unknown#,}")
+$(< "$work/unknown-hosts")"
 }
 
 # --- kubectl
@@ -306,8 +512,12 @@ in_russian() {
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:') printf '%s\n' '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:' ;;
+    'It failed: %s') printf '%s\n' 'Не удалось: %s' ;;
     '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    '%s is in --powered-off, but it answers') printf '%s\n' '%s указан в --powered-off, но отвечает' ;;
+    'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s') printf '%s\n' 'эти master-узлы, возможно, ещё работают. Исправьте подключение или убедитесь, что они выключены, и добавьте --powered-off %s' ;;
     'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other etcd member answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
@@ -315,6 +525,8 @@ in_russian() {
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
+    'warn  %s: no new snapshot could be taken: %s') printf '%s\n' 'warn  %s: не удалось сделать новый снимок: %s' ;;
+    '      Continuing with a snapshot that is %s minutes old: %s') printf '%s\n' '      Используется снимок, сделанный %s мин назад: %s' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
     'The lost member has sent no traffic for 15 s') printf '%s\n' 'От потерянного участника нет трафика 15 с' ;;
@@ -324,7 +536,7 @@ in_russian() {
     'the node is registered again when its host rejoins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
     'The machine is up and reachable') printf '%s\n' 'Машина подготовлена и доступна' ;;
     'the cluster works without this machine, but has fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает ключ новой машины, выполните ssh-keygen -R с её адресом.' ;;
+    'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, the script prints a command to run in another terminal.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает ключ новой машины, выполните в другом терминале команду, которую выведет скрипт.' ;;
     'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'the old data is in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
@@ -351,6 +563,11 @@ echo busy \$(cat /run/kvorum.lock)"
 
 say() { printf '%s\n' "$*"; }
 note() { printf '%s\n' "$*" >> "$journal"; }
+# report TEXT: for the commands of a step. Prints on the terminal, and not only in the log.
+report() {
+  say "$*"
+  say "      $*" >&8
+}
 # refuse WHY: nothing was changed. An option is wrong, or somebody else is at work.
 refuse() {
   say "$operation: $*" >&2
@@ -364,6 +581,8 @@ answer() {
 give_up() {
   local code=$1
   shift
+  # Under `kvorum apply`, one Ctrl-C arrives twice: from the terminal, and forwarded.
+  trap '' INT
   # What a host said to the last question is the diagnosis.
   cat "$work"/said-* >> "$log" 2> /dev/null || true
   {
@@ -390,11 +609,14 @@ meet() {
   for host; do
     {
       status=0
-      on "$host" > "$work/unfit-$host" 2> /dev/null << 'HOST' || status=$?
+      on "$host" > "$work/unfit-$host" 2> "$work/met-$host" << 'HOST' || status=$?
 stranger
 newer_state
 HOST
-      if [ "$status" = 124 ]; then touch "$work/hangs-$host"; fi
+      case $status/$(reachability_of "$host" "$status" "$work/met-$host") in
+        124/* | */unreachable) touch "$work/no-answer-$host" ;;
+        */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/met-$host")" >&2 ;;
+      esac
     } &
   done
   wait_for_jobs || true
@@ -406,12 +628,11 @@ HOST
 # hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
-  # As little as one that does not answer.
-  if [ -e "$work/hangs-$1" ]; then return; fi
+  if [ -e "$work/no-answer-$1" ]; then return; fi
   while :; do
     : > "$lock"
     # The lock lives as long as its connection, which this shell keeps open and never writes to.
-    exec {connection}> >({ in_time=() && remote "$(address_of "$1")" "$take_lock" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
+    exec {connection}> >({ in_time=() && remote "$1" "$take_lock" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
     until [ -s "$lock" ]; do sleep 0.05; done
     read -r state pid machine what < "$lock"
     if [ "$state" = held ]; then return; fi
@@ -436,8 +657,8 @@ ask() {
   answer=$(set -e; "is_$1" "$2" 2> "$work/said-$2")
   status=$?
   set -e
-  case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=1 ;; esac
-  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(tail -n 1 "$work/said-$2")"; fi
+  case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=$((status ? status : 1)) ;; esac
+  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(failure_of "$2" "$status" "$work/said-$2")"; fi
 }
 # look KIND HOST...: sets undone to the hosts on which it is not done, unclear to those that do not say, reason, and remark.
 look() {
@@ -477,14 +698,30 @@ run() {
 # confirm PHRASE: the operator types it, or the run ends.
 confirm() {
   local typed=''
+  # kvorum restore asks before it installs the masters.
+  if [ "${KVORUM_CONFIRMED-}" = "$1" ]; then return; fi
   tell '      This cannot be undone. Type %s to go on:' "$1"
   read -r typed <&7 || true
   if [ "$typed" != "$1" ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
 }
+# show_failure OUTPUT SECONDS_LEFT: reports a failed attempt. A failure that repeats is shown with its output, twice a minute.
+show_failure() {
+  # Times and process IDs do not make it another failure.
+  if [ "${reason//[0-9]/}" != "${shown//[0-9]/}" ]; then
+    tell '      it failed, retrying: %s' "$reason"
+    shown=$reason repeats=0 next_report=0
+  fi
+  repeats=$((repeats + 1))
+  if [ "$repeats" -lt 3 ] || [ "$SECONDS" -lt "$next_report" ] || [ "$2" -le 0 ]; then return; fi
+  tell '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:' "$repeats" "$2"
+  say "        ${1//$'\n'/$'\n'        }"
+  next_report=$((SECONDS + 30))
+}
 # step ID KIND SECONDS HOSTS TITLE WAY_BACK [PHRASE [HINT]]
 step() {
   local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' told='' shown='' failures=0 is_harmless title
-  if [ -n "$again" ]; then return; fi
+  local repeats=0 next_report=0 log_size output
+  if [ -n "$again" ] || [[ " $skipped " = *" $id "* ]]; then return; fi
   read -ra hosts <<< "$4"
   title=$(in_language "$5")
   current="$id, $title" way_back=$(in_language "$6")
@@ -518,18 +755,34 @@ step() {
       case " $harmless " in *" $kind "*) is_harmless=yes ;; *) is_harmless='' changed=yes ;; esac
       note "$(date -u +%FT%TZ) begins $id"
       read -ra hosts_left <<< "$undone"
+      : >> "$log"
+      log_size=$(wc -c < "$log")
       # Not as the condition of an `if`: bash would go on after the first command that fails.
       set +e
-      (set -e; run "$kind" "${hosts_left[@]}")
+      if [[ " ${interruptible-} " = *" $kind "* ]]; then
+        # Bash delays a trap until a foreground command has exited, but not during `wait`.
+        (set -e; run "$kind" "${hosts_left[@]}") &
+        wait "$!"
+      else
+        (set -e; run "$kind" "${hosts_left[@]}")
+      fi
       status=$?
       set -e
       if [ "$status" = 0 ]; then
         acted=yes
       else
-        failures=$((failures + 1)) reason=$(tail -n 1 "$log")
-        # What changes nothing in the cluster does not depend on its mood.
-        if [ "$is_harmless" = yes ] && [ "$failures" -gt 1 ]; then give_up 10 "It failed: $reason"; fi
-        if [ "$reason" != "$shown" ]; then tell '      it failed, retrying: %s' "$reason" && shown=$reason; fi
+        output=$(tail -c "+$((log_size + 1))" "$log" | tail -n 8)
+        output=${output:-a command failed without a message}
+        failures=$((failures + 1)) reason=${output##*$'\n'}
+        if [ "$failures" -gt 1 ] && declare -F "fallback_$kind" > /dev/null; then
+          "fallback_$kind" "${hosts_left[@]}" || give_up 20 "$(tell 'It failed: %s' "$reason")"
+          if [ -n "$again" ]; then return; fi
+          skipped="$skipped $id"
+          break
+        fi
+        # A step that changes nothing does not wait for the cluster to settle.
+        if [ "$failures" -gt 1 ] && [ "$is_harmless" = yes ]; then give_up 10 "$(tell 'It failed: %s' "$reason")"; fi
+        show_failure "$output" "$((begin + limit - SECONDS))"
         sleep 2
       fi
     else
@@ -542,7 +795,7 @@ step() {
       give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
-  case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
+  case " $passed $skipped " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
@@ -629,7 +882,18 @@ HOST
 # A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
 about "$1"
-recent=$(find "$backups" -path '*Z/etcd.db' -mmin -60 -exec grep -alF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 {} + | sort | tail -n 1 || true)
+# When this step began. An earlier start of the same command counts only if it went on to a later step.
+begun=$(awk -v operation="$operation" -v mode="$mode" '
+  $1 == "END" { begun = resumes = "" }
+  $2 == operation { $1 = ""; if (!resumes || $0 != command) begun = resumes = ""; command = $0 }
+  $2 == "begins" { if ($3 == "backup") begun = $1; else resumes = begun }
+  END { if (resumes || mode == "run") print begun }
+' "$journal" 2> /dev/null || true)
+recent=''
+for file in "$backups"/*Z/etcd.db; do
+  if [[ -z $begun || $file < $backups/${begun//[-:]/} ]]; then continue; fi
+  if grep -sqaF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 "$file"; then recent=$file && break; fi
+done
 if [ -z "$recent" ]; then echo no && return; fi
 made=$(basename "$(dirname "$recent")")
 # missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
@@ -676,6 +940,13 @@ mv "$backups/new" "$made"
 on serving << 'HOST'
 rm -rf /var/lib/kvorum/backup
 HOST
+}
+fallback_back_up() {
+local recent
+recent=$(find "$backups" -path '*Z/etcd.db' -mmin -60 -exec grep -alF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 {} + | sort | tail -n 1 || true)
+if [ -z "$recent" ]; then return 1; fi
+tell 'warn  %s: no new snapshot could be taken: %s' backup "$reason"
+tell '      Continuing with a snapshot that is %s minutes old: %s' "$((($(date +%s) - $(date -r "$recent" +%s)) / 60))" "$recent"
 }
 
 # kubectl talks to this cluster
@@ -862,7 +1133,7 @@ HOST
 # --- options
 
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
-again='' announced='' passed=''
+again='' announced='' passed='' powered_off='' skipped=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 dead=''
 new_address=''
@@ -877,11 +1148,24 @@ for word; do
   esac
 done
 value() { if [ $# -lt 2 ]; then refuse "$1 needs a value"; fi; }
+# parse_time TEXT: prints seconds since 1970. The date of macOS, which has -j, needs a complete time and its format.
+parse_time() {
+  local time=${1%Z} midnight='0000-00-00 00:00:00' flags=-j
+  if ! date -j > /dev/null 2>&1; then
+    date -d "$1" +%s # GNU only, with a fallback
+    return
+  fi
+  if [ "$time" != "$1" ]; then flags=-ju; fi
+  if [ "$1" = now ]; then date +%s && return; fi
+  [ ${#time} -le ${#midnight} ] && date "$flags" -f '%Y-%m-%d %H:%M:%S' "${time/T/ }${midnight:${#time}}" +%s
+}
 while [ $# -gt 0 ]; do
   case $1 in
     --check) mode=check ;;
     --lang) value "$@" && language=$2 && shift ;;
     --until) value "$@" && last_step=$2 && shift ;;
+    --powered-off) value "$@" && powered_off+=${powered_off:+,}$2 && shift ;;
+    --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
     --dead) value "$@" && dead=$2 && shift ;;
     --address) value "$@" && new_address=$2 && shift ;;
     *) refuse "$1 is not an option. --help names them" ;;
@@ -896,12 +1180,17 @@ if [ -z "$dead" ]; then refuse '--dead is missing'; fi
 case " $masters  " in *" $dead "*) ;; *) refuse "--dead: $dead is not one of $masters" ;; esac
 if [ -z "$new_address" ]; then new_address=$(address_of "$dead"); fi
 if [[ ! $new_address =~ ^[a-z0-9][a-z0-9.-]*$ ]]; then refuse "--address: $new_address is not an address"; fi
+for one in ${powered_off//,/ }; do
+  if [[ " $masters " != *" $one "* ]]; then refuse "--powered-off: $one is not one of $masters"; fi
+done
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='others tools backup kubectl silence remove node machine clear others-wait join works'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
 trap 'give_up 30 "The script was interrupted."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
+# The terminal, for steps whose output goes to the log.
+exec 8>&1
 mkdir -p "$backups"
 command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
@@ -949,7 +1238,7 @@ step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'swit
 step silence wait_for_silence 180 "$others" 'The lost member has sent no traffic for 15 s' 'nothing was changed yet'
 step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'not needed: the other members keep working, and a new machine replaces the lost one' "$dead"
 step node forget_node 60 "$dead" 'The Node object is deleted' 'the node is registered again when its host rejoins'
-step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, run ssh-keygen -R with its address.'
+step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, the script prints a command to run in another terminal.'
 step clear clear_host 180 "$dead" 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
 step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'

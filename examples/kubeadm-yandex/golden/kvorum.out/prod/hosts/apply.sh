@@ -1,4 +1,4 @@
-#!/bin/bash
+#!/usr/bin/env bash
 # Sets up the hosts of the cluster prod. Written by kvorum: change the program.
 #
 #   apply.sh [--create-cluster] [--check] [--accept-host-keys] [HOST...]
@@ -12,10 +12,11 @@
 #   --check              only check, and list what would change
 #   --check-hosts        only check each host, whatever the state of the cluster
 #   --check-boot         only check that each host has booted: its sshd answers
+#   --check-host-keys    only check the SSH keys of the hosts, and ask about new ones
 #   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
 #
-# It logs in with `ssh ADDRESS`, and needs root or sudo without a password. KVORUM_SSH sets another command, for example
+# It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
 # KVORUM_SSH='ssh -l ops -J jump.example.org'.
 #
 # Exit codes: 0 done, 1 a check or a step failed, 64 invalid arguments.
@@ -62,9 +63,166 @@ run_installer() { on "$@" < "hosts/$1/install.sh"; }
 
 # --- SSH
 
+# Every script and command logs in through these functions.
 read -ra ssh <<< "${KVORUM_SSH:-ssh}"
-# The timeout includes the login at a jump host.
-ssh+=(-o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=10 -o ServerAliveCountMax=6)
+ssh[0]=${ssh[0]:-ssh}
+# Any other command, and a script that is given by its path alone, gets only an address and a command to run.
+is_openssh=''
+if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
+if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
+connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+# A hung host accepts a command and never answers. Callers empty this for work that may take long.
+in_time=(timeout 60)
+
+# macOS has no `timeout`. Like that program, this ends the command's whole process group, and returns 124.
+if ! command -v timeout > /dev/null; then
+  # shellcheck disable=SC2317 # it is called through in_time
+  timeout() {
+    {
+      (
+        set -m
+        "${@:2}" <&0 >&3 3>&- &
+        set +em
+        exec 2> /dev/null
+        echo $!
+        wait $!
+        echo $?
+      ) | (
+        read -r pid
+        trap 'kill -KILL -- "-$pid" "$pid" 2> /dev/null || true' EXIT
+        read -rt "$1" exit_code || exit 124
+        trap - EXIT
+        exit "$exit_code"
+      )
+    } 3>&1
+  }
+fi
+
+# read_logins FOLDER: loads the program's `login`, unless KVORUM_SSH replaces it.
+read_logins() {
+  if [[ ${KVORUM_SSH-} != *[![:space:]]* && -e $1/login.txt ]]; then logins=$(< "$1/login.txt"); fi
+}
+
+# quote_words WORD...: prints them as a shell command line.
+quote_words() {
+  local word line='' quote="'" escaped="'\\''"
+  for word; do
+    if [[ ! $word =~ ^[A-Za-z0-9_@%+=:,./-]+$ ]]; then word=$quote${word//$quote/"$escaped"}$quote; fi
+    line+=" $word"
+  done
+  printf '%s\n' "${line# }"
+}
+
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, and jump_host. A caller sets
+# login_name to the host's name if it knows it.
+find_login() {
+  local name at user port jump key jump_words=(ssh "${@:2}")
+  ssh_words=("${ssh[@]}") jump_host=''
+  [ -n "$logins" ] || return 0
+  while read -r name at user port jump key; do
+    [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
+    if [[ $user != - && $1 != *@* ]]; then ssh_words+=(-l "$user"); fi
+    if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
+    if [ "$key" != - ]; then
+      if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
+      ssh_words+=(-i "$key") jump_words+=(-i "$key")
+    fi
+    if [ "$jump" = - ]; then return; fi
+    if [ "$jump" != none ]; then jump_host=$jump; fi
+    if [[ $jump = none || ${#jump_words[@]} = 1 ]]; then
+      ssh_words+=(-J "$jump")
+    else
+      # With -J, the login at the jump host would get neither the key nor the time limits.
+      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "ssh://$jump")")
+    fi
+    return 0
+  done <<< "$logins"
+}
+
+# show_login ADDRESS: the command with which a person logs in there.
+show_login() {
+  find_login "$1"
+  if [ -n "$logins" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
+}
+
+# build_ssh ADDRESS [OPTION...]: sets ssh_words to the whole command, up to the address. ssh takes the first value of an option,
+# so those in KVORUM_SSH win.
+build_ssh() {
+  local seconds=$connect_seconds shared_options=(-o "ServerAliveInterval=$connect_seconds" -o ServerAliveCountMax=4)
+  if [ -n "$ssh_batch" ]; then shared_options+=(-o BatchMode=yes); fi
+  if [ "${KVORUM_ACCEPT_HOST_KEYS-}" = 1 ]; then shared_options+=(-o StrictHostKeyChecking=accept-new); fi
+  # A jump host's "No route to host" is logged at the level INFO.
+  find_login "$1" "${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO
+  if [ -n "$is_openssh" ]; then
+    # The limit includes the login at a jump host.
+    if [[ -n $jump_host || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
+    ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
+  fi
+  ssh_words+=("$1")
+}
+
+# run_ssh ADDRESS COMMAND [OPTION...]: prints the command's output, without anything that the login prints before it.
+run_ssh() {
+  local line
+  build_ssh "$1" "${@:3}"
+  "${in_time[@]}" "${ssh_words[@]}" "echo; echo $output_mark; $2" | (
+    while IFS= read -r line; do
+      if [ "$line" = "$output_mark" ]; then exec cat; fi
+    done
+  )
+}
+
+# reachability EXIT_CODE ERRORS ADDRESS: classifies a call of ssh.
+#   reachable    the command ran, and the exit code is its own
+#   unreachable  nothing answers at the address: the connection timed out, or there is no route to the host
+#   unknown      the host may be running: it hangs, refuses the connection or the login, has another key, or its jump host fails
+reachability() {
+  local errors=${2//$'\r'/} dead='(Connection timed out|Operation timed out|No route to host|Host is down)'
+  local last=${errors##*$'\n'}
+  if [ "$1" = 124 ]; then
+    echo unknown
+  elif [ "$1" != 255 ]; then
+    echo reachable
+  elif [ -z "$is_openssh" ]; then
+    if [[ $last =~ denied|erification\ failed|resolve ]]; then echo unknown; else echo unreachable; fi
+  elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
+    echo unreachable
+  elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
+    # The last jump host reports it. Each hop after a dead one adds a line with UNKNOWN.
+    echo unreachable
+  else
+    echo unknown
+  fi
+}
+
+# ssh_reason EXIT_CODE ERRORS ADDRESS: why a call of ssh failed, in one line. For a host key, it ends with the fix.
+ssh_reason() {
+  local line reason='' entry='' file=''
+  if [ "$1" = 124 ]; then echo 'it hangs: no answer within the time limit' && return; fi
+  while read -r line; do
+    case $line in
+      '' | debug[123]:*) ;;
+      'Offending '*' key in '*) file=${line#* key in } ;;
+      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
+      # These only follow the cause.
+      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
+      *) reason=$line ;;
+    esac
+  done <<< "${2//$'\r'/}"
+  if [ "$reason" != 'Host key verification failed.' ]; then
+    printf '%s\n' "$reason"
+  elif [ -n "$entry" ]; then
+    # ssh names the entry as it is stored, with its port.
+    entry=${entry%% *}
+    echo "the SSH host key of $entry has changed. If you have reinstalled it, run: $(quote_words ssh-keygen -R "$entry" ${file:+-f "${file%:*}"})"
+  else
+    echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
+  fi
+}
+# --- hosts
+
+# An installation takes as long as it takes. Only the checks have time limits.
+in_time=()
 # By default, the sshd of a jump host drops connections once more than 10 are logging in.
 readonly MAX_PARALLEL=10
 
@@ -72,8 +230,8 @@ readonly MAX_PARALLEL=10
 on() {
   local arguments=
   [ $# = 1 ] || arguments=$(printf ' %q' "${@:2}")
-  "${ssh[@]}" -o StrictHostKeyChecking=yes "${address[$1]}" \
-    "if [ \"\$(id -u)\" = 0 ]; then exec bash -s --$arguments; else exec sudo -n bash -s --$arguments; fi"
+  run_ssh "${address[$1]}" "if [ \"\$(id -u)\" = 0 ]; then exec bash -s --$arguments; else exec sudo -n bash -s --$arguments; fi" \
+    -o StrictHostKeyChecking=yes
 }
 
 # call HOST FUNCTION ARGUMENT...: runs a function of this script on a host. The arguments travel on standard input, too.
@@ -98,7 +256,8 @@ in_parallel() {
   [ ${#running[@]} = 0 ] || wait "${running[@]}"
 }
 succeeded() { [ "$(< "$work/$2.$1.code")" = 0 ]; }
-last_line() { tr -d '\r' < "$work/$2.$1" | grep -v '^debug' | tail -n 1; }
+# last_line FUNCTION HOST: why the call failed.
+last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${address[$2]}"; }
 
 # run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one.
 run_step() {
@@ -112,15 +271,20 @@ run_step() {
   [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run the same command again."
 }
 
-connect() { "${ssh[@]}" -v -o "StrictHostKeyChecking=${2:-yes}" "${address[$1]}" true; }
+connect() {
+  local in_time=(timeout 60)
+  run_ssh "${address[$1]}" true -v -o "StrictHostKeyChecking=${2:-yes}"
+}
 # With a jump host, the last key is that of the target.
 fingerprint() { tr -d '\r' | sed -n 's/.*Server host key: //p' | tail -n 1; }
 
-# silent_hosts HOST...: those whose sshd did not answer the last `connect`.
+# silent_hosts HOST...: those whose sshd did not answer the last `connect`. A machine that boots, or its jump host, also refuses connections.
 silent_hosts() {
   local host
   for host; do
-    if ! succeeded connect "$host" && grep -qE 'Connection (refused|timed out|reset)|No route to host|is unreachable|connect failed' "$work/$host.connect"; then
+    if succeeded connect "$host"; then continue; fi
+    if [ "$(reachability "$(< "$work/$host.connect.code")" "$(< "$work/$host.connect")" "${address[$host]}")" = unreachable ] ||
+      grep -qE 'Connection (refused|timed out|reset)|ssh: connect to host|connect failed' "$work/$host.connect"; then
       echo "$host"
     fi
   done
@@ -137,15 +301,15 @@ verify_host_keys() {
     in_parallel connect "$@"
   done
   for host; do
-    if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then
-      fail "$host: its SSH host key has changed. If you have reinstalled it, run: ssh-keygen -R ${address[$host]}"
-    fi
-    if ! succeeded connect "$host" && grep -qE 'No \S+ host key is known' "$work/$host.connect"; then unknown+=("$host"); fi
+    if succeeded connect "$host"; then continue; fi
+    if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then problems+=("$host: $(last_line connect "$host")"); fi
+    if grep -qE 'No [^ ]+ host key is known' "$work/$host.connect"; then unknown+=("$host"); fi
   done
+  stop_on_problems
   [ ${#unknown[@]} != 0 ] || return 0
   echo 'These hosts are new. Compare their keys with "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub" on their consoles:'
   for host in "${unknown[@]}"; do echo "  $host ${address[$host]} $(fingerprint < "$work/$host.connect")"; done
-  if ! $accept_host_keys; then
+  if [ "${KVORUM_ACCEPT_HOST_KEYS-}" != 1 ]; then
     [ -t 0 ] || fail 'Nothing was changed. Run this on a terminal, or with --accept-host-keys.'
     read -rp 'Trust these keys? [y/N] ' answer
     [[ $answer = [yY]* ]] || fail 'Nothing was changed.'
@@ -154,7 +318,7 @@ verify_host_keys() {
     # A failed login is reported with the other problems.
     answer=$(connect "$host" accept-new 2>&1 < /dev/null | fingerprint || true)
     [ "$answer" = "$(fingerprint < "$work/$host.connect")" ] ||
-      fail "$host: it now offers a different key from the one shown. Run: ssh-keygen -R ${address[$host]}"
+      fail "$host: it now offers a different key from the one shown. Run: $(quote_words ssh-keygen -R "$(sed -n 's/.* host key is known for \([^ ]*\) .*/\1/p' "$work/$host.connect")")"
   done
 }
 
@@ -250,16 +414,18 @@ stop_on_problems() {
 }
 
 inspect() {
-  local ports=(10250) interface
+  local ports=(10250) interface in_time=(timeout 180)
   if is_master "$1"; then ports+=("${master_ports[@]}"); fi
   interface=$(awk '$1 == "interface" { print $2; exit }' "hosts/$1/keepalived.conf" 2> /dev/null || true)
-  echo "before $(date +%s)"
-  call "$1" inspect_host "${address[$1]}" "${system[$1]}" "$interface" "${ports[@]}"
-  echo "after $(date +%s)"
+  {
+    echo "before $(date +%s)"
+    call "$1" inspect_host "${address[$1]}" "${system[$1]}" "$interface" "${ports[@]}"
+    echo "after $(date +%s)"
+  } > "$work/$1.facts"
 }
 
 # fact HOST NAME: what the inspection of a host printed under a name.
-fact() { sed -n "s/^$2 //p" "$work/$1.inspect"; }
+fact() { sed -n "s/^$2 //p" "$work/$1.facts"; }
 
 # inspect_hosts HOST...: sets their states, and `control` to the master that runs commands for the cluster.
 inspect_hosts() {
@@ -555,7 +721,7 @@ selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}")
 # Only runbooks change these items on members.
 protected=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*' '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
-compare() { run_installer "$1" diff "${selection[@]}"; }
+compare() { run_installer "$1" diff "${selection[@]}" > "$work/$1.differences"; }
 
 # compare_hosts HOST...: writes the items that differ to $work/HOST.items, and sets `changed` to the hosts that have some.
 compare_hosts() {
@@ -564,7 +730,7 @@ compare_hosts() {
   in_parallel compare "$@"
   for host; do
     succeeded compare "$host" || problems+=("$host: cannot compare its files: $(last_line compare "$host")")
-    grep -E '^(/|package |unit )' "$work/$host.compare" | sort -u > "$work/$host.items" || true
+    grep -E '^(/|package |unit )' "$work/$host.differences" | sort -u > "$work/$host.items" || true
     if [ -s "$work/$host.items" ]; then changed+=("$host"); fi
   done
 }
@@ -829,8 +995,7 @@ reject() {
 }
 
 parse_arguments() {
-  selected=() accept_host_keys=false only_check=false may_create=false action=apply runbook_step=
-  [ "${KVORUM_ACCEPT_HOST_KEYS:-}" != 1 ] || accept_host_keys=true
+  selected=() only_check=false may_create=false action=apply runbook_step=
   while [ $# != 0 ]; do
     case $1 in
       --create-cluster)
@@ -839,8 +1004,9 @@ parse_arguments() {
         ;;
       --check) only_check=true ;;
       --check-hosts) action=check_hosts ;;
+      --check-host-keys) action=check_host_keys ;;
       --check-boot) action=check_boot ;;
-      --accept-host-keys) accept_host_keys=true ;;
+      --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
       --runbook-step)
         $has_installer || reject '--runbook-step is only for hosts with an installer'
         contains "${2:-}" "${RUNBOOK_STEPS[@]}" || reject "--runbook-step needs one of: ${RUNBOOK_STEPS[*]}"
@@ -859,10 +1025,14 @@ parse_arguments() {
   [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
 }
 
-check_hosts() {
-  local host
+check_host_keys() {
   boot_seconds=0
   verify_host_keys "${selected[@]}"
+}
+
+check_hosts() {
+  local host
+  check_host_keys
   inspect_hosts "${selected[@]}"
   for host in "${selected[@]}"; do
     # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
@@ -919,6 +1089,7 @@ apply() {
 
 parse_arguments "$@"
 cd "$(dirname "$0")/$cluster_directory"
+read_logins .
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
-ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1)
+ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1) # GNU only, with a fallback
 "$action"
