@@ -83,6 +83,7 @@ describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEA
     await useBackupStore(journey);
     await journey.apply();
     await until('a backup is uploaded', () => storedFiles(journey).some((path) => path.includes('latest')), 600_000);
+    await journey.kubectl('--namespace kube-system wait jobs --all --for=condition=Complete --timeout=5m');
   });
 
   step('is restored on new masters, from a new laptop', async () => {

@@ -366,7 +366,8 @@ describe('a Deckhouse master that leaves', () => {
     for (const name of ['ModuleConfig-global', 'NodeGroup-master']) world.keep(`runbook/01-${name}.yaml`, '');
     world.override(
       'kubectl',
-      `*'get --raw /readyz') echo ok ;;
+      `*'get poddisruptionbudgets '*) ;;
+       *'get --raw /readyz') echo ok ;;
        *'get node '*Ready*) cat "$DISK/node" 2> /dev/null || echo True ;;
        *'get pods '*control-plane-manager*) cat "$DISK/manager" 2> /dev/null || echo True ;;`,
     );
@@ -394,7 +395,8 @@ describe.each([
     world.power(WORKER.address, true);
     world.override(
       'kubectl',
-      `*'get node worker-1 '*'-o name' | *'get sshcredentials '*) echo found ;;
+      `*'get poddisruptionbudgets '*) ;;
+       *'get node worker-1 '*'-o name' | *'get sshcredentials '*) echo found ;;
        *'get node worker-1 '*machineID*) echo id-of-worker-1 ;;
        *'get node worker-1 '*Ready*) echo True ;;
        *'get node worker-1 '*providerID*) echo static:// ;;

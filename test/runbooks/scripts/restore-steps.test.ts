@@ -11,7 +11,10 @@ import { StubHosts } from './stub-hosts';
 
 const UID = '0b0e4c1e-5f0a-4d0b-9a53-7d1c2f3e4a5b';
 const { address } = hosts(1)[0]!;
-const script = planOf(Operation.restoreCluster(), kubeadmShape(1)).script();
+// Stub hosts have their own /var/lib, but not their own /run.
+const script = planOf(Operation.restoreCluster(), kubeadmShape(1))
+  .script()
+  .replaceAll('/run/flannel', '/var/lib/flannel');
 
 let world: StubHosts;
 beforeEach(() => {
@@ -67,7 +70,7 @@ it.each([
   ['10.244.1.0/24', 'ok    pod-subnets'],
   ['10.244.2.0/24', 'todo  pod-subnets'],
 ])('flannel uses 10.244.1.0/24, and the restored Node has %s: %s', async (subnet, expected) => {
-  world.write(address, 'run/flannel/subnet.env', 'FLANNEL_SUBNET=10.244.1.1/24\n');
+  world.write(address, 'var/lib/flannel/subnet.env', 'FLANNEL_SUBNET=10.244.1.1/24\n');
   world.override('etcdctl', `'get /registry/minions/'*) echo k8s ${subnet} ;;`);
   expect((await runStep('pod-subnets', '--check')).stdout).toContain(expected);
 });
