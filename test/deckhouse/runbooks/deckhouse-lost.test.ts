@@ -7,7 +7,7 @@ import { deckhouseShape } from '../../runbooks/shapes';
 const planOf = (operation: Operation, masters: number): Plan => planOfShape(operation, deckhouseShape(masters));
 
 /** Deckhouse forgets the others once the data are safe on one master, and not before. */
-const LET_GO = ['kubectl', 'nodes', 'release', 'queue', 'works', 'fencing', 'end'];
+const LET_GO = ['kubectl', 'nodes', 'release', 'queue', 'works', 'fencing'];
 
 test.each([3, 5])('%i masters: after quorum loss Deckhouse releases all but one', (count) => {
   expect(idsOf(planOf(Operation.recoverQuorum(), count))).toEqual([
@@ -25,6 +25,8 @@ test.each([3, 5])('%i masters: after quorum loss Deckhouse releases all but one'
       'members',
     ],
     ...LET_GO,
+    'final-backup',
+    'end',
   ]);
 });
 
@@ -33,6 +35,7 @@ test.each([3, 5])('%i masters are restored on one, from a snapshot that is verif
     ...['tools', 'prepare', 'keys', 'silent', 'stop-api', 'fence', 'stop-etcd', 'swap', 'keys-back'],
     ...['start-etcd', 'start-api', 'members', 'kubeconfig'],
     ...LET_GO,
+    'end',
   ]);
 });
 
