@@ -13,6 +13,9 @@ export interface Traffic {
   readonly failed: readonly string[];
 }
 
+/** kubectl has no time limit of its own, and can hang while hosts boot. */
+const CHECK_SECONDS = 60;
+
 const labels = { app: 'echo' };
 
 /** Each Pod answers with the name of its node. */
@@ -39,9 +42,11 @@ const OBJECTS = [
   },
 ];
 
-/** Runs kubectl on the lab's network, and returns its output. It must succeed. */
-export async function kubectl(lab: Lab, kubeconfig: string, args: string): Promise<string> {
-  const { code, stdout, stderr } = await lab.run(`kubectl ${args}`, { env: { KUBECONFIG: kubeconfig } });
+/** Runs kubectl on the lab's network, and returns its output. It must succeed, within `seconds` unless that is 0. */
+export async function kubectl(lab: Lab, kubeconfig: string, args: string, seconds = 0): Promise<string> {
+  const { code, stdout, stderr } = await lab.run(`timeout --foreground ${seconds} kubectl ${args}`, {
+    env: { KUBECONFIG: kubeconfig },
+  });
   if (code !== 0) throw new Error(`kubectl ${args}: exit code ${code}\n${stdout}${stderr}`);
   return stdout;
 }
@@ -56,7 +61,8 @@ export async function deployEcho(lab: Lab, kubeconfig: string): Promise<void> {
 
 /** Sends each request once: `nodes.length * (nodes.length + 3)` in all. */
 export async function checkTraffic(lab: Lab, kubeconfig: string, nodes: readonly string[]): Promise<Traffic> {
-  const get = async (what: string) => JSON.parse(await kubectl(lab, kubeconfig, `get ${what} --output json`));
+  const get = async (what: string) =>
+    JSON.parse(await kubectl(lab, kubeconfig, `get ${what} --output json`, CHECK_SECONDS));
   const { items } = await get('pods --selector app=echo');
   const pods = nodes.map((node) => {
     const found = items.find((item: any) => item.spec.nodeName === node);
@@ -72,7 +78,7 @@ export async function checkTraffic(lab: Lab, kubeconfig: string, nodes: readonly
 
   const traffic = { succeeded: [] as string[], failed: [] as string[] };
   const outputs = await Promise.all(
-    pods.map(({ name }) => kubectl(lab, kubeconfig, `exec ${name} -- sh -c '${script} wait'`)),
+    pods.map(({ name }) => kubectl(lab, kubeconfig, `exec ${name} -- sh -c '${script} wait'`, CHECK_SECONDS)),
   );
   for (const [i, { node }] of pods.entries()) {
     const lines = outputs[i]!.split('\n');
