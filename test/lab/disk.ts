@@ -25,6 +25,8 @@ export async function createDisk(host: Host, image: string): Promise<void> {
   link(join(host.folder, 'image'), image);
 
   write(join(host.disk, 'etc/hosts'), '127.0.0.1 localhost\n::1 localhost\n');
+  // The backup needs a share of its disk to be free, and the hosts' disk is this machine's.
+  write(join(host.disk, 'etc/fstab'), 'backups /var/backups/etcd tmpfs mode=0700 0 0\n');
   write(join(host.disk, 'etc/systemd/journald.conf.d/lab.conf'), '[Journal]\nReadKMsg=no\nAudit=no\n');
   for (const unit of MASKED_UNITS) link(join(host.disk, 'etc/systemd/system', unit), '/dev/null');
   write(join(host.usr, 'local/sbin/runc'), readFileSync(join(__dirname, 'shims/runc.sh')), 0o755);

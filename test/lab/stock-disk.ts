@@ -60,8 +60,6 @@ export async function createStockDisk(lab: Lab, host: Host, options: StockOption
   write(join(host.disk, 'etc/cloud/cloud.cfg.d/99-lab.cfg'), lines.join(''));
   write(join(host.disk, 'etc/apt/sources.list'), `deb [trusted=yes] http://${gateway}/${repository} ./\n`);
   write(join(host.disk, 'etc/default/locale'), 'LANG=C.UTF-8\n');
-  // The backup needs a share of its disk to be free, and the hosts' disk is this machine's.
-  write(join(host.disk, 'etc/fstab'), 'backups /var/backups/etcd tmpfs mode=0700 0 0\n');
   write(join(host.disk, 'etc/machine-id'), '');
 }
 
