@@ -31,7 +31,9 @@ async function operate(
   }
   expect(await hosts.operate(path, args, lost)).toMatchObject({ code: 0 });
   const { code, stdout } = await hosts.operate(path, args, lost);
-  expect([code, stdout]).toEqual([0, expect.stringContaining('Nothing in the cluster had to be changed.')]);
+  const summary =
+    lost === '' ? 'Nothing in the cluster had to be changed.' : `${lost} works: there is nothing to replace.`;
+  expect([code, stdout]).toEqual([0, expect.stringContaining(summary)]);
 }
 
 async function live(hosts: EtcdHosts, random: Mulberry): Promise<void> {
