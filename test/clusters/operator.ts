@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
-import { Operation, Plan } from 'kvorum/operations';
-import type { ClusterShape, Refusal } from 'kvorum/operations';
+import { Plan } from 'kvorum/operations';
+import type { ClusterShape, Operation, Refusal } from 'kvorum/operations';
 
 import type { Outcome } from '../judges/run';
 import { run, until } from '../judges/run';
@@ -153,12 +153,6 @@ export class Operator {
     const seconds = Math.round((Date.now() - begin) / 1000);
     process.stdout.write(`${name}: ${seconds} s, ${failed} of ${sent} requests failed, longest gap ${gap} s\n`);
     return requests;
-  }
-
-  /** Makes a snapshot, although there is one that is young enough. */
-  public async freshSnapshot(shape: ClusterShape): Promise<void> {
-    rmSync(join(this.folder, '.kvorum'), { recursive: true, force: true });
-    await this.run(Operation.backUp(), shape);
   }
 
   /** Ends what killed runs have left behind, and removes the files. */

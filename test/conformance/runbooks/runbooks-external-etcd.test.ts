@@ -8,7 +8,7 @@ import { EtcdHosts, HOSTS } from '../../judges/etcd/etcd-hosts';
 import { EtcdMasters, MASTERS } from '../../judges/etcd/etcd-masters';
 import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { describeConformance } from '../../judges/shared';
-import { expectWhole, givingUpOn, scriptOf } from './runbooks-on-etcd';
+import { expectWhole, givingUpOn, repeatedSteps, scriptOf } from './runbooks-on-etcd';
 
 const OLD = HOSTS.slice(0, 3);
 const NEW = [...HOSTS.slice(0, 2), HOSTS[3]!];
@@ -63,7 +63,7 @@ describeConformance('API servers with an external etcd', { judges: [...apiServer
     expect(timeOf(members, 'begins remove-etcd-3') >= timeOf(servers, `begins use-${MASTERS[1]!.name}`)).toBe(true);
     for (const path of [members, servers]) {
       const again = await hosts.operate(path);
-      expect([again.code, again.stdout.split('\n').filter((line) => /^ {6}/.test(line))]).toEqual([0, []]);
+      expect([again.code, repeatedSteps(again.stdout)]).toEqual([0, []]);
     }
   });
 

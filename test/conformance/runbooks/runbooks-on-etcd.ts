@@ -157,8 +157,7 @@ export class EtcdLife {
     process.stdout.write(`etcd ${this.version}, ${operation.name}: ended ${kills} times, longest pause ${pause} ms\n`);
     expect([operation.name, pause < longest || pause]).toEqual([operation.name, true]);
     const again = await this.hosts.operate(path, args, typed);
-    const done = again.stdout.split('\n').filter((line) => /^ {6}(?!backup:)/.test(line));
-    expect([operation.name, again.code, done]).toEqual([operation.name, 0, []]);
+    expect([operation.name, again.code, repeatedSteps(again.stdout)]).toEqual([operation.name, 0, []]);
   }
 
   private damageLog(name: string): void {
@@ -215,4 +214,9 @@ export class EtcdLife {
     await this.hosts.install(name);
     await this.hosts.boot(name);
   }
+}
+
+/** The steps that a finished runbook carries out when it is run again, except for the snapshots that every run takes. */
+export function repeatedSteps(stdout: string): readonly string[] {
+  return stdout.split('\n').filter((line) => /^ {6}(?!(final-)?backup:)/.test(line));
 }

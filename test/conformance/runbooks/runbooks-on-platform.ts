@@ -7,7 +7,7 @@ import { adopted, changed } from '../../cluster/changed-programs';
 import type { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import type { Outcome } from '../../judges/run';
 import { until } from '../../judges/run';
-import { givingUpOn, withShortPauses } from './runbooks-on-etcd';
+import { givingUpOn, repeatedSteps, withShortPauses } from './runbooks-on-etcd';
 
 /**
  * Changes a program, applies what it writes for as long as the runbook is not done, and takes the runbook to the operator.
@@ -71,7 +71,7 @@ export async function expectNothingLeft(
   args: readonly string[] = [],
 ): Promise<void> {
   const again = await hosts.operate(path, args);
-  expect([again.code, again.stdout.split('\n').filter((line) => /^ {6}/.test(line))]).toEqual([0, []]);
+  expect([again.code, repeatedSteps(again.stdout)]).toEqual([0, []]);
 }
 
 /** A runbook does its work, and a second run finds nothing to do. */

@@ -33,7 +33,7 @@ describeConformance('recoveries on a cluster of Ignition hosts', { judges: labJu
     'single objects come back from a snapshot, Secrets too',
     async () => {
       await operator.kubectl('-n', 'default', 'create', 'secret', 'generic', 'precious', '--from-literal=key=value');
-      await operator.freshSnapshot(cluster.shape(3));
+      await operator.run(Operation.backUp(), cluster.shape(3));
       await operator.kubectl('-n', 'default', 'delete', 'secret', 'precious');
       const args = [
         '--snapshot',
@@ -61,7 +61,7 @@ describeConformance('recoveries on a cluster of Ignition hosts', { judges: labJu
       await inShop('create', 'configmap', 'prices', '--from-literal=tea=3');
       await inShop('create', 'deployment', 'front', '--image=registry.k8s.io/pause:3.10.1');
       await inShop('expose', 'deployment', 'front', '--port=80');
-      await operator.freshSnapshot(cluster.shape(3));
+      await operator.run(Operation.backUp(), cluster.shape(3));
       await operator.kubectl('delete', 'namespace', 'shop');
       const args = ['--snapshot', operator.snapshot, '--kind', 'all', '--namespace', 'shop'];
       await operator.run(Operation.restoreObjects(), cluster.shape(3), { args });
@@ -118,7 +118,7 @@ describeConformance('recoveries on a cluster of Ignition hosts', { judges: labJu
     'all masters are lost: new ones have the keys of the old ones, and a snapshot fills their cluster',
     async () => {
       await operator.kubectl('-n', 'default', 'create', 'configmap', 'last', '--from-literal=word=here');
-      await operator.freshSnapshot(cluster.shape(3));
+      await operator.run(Operation.backUp(), cluster.shape(3));
       for (const name of cluster.masters) await operator.destroy(name);
       await cluster.lab.boot(cluster.masters);
       // The worker has no Node until the snapshot is back.

@@ -39,7 +39,7 @@ describeConformance('the Deckhouse masters in a cloud', platformNeeds, () => {
   const mayLeave = (name: string): Promise<void> => named(`leave-${name}`);
   const expectStop = (path: string, why: string): Promise<void> =>
     expectStopOf(platform, platform.hosts.operate(path), why);
-  /** It comes to its end, and a second run finds nothing to do. */
+  /** It comes to its end, and a second run changes nothing. */
   const expectDone = async (path: string, args: readonly string[] = []): Promise<void> => {
     const begun = (): readonly string[] =>
       readFileSync(path.replace(/sh$/, 'journal'), 'utf8').match(/begins .*/g) ?? [];
@@ -47,7 +47,8 @@ describeConformance('the Deckhouse masters in a cloud', platformNeeds, () => {
     expect([outcome.code, `${outcome.stdout}${outcome.stderr}`]).toEqual([0, expect.stringContaining('ok ')]);
     const before = begun();
     expect((await platform.hosts.operate(path, args)).code).toBe(0);
-    expect(begun()).toEqual(before);
+    // After --until, the second run resumes the first, and keeps its snapshot.
+    expect(begun()).toEqual(args.includes('--until') ? before : [...before, 'begins backup']);
   };
 
   test('one becomes three in a single converge', async () => {
