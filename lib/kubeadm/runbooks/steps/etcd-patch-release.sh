@@ -54,6 +54,7 @@ HOST
 # The etcd member runs {version} or later
 is_patch_etcd() {
   on "$1" << 'HOST'
+if ! runs_etcd; then echo 'no: its etcd is not running' && return; fi
 # @find_running@
 if ! is_recent; then echo "no: its etcd is version $running" && return; fi
 # An API server uses only its local member, and must be back before the next member restarts.
