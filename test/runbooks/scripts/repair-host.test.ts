@@ -162,6 +162,27 @@ test('a kubelet that is active, but does not answer on its health port, is not a
   expect([code, stderr]).toEqual([10, expect.stringContaining('the kubelet does not answer on its health port')]);
 });
 
+test.each([
+  ['flannel', 'master-1 master-22', ['delete pod --namespace kube-flannel agent --wait=false']],
+  ['flannel', 'master-1 master-2', []],
+  ['flannel', '', []],
+  ['cilium-cni', 'master-1', []],
+])('with the plugin %s and flannel annotations on the Nodes "%s", it runs %j', async (type, annotated, changes) => {
+  world.write(AT, 'etc/cni/net.d/10-pods.conflist', JSON.stringify({ plugins: [{ type }] }));
+  world.write(AT, 'flannel/subnet.env', 'FLANNEL_SUBNET=10.244.2.1/24\n');
+  const answers = `'get node '*podCIDR*) echo 10.244.2.0/24 ;;
+    'get nodes '*backend-type*) if grep -qs 'delete pod' "$LAB/changes"; then echo master-2; else echo ${annotated}; fi ;;
+    'get pods '*hostNetwork=false*) ;;
+    'get pods '*hostPath*) echo kube-flannel/agent DaemonSet /etc/cni/net.d ;;
+    'delete pod '*) echo "$*" >> "$LAB/changes" ;;`;
+  world.keep('programs/kubectl', KUBECTL.replace("'get node '*podCIDR*) ;;", answers), 0o755);
+  const onDisk = script
+    .replace(/\/(?:etc\/cni\/net\.d|sys\/class\/net)\//g, '$DISK$&')
+    .replaceAll('/run/flannel/', '$DISK/flannel/');
+  const outcome = await world.run(onDisk, ['--node', 'master-2'], undefined, { DISK: '' });
+  expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, changes]);
+});
+
 test('--manifest replaces the manifest of a component that answers', async () => {
   world.write(AT, `${MANIFESTS}/kube-scheduler.yaml`, 'planned\n  name: kube-scheduler\n    - --leader-elect=false\n');
   expect(await run('--manifest', 'kube-scheduler')).toMatchObject({ code: 0, stderr: '' });

@@ -126,6 +126,13 @@ HOST
   on serving << 'HOST'
 # @find_stranded@
 if [ -n "$stranded" ]; then echo "no: these Pods have addresses of another subnet: ${stranded//$'\n'/ }" && return; fi
+if [ -n "$subnet" ]; then
+  # flannel annotates its Node only when it starts. If no Node has the annotation, flannel stores its data elsewhere.
+  annotated=$(kubectl get nodes --request-timeout=10s -o 'jsonpath={.items[?(@.metadata.annotations.flannel\.alpha\.coreos\.com/backend-type)].metadata.name}')
+  if [[ -n $annotated && " $annotated " != *" $its_name "* ]]; then
+    echo 'no: flannel has not annotated the Node, so other nodes have no route to its Pods' && return
+  fi
+fi
 reason=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}')
 if [[ $reason != *NetworkPluginNotReady* ]]; then echo yes && return; fi
 # @find_agents@
