@@ -176,9 +176,7 @@ test.each([
     'get pods '*hostPath*) echo kube-flannel/agent DaemonSet /etc/cni/net.d ;;
     'delete pod '*) echo "$*" >> "$LAB/changes" ;;`;
   world.keep('programs/kubectl', KUBECTL.replace("'get node '*podCIDR*) ;;", answers), 0o755);
-  const onDisk = script
-    .replace(/\/(?:etc\/cni\/net\.d|sys\/class\/net)\//g, '$DISK$&')
-    .replaceAll('/run/flannel/', '$DISK/flannel/');
+  const onDisk = script.replaceAll('/sys/class/net/', '$DISK/net/').replaceAll('/run/flannel/', '$DISK/flannel/');
   const outcome = await world.run(onDisk, ['--node', 'master-2'], undefined, { DISK: '' });
   expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, changes]);
 });
