@@ -59,6 +59,12 @@ export interface Acceptance {
  */
 export interface ClusterRecord {
   /**
+   * The UID of the cluster's namespace `kube-system`. It is part of the data, so it survives a restore and new masters.
+   *
+   * @default - `kvorum apply` has not seen the cluster yet
+   */
+  readonly identity?: string;
+  /**
    * The version of the library that wrote the record.
    *
    * @default - a release that wrote version 1 locks
@@ -164,6 +170,7 @@ const DIGEST = { pattern: /^[0-9a-f]{12}$/, form: 'a digest of 12 digits' };
 
 /** The schema of `ClusterRecord`. */
 export const CLUSTER_RECORD = object<ClusterRecord>({
+  identity: optional(text()),
   library: optional(text()),
   program: optional(text(DIGEST)),
   tracked: optional(map(list(text()))),
