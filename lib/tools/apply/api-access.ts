@@ -12,10 +12,13 @@ import type { MasterStates } from './master-locks';
 import { lastLines, runCommand } from './run-command';
 import { commandLine } from './tasks';
 
-/** The parts of a Node that tell which cluster it belongs to. */
-interface ClusterNode {
+/** A Node, as the API returns it. */
+export interface ClusterNode {
   readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> };
-  readonly status?: { readonly addresses?: readonly { readonly address: string }[] };
+  readonly status?: {
+    readonly addresses?: readonly { readonly type?: string; readonly address: string }[];
+    readonly nodeInfo?: { readonly kubeletVersion?: string };
+  };
 }
 
 /** A kubectl context that leads to the cluster. */
@@ -24,7 +27,16 @@ export interface Connection {
   readonly context: string | undefined;
   /** The names of the nodes with a control plane. */
   readonly masters: readonly string[];
+  /** The nodes at the time of connecting. */
+  readonly nodes: readonly ClusterNode[];
+  /** The UID of the namespace kube-system. Undefined if the user may not read it. */
+  readonly identity: string | undefined;
 }
+
+/** The API or a master answers, but belongs to another cluster. */
+export class WrongClusterError extends CommandError {}
+
+class ForbiddenError extends CommandError {}
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
@@ -33,6 +45,7 @@ export class ApiAccess {
   private readonly given = process.env.KUBECONFIG ?? '';
   private readonly ownFile: string;
   private readonly pinFile: string;
+  private identity: string | undefined;
   private connection: Connection | undefined;
 
   /**
@@ -46,6 +59,7 @@ export class ApiAccess {
     private readonly out: TextSink,
     private readonly masters: () => Promise<MasterStates>,
   ) {
+    this.identity = cluster.deployed?.identity;
     this.ownFile = kubeconfigPath(cluster.name);
     this.pinFile = resolve(cluster.folder, 'apply.context');
   }
@@ -61,9 +75,10 @@ export class ApiAccess {
    * Connects with the operator's choice, or else with the file of `kvorum kubeconfig`, which is fetched if necessary.
    *
    * @param isNew Whether the cluster has just been created, so that KUBECONFIG is about another one.
-   * @throws CommandError if the API does not answer, or belongs to another cluster.
+   * @throws CommandError if the API does not answer; WrongClusterError if it belongs to another cluster.
    */
   public async connect(isNew = false): Promise<Connection> {
+    if (isNew) this.identity = undefined;
     return (this.connection ??= await this.open(isNew));
   }
 
@@ -103,15 +118,33 @@ export class ApiAccess {
     // A context that somebody chooses in another terminal must not redirect this run.
     this.use(files, context);
     const shown = context === undefined ? 'kubectl' : `the kube context ${context}`;
-    const nodes = await this.get<{ readonly items: readonly ClusterNode[] }>(shown, 'nodes');
-    const problem = this.compareNodes(nodes?.items ?? []) ?? (await this.compareCa(shown));
+    const [list, identity, caProblem] = await Promise.all([
+      this.get<{ readonly items: readonly ClusterNode[] }>(shown, 'nodes'),
+      this.readIdentity(shown),
+      this.compareCa(shown),
+    ]);
+    const nodes = list?.items ?? [];
+    const isOther = identity !== undefined && this.identity !== undefined && identity !== this.identity;
+    const problem = isOther
+      ? `its identity is ${identity}, but ${this.cluster.lockPath} has ${this.identity}`
+      : (this.compareNodes(nodes) ?? caProblem);
     if (problem !== undefined) {
-      throw new CommandError(
+      throw new WrongClusterError(
         `${shown} is not the cluster ${this.cluster.name}: ${problem}. Name its context with --context`,
       );
     }
-    const masters = (nodes?.items ?? []).filter(({ metadata }) => metadata.labels?.[CONTROL_PLANE] !== undefined);
-    return { context, masters: masters.map(({ metadata }) => metadata.name) };
+    const masters = nodes.filter(({ metadata }) => metadata.labels?.[CONTROL_PLANE] !== undefined);
+    return { context, masters: masters.map(({ metadata }) => metadata.name), nodes, identity };
+  }
+
+  private async readIdentity(shown: string): Promise<string | undefined> {
+    try {
+      return (await this.get<{ metadata: { uid: string } }>(shown, 'namespace', 'kube-system'))?.metadata.uid;
+    } catch (e) {
+      if (!(e instanceof ForbiddenError)) throw e;
+      this.out.write(`warning: ${shown} may not read the namespace kube-system, so its identity was not checked\n`);
+      return undefined;
+    }
   }
 
   private compareNodes(nodes: readonly ClusterNode[]): string | undefined {
@@ -150,7 +183,10 @@ export class ApiAccess {
     const outcome = await runCommand(
       commandLine(['kubectl', 'get', ...words, '--ignore-not-found', '--output', 'json']),
     );
-    if (outcome.status !== 0) throw new CommandError(`${shown} does not answer: ${lastLines(outcome, 1).trim()}`);
+    if (outcome.status !== 0) {
+      const Failure = outcome.output.includes('(Forbidden)') ? ForbiddenError : CommandError;
+      throw new Failure(`${shown} does not answer: ${lastLines(outcome, 1).trim()}`);
+    }
     try {
       return outcome.stdout.trim() === '' ? undefined : (JSON.parse(outcome.stdout) as T);
     } catch {
