@@ -80,6 +80,9 @@ function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): Cluster
     const [folder = '', ...rest] = file.split('/');
     return relative('.', join(folders[folder] ?? folder, ...rest));
   };
+  const manifests = new Map(
+    phases.flatMap((phase) => phase.files).map((file) => [file, { path: pathOf(file), isSecret: secrets.has(file) }]),
+  );
   return {
     name,
     wanted,
@@ -95,7 +98,7 @@ function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): Cluster
     manifestsOf: ({ applies }) => {
       const charts = phases.filter(({ kind, path }) => kind === 'chart' && applies.includes(path));
       const names = new Set(charts.flatMap((chart) => chart.files));
-      return [...names].map((file) => ({ path: pathOf(file), isSecret: secrets.has(file) }));
+      return [...names].map((file) => manifests.get(file)!);
     },
   };
 }

@@ -23,7 +23,7 @@ export function formatTasks(tasks: readonly Task[], first = 1): string {
 export interface TaskHooks {
   /** Runs before a task, and may throw to prevent it. */
   readonly before?: (task: Task) => Promise<void>;
-  readonly after?: (task: Task, remaining: readonly Task[]) => void;
+  readonly after?: (task: Task, remaining: readonly Task[]) => Promise<void> | void;
 }
 
 /**
@@ -46,7 +46,7 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
       for (const command of task.commands) await runStep(run, task, command);
       await waitUntilDone(run, task);
     });
-    hooks.after?.(task, tasks.slice(i + 1));
+    await hooks.after?.(task, tasks.slice(i + 1));
     journal.set('done', task.id);
     log.write(`${label}: done in ${elapsedSince(start)}\n`);
   }

@@ -7,6 +7,7 @@ import type { StepDelivery, StepWord } from '../../topology/cluster-step';
 import { kubectlCommand } from '../system/kubectl';
 import type { ClusterOutput, ManifestFile } from './cluster-output';
 import { idOf } from './cluster-output';
+import { isEncrypted } from './manifest-objects';
 
 /** A program and its arguments. */
 export interface CommandLine {
@@ -25,6 +26,8 @@ export interface Task {
   /** Whether a person, or the cluster itself, does it. Then `apply` only waits. */
   readonly isManual: boolean;
   readonly commands: readonly CommandLine[];
+  /** The files whose objects it sends to the cluster. */
+  readonly manifests: readonly ManifestFile[];
   /** What a person needs for it: a command to run on a host, or files. */
   readonly hints: readonly string[];
   readonly needs: readonly string[];
@@ -53,6 +56,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     hosts,
     isManual: where === 'host' || (run === undefined && manifests.length === 0),
     commands,
+    manifests: where === 'host' ? [] : manifests.filter(hasObjects),
     hints: commands.length > 0 ? [] : [...own.map(formatCommand), ...step.files.map((file) => cluster.pathOf(file))],
     needs: [
       ...needs.map((program) => commandLine([program]).words[0]!),
@@ -73,7 +77,15 @@ export function waitForManifests(cluster: ClusterOutput, task: Task): Task {
   const options = files.flatMap(({ path }) => ['--filename', path]);
   const command = files.length === 0 ? undefined : commandLine(['kubectl', 'get', '--output', 'name', ...options]);
   const until = { title: 'the objects exist', command };
-  return { ...task, title: 'Apply the objects with GitOps', isManual: true, commands: [], needs: [], until };
+  return {
+    ...task,
+    title: 'Apply the objects with GitOps',
+    isManual: true,
+    commands: [],
+    manifests: [],
+    needs: [],
+    until,
+  };
 }
 
 /** Runs a script of the cluster's runbooks. Undefined if the cluster has no such script. */
@@ -86,7 +98,7 @@ export function runbookTask(
   const script = join(folder, 'runbooks', `${name}.sh`);
   if (!existsSync(script)) return undefined;
   const commands = [{ words: [script, ...args], usesApi: true }];
-  return { id: name, title, hosts: [], isManual: false, commands, hints: [], needs: ['bash'] };
+  return { id: name, title, hosts: [], isManual: false, commands, manifests: [], hints: [], needs: ['bash'] };
 }
 
 /** Replaces `kubectl` with the operator's command for it. */
@@ -106,10 +118,6 @@ function applyManifests(file: ManifestFile): CommandLine {
   const pipe = [{ words: ['sops', 'decrypt', file.path] }, commandLine(['kubectl', 'apply', '--filename', '-'])];
   const words = ['bash', '-o', 'pipefail', '-c', pipe.map(formatCommand).join(' | ')];
   return { words, usesApi: true, appliesSecrets: true };
-}
-
-function isEncrypted({ path }: ManifestFile): boolean {
-  return path.includes('-secrets.sops.');
 }
 
 /** kubectl rejects a file without objects. */
