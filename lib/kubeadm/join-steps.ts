@@ -48,6 +48,7 @@ function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] 
     run: [script],
     // `--check` would fail before the cluster exists, and before a runbook has run.
     check: [script, '--check-hosts'],
+    ...(hasInstaller && { listChanges: [script, '--list-changes'] }),
     needs: ['ssh'],
     delivers: 'host update',
     until: nodesAreReady(plan),

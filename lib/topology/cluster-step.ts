@@ -113,6 +113,15 @@ export interface ClusterStep {
    */
   readonly check?: readonly StepWord[];
   /**
+   * A command that changes nothing, and lists what the step would write or delete on running hosts. `kvorum apply` shows
+   * that before it asks. Each line has fields that are separated by tabs:
+   * - `changed`, a host, the name of an item such as a file, and optionally the machine config entry that it belongs to.
+   * - `unseen`, a host, and why it could not be compared. The exit code is still 0.
+   *
+   * @default - only the plan is shown
+   */
+  readonly listChanges?: readonly StepWord[];
+  /**
    * A condition that must be true before the next step.
    *
    * @default - the command has exited with 0

@@ -6,7 +6,7 @@ import type { ClusterStep, StepWord } from '../../topology/cluster-step';
 import { stepsOf } from '../../topology/cluster-step';
 
 /** A step of a cluster in the report. */
-export interface StepPhase extends Pick<ClusterStep, 'creates' | 'delivers' | 'needs' | 'check'> {
+export interface StepPhase extends Pick<ClusterStep, 'creates' | 'delivers' | 'needs' | 'check' | 'listChanges'> {
   /** The path of the cluster and the id of the step. */
   readonly path: string;
   readonly kind: 'step';
@@ -47,6 +47,7 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
     delivers,
     needs,
     check,
+    listChanges: step.listChanges,
     run,
     files: [...(run ?? []), ...files].flatMap((word) => (typeof word === 'string' ? [] : [word.file])),
     applies: applies.flatMap((path) => chartsAppliedWith(cluster, path)),

@@ -10,6 +10,7 @@
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
 #   --check              only check, and list what would change
+#   --list-changes       only list what differs on the hosts that have joined, for programs: the fields are separated by tabs
 #   --check-hosts        only check each host, whatever the state of the cluster
 #   --check-boot         only check that each host has booted: its sshd answers
 #   --check-host-keys    only check the SSH keys of the hosts, and ask about new ones
@@ -58,6 +59,10 @@ parse_arguments() {
         may_create=true
         ;;
       --check) only_check=true ;;
+      --list-changes)
+        $has_installer || reject '--list-changes is only for hosts with an installer'
+        action=list_changes
+        ;;
       --check-hosts) action=check_hosts ;;
       --check-host-keys) action=check_host_keys ;;
       --check-boot) action=check_boot ;;

@@ -3,8 +3,9 @@
 readonly HEALTHY_SECONDS=180
 # The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
 selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}")
+key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
 # Only runbooks change these items on members.
-protected=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*' '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
+protected=("${key_files[@]}" '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
 compare() { run_installer "$1" diff "${selection[@]}" > "$work/$1.differences"; }
 
@@ -17,6 +18,31 @@ compare_hosts() {
     succeeded compare "$host" || problems+=("$host: cannot compare its files: $(last_line compare "$host")")
     grep -E '^(/|package |unit )' "$work/$host.differences" | sort -u > "$work/$host.items" || true
     if [ -s "$work/$host.items" ]; then changed+=("$host"); fi
+  done
+}
+
+# Neither this script nor a runbook replaces keys.
+list_entries() { run_installer "$1" diff --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries"; }
+
+# Prints the lines of a step's `listChanges`, whatever the state of the cluster.
+list_changes() {
+  local host members=()
+  inspect_hosts "${selected[@]}"
+  for host in "${selected[@]}"; do
+    case ${state[$host]} in
+      member) members+=("$host") ;;
+      unreachable) printf 'unseen\t%s\t%s\n' "$host" "$(last_line inspect "$host")" ;;
+      foreign) printf 'unseen\t%s\t%s\n' "$host" 'it is another node, or belongs to another cluster' ;;
+      *) printf 'unseen\t%s\t%s\n' "$host" 'it has not joined yet, and gets all its files' ;;
+    esac
+  done
+  in_parallel list_entries "${members[@]}"
+  for host in "${members[@]}"; do
+    if succeeded list_entries "$host"; then
+      LC_ALL=C sort -u "$work/$host.entries" | awk -v host="$host" '/^(\/|package |unit )/ { print "changed\t" host "\t" $0 }'
+    else
+      printf 'unseen\t%s\t%s\n' "$host" "$(last_line list_entries "$host")"
+    fi
   done
 }
 

@@ -3,7 +3,7 @@ begin_change() { is_selected "$1" && record_change "$1"; }
 
 # put_group NAME GID OPTION...: GID may be empty. The options are those of groupadd.
 put_group() {
-  local gid
+  local gid entry="group $1"
   gid=$(getent group "$1" | cut -d : -f 3 || true)
   [[ -z $gid || $gid != "${2:-$gid}" ]] || return 0
   begin_change /etc/group || return 0
@@ -13,7 +13,7 @@ put_group() {
 
 # put_user NAME OPTION...: the options are those of useradd. An existing user keeps the groups that are not among them.
 put_user() {
-  local name=$1 uid comment home shell option group changes=()
+  local name=$1 uid comment home shell option group changes=() entry="user $1"
   is_selected /etc/passwd || return 0
   if ! getent passwd "$name" > /dev/null; then
     begin_change /etc/passwd || return 0
@@ -41,6 +41,7 @@ put_user() {
 
 # remove_account passwd|group NAME: the files of the account stay.
 remove_account() {
+  local entry="${1/passwd/user} $2"
   getent "$1" "$2" > /dev/null || return 0
   begin_change "/etc/$1" || return 0
   if [ "$1" = passwd ]; then userdel "$2"; else groupdel "$2"; fi
@@ -48,6 +49,7 @@ remove_account() {
 
 # put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.
 put_password() {
+  local entry="user $1"
   [ "$(getent shadow "$1" | cut -d : -f 2 || true)" != "$2" ] || return 0
   begin_change /etc/shadow || return 0
   printf '%s:%s\n' "$1" "$2" | chpasswd --encrypted
@@ -55,7 +57,7 @@ put_password() {
 
 # put_ssh_keys USER KEY...: removes the keys that the program had at the last run and has no more. Other people's keys stay.
 put_ssh_keys() {
-  local record=/var/lib/kvorum/ssh-keys/$1 home keys previous present wanted
+  local record=/var/lib/kvorum/ssh-keys/$1 home keys previous present wanted entry="user $1"
   keys=$(printf '%s\n' "${@:2}") previous=$(cat "$record" 2> /dev/null || true)
   [ -n "$keys$previous" ] || return 0
   home=$(getent passwd "$1" | cut -d : -f 6 || true)

@@ -8,6 +8,7 @@
 #
 # An item is a path, `package NAME` or `unit NAME`. `--only=PATTERN` and `--skip=PATTERN` select items. For files that match
 # `--loose=PATTERN`, differences in quotes, white space and permissions do not count. All options can be repeated.
+# With `--entries`, `diff` adds a tab and the machine config entry that each item belongs to.
 #
 # It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
 # run that the program no longer has.
@@ -21,7 +22,7 @@ readonly PENDING=/var/lib/kvorum/changed-files
 readonly INSTALLED=/var/lib/kvorum/installed-files
 # The previous version of each file that was replaced.
 readonly REPLACED=/var/lib/kvorum/replaced
-only=() skip=() loose=() paths=()
+only=() skip=() loose=() paths=() shows_entries=false entry=
 
 # @config@
 
@@ -47,9 +48,17 @@ claim() {
   is_selected "$1"
 }
 
+# print_item ITEM: a caller sets `entry` if the item's name does not tell its entry.
+print_item() {
+  local owner=${1#unit }
+  $shows_entries || { echo "$1" && return; }
+  if [[ $1 =~ ^/etc/systemd/system/([^/]+)\.d/[^/]+$ || $1 =~ ^/etc/systemd/system/([^/]+)$ ]]; then owner=${BASH_REMATCH[1]}; fi
+  printf '%s\t%s\n' "$1" "${entry:-$owner}"
+}
+
 # record_change PATH: in the mode `diff` it prints the path, and fails so that the caller leaves the path alone.
 record_change() {
-  if [ "$mode" = diff ]; then echo "$1" && return 1; fi
+  if [ "$mode" = diff ]; then print_item "$1" && return 1; fi
   mkdir -p "$(dirname "$1")" "${PENDING%/*}" || fail "cannot create the directory of $1"
   echo "$1" >> "$PENDING" || fail "cannot write to $PENDING"
 }
@@ -111,7 +120,7 @@ put_link() {
 
 # put_hosts LINES: the other lines of /etc/hosts stay. cloud-init may rewrite that file from its template at every boot.
 put_hosts() {
-  local file others
+  local file others entry=/etc/hosts
   for file in /etc/hosts /etc/cloud/templates/hosts.debian.tmpl; do
     [ -e "$file" ] || continue
     others=$(sed '/ # kvorum$/d' "$file")
@@ -123,14 +132,14 @@ fetch() { curl --fail --silent --show-error --location --globoff --connect-timeo
 
 has_digest() { [ -f "$1" ] && [ "$("${2%%-*}sum" < "$1")" = "${2#*-}  -" ]; }
 
-# put_download PATH MODE USER GROUP ARCHITECTURE URL DIGEST: DIGEST is like sha256-HEX, or `published` for the one in URL.sha256.
+# put_download PATH MODE USER GROUP ARCHITECTURE URL DIGEST [ENTRY]: DIGEST is like sha256-HEX, or `published` for the one in URL.sha256.
 put_download() {
-  local path=$1 architecture=$5 url=$6 digest=$7
+  local path=$1 architecture=$5 url=$6 digest=$7 entry=${8:-}
   [[ $architecture = any || $architecture = "$(dpkg --print-architecture)" ]] || return 0
   claim "$path" || return 0
   if [ "$digest" = published ]; then
     # The URL is recorded in a file of its own, so `diff` notices another version without the network.
-    if [ "$mode" = diff ]; then [ -f "$path" ] || echo "$path" && return; fi
+    if [ "$mode" = diff ]; then [ -f "$path" ] || print_item "$path" && return; fi
     digest=$(fetch "$url.sha256") || fail "cannot download the checksum $url.sha256"
     [[ $digest =~ ^([0-9a-f]{64})([[:space:]]|$) ]] || fail "$url.sha256 does not contain a SHA-256 checksum"
     digest=sha256-${BASH_REMATCH[1]}
@@ -180,7 +189,10 @@ install_packages() {
     [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null)" = installed ] || missing+=("$name")
   done
   [ ${#missing[@]} != 0 ] || return 0
-  if [ "$mode" = diff ]; then printf 'package %s\n' "${missing[@]}" && return; fi
+  if [ "$mode" = diff ]; then
+    for name in "${missing[@]}"; do entry=/etc/kvorum/installer/packages/$name print_item "package $name"; done
+    return
+  fi
   echo "installing ${missing[*]}"
   # Without --force-confold, dpkg asks about a config file that is already there, and fails.
   local apt=(apt-get --quiet --yes -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold)
@@ -219,13 +231,13 @@ is_running() {
 list_unfinished() {
   local item unit
   if [ -e "$PENDING" ]; then
-    while IFS= read -r item; do ! is_selected "$item" || echo "$item"; done < "$PENDING"
+    while IFS= read -r item; do ! is_selected "$item" || print_item "$item"; done < "$PENDING"
   fi
   for unit in "${enabled_units[@]}"; do
-    if is_selected "unit $unit" && ! is_running "$unit"; then echo "unit $unit"; fi
+    if is_selected "unit $unit" && ! is_running "$unit"; then print_item "unit $unit"; fi
   done
   for unit in "${disabled_units[@]}"; do
-    if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then echo "unit $unit"; fi
+    if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then print_item "unit $unit"; fi
   done
 }
 
@@ -263,11 +275,12 @@ keep_record() {
 }
 
 parse_arguments() {
-  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN]'
+  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN] [--entries]'
   mode=${1:-}
   [[ $mode = diff || $mode = install ]] || fail "$usage"
   for option in "${@:2}"; do
     case $option in
+      --entries) shows_entries=true ;;
       --only=*) only+=("${option#*=}") ;;
       --skip=*) skip+=("${option#*=}") ;;
       --loose=*) loose+=("${option#*=}") ;;

@@ -6,7 +6,7 @@ import accountFunctions from './accounts.sh';
 import { renderDiskCommands } from './disks';
 import diskFunctions from './disks.sh';
 import source from './install.sh';
-import type { Download, InstallerProxy, PrivatePaths } from './requests';
+import type { InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
 import { readRequests } from './requests';
 
 /** Where Debian and Ubuntu look for additional CA certificates. */
@@ -85,9 +85,9 @@ function renderFile(file: ButaneFile): string {
   return `put_text ${target} ${singleQuote(inline)}`;
 }
 
-function renderDownload({ path, architecture, url, sha256 }: Download): string {
+function renderDownload({ path, architecture, url, sha256, request }: RequestedDownload): string {
   const digest = sha256 === undefined ? 'published' : `sha256-${sha256}`;
-  return `put_download ${attributes({ path }, 0o755)} ${[architecture, url, digest].map(quoteBashWord).join(' ')}`;
+  return `put_download ${attributes({ path }, 0o755)} ${[architecture, url, digest, request].map(quoteBashWord).join(' ')}`;
 }
 
 /** A private directory may be a bind mount of this one, so the paths are compared on the host. */

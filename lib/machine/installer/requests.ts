@@ -21,6 +21,11 @@ export interface Download {
   readonly sha256?: string | undefined;
 }
 
+/** A download, with the path of the file that requests it. */
+export interface RequestedDownload extends Download {
+  readonly request: string;
+}
+
 /** The HTTP proxy for packages and downloads. */
 export interface InstallerProxy {
   readonly url: string;
@@ -38,7 +43,7 @@ export interface PrivatePaths {
 /** What the parts of a machine request from its installer. */
 export interface InstallerRequests {
   readonly packages: readonly string[];
-  readonly downloads: readonly Download[];
+  readonly downloads: readonly RequestedDownload[];
   readonly proxy: InstallerProxy | undefined;
   readonly privatePaths: PrivatePaths;
 }
@@ -79,7 +84,9 @@ export function readRequests(files: readonly ButaneFile[]): InstallerRequests {
   const parse = ({ contents }: ButaneFile): unknown => JSON.parse(contents?.inline ?? 'null');
   return {
     packages: below(PACKAGES).map(({ path }) => path.slice(PACKAGES.length)),
-    downloads: below(DOWNLOADS).flatMap((file) => parse(file) as readonly Download[]),
+    downloads: below(DOWNLOADS).flatMap((file) =>
+      (parse(file) as readonly Download[]).map((download) => ({ ...download, request: file.path })),
+    ),
     proxy: below(PROXY).map((file) => parse(file) as InstallerProxy)[0],
     privatePaths: below(PRIVATE).map((file) => parse(file) as PrivatePaths)[0] ?? { units: [], directories: [] },
   };

@@ -32,6 +32,7 @@ export interface Task {
   readonly hints: readonly string[];
   readonly needs: readonly string[];
   readonly check?: CommandLine | undefined;
+  readonly listChanges?: CommandLine | undefined;
   readonly until?: { readonly title: string; readonly command: CommandLine | undefined } | undefined;
   readonly delivers?: StepDelivery | undefined;
   readonly once?: boolean;
@@ -63,6 +64,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
       ...(manifests.some(isEncrypted) ? ['sops'] : []),
     ],
     check: check && resolve(check),
+    listChanges: step.listChanges && resolve(step.listChanges),
     until: until && { title: until.title, command: until.run && resolve(until.run) },
     delivers: manifests.length > 0 ? 'manifest' : step.delivers,
     once,

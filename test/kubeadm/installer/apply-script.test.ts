@@ -346,6 +346,18 @@ describe('members', () => {
   });
 });
 
+it('lists the changes of members while a runbook is pending, and the hosts that it cannot compare', () => {
+  differ('m1', HAPROXY, '/etc/kvorum/join.sh', '/etc/kvorum/pki/sa.key');
+  const states = ['member', 'member', 'down', 'empty'];
+  const { stdout, ...result } = whilePending('scale-masters', () => apply('steady', states, '--list-changes'));
+  expect(result).toEqual({ status: 0, steps: '', stderr: '' });
+  expect(stdout.trimEnd().split('\n')).toEqual([
+    expect.stringMatching(/^unseen\tm3\t.*No route to host$/),
+    expect.stringMatching(/^unseen\tw1\tit has not joined/),
+    `changed\tm1\t${HAPROXY}`,
+  ]);
+});
+
 describe('runbook steps', () => {
   const step = (states: readonly string[], ...args: readonly string[]) =>
     whilePending('scale-masters', () => apply('steady', states, '--runbook-step', ...args));
