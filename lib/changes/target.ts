@@ -51,6 +51,11 @@ export function targetId({ type, name }: Target): string {
   return `${type}:${name}`;
 }
 
+/** A string that is equal only for rows about the same property of the same target. */
+export function rowId({ target, property }: DraftRow): string {
+  return `${targetId(target)} ${property}`;
+}
+
 /** The values of a row about a whole object, which show only whether it is added or removed. */
 export function presence(before: unknown, after: unknown): Pick<Change, 'before' | 'after'> {
   if (before === undefined) return { after: 'new' };

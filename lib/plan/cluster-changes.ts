@@ -3,12 +3,12 @@ import { describeChange, runbooksIn } from '../changes/change-report';
 import { CHANGES } from '../changes/codes';
 import { holdBack } from '../changes/hold-back/hold-back';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
-import { isSame, sortKeys } from '../changes/lock/lock-text';
+import { isSame } from '../changes/lock/lock-text';
 import type { Row } from '../changes/target';
 import { toChange } from '../changes/target';
 import type { WrittenPlan } from '../changes/written-plan';
 import { PLAN_VERSION } from '../changes/written-plan';
-import { digestOf } from '../core/digest';
+import { digestOfCluster } from '../changes/lock/revision';
 import { quoteBashWord } from '../core/output/bash-word';
 import type { ManifestRevision } from '../core/output/written-manifests';
 import type { Plan } from '../runbooks/plan';
@@ -117,17 +117,4 @@ export class ClusterChanges {
     };
     return `${JSON.stringify(plan, undefined, 2)}\n`;
   }
-}
-
-/**
- * A digest of a cluster. It excludes the keys, which not every synth can read, and the details of the last accept: how
- * it was done, and from which files.
- */
-export function digestOfCluster({
-  accepted: _accepted,
-  keys: _keys,
-  program: _program,
-  ...record
-}: ClusterRecord): string {
-  return digestOf(JSON.stringify(sortKeys(record)), 16);
 }

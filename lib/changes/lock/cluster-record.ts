@@ -51,6 +51,14 @@ export interface Acceptance {
   readonly byHand?: string;
 }
 
+/** The place of a record in the history of its cluster. */
+export interface Revision {
+  /** 1 for the first record, and one more for each change. */
+  readonly number: number;
+  /** The IDs of this revision and of up to 49 before it, newest first. */
+  readonly ids: readonly string[];
+}
+
 /**
  * The deployed state of a cluster, which the program is compared with. Plain data without secrets.
  *
@@ -64,6 +72,12 @@ export interface ClusterRecord {
    * @default - `kvorum apply` has not seen the cluster yet
    */
   readonly identity?: string;
+  /**
+   * Its place in the cluster's history. `kvorum apply` rejects a lock that lacks the revision which the cluster has.
+   *
+   * @default - the record has no identity
+   */
+  readonly revision?: Revision;
   /**
    * The version of the library that wrote the record.
    *
@@ -171,6 +185,12 @@ const DIGEST = { pattern: /^[0-9a-f]{12}$/, form: 'a digest of 12 digits' };
 /** The schema of `ClusterRecord`. */
 export const CLUSTER_RECORD = object<ClusterRecord>({
   identity: optional(text()),
+  revision: optional(
+    object<Revision>({
+      number: required(integer({ min: 1 })),
+      ids: required(list(text({ pattern: /^[0-9a-f]{8}$/, form: 'a digest of 8 digits' }), { minItems: 1 })),
+    }),
+  ),
   library: optional(text()),
   program: optional(text(DIGEST)),
   tracked: optional(map(list(text()))),

@@ -19,6 +19,7 @@ import { CLUSTER_RECORD } from './cluster-record';
 import { linesOfJson } from './json-places';
 import { dropUnknownFields } from './later-fields';
 import { LOCK_VERSION, serializeLock } from './lock-text';
+import { asSuccessor } from './revision';
 
 interface LockFile {
   readonly version: number;
@@ -155,6 +156,16 @@ export class Lock {
   /** A copy of this lock with a cluster added or updated. */
   public with(name: string, record: ClusterRecord): Lock {
     return new Lock({ ...this.records, [name]: record });
+  }
+
+  /**
+   * A copy of this lock with a later state of a cluster, which keeps its identity and gets its next revision.
+   *
+   * @param formerly Its name in this lock.
+   * @internal
+   */
+  public _revised(name: string, record: ClusterRecord, formerly = name): Lock {
+    return this.without(formerly).with(name, asSuccessor(record, this.cluster(formerly)));
   }
 
   /** This lock without a cluster. */

@@ -4,9 +4,16 @@ import { BUTANE_FLAGS } from './butane-flags';
 import type { Command } from './command';
 
 const json = { type: 'boolean', description: 'print the result as JSON' } as const;
+const app = {
+  type: 'string',
+  short: 'a',
+  value: 'COMMAND',
+  description: 'the command that runs the program (default: the `app` in cdk8s.yaml)',
+} as const;
 
 /** The options of the commands that run steps. */
 const runOptions = {
+  app,
   context: {
     type: 'string',
     value: 'NAME',
@@ -34,6 +41,7 @@ const IGNITION = 'FILE is an Ignition config, spec 3.0.0 to 3.7.0-experimental; 
 const SECRETS = 'DIR is the folder with the secrets of one kubeadm cluster, for ClusterSecrets.fromDirectory.';
 
 const clusterFiles = {
+  app,
   lock: {
     type: 'string',
     value: 'FILE',
@@ -279,6 +287,7 @@ export const COMMANDS = {
       'The command runs the program as plan does, and reads its objects with kubectl. It changes nothing, and needs neither a ' +
       'lock nor secrets. Fields that servers and controllers fill in are left out. CLUSTER is required if the program has several.',
     options: {
+      app,
       context: { type: 'string', value: 'NAME', description: 'the context of kubectl (default: the current one)' },
       server: {
         type: 'boolean',
@@ -304,11 +313,15 @@ export const COMMANDS = {
           'after an apply: accept the changes that need no runbook, host update or person, and list the others; runs the program, as plan does',
       },
       adopt: { type: 'boolean', description: 'add running clusters that are not in the lock yet' },
+      'from-cluster': {
+        type: 'boolean',
+        description: 'take the record of the last apply from the cluster, if its lock is lost or was never committed',
+      },
       context: {
         type: 'string',
         value: 'NAME',
         description:
-          'with --adopt: use kubectl with this context to read values from the cluster, such as its networks',
+          'with --adopt or --from-cluster: use kubectl with this context to read values from the cluster, such as its networks',
       },
       correct: {
         type: 'string',
@@ -334,7 +347,7 @@ export const COMMANDS = {
     positionals: '[CLUSTER...]',
     summary: 'check whether the running clusters match the program',
     details: `${CLUSTERS} It runs their runbooks/status.sh, which contacts the masters but changes nothing.`,
-    options: { output: clusterFiles.output },
+    options: { app, output: clusterFiles.output },
   },
   kubeconfig: {
     positionals: '[CLUSTER]',
@@ -355,6 +368,7 @@ export const COMMANDS = {
         value: 'ADDRESS',
         description: 'the master to log in to, also as USER@ADDRESS (default: those of the program)',
       },
+      app,
       output: clusterFiles.output,
     },
   },
@@ -366,6 +380,7 @@ export const COMMANDS = {
       svg: { type: 'boolean', description: 'print the picture of one cluster' },
       json,
       timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
+      app,
       output: clusterFiles.output,
     },
   },

@@ -108,6 +108,6 @@ function withOrdinary(
     const { record, taken, left } = takeOrdinaryChanges(deployed, { ...wanted, program }, isUpdate);
     if (taken.length > 0) out.write(`${name}: accepted ${taken.map(describeChange).join('; ')}\n`);
     if (left.length > 0) out.write(`${name}: left ${left.map(describeChange).join('; ')}\n`);
-    return taken.length === 0 ? next : next.without(compared.formerly).with(name, { keys: deployed.keys, ...record });
+    return taken.length === 0 ? next : next._revised(name, { keys: deployed.keys, ...record }, compared.formerly);
   }, lock);
 }

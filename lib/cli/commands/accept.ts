@@ -10,6 +10,7 @@ import { UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
+import { acceptFromCluster } from './accept-from-cluster';
 import { acceptOrdinary } from './accept-ordinary';
 
 type Values = Args<'accept'>['values'];
@@ -17,13 +18,15 @@ type Values = Args<'accept'>['values'];
 /** Updates the lock to record the clusters as the program describes them. */
 export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): number | Promise<number> {
   const { positionals, values } = given;
-  const ways = ['journal', 'by-hand', 'forget', 'adopt', 'ordinary', 'correct'].filter(
+  const ways = ['journal', 'by-hand', 'forget', 'adopt', 'ordinary', 'correct', 'from-cluster'].filter(
     (name) => values[name as keyof typeof values] !== undefined,
   );
   if (ways.length > 1) throw new UsageError(`--${ways[0]} and --${ways[1]} exclude each other`);
   if (values['by-hand']?.trim() === '') throw new UsageError('--by-hand requires a reason');
   if (values.ordinary === true) return acceptOrdinary(given, out, err);
-  if (values.context !== undefined && values.adopt !== true) throw new UsageError('--context requires --adopt');
+  if (values['from-cluster'] === true) return acceptFromCluster(given, out, err);
+  if (values.context !== undefined && values.adopt !== true)
+    throw new UsageError('--context requires --adopt or --from-cluster');
   if (values.forget === true && positionals.length === 0) throw new UsageError('--forget requires names of clusters');
   if (!readsOutput(values) && values.lock !== undefined) {
     return acceptAt([{ lock: values.lock, output: '', names: positionals }], values, out, err);

@@ -1,17 +1,18 @@
 import type { ApplyOptions } from '../../tools/apply/apply-run';
 import { ApplyRun } from '../../tools/apply/apply-run';
-import { changeCluster, describeChanges } from '../../tools/apply/change-cluster';
+import { changeCluster } from '../../tools/apply/change-cluster';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { idOf, synthesizeCluster } from '../../tools/apply/cluster-output';
 import { createOrAdopt, describeCreation } from '../../tools/apply/create-cluster';
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/open-rows';
+import { describePlan, describeSteps, schedule } from '../../tools/apply/schedule';
 import { describeKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
-import { readProgram } from '../../tools/project/program';
-import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
+import { requireProgram } from '../../tools/project/program';
+import { suggestSimilar, UsageError } from '../../tools/system/errors';
 import type { Ask } from '../../tools/system/question';
 import { terminalQuestion } from '../../tools/system/question';
 import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
@@ -36,9 +37,7 @@ export async function apply(
   validateServer(values.server);
   const seconds = parseTimeout(values.timeout);
   const waitSeconds = parseTimeout(values.wait ?? '3600', '--wait');
-  const program = readProgram('.');
-  if (program === undefined)
-    throw new CommandError('there is no cdk8s.yaml with an `app`: run this in the folder of the program');
+  const program = requireProgram(values.app);
   const cluster = await synthesizeCluster(program, seconds, name, err);
   const options: ApplyOptions = {
     yes: values.yes === true,
@@ -84,7 +83,8 @@ function describeRun(cluster: ClusterOutput, options: ApplyOptions): string {
   if (cluster.deployed === undefined) return describeCreation(cluster, options.skipsManifests);
   const { unfinished } = new Journal(cluster.folder);
   const manual = cluster.rows.filter(({ delivery }) => delivery === 'deletion' || delivery === 'person');
-  return describeChanges(cluster, { ...options, unfinished }) + describeOpenRows(cluster.name, manual);
+  const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
+  return describePlan(cluster) + steps + describeOpenRows(cluster.name, manual);
 }
 
 /** The warnings of the program have been printed once, so its messages are shown only if it fails. */

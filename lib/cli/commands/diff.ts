@@ -12,7 +12,7 @@ import { show } from '../../core/errors/format';
 import type { Differences } from '../../tools/drift/cluster-differences';
 import { findDifferences } from '../../tools/drift/cluster-differences';
 import { parseTimeout } from '../../tools/project/planned-apps';
-import { readProgram } from '../../tools/project/program';
+import { requireProgram } from '../../tools/project/program';
 import type { AppPlan } from '../../tools/project/run-program';
 import { planProgram } from '../../tools/project/run-program';
 import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
@@ -36,9 +36,7 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
   if (positionals.length > 1) throw new UsageError('only one cluster can be compared at a time');
   const seconds = parseTimeout(values.timeout);
   const callSeconds = parseTimeout(values['request-timeout'] ?? String(CALL_SECONDS), '--request-timeout');
-  const program = readProgram('.');
-  if (program === undefined)
-    throw new CommandError('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
+  const program = requireProgram(values.app);
   const env = { ...program.env, [PLAN_OBJECTS]: '1' };
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
     const parts = selectPlannedObjects(apps.map(readPlannedObjects), positionals[0]);

@@ -82,7 +82,7 @@ async function planOfProgram(
   const code =
     since === undefined || output !== undefined
       ? show(compared, output, others, out, err)
-      : show(compared, await clustersSince(since, program, seconds), values, out, err);
+      : show(compared, await clustersSince(since, program, seconds, values.app), values, out, err);
   if (mismatches.length === 0) return code;
   err.write(`${describeMismatches(mismatches)}\n`);
   // A pipeline applies the output of the last synth, so its changes count, too.

@@ -1,13 +1,13 @@
 import { accessSync, constants, statSync } from 'node:fs';
 
-import { ApplyRun } from '../../tools/apply/apply-run';
+import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import { synthesizeCluster } from '../../tools/apply/cluster-output';
 import { reportStatus } from '../../tools/apply/health';
 import { runTasks } from '../../tools/apply/run-tasks';
 import { runbookTask } from '../../tools/apply/tasks';
 import { describeKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
-import { readProgram } from '../../tools/project/program';
+import { requireProgram } from '../../tools/project/program';
 import { restoreCluster } from '../../tools/restore/restore-cluster';
 import { CommandError, UsageError } from '../../tools/system/errors';
 import { readLine, terminalQuestion } from '../../tools/system/question';
@@ -28,14 +28,11 @@ export async function restore({ positionals, values }: Args<'restore'>, out: Tex
   const seconds = parseTimeout(values.timeout);
   const waitSeconds = parseTimeout(values.wait ?? '3600', '--wait');
   if (!isReadableFile(snapshot)) throw new CommandError(`the snapshot ${snapshot} is not a file that can be read`);
-  const program = readProgram('.');
-  if (program === undefined)
-    throw new CommandError('there is no cdk8s.yaml with an `app`: run this in the folder of the program');
+  const program = requireProgram(values.app);
   const synthesize = (): ReturnType<typeof synthesizeCluster> => synthesizeCluster(program, seconds, name, err);
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
 
-  const ofApply = { yes: false, adopts: false, skipsManifests: false, runsAll: false, done: [] };
-  const options = { ...ofApply, context, server, waitSeconds, ask: terminalQuestion(), synthesize };
+  const options = { ...NO_CHOICES, context, server, waitSeconds, ask: terminalQuestion(), synthesize };
   const run = new ApplyRun(await synthesize(), options, out, 'restore');
   return run.perform(async () => {
     await restoreCluster(run, { snapshot, isForeign: values.foreign === true, round, readLine });

@@ -95,14 +95,17 @@ export function acceptChanges(
     if (values.adopt === true && context === undefined) return next;
     if (values.adopt === true) {
       const { formerly } = change;
-      return next.with(formerly, adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out));
+      return next._revised(
+        formerly,
+        adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out),
+      );
     }
     // Accepting nothing must not erase how the last change was made.
     const last = change.changes.length === 0 ? change.deployed.accepted : undefined;
     const accepted = acceptanceOf(change, folder, values, journals) ?? last;
     out.write(`${name}: ${describeRecorded(change)}\n`);
     if (change.changes.some(({ effect }) => effect === 'not compared')) reportAssumed(name, record, out);
-    return next.without(change.formerly).with(name, { ...record, ...(accepted && { accepted }) });
+    return next._revised(name, { ...record, ...(accepted && { accepted }) }, change.formerly);
   }, lock ?? Lock.EMPTY);
 }
 

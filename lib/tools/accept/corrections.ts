@@ -23,7 +23,7 @@ export function applyCorrections(lock: Lock, names: readonly string[], correctio
     const key = findFieldKey(record, name, field);
     return { key, name: field, value: parseValueLike(record.fields[key]!.value, value, field) };
   });
-  return lock.with(name, {
+  return lock._revised(name, {
     ...withFacts(record, facts),
     accepted: { byHand: `corrected ${facts.map((fact) => fact.name).join(', ')}` },
   });

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
 import { CommandError } from '../system/errors';
+import { CALL_SECONDS, Kubectl, kubectlCommand } from '../system/kubectl';
 import { takePidFile } from '../system/pid-file';
 import type { Ask } from '../system/question';
 import type { TextSink } from '../system/text-sink';
@@ -11,6 +12,7 @@ import { Journal } from './journal';
 import type { MasterStates } from './master-locks';
 import { MasterLocks } from './master-locks';
 import { RunLog } from './run-log';
+import type { Selection } from './select-tasks';
 
 /** The choices of the operator. */
 export interface ApplyOptions {
@@ -34,12 +36,27 @@ export interface ApplyOptions {
   readonly synthesize: () => Promise<ClusterOutput>;
 }
 
+/** The options of a command that has none of `kvorum apply`'s flags. */
+export const NO_CHOICES: Omit<ApplyOptions, 'synthesize'> = {
+  yes: false,
+  adopts: false,
+  skipsManifests: false,
+  runsAll: false,
+  done: [],
+  context: undefined,
+  server: undefined,
+  waitSeconds: 0,
+  ask: undefined,
+};
+
 /** What the parts of one `kvorum apply` or `kvorum restore` share. */
 export class ApplyRun {
   public readonly log: RunLog;
   public readonly journal: Journal;
   public readonly locks: MasterLocks;
   public readonly api: ApiAccess;
+  /** Leads to the cluster once `api` has connected. */
+  public readonly kubectl = new Kubectl(undefined, CALL_SECONDS, kubectlCommand());
   /** Whether the run has started a step. */
   public hasStarted = false;
   /** Whether the run has written the lock. */
@@ -59,6 +76,11 @@ export class ApplyRun {
     this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
     this.locks = new MasterLocks(this.log, (address) => sshTarget(this.cluster, address));
     this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters());
+  }
+
+  /** What decides which steps are needed now, besides the plan. */
+  public get selection(): Selection {
+    return { ...this.options, unfinished: this.journal.unfinished };
   }
 
   /** Runs the program again, because its output depends on the lock. */

@@ -8,7 +8,7 @@ import { statusTask } from './health';
 import type { MasterStates } from './master-locks';
 import { describeUnreachable } from './master-locks';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from './preflight';
-import { recordCluster, recordOfProgram } from './record';
+import { recordCluster, recordOfProgram, storeInCluster } from './record';
 import { pause } from './run-command';
 import { formatTasks, runTasks } from './run-tasks';
 import type { Task } from './tasks';
@@ -96,7 +96,8 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
     },
   });
   const record = recordOfProgram(cluster);
-  recordCluster(run, (options.skipsManifests ? withoutManifests(record) : undefined) ?? record);
+  await recordCluster(run, (options.skipsManifests ? withoutManifests(record) : undefined) ?? record);
+  await storeInCluster(run);
   await locks.mark('created');
 }
 
@@ -148,6 +149,6 @@ async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
   const described = recordOfProgram(cluster);
   const record = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
   // Nothing shows that the manifests were ever applied.
-  recordCluster(run, withoutManifests(record) ?? record);
+  await recordCluster(run, withoutManifests(record) ?? record);
   return 'adopted';
 }

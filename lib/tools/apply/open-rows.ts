@@ -1,6 +1,6 @@
 import { describeChange } from '../../changes/change-report';
 import type { Row } from '../../changes/target';
-import { targetId } from '../../changes/target';
+import { rowId } from '../../changes/target';
 import type { ApplyRun } from './apply-run';
 import { problemOf } from './preflight';
 import { recordRows } from './record';
@@ -14,14 +14,14 @@ import { commandLine, formatCommand } from './tasks';
  */
 export async function recordWorkOfPeople(run: ApplyRun): Promise<boolean> {
   const done = new Set<string>();
-  const keyOf = ({ target, property }: Row): string => `${targetId(target)} ${property}`;
   for (const row of run.cluster.rows) {
-    if (row.delivery === 'deletion' ? await isGone(run, row) : isMadeByHand(run, row)) done.add(keyOf(row));
+    if (row.delivery === 'deletion' ? await isGone(run, row) : isMadeByHand(run, row)) done.add(rowId(row));
   }
-  return recordRows(run, (row) => done.has(keyOf(row)));
+  return recordRows(run, (row) => done.has(rowId(row)));
 }
 
-async function isGone({ api }: ApplyRun, { command }: Row): Promise<boolean> {
+/** Whether the object of a deletion row no longer exists. False if that is unknown. */
+export async function isGone({ api }: ApplyRun, { command }: Row): Promise<boolean> {
   if (command === undefined || (await problemOf(() => api.connect())).length > 0) return false;
   const get = commandLine(['kubectl', 'get', ...command.slice(2), '--ignore-not-found', '--output', 'name']);
   const { status, stdout } = await runCommand(get);

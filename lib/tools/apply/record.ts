@@ -1,14 +1,17 @@
 import { describeChange } from '../../changes/change-report';
 import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { descendsFrom, digestOfCluster, nextRevision } from '../../changes/lock/revision';
 import type { Row } from '../../changes/target';
 import { takeChanges } from '../../plan/delivered-changes';
 import { keysIn } from '../accept/accept-changes';
 import { changeLock } from '../accept/locked-file';
-import { digestOfProgram } from '../project/program-digest';
+import { currentCommit, digestOfProgram } from '../project/program-digest';
 import { CommandError } from '../system/errors';
+import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
+import { problemOf } from './preflight';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
 export function recordOfProgram({ wanted, folder, output }: ClusterOutput): ClusterRecord {
@@ -18,12 +21,69 @@ export function recordOfProgram({ wanted, folder, output }: ClusterOutput): Clus
   return { ...record, ...(keys && { keys }), ...(program !== undefined && { program }) };
 }
 
-/** Adds a cluster to the lock. */
-export function recordCluster(run: ApplyRun, record: ClusterRecord): void {
+/** Adds a cluster to the lock, with its identity. */
+export async function recordCluster(run: ApplyRun, record: ClusterRecord): Promise<void> {
   const { name, lockPath } = run.cluster;
-  changeLock(lockPath, (lock = Lock.EMPTY) => lock.with(name, record));
+  const identified = await identify(run, record);
+  changeLock(lockPath, (lock = Lock.EMPTY) => lock.with(name, identified));
   run.hasRecorded = true;
   run.log.write(`Recorded ${name}.\n`);
+}
+
+/** Adds the cluster's identity to a lock that has none. Connecting has compared the cluster with that lock. */
+export async function recordIdentity(run: ApplyRun): Promise<void> {
+  const { name, lockPath, deployed } = run.cluster;
+  if (deployed === undefined || deployed.revision !== undefined) return;
+  const { identity, revision } = await identify(run, deployed);
+  if (identity === undefined) return;
+  changeLock(lockPath, (lock = Lock.EMPTY) => {
+    const { formerly } = entryIn(lock, run.cluster);
+    return lock.with(formerly, { ...lock.cluster(formerly)!, identity, revision });
+  });
+  run.hasRecorded = true;
+  run.log.write(`Recorded the identity of ${name}.\n`);
+}
+
+/** Gives a record the identity of the connected cluster, and a revision that continues the cluster's history. */
+async function identify({ api, cluster, kubectl }: ApplyRun, record: ClusterRecord): Promise<ClusterRecord> {
+  const { identity } = await api.connect(cluster.deployed === undefined);
+  if (identity === undefined) return record;
+  const applied = AppliedSecret.read(kubectl)?.applied;
+  const isApplied = applied?.record !== undefined && digestOfCluster(applied.record) === digestOfCluster(record);
+  return { ...record, identity, revision: isApplied ? applied.revision : nextRevision(record, applied?.revision) };
+}
+
+function entryIn(
+  lock: Lock,
+  { name, lockPath, wanted }: ClusterOutput,
+): { readonly formerly: string; readonly deployed: ClusterRecord } {
+  const { name: formerly, record: deployed } = lock._moved(name, wanted.moved ?? {});
+  if (deployed === undefined) throw new CommandError(`${name} has disappeared from ${lockPath}`);
+  return { formerly, deployed };
+}
+
+/**
+ * Copies the cluster's entry from the lock into the cluster, if the lock is ahead. The lock is always written first, so a
+ * failure or a kill here leaves a lock that the next run accepts, and copies.
+ */
+export async function storeInCluster({ api, cluster, kubectl, log }: ApplyRun): Promise<void> {
+  const { deployed: record } = entryIn(Lock.read(cluster.lockPath) ?? Lock.EMPTY, cluster);
+  const { revision } = record;
+  if (revision === undefined) return;
+  const [problem] = await problemOf(async () => {
+    await api.connect();
+    const secret = AppliedSecret.read(kubectl);
+    if (secret === undefined) return;
+    const { applied } = secret;
+    if (applied !== undefined && !descendsFrom(revision, applied.revision)) {
+      throw new CommandError(`another run has stored ${describeApplied(applied)}`);
+    }
+    if (applied?.revision.number === revision.number) return;
+    const time = new Date().toISOString().replace(/\.\d+Z$/, 'Z');
+    if (secret.write({ revision, time, commit: currentCommit(), record })) return;
+    log.write(`warning: the record is too large for ${APPLIED_SECRET}, which only keeps its revision\n`);
+  });
+  if (problem !== undefined) log.write(`warning: ${APPLIED_SECRET} was not updated: ${problem}\n`);
 }
 
 /**
@@ -32,13 +92,16 @@ export function recordCluster(run: ApplyRun, record: ClusterRecord): void {
  * @param accepted The evidence, if a runbook has delivered them.
  * @returns Whether there were any.
  */
-export function recordRows(run: ApplyRun, isDelivered: (row: Row) => boolean, accepted?: Acceptance): boolean {
-  const { name, lockPath, wanted, rows } = run.cluster;
+export async function recordRows(
+  run: ApplyRun,
+  isDelivered: (row: Row) => boolean,
+  accepted?: Acceptance,
+): Promise<boolean> {
+  const { name, lockPath, rows } = run.cluster;
   if (!rows.some(isDelivered)) return false;
   let recorded: readonly Row[] = [];
   changeLock(lockPath, (lock = Lock.EMPTY) => {
-    const { name: formerly, record: deployed } = lock._moved(name, wanted.moved ?? {});
-    if (deployed === undefined) throw new CommandError(`${name} has disappeared from ${lockPath}`);
+    const { formerly, deployed } = entryIn(lock, run.cluster);
     const { program, ...described } = recordOfProgram(run.cluster);
     // With a runbook's rows in the lock, the same program writes different output, so its digest would mislead.
     const digest = accepted === undefined && program !== undefined ? { program } : {};
@@ -50,12 +113,11 @@ export function recordRows(run: ApplyRun, isDelivered: (row: Row) => boolean, ac
       ? deployed.keys
       : (described.keys ?? deployed.keys);
     const evidence = accepted ?? deployed.accepted;
-    return lock
-      .without(formerly)
-      .with(name, { ...record, ...(keys && { keys }), ...(evidence && { accepted: evidence }) });
+    return lock._revised(name, { ...record, ...(keys && { keys }), ...(evidence && { accepted: evidence }) }, formerly);
   });
   if (recorded.length === 0) return false;
   run.hasRecorded = true;
   run.log.write(`Recorded ${recorded.map(describeChange).join('; ')}\n`);
+  await storeInCluster(run);
   return true;
 }

@@ -8,7 +8,7 @@ import type { Progress } from '../system/progress';
 import { declaredPart, predictAppliedObject } from './applied-object';
 import { driftedFields } from './drifted-fields';
 import { fieldsEditedByHand, serverSideManager } from './field-owners';
-import { nameOf, namespaceOf, readLiveObjects } from './live-objects';
+import { keyOf, nameOf, namespaceOf, readLiveObjects } from './live-objects';
 
 /** An object that was not compared, or not in full. */
 export interface Remark extends RowStart {
@@ -64,7 +64,7 @@ export function findDifferences(
     manifests.filter((one) => one.kind === 'Namespace' && liveObjects.get(one)!.object === undefined).map(nameOf),
   );
   for (const [i, manifest] of manifests.entries()) {
-    const key = [manifest.kind, namespaceOf(manifest), nameOf(manifest)].filter(Boolean).join('/');
+    const key = keyOf(manifest);
     const start = startObjectRow(key);
     const { object: live, refusal, reason = '' } = liveObjects.get(manifest)!;
     if (refusal !== undefined) {

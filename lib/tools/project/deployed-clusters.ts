@@ -10,12 +10,14 @@ import type { WrittenPlan } from '../../changes/written-plan';
 import { PLAN_VERSION, planOf } from '../../changes/written-plan';
 import { KvorumError } from '../../core/errors/error';
 import { findClosest } from '../../core/errors/format';
-import { digestOfCluster } from '../../plan/cluster-changes';
+import { digestOfCluster } from '../../changes/lock/revision';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
 
 /** The options that tell the commands where to find the clusters. */
 export interface ClusterFiles {
+  /** The command that runs the program. */
+  readonly app?: string;
   /** The lock. */
   readonly lock?: string;
   /** The folder that a synth has written. */

@@ -29,9 +29,15 @@ export function clustersOfOutput(folder: string): EarlierClusters | undefined {
  * @param reference A branch or a commit.
  * @param program The current program, used if that revision has no `cdk8s.yaml`.
  * @param seconds The timeout.
+ * @param app The value of `--app`, which also applies to that revision.
  * @throws CommandError if git cannot find the commit, or that revision fails.
  */
-export async function clustersSince(reference: string, program: Program, seconds: number): Promise<EarlierClusters> {
+export async function clustersSince(
+  reference: string,
+  program: Program,
+  seconds: number,
+  app?: string,
+): Promise<EarlierClusters> {
   const [top = '', below = ''] = runGit('rev-parse', '--show-toplevel', '--show-prefix').split('\n');
   runGit('rev-parse', '--verify', '--quiet', '--end-of-options', `${reference}^{commit}`);
   const commit = runGit('merge-base', reference, 'HEAD');
@@ -48,7 +54,7 @@ export async function clustersSince(reference: string, program: Program, seconds
     linkPackages(top, files, below);
     const folder = join(files, below);
     const said: string[] = [];
-    const before = readProgram(folder) ?? program;
+    const before = readProgram(folder, app) ?? program;
     try {
       return await planProgram(before, { folder, seconds }, { write: (text) => said.push(text) }, (apps) =>
         byName(

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 
-import { CommandError } from '../system/errors';
+import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import type { ClusterFiles, SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow, lockPath, outputPath, synthesizedClusters } from './deployed-clusters';
@@ -17,8 +17,9 @@ export interface ClusterPlaces extends ProgramPlaces {
 }
 
 /** The program that tells where the clusters are. Undefined if `--output` does, or there is no `cdk8s.yaml`. */
-export function programOf({ output }: ClusterFiles): Program | undefined {
-  return output === undefined ? readProgram('.') : undefined;
+export function programOf({ output, app }: ClusterFiles): Program | undefined {
+  if (output !== undefined && app !== undefined) throw new UsageError('--app and --output exclude each other');
+  return output === undefined ? readProgram('.', app) : undefined;
 }
 
 /** These commands can do without the program, so they wait less for it than `kvorum plan`. */

@@ -131,6 +131,11 @@ function otherPackages(file: string, text: string): string {
   return JSON.stringify(names.map((name) => packages[`node_modules/${name}`]));
 }
 
+/** The commit that is checked out. Undefined outside a git repository, or before its first commit. */
+export function currentCommit(): string | undefined {
+  return tryGit('.', 'rev-parse', '--verify', '--quiet', 'HEAD')?.trim();
+}
+
 function tryGit(folder: string, ...args: readonly string[]): string | undefined {
   const { status, stdout } = spawnSync('git', args, { cwd: folder, encoding: 'utf8', maxBuffer: 1 << 26 });
   return status === 0 ? stdout : undefined;

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 
 import { YamlError } from '../../yaml/error';
-import { CommandError } from '../system/errors';
+import { CommandError, UsageError } from '../system/errors';
 import { readYamlString } from '../system/yaml-text';
 
 /** The start of the `app` that `kvorum init` writes. */
@@ -21,12 +21,13 @@ export interface Program {
 /**
  * Reads a folder's program from its `cdk8s.yaml`. Undefined if the file is missing or has no `app`.
  *
+ * @param given The value of `--app`, which replaces the file.
  * @throws CommandError if the file cannot be read.
  */
-export function readProgram(folder: string): Program | undefined {
+export function readProgram(folder: string, given?: string): Program | undefined {
+  if (given?.trim() === '') throw new UsageError('--app requires a command, such as "npx tsx main.ts"');
   const path = join(folder, 'cdk8s.yaml');
-  if (!existsSync(path)) return undefined;
-  const app = appOf(path);
+  const app = given ?? (existsSync(path) ? appOf(path) : undefined);
   if (app === undefined) return undefined;
   const commands = commandFolders(folder);
   const hasCompiler = commands.some((at) => existsSync(join(at, 'tsc')));
@@ -38,6 +39,20 @@ export function readProgram(folder: string): Program | undefined {
     compiler: isCompiled ? 'tsc' : undefined,
     env: { ...process.env, PATH: [...commands, process.env.PATH ?? ''].join(delimiter) },
   };
+}
+
+/**
+ * The program of the working folder.
+ *
+ * @param given The value of `--app`.
+ * @throws CommandError if there is none.
+ */
+export function requireProgram(given: string | undefined): Program {
+  const program = readProgram('.', given);
+  if (program !== undefined) return program;
+  throw new CommandError(
+    'there is no cdk8s.yaml with an `app`: run the command in the folder of the program, or name its command with --app',
+  );
 }
 
 function appOf(path: string): string | undefined {

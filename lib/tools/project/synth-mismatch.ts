@@ -3,7 +3,7 @@ import type { Change } from '../../changes/change';
 import { describeChange, runbooksIn } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { quoteBashWord } from '../../core/output/bash-word';
-import { digestOfCluster } from '../../plan/cluster-changes';
+import { digestOfCluster } from '../../changes/lock/revision';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';

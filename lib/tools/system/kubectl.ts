@@ -50,15 +50,17 @@ export function kubectlCommand(): readonly string[] {
   return setting === '' ? ['kubectl'] : setting.split(/\s+/);
 }
 
-/** A running cluster, seen through the user's kubectl. No method changes it. */
+/** A running cluster, seen through the user's kubectl. Only `write` changes it. */
 export class Kubectl {
   /**
    * @param context The kubectl context. Undefined for the current one.
    * @param seconds The time that one call may take.
+   * @param command The program, and the arguments that every call starts with.
    */
   public constructor(
     private readonly context: string | undefined,
     private readonly seconds = CALL_SECONDS,
+    private readonly command: readonly string[] = ['kubectl'],
   ) {}
 
   /**
@@ -93,20 +95,32 @@ export class Kubectl {
     return this.ask(words, `try a ${String(object.kind)}`, JSON.stringify(object));
   }
 
-  private ask(words: readonly string[], task: string, input = ''): KubectlAnswer {
+  /**
+   * Creates or replaces an object. The answer has no objects.
+   *
+   * @throws CommandError as `get`, or on a conflict with another writer.
+   */
+  public write(verb: 'create' | 'replace', object: ClusterObject): KubectlAnswer {
+    // Validation on the client would download the server's schemas first.
+    const words = [verb, '--validate=false', '--filename', '-'];
+    return this.ask(words, `write a ${String(object.kind)}`, JSON.stringify(object), () => []);
+  }
+
+  private ask(words: readonly string[], task: string, input = '', parse = objectsIn): KubectlAnswer {
     const { context, seconds } = this;
     // With --request-timeout, kubectl would not use the service account of its Pod (kubernetes/kubernetes#93474).
     const common = context === undefined ? [] : ['--context', context];
     const timeout = Math.ceil(seconds * 1000);
     const options = { encoding: 'utf8', env: process.env, input, timeout, maxBuffer: MOST_BYTES } as const;
-    const { status, stdout, stderr, error } = spawnSync('kubectl', [...common, ...words], options);
+    const [program = '', ...args] = [...this.command, ...common, ...words];
+    const { status, stdout, stderr, error } = spawnSync(program, args, options);
     const problem = (reason: string): CommandError =>
       new CommandError(`kubectl cannot ${task} of ${context ?? 'the current context'}: ${reason}`);
     const failure: NodeJS.ErrnoException | undefined = error;
     if (failure?.code === 'ETIMEDOUT') throw problem(`there was no answer within ${seconds} s`);
     if (status === null) throw problem(error?.message ?? 'it was killed');
     if (status === 0) {
-      const objects = objectsIn(stdout);
+      const objects = parse(stdout);
       if (objects === undefined) throw problem('it printed no JSON');
       return { objects };
     }

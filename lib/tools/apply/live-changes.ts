@@ -1,0 +1,119 @@
+import { formatRows } from '../../changes/change-report';
+import { isSame } from '../../changes/lock/lock-text';
+import { entryDigest } from '../../changes/rows/machine-configs';
+import type { DraftRow } from '../../changes/target';
+import { targetId } from '../../changes/target';
+import { groupBy } from '../../core/group-by';
+import type { Differences } from '../drift/cluster-differences';
+import { findDifferences } from '../drift/cluster-differences';
+import { keyOf } from '../drift/live-objects';
+import { Progress } from '../system/progress';
+import type { ApplyRun } from './apply-run';
+import type { ClusterOutput } from './cluster-output';
+import { findHostChanges } from './host-changes';
+import { isEncrypted, objectsIn, objectsOf } from './manifest-objects';
+import type { Task } from './tasks';
+import { tasksOf } from './tasks';
+
+/** How the running cluster differs from the manifests that `apply` sends. */
+export interface LiveChanges extends Pick<Differences, 'changes' | 'unseen'> {
+  /** The keys of the objects with secrets. Their changes may have real values, which must not be shown. */
+  readonly secret: ReadonlySet<string>;
+  /** The keys of the objects that sops has encrypted, and that were not compared. */
+  readonly encrypted: readonly string[];
+}
+
+/**
+ * Compares all manifests of a cluster with its live objects. The run must be connected.
+ *
+ * @throws CommandError if the cluster is unreachable.
+ */
+export function compareLiveObjects({ cluster, kubectl }: ApplyRun): LiveChanges {
+  const tasks = tasksOf(cluster);
+  const { objects } = objectsOf(tasks);
+  const files = tasks.flatMap(({ manifests }) => manifests);
+  const progress = new Progress();
+  const { changes, unseen } = progress.during(() => findDifferences(objects, { kubectl, asksServer: false, progress }));
+  const withSecrets = files.filter(({ isSecret }) => isSecret).flatMap((file) => objectsIn(file));
+  return {
+    changes,
+    unseen,
+    secret: new Set([...withSecrets, ...objects.filter(({ kind }) => kind === 'Secret')].map(keyOf)),
+    encrypted: files.filter(isEncrypted).flatMap((file) => objectsIn(file).map(keyOf)),
+  };
+}
+
+/** The live changes that no row of the plan shows. An object with secrets is only named. */
+export function unplannedChanges({ changes, secret }: LiveChanges, plan: readonly DraftRow[]): readonly DraftRow[] {
+  const planned = groupBy(plan, ({ target }) => targetId(target));
+  return [...groupBy(changes, ({ target }) => targetId(target))].flatMap(([id, ofObject]): readonly DraftRow[] => {
+    const rows = planned.get(id) ?? [];
+    const unplanned = ofObject.filter((change) => !rows.some((row) => shows(row, change)));
+    const [first] = unplanned;
+    if (first?.property === undefined || !secret.has(first.target.name)) return unplanned;
+    return [{ target: first.target, subject: first.subject, effect: 'in place' }];
+  });
+}
+
+/** A row that starts from another value than the live one misleads: `2 -> 3` may really be `5 -> 3`. */
+function shows(row: DraftRow, change: DraftRow): boolean {
+  if (row.property !== change.property) return false;
+  const hasValues = row.before !== undefined || row.after !== undefined;
+  return (
+    (row.property !== undefined && !hasValues) || (isSame(row.before, change.before) && isSame(row.after, change.after))
+  );
+}
+
+/**
+ * Describes what the tasks change in addition to the plan, what differs and stays so, and what was not compared.
+ *
+ * @param live Undefined if the objects were not compared.
+ */
+export async function describeLiveChanges(
+  run: ApplyRun,
+  live: LiveChanges | undefined,
+  tasks: readonly Task[],
+): Promise<string> {
+  const { cluster } = run;
+  const objects = live === undefined ? [] : formatRows(unplannedChanges(live, cluster.rows));
+  const sendsObjects = tasks.some(({ manifests }) => manifests.length > 0);
+  const hosts = await findHostChanges(run, tasks);
+  const unplanned = hosts.changed.filter(({ host, name }) => !isPlannedEntry(cluster, host, name));
+  const files = [...groupBy(unplanned, ({ host }) => host)].map(
+    ([host, entries]) => `~ host ${host}  ${entries.map(({ name }) => name).join(', ')}`,
+  );
+  return [
+    section('This run also changes (cluster -> program):', [...(sendsObjects ? objects : []), ...files]),
+    section(
+      'These differ, and stay as they are without --all-steps (cluster -> program):',
+      sendsObjects ? [] : objects,
+    ),
+    section('Not compared:', [
+      ...(live?.unseen ?? []).map(({ subject, reason }) => `${subject}: ${reason}`),
+      ...hosts.unseen
+        .filter(({ host }) => Object.hasOwn(cluster.deployed!.hosts, host))
+        .map(({ host, reason }) => `host ${host}: ${reason}`),
+      ...(live?.encrypted ?? []).map((key) => `${key.replace('/', ' ')}: sops has encrypted it`),
+    ]),
+    tasks.length === 0 ? describeUncomparedSecrets(cluster, live) : '',
+  ].join('');
+}
+
+function isPlannedEntry({ deployed, wanted }: ClusterOutput, host: string, name: string): boolean {
+  const before = deployed?.machines;
+  return before !== undefined && entryDigest(before[name], host) !== entryDigest(wanted.machines?.[name], host);
+}
+
+function describeUncomparedSecrets({ wanted }: ClusterOutput, live: LiveChanges | undefined): string {
+  const places = [
+    ...(live === undefined || live.encrypted.length > 0 ? ['in objects'] : []),
+    ...(Object.keys(wanted.machines ?? {}).length > 0 ? ['on hosts'] : []),
+  ];
+  if (places.length === 0) return '';
+  return `Secret values ${places.join(' and ')} were not compared. If one has changed, use --all-steps.\n`;
+}
+
+/** A title and its indented lines. Empty if there are no lines. */
+export function section(title: string, lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `${[title, ...lines].join('\n  ')}\n`;
+}

@@ -1,0 +1,43 @@
+import { describeChange } from '../../changes/change-report';
+import { compareClusters } from '../../plan/compare-clusters';
+import type { AppliedSecret } from './applied-record';
+import type { ApplyRun } from './apply-run';
+import type { LiveChanges } from './live-changes';
+import { section } from './live-changes';
+import { isGone } from './open-rows';
+
+/** What the lock has and the cluster lacks, as after a restore. */
+export interface LostChanges {
+  /** Whether sending the manifests brings something back. */
+  readonly hasObjects: boolean;
+  readonly description: string;
+}
+
+export const NOTHING_LOST: LostChanges = { hasObjects: false, description: '' };
+
+/**
+ * Looks for the changes between the cluster's revision and the lock's. After `kvorum accept` the lock is ahead, too, but
+ * the cluster has those changes.
+ */
+export async function findLostChanges(
+  run: ApplyRun,
+  { applied }: AppliedSecret,
+  live: LiveChanges,
+): Promise<LostChanges> {
+  const { name, deployed } = run.cluster;
+  if (deployed?.revision === undefined || deployed.revision.number === applied?.revision.number) return NOTHING_LOST;
+  const older = applied?.record;
+  const hasObjects = [...live.changes.map(({ target }) => target.name), ...live.encrypted].some(
+    (key) => older?.objects[key] !== deployed.objects[key],
+  );
+  const others: string[] = [];
+  for (const row of older === undefined ? [] : compareClusters(older, deployed)) {
+    const isUnchecked = row.delivery === 'person' || row.effect === 'needs a runbook';
+    if (isUnchecked) others.push(describeChange(row));
+    else if (row.delivery === 'deletion' && !(await isGone(run, row))) others.push(`the deletion of ${row.subject}`);
+  }
+  const description =
+    (hasObjects ? `${name} lacks changes that the lock has, as after a restore. They are delivered again.\n` : '') +
+    section(`If ${name} was restored, check these changes, which apply does not repeat:`, others);
+  return { hasObjects, description };
+}

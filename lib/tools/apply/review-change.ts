@@ -1,0 +1,132 @@
+import type { Row } from '../../changes/target';
+import { quorumOf } from '../../topology/quorum';
+import { masterAddresses } from '../kubeconfig/api-addresses';
+import { CommandError } from '../system/errors';
+import { WrongClusterError } from './api-access';
+import { APPLIED_SECRET, AppliedSecret } from './applied-record';
+import type { ApplyRun } from './apply-run';
+import { healthProblems, isRisky } from './health';
+import type { LiveChanges } from './live-changes';
+import { compareLiveObjects, describeLiveChanges } from './live-changes';
+import { findLostChanges, NOTHING_LOST } from './lost-changes';
+import { describeUnreachable } from './master-locks';
+import { groupsAheadOfLock, validateMasterCount, validateNodeCounts } from './node-counts';
+import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from './preflight';
+import type { Schedule } from './schedule';
+import { allTasks, describePlan, describeSteps, schedule } from './schedule';
+import { rejectStaleLock } from './stale-lock';
+import { tasksOf } from './tasks';
+
+/** A change that has passed the checks, and has been shown. */
+export interface ReviewedChange {
+  readonly planned: Schedule;
+  /** Undefined if the objects were not compared. */
+  readonly live: LiveChanges | undefined;
+  /** The IDs of the steps that bring back what the cluster has lost. */
+  readonly repeated: readonly string[];
+  /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
+  readonly isRecordBehind: boolean;
+}
+
+/**
+ * Compares the lock and the program with the running cluster, and prints what the run would change. It changes nothing.
+ *
+ * @throws CommandError if the lock is stale or belongs to another cluster, or a check fails.
+ */
+export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
+  const { cluster, log } = run;
+  const planned = schedule(cluster, run.selection);
+  const isIdle = allTasks(planned).length === 0;
+  const problems = isIdle ? [] : await accessProblems(run, planned);
+  const silence = await connect(run);
+  if (silence === undefined) return reviewWithCluster(run, planned, problems);
+  log.write(describePlan(cluster) + describeSteps(cluster, planned));
+  if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
+  // With nothing to deliver, status.sh explains an API that is down.
+  log.write(`warning: the cluster's record, objects and secret values were not compared: ${silence}\n`);
+  return { planned, live: undefined, repeated: [], isRecordBehind: false };
+}
+
+/** Returns why the API does not answer, or undefined if it does. */
+async function connect({ api }: ApplyRun): Promise<string | undefined> {
+  try {
+    await api.connect();
+    return undefined;
+  } catch (e) {
+    if (e instanceof WrongClusterError || !(e instanceof CommandError)) throw e;
+    return e.message;
+  }
+}
+
+/** @param ofPlan The schedule that follows from the plan alone. */
+async function reviewWithCluster(
+  run: ApplyRun,
+  ofPlan: Schedule,
+  problems: readonly string[],
+): Promise<ReviewedChange> {
+  const { cluster, log, selection } = run;
+  const secret = AppliedSecret.read(run.kubectl);
+  if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
+  rejectStaleLock(run, secret?.applied);
+
+  // A runbook changes objects even if GitOps applies the manifests.
+  const live = selection.skipsManifests && ofPlan.runbook === undefined ? undefined : compareLiveObjects(run);
+  const offered = selection.skipsManifests ? undefined : live;
+  const lost = secret && offered ? await findLostChanges(run, secret, offered) : NOTHING_LOST;
+  const repeated = tasksOf(cluster).flatMap(({ id, manifests }) => (lost.hasObjects && manifests.length > 0 ? id : []));
+  const changes = live?.changes ?? [];
+  // The held-back manifests would remove the nodes that an interrupted runbook has added.
+  const defersManifests = groupsAheadOfLock(cluster, changes).length > 0;
+  const planned = schedule(
+    cluster,
+    { ...selection, unfinished: [...selection.unfinished, ...repeated] },
+    defersManifests,
+  );
+  const tasks = allTasks(planned);
+  const differences = await describeLiveChanges(run, offered, tasks);
+  const plan = lost.hasObjects && cluster.rows.length === 0 ? '' : describePlan(cluster);
+  log.write(plan + lost.description + differences + describeSteps(cluster, planned));
+
+  if (tasks.length > 0) {
+    const changesObjects = planned.runbook !== undefined || tasks.some(({ manifests }) => manifests.length > 0);
+    stopOnProblems([
+      ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
+      ...validateMasterCount(cluster, (await run.api.connect()).masters),
+      ...(changesObjects ? validateNodeCounts(cluster, changes) : []),
+      ...(await riskProblems(run, planned)),
+    ]);
+  }
+  const { revision } = cluster.deployed!;
+  const isRecordBehind = revision === undefined || revision.number !== secret?.applied?.revision.number;
+  return { planned, live, repeated, isRecordBehind };
+}
+
+async function accessProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {
+  const missing = missingPrograms(run, allTasks(planned));
+  // The steps after a runbook can only be checked once it is done.
+  const checks = await failedChecks(run, planned.runbook === undefined ? planned.last : planned.first);
+  return [...missing, ...(await hostProblems(run)), ...checks];
+}
+
+async function riskProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {
+  const { cluster, journal, options } = run;
+  const tasks = allTasks(planned);
+  const isDelivered = ({ delivery }: Row): boolean =>
+    tasks.some(({ delivers }) => delivers === delivery) || (delivery === 'runbook' && planned.runbook !== undefined);
+  // A half-made change is often the reason for the findings, and its scripts check each host before they go on.
+  const isResumed = tasks.some(({ id, delivers }) => delivers !== 'manifest' && journal.unfinished.includes(id));
+  const needsHealth = !isResumed && (options.runsAll || cluster.rows.filter(isDelivered).some(isRisky));
+  return needsHealth ? healthProblems(run) : [];
+}
+
+/** Most masters must answer, or their locks would exclude nobody. So must new ones, unless a step provides them. */
+async function hostProblems(run: ApplyRun): Promise<readonly string[]> {
+  const { cluster, log } = run;
+  const states = await run.holdMasters(true);
+  const running = masterAddresses(cluster.deployed!, cluster.name);
+  const old = describeUnreachable(new Map([...states].filter(([address]) => running.includes(address))));
+  const added = describeUnreachable(new Map([...states].filter(([address]) => !running.includes(address))));
+  const hasMajority = running.length === 0 || running.length - old.length >= quorumOf(running.length);
+  if (hasMajority) log.write(old.map((problem) => `warning: ${problem}\n`).join(''));
+  return [...(hasMajority ? [] : old), ...(tasksOf(cluster).some(providesHosts) ? [] : added)];
+}

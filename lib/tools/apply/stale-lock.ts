@@ -1,0 +1,55 @@
+import { describeChange } from '../../changes/change-report';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { descendsFrom, digestOfCluster } from '../../changes/lock/revision';
+import type { DraftRow } from '../../changes/target';
+import { rowId } from '../../changes/target';
+import { quoteBashWord } from '../../core/output/bash-word';
+import { compareClusters } from '../../plan/compare-clusters';
+import { CommandError } from '../system/errors';
+import type { AppliedRecord } from './applied-record';
+import { describeApplied } from './applied-record';
+import type { ApplyRun } from './apply-run';
+import { compareLiveObjects, unplannedChanges } from './live-changes';
+
+/**
+ * Rejects a lock that lacks an apply which the cluster remembers.
+ *
+ * @throws CommandError with the changes that this run would have undone.
+ */
+export function rejectStaleLock(run: ApplyRun, applied: AppliedRecord | undefined): void {
+  const { name, lockPath, deployed } = run.cluster;
+  if (applied === undefined || isCurrent(deployed!, applied, run.options.adopts)) return;
+  const { revision } = deployed!;
+  const own = revision === undefined ? 'has no revision' : `has revision ${revision.number}, which does not include it`;
+  const undone = undoneChanges(run, applied).map((row) => `  ${describeChange(row)}`);
+  throw new CommandError(
+    [
+      `nothing was changed, because ${lockPath} is stale. ${name} is at ${describeApplied(applied)}, and the lock ${own}.`,
+      ...(undone.length === 0 ? [] : ['This run would have undone (cluster -> your program):', ...undone]),
+      'Pull first, and run the same command again.',
+      `If the newer lock is lost, or was never committed: ${describeRecovery(name, applied)}`,
+      ...(revision === undefined ? ['If you have recreated this lock on purpose, add --adopt.'] : []),
+    ].join('\n'),
+  );
+}
+
+/** The commands that give a cluster a new entry in the lock. */
+export function describeRecovery(name: string, { record }: AppliedRecord): string {
+  const cluster = quoteBashWord(name);
+  return record === undefined
+    ? `kvorum accept --forget ${cluster} && kvorum apply --adopt ${cluster}`
+    : `kvorum accept --from-cluster ${cluster}`;
+}
+
+function isCurrent(deployed: ClusterRecord, { revision, record }: AppliedRecord, adopts: boolean): boolean {
+  if (deployed.revision !== undefined) return descendsFrom(deployed.revision, revision);
+  // Another checkout of the same older lock may have been applied without a change.
+  return adopts || (record !== undefined && digestOfCluster(record) === digestOfCluster(deployed));
+}
+
+function undoneChanges(run: ApplyRun, { record }: AppliedRecord): readonly DraftRow[] {
+  const { deployed, wanted, rows } = run.cluster;
+  if (record === undefined) return unplannedChanges(compareLiveObjects(run), rows);
+  const missed = new Set(compareClusters(record, deployed!).map(rowId));
+  return compareClusters(record, wanted).filter((row) => missed.has(rowId(row)));
+}
