@@ -118,17 +118,30 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
 export function withoutManifests(program: ClusterRecord): ClusterRecord | undefined {
   const { moved: _moved, program: _program, ...wanted } = program;
   const manifests = new Set(Object.keys(wanted.objects).filter((key) => isKubernetesObject(wanted, key)));
-  const joining = new Set([...manifests].map((name) => hostOfTarget({ type: 'object', name }, PLATFORMS)));
-  const others = <T>(entries: Readonly<Record<string, T>>): Record<string, T> =>
-    Object.fromEntries(Object.entries(entries).filter(([key]) => !manifests.has(splitFieldKey(key)[0]!)));
-  const record: ClusterRecord = {
-    ...wanted,
-    hosts: Object.fromEntries(Object.entries(wanted.hosts).filter(([name]) => !joining.has(name))),
-    fields: others(wanted.fields),
-    held: Object.fromEntries(Object.entries(wanted.held).map(([runbook, values]) => [runbook, others(values)])),
-    objects: others(wanted.objects),
-    contents: others(wanted.contents ?? {}),
-  };
+  const joining = [...manifests].flatMap((name) => hostOfTarget({ type: 'object', name }, PLATFORMS) ?? []);
+  const record = withoutParts(wanted, (object) => manifests.has(object), joining);
   const isPlain = ({ delivery, runbook }: Row): boolean => delivery === 'manifest' && runbook === undefined;
   return compareClusters(record, wanted).every(isPlain) ? record : undefined;
+}
+
+/** The record of a cluster that some hosts of the program have not joined. */
+export function withoutHosts({ program: _program, ...record }: ClusterRecord, hosts: readonly string[]): ClusterRecord {
+  return withoutParts(record, (name) => hosts.includes(hostOfTarget({ type: 'object', name }, PLATFORMS) ?? ''), hosts);
+}
+
+function withoutParts(
+  record: ClusterRecord,
+  isDropped: (object: string) => boolean,
+  hosts: readonly string[],
+): ClusterRecord {
+  const others = <T>(entries: Readonly<Record<string, T>>): Record<string, T> =>
+    Object.fromEntries(Object.entries(entries).filter(([key]) => !isDropped(splitFieldKey(key)[0]!)));
+  return {
+    ...record,
+    hosts: Object.fromEntries(Object.entries(record.hosts).filter(([name]) => !hosts.includes(name))),
+    fields: others(record.fields),
+    held: Object.fromEntries(Object.entries(record.held).map(([runbook, values]) => [runbook, others(values)])),
+    objects: others(record.objects),
+    contents: others(record.contents ?? {}),
+  };
 }

@@ -63,8 +63,7 @@ export async function apply(
 async function applyCluster(run: ApplyRun): Promise<number> {
   const { name, deployed } = run.cluster;
   const outcome = deployed === undefined ? await createOrAdopt(run) : 'known';
-  if (outcome !== 'known') run.journal.remove();
-  if (outcome === 'adopted') await run.synthesize();
+  if (outcome === 'adopted' || outcome === 'edited') await run.synthesize();
   if (outcome !== 'created') await changeCluster(run);
   run.journal.remove();
   if (run.hasRecorded) await run.synthesize();
@@ -73,7 +72,7 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const status = await reportStatus(run);
   const { rows } = run.cluster;
   run.log.write(describeOpenRows(name, rows));
-  if (outcome === 'created') run.log.write(`${name} is running.${describeKubeconfig(name)}\n`);
+  if (outcome === 'created' || outcome === 'edited') run.log.write(`${name} is running.${describeKubeconfig(name)}\n`);
   if (status !== 0) return status === EXIT.notAsPlanned ? status : EXIT.unknown;
   const isLeftOnPurpose = run.options.skipsManifests && rows.every(({ delivery }) => delivery === 'manifest');
   return rows.length === 0 || isLeftOnPurpose ? EXIT.ok : EXIT.differences;

@@ -10,8 +10,10 @@ import type { ClusterFiles } from '../project/deployed-clusters';
 import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
 import { digestOfProgram } from '../project/program-digest';
 import { CommandError, UsageError } from '../system/errors';
+import { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
+import { withRunningState } from './running-state';
 
 /** The options of `kvorum accept` that determine what is recorded in the lock. */
 export interface AcceptOptions extends ClusterFiles {
@@ -89,7 +91,13 @@ export function acceptChanges(
     // The program's digest is not recorded with runbook changes: once their held values are accepted, the same program
     // writes different output.
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
-    if (change === undefined) return next.with(name, adoptedRecord(name, record, context, out));
+    if (change === undefined) {
+      const adopted = adoptedRecord(name, record, context, out);
+      return next.with(
+        name,
+        context === undefined ? adopted : withRunningState(name, adopted, new Kubectl(context), out),
+      );
+    }
     // --adopt only adds clusters that are not in the lock yet. For the others, it can read the values that the lock
     // assumed.
     if (values.adopt === true && context === undefined) return next;

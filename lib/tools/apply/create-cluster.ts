@@ -1,13 +1,19 @@
+import { formatRows } from '../../changes/change-report';
+import { compareClusters } from '../../plan/compare-clusters';
 import { withoutManifests } from '../../plan/delivered-changes';
 import { adoptedRecord } from '../accept/adopted-record';
 import { assumedFacts } from '../accept/cluster-facts';
+import { withRunningState } from '../accept/running-state';
 import { CommandError } from '../system/errors';
+import { AppliedSecret, describeApplied } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
+import { CreationRecord } from './creation-record';
 import { statusTask } from './health';
+import { section } from './live-changes';
 import type { MasterStates } from './master-locks';
 import { describeUnreachable } from './master-locks';
-import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from './preflight';
+import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems } from './preflight';
 import { recordCluster, recordOfProgram, storeInCluster } from './record';
 import { pause } from './run-command';
 import { formatTasks, runTasks } from './run-tasks';
@@ -16,6 +22,9 @@ import { runbookTask, tasksOf, waitForManifests } from './tasks';
 
 /** How long a machine that has just been created may take to start its sshd. */
 const BOOT_SECONDS = 300;
+
+/** How a cluster has got into the lock. `edited` is a creation with edits that are still in the plan. */
+export type Arrival = 'created' | 'edited' | 'adopted';
 
 /** A master has data, so the cluster must not be created. */
 class ClusterExists extends Error {}
@@ -53,23 +62,22 @@ export function describeCreation(cluster: ClusterOutput, skipsManifests: boolean
  *
  * @throws CommandError if a check or a step fails, or the operator declines.
  */
-export async function createOrAdopt(run: ApplyRun): Promise<'created' | 'adopted'> {
+export async function createOrAdopt(run: ApplyRun): Promise<Arrival> {
   const { cluster, journal, options } = run;
   const all = creationTasks(cluster, options.skipsManifests);
   if (!all.some(({ creates }) => creates)) return adopt(run, 'the program describes a cluster that exists');
   try {
-    await create(
+    return await create(
       run,
       all.filter(({ id, once, isManual }) => !(journal.isDone(id) && (once === true || isManual))),
     );
-    return 'created';
   } catch (e) {
     if (!(e instanceof ClusterExists)) throw e;
     return adopt(run, e.message);
   }
 }
 
-async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
+async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
   const { cluster, options, locks, log } = run;
   const states = await run.holdMasters();
   if (!isResumed(run, states)) rejectData(states);
@@ -79,12 +87,17 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
   const checks = await failedChecks(run, tasks);
   // A check may have recorded the host keys.
   const known = await run.holdMasters(true);
-  if (!isResumed(run, known)) rejectData(known);
+  if (isResumed(run, known)) await rejectFinished(run, known);
+  else rejectData(known);
   const unreachable = describeUnreachable(known);
   const creator = tasks.findIndex(({ creates }) => creates);
   const hasNoHostsYet = tasks.slice(0, creator + 1).some(providesHosts);
   stopOnProblems([...missing, ...(hasNoHostsYet ? [] : unreachable), ...checks]);
+  const creation = new CreationRecord(run);
+  await creation.load(known);
+  log.write(section('Edited since the cluster was formed:', formatRows(creation.edits)));
   run.confirm();
+  creation.save();
 
   await runTasks(run, tasks, {
     before: async ({ creates, isManual }) => {
@@ -92,13 +105,18 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
       if (creates !== true || isManual) return;
       const now = await waitForMasters(run);
       if (!isResumed(run, now)) rejectData(now);
-      await locks.mark('creating');
+      // A master that was silent before may have data.
+      await creation.load(now);
+      await locks.mark(`creating ${creation.save()}`);
     },
   });
-  const record = recordOfProgram(cluster);
+  const record = creation.result(tasks);
   await recordCluster(run, (options.skipsManifests ? withoutManifests(record) : undefined) ?? record);
-  await storeInCluster(run);
+  run.journal.remove();
+  creation.remove();
   await locks.mark('created');
+  await storeInCluster(run);
+  return creation.edits.length > 0 && compareClusters(record, cluster.wanted).length > 0 ? 'edited' : 'created';
 }
 
 /** Whether the data on the masters comes from a run that was interrupted, here or on another machine. */
@@ -114,6 +132,15 @@ function isResumed({ cluster, journal }: ApplyRun, states: MasterStates): boolea
 function rejectData(states: MasterStates): void {
   const used = [...states].flatMap(([address, state]) => (state.type === 'held' && state.hasData ? address : []));
   if (used.length > 0) throw new ClusterExists(`there is a control plane on ${used.join(', ')}`);
+}
+
+/** A colleague may have finished the creation that this checkout began, and changed the cluster since. */
+async function rejectFinished({ api, kubectl }: ApplyRun, states: MasterStates): Promise<void> {
+  if (![...states.values()].some((state) => state.type === 'held' && state.hasData)) return;
+  if ((await problemOf(() => api.connect(true))).length > 0) return;
+  const applied = AppliedSecret.read(kubectl)?.applied;
+  if (applied !== undefined)
+    throw new ClusterExists(`another run has finished it: it is at ${describeApplied(applied)}`);
 }
 
 /** A master that does not answer may have the data of a cluster. */
@@ -135,7 +162,10 @@ async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
   const { cluster, options, log } = run;
   const { name, lockPath, wanted } = cluster;
   log.write(`${name} is not in ${lockPath}, but ${why}. No new cluster is created.\n`);
-  log.write('If the lock was lost, restore it from version control. Adopting takes the settings from the program.\n');
+  log.write(
+    'If the lock was lost, restore it from version control, or with `kvorum accept --from-cluster`.\n' +
+      'Adopting reads the version, the nodes and the networks, and takes all other settings from the program.\n',
+  );
   if (!options.adopts && !run.agrees(`Adopt the running cluster as ${name}?`)) {
     throw new CommandError(`${name} was not adopted. To adopt it, run the same command with --adopt`);
   }
@@ -147,8 +177,14 @@ async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
     );
   }
   const described = recordOfProgram(cluster);
-  const record = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
+  const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
+  const record = withRunningState(name, withFacts, run.kubectl, log);
   // Nothing shows that the manifests were ever applied.
   await recordCluster(run, withoutManifests(record) ?? record);
+  run.journal.remove();
+  // The record has the stacks of the program, including the machines of the hosts that are missing.
+  if (Object.keys(record.hosts).length < Object.keys(wanted.hosts).length) {
+    run.journal.set('todo', ...tasksOf(cluster).flatMap(({ id, delivers }) => (delivers === 'stack' ? id : [])));
+  }
   return 'adopted';
 }

@@ -11,7 +11,8 @@ hold_master() {
   while read -r -t 300 request; do
     case $request in
       alive) continue ;;
-      creating) mkdir -p "${mark%/*}" && touch "$mark" && sync "$mark" ;;
+      'creating '*) mkdir -p "${mark%/*}" && echo "${request#* }" > "$mark.new" && sync "$mark.new" && mv "$mark.new" "$mark" ;;
+      record) echo "kvorum record $(cat "$mark" 2> /dev/null)" && continue ;;
       created) rm -f "$mark" ;;
       'installing '*) mkdir -p "${mark%/*}" && echo "${request#* }" > "$restore_mark" && sync "$restore_mark" ;;
       installed) rm -f "$restore_mark" ;;
@@ -19,6 +20,7 @@ hold_master() {
     esac
     data=empty creating=no ca=none
     if [ -e /var/lib/etcd/member ] || [ -e /etc/kubernetes/admin.conf ]; then data=data; fi
+    if [ "$data" = data ] && [ -e /var/lib/kvorum/begun-init ] && [ ! -e /var/lib/kvorum/member ]; then data=failed-init; fi
     # After a day, somebody may have finished the cluster by hand.
     if [ -n "$(find "$mark" -mmin -1440 2> /dev/null)" ]; then creating=yes; fi
     if [ -s /etc/kubernetes/pki/ca.crt ]; then ca=$(tr -d '[:space:]' < /etc/kubernetes/pki/ca.crt); fi

@@ -57,6 +57,11 @@ export class MasterLocks {
     await Promise.all([...this.held.values()].map((session) => session.ask(request)));
   }
 
+  /** What the mark `creating` holds on each locked master. */
+  public creationRecords(): Promise<readonly string[]> {
+    return Promise.all([...this.held.values()].map((session) => session.creationRecord()));
+  }
+
   public async release(): Promise<void> {
     await Promise.all([...this.held.values()].map((session) => session.close()));
     this.held.clear();

@@ -11,14 +11,16 @@ import source from './hold-master.sh';
 /** The input of a connection. The master keeps its lock as long as any process has it open. */
 export type LockStream = Stream;
 
-/** Says that the cluster is being created, or that its masters are being installed for a snapshot, or that this is done. */
-export type MasterMark = 'creating' | 'created' | `installing ${string}` | 'installed';
+/** Says that the cluster is being created with a packed record, or that its masters are being installed for a snapshot, or that this is done. */
+export type MasterMark = `creating ${string}` | 'created' | `installing ${string}` | 'installed';
 
 /** What a master has answered. */
 export type MasterState =
   | {
       readonly type: 'held';
       readonly hasData: boolean;
+      /** Whether its data comes from a `kubeadm init` that has not finished. */
+      readonly hasFailedInit: boolean;
       readonly isBeingCreated: boolean;
       /** The digest of the snapshot for which `kvorum restore` is installing it. Empty if there is none. */
       readonly installingFor: string;
@@ -78,7 +80,8 @@ export class MasterSession {
     if (type === 'held') {
       return {
         type,
-        hasData: first === 'data',
+        hasData: first !== 'empty',
+        hasFailedInit: first === 'failed-init',
         isBeingCreated: second === 'yes',
         installingFor,
         ca: ca === 'none' ? undefined : ca,
@@ -94,6 +97,13 @@ export class MasterSession {
       };
     }
     return { type: 'unreachable', reason: reason === '' ? 'no answer' : reason };
+  }
+
+  /** The packed record in the mark of a creation. Empty if there is none. */
+  public async creationRecord(): Promise<string> {
+    this.printed = '';
+    this.send('record');
+    return (await this.waitFor(/kvorum record (\S*)\r?\n/))?.[1] ?? '';
   }
 
   /** Frees the lock, and ends the connection. */
