@@ -5,6 +5,7 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ConfiguredHost, HostPlan } from '../roles/plans';
 import { digest, digestsOfFiles, recordedMachines, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
+import { unsentObjects } from './unsent-objects';
 
 /** The input for a cluster's record: a cluster whose strategies are bound. */
 export interface RecordedCluster {
@@ -30,6 +31,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const fields = Object.assign({}, ...descriptions.map((one) => one.fields)) as ClusterRecord['fields'];
   const objects = recordedObjects(context, held);
   const stacks = recordedStacks(context);
+  const network = descriptions.find((one) => one._network !== undefined)?._network;
   return {
     library: LIBRARY_VERSION,
     tracked: {
@@ -61,6 +63,8 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
       ...Object.fromEntries(machines.map(({ host, config }) => [`machine/${host.name}`, digest(config.toButane())])),
     },
     contents: withoutFields({ ...objects.contents, ...stacks.contents }, fields),
+    ...(network === undefined ? {} : { network }),
+    unsent: unsentObjects(context, network),
     ...(machines.length === 0 ? {} : { machines: recordedMachines(machines) }),
   };
 }

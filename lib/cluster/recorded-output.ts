@@ -16,7 +16,7 @@ import { SecretValue } from '../core/secrets/secret-value';
 import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
-import { membersOf } from '../topology/cluster-mark';
+import { constructsOf, membersOf } from '../topology/cluster-mark';
 import { LOGIN_FILE } from '../topology/login';
 
 /** The digests and the contents of one kind of output. */
@@ -29,7 +29,7 @@ export interface Recorded {
 export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['held']): Recorded {
   const recorded: Recorded = { objects: {}, contents: {} };
   const known = new Set(Object.values(held).flatMap((values) => Object.keys(values)));
-  for (const object of [chart, ...membersOf(chart)].flatMap((scope) => scope.node.findAll())) {
+  for (const object of constructsOf(chart)) {
     if (!ApiObject.isApiObject(object)) continue;
     const { kind, name } = object;
     // Locks have the cluster-scoped Deckhouse objects of the secrets chart without that chart's namespace.

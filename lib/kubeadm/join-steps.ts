@@ -1,8 +1,11 @@
+import { ApiObject } from 'cdk8s';
+
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterStep, StepCondition } from '../topology/cluster-step';
 import type { ClusterPlan } from './cluster-plan';
 import { applyScriptPath, createsMachines } from './installer/apply-script';
 import { hasApplyScript, usesInstaller } from './installer/installed-hosts';
+import { recordedNetwork } from './network/recorded-network';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
 
@@ -11,8 +14,20 @@ export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly 
   const folder = `files/${context.folder}`;
   return [
     ...(hasApplyScript(plan) ? scriptSteps(plan, folder) : [bootStep(plan, folder, nodesAreReady(plan))]),
+    ...networkSteps(context, plan),
     applyObjectsStep(context),
   ];
+}
+
+/** A new cluster gets its Pod network from the first master, because no node becomes Ready without one. */
+function networkSteps(
+  { deployed, folder }: ClusterContext,
+  { props: { network } }: ClusterPlan,
+): readonly ClusterStep[] {
+  if (deployed === undefined || network.text === undefined || Object.keys(recordedNetwork(network)).length === 0)
+    return [];
+  const files = [{ file: `files/${folder}/create/network.yaml` }];
+  return [{ id: 'network', title: 'Apply the Pod network', where: 'workstation', files, delivers: 'network' }];
 }
 
 /** The step that applies the cluster's objects, if it has any at the synth. */
@@ -23,7 +38,7 @@ function applyObjectsStep({ chart }: ClusterContext): ClusterStep {
     where: 'workstation',
     applies: [chart.node.path],
     delivers: 'manifest',
-    _needsObjects: true,
+    _needsObjects: !chart.node.findAll().some((one) => ApiObject.isApiObject(one)),
   };
 }
 

@@ -149,7 +149,7 @@ export class Kubeadm implements IDistribution {
       // The runbook reads the key from this file, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
     }
-    for (const [name, content] of creationFiles(plan, controlPlane)) {
+    for (const [name, content] of creationFiles(plan, controlPlane, context.deployed !== undefined)) {
       new OutputFile(files, `create-${name}`, { path: `${context.folder}/create/${name}`, content });
     }
     if (hasApplyScript(plan)) {

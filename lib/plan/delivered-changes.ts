@@ -107,7 +107,9 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
     deployed,
     program,
     ({ effect, delivery }) =>
-      ORDINARY.has(effect) && (isUpdate || (delivery !== 'person' && delivery !== 'host update')),
+      ORDINARY.has(effect) &&
+      delivery !== 'network' &&
+      (isUpdate || (delivery !== 'person' && delivery !== 'host update')),
   );
 }
 

@@ -9,6 +9,7 @@ import { isSame } from '../changes/lock/lock-text';
 import { keysOfBoth, kindOf, splitFieldKey } from '../changes/lock/object-keys';
 import { isTracked, MACHINE, OF_VERSION_1, RESOURCE, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { entryDigest } from '../changes/rows/machine-configs';
+import { POD_NETWORK } from '../changes/rows/pod-network';
 import { withZones } from '../changes/rows/zones';
 import type { Row } from '../changes/target';
 import { groupBy } from '../core/group-by';
@@ -82,6 +83,8 @@ class PartialRecord {
       held: this.held(),
       objects,
       contents: this.contents(),
+      network: this.network(),
+      unsent: after.unsent,
       machines: this.machines(objects),
     }) as ClusterRecord;
     return withZones(record, [...taken, ...left.map((row) => ({ ...row, after: row.before }))]);
@@ -180,6 +183,13 @@ class PartialRecord {
       );
     }
     return contents;
+  }
+
+  private network(): ClusterRecord['network'] {
+    const { before, after } = this.records;
+    if (before.network === undefined || after.network === undefined) return after.network;
+    if (this.rows.left.some(({ target }) => target.name === POD_NETWORK)) return before.network;
+    return merge(before.network, after.network, (key) => this.left(key).length === 0);
   }
 
   /** Each host has the entries of the machine config whose digest is recorded for it. */

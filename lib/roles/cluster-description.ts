@@ -1,4 +1,4 @@
-import type { RecordedField } from '../changes/lock/cluster-record';
+import type { ClusterRecord, RecordedField } from '../changes/lock/cluster-record';
 import type { ApiRoute } from '../topology/api-route';
 
 /**
@@ -45,4 +45,10 @@ export interface ClusterDescription {
    * @default - none
    */
   readonly held?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  /**
+   * The Pod network, if its objects are in no chart.
+   *
+   * @internal
+   */
+  readonly _network?: ClusterRecord['network'];
 }

@@ -43,6 +43,11 @@ export function membersOf(cluster: IConstruct): readonly IConstruct[] {
   return members(cluster);
 }
 
+/** All constructs of a cluster, including its members and theirs. Its record and its steps are both made from these. */
+export function constructsOf(cluster: IConstruct): readonly IConstruct[] {
+  return [cluster, ...membersOf(cluster)].flatMap(({ node }) => node.findAll());
+}
+
 /** The cluster that a construct was made a member of; undefined for everything else. */
 export function clusterOfMember(construct: IConstruct): IConstruct | undefined {
   return (construct as { [MEMBER_OF]?: IConstruct })[MEMBER_OF];

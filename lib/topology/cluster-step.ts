@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import { membersOf } from './cluster-mark';
+import { constructsOf } from './cluster-mark';
 
 /**
  * Where a step is run.
@@ -36,8 +36,9 @@ export interface StepCondition {
  * - `stack`: machines and other resources of the infrastructure.
  * - `host update`: new hosts, and the software and settings of existing ones.
  * - `manifest`: Kubernetes objects.
+ * - `network`: the objects of the Pod network. Without a command, the step's `files` are applied on the server side.
  */
-export type StepDelivery = 'stack' | 'host update' | 'manifest';
+export type StepDelivery = 'stack' | 'host update' | 'manifest' | 'network';
 
 /**
  * Something to do with the output of a synth. Steps are data: arguments of commands, names of hosts and files. The
@@ -128,7 +129,7 @@ export interface ClusterStep {
    */
   readonly until?: StepCondition;
   /**
-   * Whether the step is left out while the cluster has no objects. A program can add objects until the synth.
+   * Whether the cluster was constructed without objects. The step is left out unless the program adds some.
    *
    * @internal
    */
@@ -154,5 +155,5 @@ export function stepsOf(construct: IConstruct): readonly ClusterStep[] {
 }
 
 function hasObjects(cluster: IConstruct): boolean {
-  return [cluster, ...membersOf(cluster)].some(({ node }) => node.findAll().some((one) => ApiObject.isApiObject(one)));
+  return constructsOf(cluster).some((one) => ApiObject.isApiObject(one));
 }

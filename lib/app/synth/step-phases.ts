@@ -1,7 +1,7 @@
 import { Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import { markedClusters, membersOf } from '../../topology/cluster-mark';
+import { constructsOf, markedClusters, membersOf } from '../../topology/cluster-mark';
 import type { ClusterStep, StepWord } from '../../topology/cluster-step';
 import { stepsOf } from '../../topology/cluster-step';
 
@@ -59,6 +59,6 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
 /** Applying a cluster includes the charts inside it and next to it, such as the chart of its secrets. */
 function chartsAppliedWith(cluster: IConstruct, path: string): readonly string[] {
   if (path !== cluster.node.path) return [path];
-  const inside = cluster.node.findAll().filter((one) => one !== cluster && Chart.isChart(one));
-  return [path, ...[...inside, ...membersOf(cluster)].map(({ node }) => node.path)];
+  const charts = constructsOf(cluster).filter((one) => Chart.isChart(one));
+  return [...new Set([cluster, ...charts, ...membersOf(cluster)])].map(({ node }) => node.path);
 }

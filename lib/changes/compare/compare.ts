@@ -3,6 +3,7 @@ import { kindOf } from '../lock/object-keys';
 import { diffHeldValues, isCoveredByHold } from '../rows/held-values';
 import { diffGuardedHosts, diffWorkers } from '../rows/hosts';
 import { diffTrackedFields, listUncomparedFields } from '../rows/object-settings';
+import { diffReplacedNetwork, networkDelivery, withNetworkObjects } from '../rows/pod-network';
 import { diffObjectContents } from '../rows/remaining-differences';
 import { diffZones } from '../rows/zones';
 import type { DraftRow, Row } from '../target';
@@ -13,7 +14,12 @@ import { withoutSecretValues } from './secret-values';
 
 /** Lists the changes between two records of a cluster, the blocking ones first. */
 export function compareRecords(comparison: Comparison): readonly Row[] {
-  return addDeliveries(comparison, listRows(comparison));
+  const whole = { ...comparison, ...withNetworkObjects(comparison) };
+  const rows = addDeliveries(whole, listRows(whole)).map((row) => ({
+    ...row,
+    ...networkDelivery(row, comparison.after),
+  }));
+  return sortByUrgency([...diffReplacedNetwork(comparison), ...rows]);
 }
 
 /** The specific steps run first. Each later step gets their rows, and adds only what they do not report. */

@@ -138,6 +138,19 @@ export interface ClusterRecord {
    */
   readonly contents?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /**
+   * The objects of the Pod network, each with digests of its contents. A manifest in the hosts' image is `file/PATH`.
+   *
+   * @default - the distribution installs no manifest, or the library that wrote the lock did not record it
+   */
+  readonly network?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  /**
+   * The objects that wait for their first delivery. People may have edited them, so `kvorum apply` overwrites one only
+   * with consent.
+   *
+   * @default - those that releases up to 0.3.0 did not send
+   */
+  readonly unsent?: readonly string[];
+  /**
    * Digests of the entries of all machine configs, by path or name: one for all hosts, or one for each.
    *
    * @default - the library that wrote the lock did not record them
@@ -220,6 +233,8 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   held: required(map(map(json()))),
   objects: required(map(text(DIGEST))),
   contents: optional(map(map(json()))),
+  network: optional(map(map(json()))),
+  unsent: optional(list(text())),
   machines: optional(map(json() as Schema<string | Readonly<Record<string, string>>>)),
   keys: optional(map(text(DIGEST))),
   moved: optional(map(text())),

@@ -1,3 +1,11 @@
+import { stringAt } from '../../core/schema/fields-at';
+
+/** The key of a manifest: `ConfigMap/default/web`, or `Namespace/shop`. */
+export function keyOfObject(manifest: unknown): string {
+  const metadata = ['namespace', 'name'].map((field) => stringAt(manifest, 'metadata', field));
+  return [stringAt(manifest, 'kind'), ...metadata].filter(Boolean).join('/');
+}
+
 /** Splits a key into object and property, as in `NodeGroup/worker spec.kubelet`. `StaticInstance/master-1` has no property. */
 export function splitFieldKey(key: string): readonly string[] {
   const at = key.indexOf(' ');

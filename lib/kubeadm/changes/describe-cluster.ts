@@ -7,6 +7,7 @@ import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { usesInstaller } from '../installer/installed-hosts';
 import { KUBEADM_PROPS } from '../kubeadm-props';
+import { recordedNetwork } from '../network/recorded-network';
 import { INSTALLER_FIELD } from './machine-config-effects';
 
 /**
@@ -37,7 +38,11 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
     certSANs: certSANs.length === 0 ? undefined : [...certSANs].sort(),
   };
   const ofSchema = describeBySchema(plan, KUBEADM_PROPS, given);
-  const description = { ...ofSchema, fields: { ...ofSchema.fields, ...hardeningFields(plan) } };
+  const description = {
+    ...ofSchema,
+    fields: { ...ofSchema.fields, ...hardeningFields(plan) },
+    _network: recordedNetwork(network),
+  };
   if (!usesInstaller(plan)) return description;
   return {
     ...description,

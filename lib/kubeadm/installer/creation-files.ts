@@ -9,13 +9,16 @@ import { INIT_FILE } from '../hosts/paths';
 export function creationFiles(
   plan: ClusterPlan,
   controlPlane: ControlPlane,
+  isDeployed: boolean,
 ): ReadonlyMap<string, string | SecretValue> {
   const { props, hosts, firstMaster } = plan;
   const files = new Map<string, string | SecretValue>();
+  // `kvorum apply` sends later changes of the Pod network from this file.
+  const needsNetwork = props.phase === undefined || isDeployed;
+  if (needsNetwork && props.network.text !== undefined) files.set('network.yaml', props.network.text);
   if (props.phase !== undefined) return files;
   const host = hosts.find(({ name }) => name === firstMaster.name)!;
   files.set('init.yaml', initConfiguration(plan, host, controlPlane));
   files.set('init.sh', initScript({ plan, host: host.name, isMaster: true }, INIT_FILE));
-  if (props.network.text !== undefined) files.set('network.yaml', props.network.text);
   return files;
 }

@@ -13,6 +13,7 @@ import type { Program } from '../project/program';
 import type { AppPlan } from '../project/run-program';
 import { planProgram } from '../project/run-program';
 import { CommandError, UsageError } from '../system/errors';
+import type { ClusterObject } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
 
 /** A file of manifests. */
@@ -20,6 +21,10 @@ export interface ManifestFile {
   readonly path: string;
   /** Whether it has secrets, which kubectl may quote in its errors. */
   readonly isSecret: boolean;
+  /** Whether all its objects are applied on the server side. */
+  readonly isServerSide?: boolean;
+  /** The objects to send instead of the whole file. They are not encrypted. */
+  readonly selected?: readonly ClusterObject[];
 }
 
 /** A cluster as a synth has just written it. All paths are relative to the project. */
@@ -34,7 +39,7 @@ export interface ClusterOutput extends SynthesizedCluster {
   readonly steps: readonly StepPhase[];
   /** The path of a file that a step names. */
   pathOf(file: string): string;
-  /** The files of the charts that a step applies, in order. */
+  /** The files that a step applies, in order. */
   manifestsOf(step: StepPhase): readonly ManifestFile[];
 }
 
@@ -80,8 +85,16 @@ function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): Cluster
     const [folder = '', ...rest] = file.split('/');
     return relative('.', join(folders[folder] ?? folder, ...rest));
   };
+  const ofNetwork = phases.flatMap((phase) =>
+    phase.kind === 'step' && phase.delivers === 'network' ? phase.files : [],
+  );
   const manifests = new Map(
-    phases.flatMap((phase) => phase.files).map((file) => [file, { path: pathOf(file), isSecret: secrets.has(file) }]),
+    phases
+      .flatMap((phase) => phase.files)
+      .map((file) => [
+        file,
+        { path: pathOf(file), isSecret: secrets.has(file), isServerSide: ofNetwork.includes(file) },
+      ]),
   );
   return {
     name,
@@ -95,7 +108,8 @@ function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): Cluster
       (phase): phase is StepPhase => phase.kind === 'step' && phase.path === `${name}:${idOf(phase)}`,
     ),
     pathOf,
-    manifestsOf: ({ applies }) => {
+    manifestsOf: ({ applies, delivers, files: own }) => {
+      if (delivers === 'network') return own.map((file) => manifests.get(file)!);
       const charts = phases.filter(({ kind, path }) => kind === 'chart' && applies.includes(path));
       const names = new Set(charts.flatMap((chart) => chart.files));
       return [...names].map((file) => manifests.get(file)!);

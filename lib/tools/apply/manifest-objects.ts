@@ -29,15 +29,15 @@ export function objectsOf(tasks: readonly { readonly manifests: readonly Manifes
 }
 
 /** The objects of a file, which is parsed once after each synth. sops leaves only their kinds and metadata readable. */
-export const objectsIn = onceFor(({ path }: ManifestFile): readonly ClusterObject[] => {
+export const objectsIn = onceFor(({ path, selected }: ManifestFile): readonly ClusterObject[] => {
   try {
-    return readObjects(readFileSync(path, 'utf8'));
+    return selected ?? readObjects(readFileSync(path, 'utf8'));
   } catch (e) {
     throw e instanceof YamlError ? new CommandError(`cannot read ${path}: ${e.message}`) : e;
   }
 });
 
 /** Whether sops has encrypted a file. */
-export function isEncrypted({ path }: ManifestFile): boolean {
-  return path.includes('-secrets.sops.');
+export function isEncrypted({ path, selected }: ManifestFile): boolean {
+  return selected === undefined && path.includes('-secrets.sops.');
 }

@@ -3,7 +3,7 @@ import type { Stream } from 'node:stream';
 
 import { InterruptedError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
-import type { CommandLine } from './tasks';
+import type { CommandLine } from './command-line';
 
 /** The result of a command. */
 export interface Outcome {
@@ -41,7 +41,7 @@ const MOST_KEPT = 2 ** 26;
 const PATIENCE_MS = 500;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const APPLIED =
-  /^\S+ (?:created|configured|unchanged)$|^Error from server \(\w+\)|no matches for kind|failed calling webhook/;
+  /^\S+ (?:created|configured|unchanged|serverside-applied)$|^Error from server \(\w+\)|no matches for kind|failed calling webhook/g;
 
 /**
  * Runs a command in this process's group, so that it can use the terminal.
@@ -52,18 +52,20 @@ export async function runCommand(command: CommandLine, options: CommandOptions =
   if (command.appliesSecrets !== true) return spawnCommand(command, options);
   const { echo, ...silent } = options;
   const { status, output: whole } = await spawnCommand(command, silent);
-  const lines = whole.split('\n').flatMap((line) => APPLIED.exec(line)?.[0] ?? []);
+  const lines = whole.split('\n').flatMap((line) => line.match(APPLIED)?.join(': ') ?? []);
   if (status !== 0) lines.push('The details may quote secrets. To see them, run the command yourself.');
   const output = lines.map((line) => `${line}\n`).join('');
   echo?.write(output);
   return { status, output, stdout: output };
 }
 
-function spawnCommand({ words }: CommandLine, { echo, asks, keepsOpen = [] }: CommandOptions): Promise<Outcome> {
+function spawnCommand({ words, input }: CommandLine, { echo, asks, keepsOpen = [] }: CommandOptions): Promise<Outcome> {
   const [program = '', ...args] = words;
   return new Promise((resolve, reject) => {
-    const input = asks === true ? 'inherit' : 'ignore';
-    const child = spawn(program, args, { env: process.env, stdio: [input, 'pipe', 'pipe', ...keepsOpen] });
+    const stdin = input !== undefined ? 'pipe' : asks === true ? 'inherit' : 'ignore';
+    const child = spawn(program, args, { env: process.env, stdio: [stdin, 'pipe', 'pipe', ...keepsOpen] });
+    // A command that exits without reading its input reports the reason itself.
+    child.stdin?.on('error', () => undefined).end(input?.text());
     let output = '';
     let stdout = '';
     let signalled: NodeJS.Signals | undefined;

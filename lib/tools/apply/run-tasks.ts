@@ -4,10 +4,14 @@ import type { Outcome } from './run-command';
 import { lastLines, pause, runCommand } from './run-command';
 import { elapsedSince } from './run-log';
 import type { CommandLine, Task } from './tasks';
-import { formatCommand } from './tasks';
+import { deliversObjects, formatCommand } from './tasks';
 
-/** A new cluster gets its custom resources and webhooks a while after its API answers. */
-const NOT_READY_YET = /no matches for kind|failed calling webhook/;
+/** Errors of kubectl that end once an add-on has started, and how long a running cluster gets for that. */
+const STARTING = [
+  { error: /failed calling webhook|conversion webhook for .* failed/, seconds: 300, title: 'a webhook answers' },
+  // `kubectl wait` fails on a CRD that has no conditions yet.
+  { error: /no matches for kind|\.status\.conditions accessor error/, seconds: 60, title: 'the cluster serves a kind' },
+];
 
 /** Lists tasks with their commands. */
 export function formatTasks(tasks: readonly Task[], first = 1): string {
@@ -55,17 +59,20 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
 async function runStep(run: ApplyRun, task: Task, command: CommandLine): Promise<void> {
   const { log, locks, cluster } = run;
   const isNew = cluster.deployed === undefined;
-  const deadline = Date.now() + run.options.waitSeconds * 1000;
+  const start = Date.now();
   if (command.usesApi === true) await run.api.connect(isNew);
   for (let attempt = 0; ; attempt++) {
     log.write(`$ ${formatCommand(command)}\n`);
     const outcome = await runCommand(command, { echo: log, asks: true, keepsOpen: locks.connections });
     if (outcome.status === 0) return;
-    const isEarly = isNew && task.delivers === 'manifest' && NOT_READY_YET.test(outcome.output);
-    if (!isEarly || Date.now() > deadline) {
+    const cause = deliversObjects(task) ? STARTING.find(({ error }) => error.test(outcome.output)) : undefined;
+    // A new cluster gets its own custom resources and webhooks long after its API answers.
+    const seconds = Math.min(run.options.waitSeconds, isNew ? Infinity : (cause?.seconds ?? 0));
+    if (cause === undefined || Date.now() > start + seconds * 1000) {
       const how = outcome.status === null ? 'did not finish' : `exited with ${outcome.status}`;
       throw stepError(run, task, `\`${formatCommand(command)}\` ${how}`, outcome);
     }
+    log.write(`Trying again until ${cause.title}, for at most ${seconds} s\n`);
     await pause(attempt);
   }
 }

@@ -1,9 +1,10 @@
 import { hostOfTarget } from '../../changes/compare/platform-rules';
 import type { Delivery } from '../../changes/delivery';
+import { isNetworkReplaced } from '../../changes/rows/pod-network';
 import { PLATFORMS } from '../../plan/compare-clusters';
 import type { ClusterOutput } from './cluster-output';
 import type { Task } from './tasks';
-import { tasksOf } from './tasks';
+import { deliversObjects, tasksOf } from './tasks';
 
 /** What decides which steps a change of a running cluster needs, besides its plan. */
 export interface Selection {
@@ -23,7 +24,9 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
       delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),
     ),
   );
+  const isReplaced = isNetworkReplaced(cluster.deployed?.network, cluster.wanted.network);
   const tasks = tasksOf(cluster)
+    .filter(({ delivers }) => !(isReplaced && delivers === 'network'))
     .filter(
       ({ creates, delivers }) =>
         (creates !== true || delivers !== undefined) && !(skipsManifests && delivers === 'manifest'),
@@ -38,7 +41,7 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
   const changesMachines =
     deliveries.has('stack') ||
     deliveries.has('host update') ||
-    tasks.some((task) => isNeeded(task) && task.delivers !== 'manifest');
+    tasks.some((task) => isNeeded(task) && !deliversObjects(task));
   return tasks.filter((task) => isNeeded(task) || (changesMachines && accompanies(task)));
 }
 
@@ -47,7 +50,7 @@ export function tasksBeforeRunbook(cluster: ClusterOutput, selection: Selection)
   const { deployed, wanted } = cluster;
   const hasNewHosts = Object.keys(wanted.hosts).some((name) => !Object.hasOwn(deployed?.hosts ?? {}, name));
   return selectTasks(cluster, { ...selection, runsAll: false }, hasNewHosts ? ['stack'] : []).filter(
-    (task) => (task.delivers === 'stack' || task.delivers === 'manifest') && !task.isManual,
+    (task) => (task.delivers === 'stack' || deliversObjects(task)) && !task.isManual,
   );
 }
 

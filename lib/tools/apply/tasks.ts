@@ -1,22 +1,17 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { StepPhase } from '../../app/synth/step-phases';
-import { quoteBashWord } from '../../core/output/bash-word';
 import type { StepDelivery, StepWord } from '../../topology/cluster-step';
-import { kubectlCommand } from '../system/kubectl';
 import type { ClusterOutput, ManifestFile } from './cluster-output';
 import { idOf } from './cluster-output';
-import { isEncrypted } from './manifest-objects';
+import type { CommandLine } from './command-line';
+import { commandLine, formatCommand } from './command-line';
+import { manifestCommands } from './manifest-commands';
+import { isEncrypted, objectsIn } from './manifest-objects';
 
-/** A program and its arguments. */
-export interface CommandLine {
-  readonly words: readonly string[];
-  /** Whether it needs a kubeconfig. */
-  readonly usesApi?: boolean;
-  /** Whether it applies secrets, so that only its results may be shown. */
-  readonly appliesSecrets?: boolean;
-}
+export type { CommandLine } from './command-line';
+export { commandLine, formatCommand } from './command-line';
 
 /** A step or a runbook, with the real paths of its files. */
 export interface Task {
@@ -50,7 +45,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     commandLine(words.map((word) => (typeof word === 'string' ? word : cluster.pathOf(word.file))));
   const manifests = run === undefined ? cluster.manifestsOf(step) : [];
   const own = run === undefined ? [] : [{ ...resolve(run), ...(needs.includes('kubectl') && { usesApi: true }) }];
-  const commands = where === 'host' ? [] : [...own, ...manifests.filter(hasObjects).map(applyManifests)];
+  const commands = where === 'host' ? [] : [...own, ...manifestCommands(manifests)];
   return {
     id: idOf(step),
     title,
@@ -66,10 +61,15 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     check: check && resolve(check),
     listChanges: step.listChanges && resolve(step.listChanges),
     until: until && { title: until.title, command: until.run && resolve(until.run) },
-    delivers: manifests.length > 0 ? 'manifest' : step.delivers,
+    delivers: manifests.length > 0 && step.delivers !== 'network' ? 'manifest' : step.delivers,
     once,
     creates,
   };
+}
+
+/** Whether a task delivers Kubernetes objects, and so changes no machine. */
+export function deliversObjects({ delivers }: Task): boolean {
+  return delivers === 'manifest' || delivers === 'network';
 }
 
 /** Turns a task that applies manifests into one that waits until somebody else has. */
@@ -103,26 +103,7 @@ export function runbookTask(
   return { id: name, title, hosts: [], isManual: false, commands, manifests: [], hints: [], needs: ['bash'] };
 }
 
-/** Replaces `kubectl` with the operator's command for it. */
-export function commandLine(words: readonly string[]): CommandLine {
-  return words[0] === 'kubectl' ? { words: [...kubectlCommand(), ...words.slice(1)], usesApi: true } : { words };
-}
-
-/** The command as one types it in a shell. */
-export function formatCommand({ words }: CommandLine): string {
-  return words.map(quoteBashWord).join(' ');
-}
-
-function applyManifests(file: ManifestFile): CommandLine {
-  if (!isEncrypted(file)) {
-    return { ...commandLine(['kubectl', 'apply', '--filename', file.path]), appliesSecrets: file.isSecret };
-  }
-  const pipe = [{ words: ['sops', 'decrypt', file.path] }, commandLine(['kubectl', 'apply', '--filename', '-'])];
-  const words = ['bash', '-o', 'pipefail', '-c', pipe.map(formatCommand).join(' | ')];
-  return { words, usesApi: true, appliesSecrets: true };
-}
-
 /** kubectl rejects a file without objects. */
-function hasObjects({ path }: ManifestFile): boolean {
-  return /^[^#\s-]/m.test(readFileSync(path, 'utf8'));
+function hasObjects(file: ManifestFile): boolean {
+  return objectsIn(file).length > 0;
 }

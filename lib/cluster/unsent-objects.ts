@@ -1,0 +1,32 @@
+import { ApiObject } from 'cdk8s';
+
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { keyOfObject, kindOf } from '../changes/lock/object-keys';
+import { FILE } from '../changes/lock/tracked-fields';
+import { isNetworkReplaced } from '../changes/rows/pod-network';
+import { renderedManifest } from '../core/output/rendered';
+import type { ClusterContext } from '../roles/cluster-context';
+import { constructsOf, membersOf } from '../topology/cluster-mark';
+import { stepsOf } from '../topology/cluster-step';
+
+/**
+ * The objects that wait for their first delivery. The program's record repeats the lock's list, so that `kvorum accept`
+ * keeps it. Only `kvorum apply` shortens it.
+ */
+export function unsentObjects(context: ClusterContext, network: ClusterRecord['network']): readonly string[] {
+  const { deployed } = context;
+  if (deployed === undefined) return [];
+  const isNewNetwork = deployed.network === undefined || isNetworkReplaced(deployed.network, network);
+  const ofNetwork = isNewNetwork ? Object.keys(network ?? {}).filter((key) => kindOf(key) !== FILE) : [];
+  return [...new Set([...(deployed.unsent ?? skippedByEarlierReleases(context)), ...ofNetwork])].sort();
+}
+
+/** Releases up to 0.3.0 sent no nested chart, and nothing at all if a kubeadm cluster got its first object late. */
+function skippedByEarlierReleases({ chart }: ClusterContext): readonly string[] {
+  const hadNoStep = stepsOf(chart).some((step) => step._needsObjects === true);
+  const sent = hadNoStep ? [] : [chart, ...membersOf(chart)];
+  return constructsOf(chart)
+    .filter((one) => ApiObject.isApiObject(one))
+    .filter((object) => !sent.includes(object.chart))
+    .map((object) => keyOfObject(renderedManifest(object)));
+}
