@@ -1,6 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 
@@ -30,7 +39,7 @@ function render(bind: (machine: IMachine) => void, props: Partial<MachineConfigP
 function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, options = '') {
   const script = render(bind)[0]!
     .text.replace(
-      /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
+      /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED|ORIGINS|ORIGINALS)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
       `${folder()}/`,
     )
     .replaceAll(' root root ', ` ${owner.user} ${owner.group} `)
@@ -43,7 +52,7 @@ function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, o
       if [ "\${*: -3:1}" = --output ]; then cp "$file" "\${*: -2:1}"; else cat "$file"; fi
     }`;
   return spawnSync('bash', ['-s'], {
-    input: `${script}${stubs}\nparse_arguments ${mode} ${options}\nput_files\nremove_old_files\n[ $mode = diff ] || record_installed_files`,
+    input: `${script}${stubs}\nparse_arguments ${mode} ${options}\nread_origins\nput_files\nretire_old_files\n[ $mode = diff ] || record_installed_files`,
     encoding: 'utf8',
     env: { PATH: process.env.PATH },
   });
@@ -143,6 +152,75 @@ describe('on a host that has been installed', () => {
   it('--loose ignores quotes and white space, but not other values', () => {
     const diff = (c: string) => putFiles('diff', files({ a: 'old', b: 'old', c }), `'--loose=*/c'`).stdout;
     expect([diff('key: x\n'), diff('key: y')]).toEqual(['', `${at('c')}\n`]);
+  });
+});
+
+describe('a file that leaves the program', () => {
+  const install = (contents: string, options = '') =>
+    expect(putFiles('install', (machine) => machine.addFile({ path: at('config'), contents }), options).status).toBe(0);
+  const without = (mode: 'diff' | 'install') => putFiles(mode, () => undefined);
+  const text = () => (existsSync(at('config')) ? readFileSync(at('config'), 'utf8') : undefined);
+  function addSystemFile(contents = 'system'): void {
+    writeFileSync(at('config'), contents, { mode: 0o600 });
+    utimesSync(at('config'), 1e9, 1e9);
+  }
+  /** Leaves the state of kvorum 0.3. */
+  const forgetOrigins = () =>
+    ['file-origins', 'originals'].forEach((name) =>
+      rmSync(at('var/lib/kvorum', name), { recursive: true, force: true }),
+    );
+
+  it('is put back as the system had it, after any number of edits, and each time', () => {
+    for (const original of ['system', 'updated system']) {
+      addSystemFile(original);
+      for (const contents of ['one', 'two']) install(contents);
+      expect([without('diff').stdout, text()]).toEqual([`${at('config')}\n`, 'two']);
+      expect(without('install')).toMatchObject({ status: 0, stderr: '' });
+      expect([text(), modeOf(at('config')), without('diff').stdout]).toEqual([original, '0600', '']);
+    }
+  });
+
+  it('becomes a link again', () => {
+    symlinkSync('missing', at('config'));
+    install('one');
+    without('install');
+    expect(readlinkSync(at('config'))).toBe('missing');
+  });
+
+  it.each<readonly [string, () => void]>([
+    ['it had the same contents', () => install('system')],
+    ['it was never delivered', () => install('one', '--only=other')],
+    ['a partial run came first', () => ['--only=other', ''].forEach((options) => install('one', options))],
+    ['its run was interrupted', () => [install('one'), rmSync(at('var/lib/kvorum/installed-files'))]],
+    ['kvorum 0.3 replaced it', () => [install('one'), forgetOrigins()]],
+    ['kvorum 0.3 replaced it, and it was edited since', () => [install('one'), forgetOrigins(), install('two')]],
+  ])('has its original if %s', (_, prepare) => {
+    addSystemFile();
+    prepare();
+    expect([without('install').stderr, text()]).toEqual(['', 'system']);
+  });
+
+  it.each<readonly [string, () => void]>([
+    ['edited', () => install('two')],
+    ['delivered by kvorum 0.3', forgetOrigins],
+  ])('is deleted if the system had none, also when %s', (_, then) => {
+    install('one');
+    then();
+    expect([without('install').stderr, text()]).toEqual(['', undefined]);
+  });
+
+  it('stays, and is reported, if kvorum 0.3 has lost its original', () => {
+    addSystemFile();
+    for (const contents of ['one', 'two']) install(contents);
+    forgetOrigins();
+    for (const mode of ['diff', 'install'] as const) {
+      expect(without(mode)).toMatchObject({
+        status: 0,
+        stdout: '',
+        stderr: expect.stringMatching(/^warning: .*config has left/),
+      });
+    }
+    expect([text(), without('diff').stderr]).toEqual(['two', '']);
   });
 });
 

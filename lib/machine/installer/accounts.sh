@@ -1,3 +1,6 @@
+# A file for each user, with the keys of the last run.
+readonly SSH_KEYS=/var/lib/kvorum/ssh-keys
+
 # begin_change PATH: whether this run may change the path now.
 begin_change() { is_selected "$1" && record_change "$1"; }
 
@@ -55,20 +58,23 @@ put_password() {
   printf '%s:%s\n' "$1" "$2" | chpasswd --encrypted
 }
 
+keys_file() { echo "$(getent passwd "$1" | cut -d : -f 6)/.ssh/authorized_keys"; }
+
+# The user owns this path, and could turn it into a link to root's files. So it is read and written as that user.
+authorized_keys() { runuser -u "$1" -- cat "$(keys_file "$1")" < /dev/null 2> /dev/null || true; }
+
 # put_ssh_keys USER KEY...: removes the keys that the program had at the last run and has no more. Other people's keys stay.
 put_ssh_keys() {
-  local record=/var/lib/kvorum/ssh-keys/$1 home keys previous present wanted entry="user $1"
+  local record=$SSH_KEYS/$1 keys previous present wanted entry="user $1"
   keys=$(printf '%s\n' "${@:2}") previous=$(cat "$record" 2> /dev/null || true)
   [ -n "$keys$previous" ] || return 0
-  home=$(getent passwd "$1" | cut -d : -f 6 || true)
-  # The user owns these paths, and could turn them into links to root's files. So they are read and written as that user.
-  present=$(runuser -u "$1" -- cat "$home/.ssh/authorized_keys" 2> /dev/null || true)
+  present=$(authorized_keys "$1")
   wanted=$(grep -vxF -f <(printf '%s\n' "$previous" "$keys") <<< "$present" || true)
   wanted=$(printf '%s\n' "$wanted" "$keys" | sed '/^$/d')
   [[ $(sed '/^$/d' <<< "$present" | sort) != "$(sort <<< "$wanted")" || $keys != "$previous" ]] || return 0
   begin_change "$record" || return 0
   # shellcheck disable=SC2016 # the variables are for the inner shell
-  runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
-    sh "$home/.ssh/authorized_keys" <<< "$wanted" || fail "cannot write the SSH keys of $1"
+  [ "$present" = "$wanted" ] || runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
+    sh "$(keys_file "$1")" <<< "$wanted" || fail "cannot write the SSH keys of $1"
   printf '%s\n' "$keys" > "$record"
 }

@@ -5,12 +5,14 @@ import type { ButaneConfig, ButaneGroup, ButaneUser } from '../butane/config';
 export function renderAccountCommands({ passwd }: ButaneConfig): readonly string[] {
   const { users = [], groups = [] } = passwd ?? {};
   const isRemoved = (account: ButaneUser | ButaneGroup): boolean => account.should_exist === false;
+  const present = users.filter((user) => !isRemoved(user));
   return [
     ...users.filter(isRemoved).map(({ name }) => `remove_account passwd ${quoteBashWord(name)}`),
     ...groups.map((group) =>
       isRemoved(group) ? `remove_account group ${quoteBashWord(group.name)}` : renderGroup(group),
     ),
-    ...users.filter((user) => !isRemoved(user)).flatMap(renderUser),
+    ...present.flatMap(renderUser),
+    ['retire_users_except', ...present.map(({ name }) => name)].map(quoteBashWord).join(' '),
   ];
 }
 
@@ -35,6 +37,7 @@ function renderUser(user: ButaneUser): readonly string[] {
     user.system === true && '--system',
   ].filter((flag) => flag !== false);
   return [
+    `record_user ${quoteBashWord(name)}${groups.includes('sudo') ? ' sudo' : ''}`,
     ['put_user', name, ...options, ...flags].map(quoteBashWord).join(' '),
     ...(hash === undefined ? [] : [`put_password ${quoteBashWord(name)} ${singleQuote(hash)}`]),
     ['put_ssh_keys', name, ...keys].map(quoteBashWord).join(' '),

@@ -11,7 +11,7 @@
 # With `--entries`, `diff` adds a tab and the machine config entry that each item belongs to.
 #
 # It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
-# run that the program no longer has.
+# run that the program no longer has. If such a file has replaced one of the system, the original is put back.
 set -euo pipefail
 umask 022
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C DEBIAN_FRONTEND=noninteractive
@@ -24,12 +24,15 @@ readonly INSTALLED=/var/lib/kvorum/installed-files
 readonly REPLACED=/var/lib/kvorum/replaced
 only=() skip=() loose=() paths=() shows_entries=false entry=
 
+# @originals@
 # @config@
 
 fail() {
   echo "$*" >&2
   exit 1
 }
+
+warn() { echo "warning: $*" >&2; }
 
 # matches ITEM PATTERN...
 matches() {
@@ -42,9 +45,10 @@ matches() {
 }
 is_selected() { matches "$1" "${only[@]:-*}" && ! matches "$1" "${skip[@]}"; }
 
-# claim PATH: records that the program has this file or link, and tells whether this run handles it.
+# claim PATH [COMMAND...]: records that the program has this file or link, and tells whether this run handles it.
 claim() {
   paths+=("$1")
+  [ "$mode" = diff ] || keep_original "$@"
   is_selected "$1"
 }
 
@@ -83,7 +87,7 @@ squeeze() { tr -d "[:space:]\"'"; }
 
 # put_bytes PATH MODE USER GROUP COMMAND...: the file gets what the command prints.
 put_bytes() {
-  claim "$1" || return 0
+  claim "$1" "${@:5}" || return 0
   if [ -f "$1" ] && "${@:5}" | cmp -s - "$1" && has_attributes "$@"; then return; fi
   if [ -f "$1" ] && matches "$1" "${loose[@]}" && [ "$("${@:5}" | squeeze)" = "$(squeeze < "$1")" ]; then return; fi
   record_change "$1" || return 0
@@ -152,28 +156,6 @@ put_download() {
     fail "$url does not have the checksum $digest"
   fi
   replace "$@"
-}
-
-# A unit stops with its file, unless the system has one of that name. A mount stays until the next boot.
-retire_unit() {
-  [[ $1 =~ ^/etc/systemd/system/([^/]+\.(service|timer|socket|path))$ && ! -L $1 ]] || return 0
-  [ -e "/usr/lib/systemd/system/${BASH_REMATCH[1]}" ] || systemctl disable --quiet --now "${BASH_REMATCH[1]}"
-}
-
-remove_old_files() {
-  local path
-  [ -e "$INSTALLED" ] || return 0
-  while IFS= read -r path; do
-    # The system needs these, whoever wrote them last.
-    ! matches "$path" /etc/hostname /etc/hosts '/etc/cloud/templates/*' || continue
-    [[ -f $path || -L $path ]] || continue
-    if ! is_selected "$path"; then
-      paths+=("$path")
-    elif record_change "$path"; then
-      retire_unit "$path"
-      rm "$path"
-    fi
-  done < <(printf '%s\n' "${paths[@]}" | grep -vxFf - "$INSTALLED")
 }
 
 record_installed_files() {
@@ -297,13 +279,14 @@ main() {
     flock --timeout 900 9 || fail 'another installer is still running'
     keep_record
   fi
+  read_origins
   # A mirror may need these certificates.
   put_certificates
   if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
   set_up_host
   install_packages
   put_files
-  remove_old_files
+  retire_old_files
   [ "$mode" = install ] || { list_unfinished; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then

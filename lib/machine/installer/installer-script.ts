@@ -5,7 +5,9 @@ import { renderAccountCommands } from './accounts';
 import accountFunctions from './accounts.sh';
 import { renderDiskCommands } from './disks';
 import diskFunctions from './disks.sh';
+import formerUsers from './former-users.sh';
 import source from './install.sh';
+import originals from './originals.sh';
 import type { InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
 import { readRequests } from './requests';
 
@@ -50,7 +52,10 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
     ]),
   ];
   // Use replacer functions, because `$&` in a file's contents would otherwise be expanded.
-  return source.replace('@title@', () => title).replace('# @config@', () => lines.join('\n'));
+  return source
+    .replace('# @originals@', () => originals)
+    .replace('@title@', () => title)
+    .replace('# @config@', () => lines.join('\n'));
 }
 
 function renderProxy({ url, noProxy }: InstallerProxy): string {
@@ -125,10 +130,11 @@ function renderHostSetup(config: ButaneConfig): string {
   return [
     '',
     ...(disks.length === 0 ? [] : [diskFunctions]),
-    ...(accounts.length === 0 ? [] : [accountFunctions]),
+    accountFunctions,
+    formerUsers,
     '# shellcheck disable=SC2016 # password hashes are quoted text',
     'set_up_host() {',
-    ...(commands.length === 0 ? [':'] : commands).map((command) => `  ${command}`),
+    ...commands.map((command) => `  ${command}`),
     '}',
   ].join('\n');
 }

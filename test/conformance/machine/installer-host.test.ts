@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, SecretValue } from 'kvorum';
-import { BlockDevice, DataDisk, LoginUser, MachineConfig } from 'kvorum/machine';
+import { BlockDevice, DataDisk, LoginUser, MachineConfig, SudoRules } from 'kvorum/machine';
 import type { DataDiskProps, IMachinePart, LoginUserProps } from 'kvorum/machine';
 
 import { describeConformance, judge } from '../../judges/shared';
@@ -177,6 +177,67 @@ describeConformance("the installer's user setup", {}, () => {
     expect(onHost(user({ sshAuthorizedKeys: undefined, system: true }), `install; compare; cat ${KEYS}`).stdout).toBe(
       'ssh-ed25519 theirs',
     );
+  });
+
+  it('names the entry of each difference', () => {
+    const unit: IMachinePart = {
+      name: 'unit',
+      bind: (machine) =>
+        machine.addButane({
+          systemd: { units: [{ name: 'a.service', dropins: [{ name: 'b.conf', contents: '[Unit]\n' }] }] },
+        }),
+    };
+    expect(onHost([...user(), unit], 'main diff --entries').stdout.split('\n')).toEqual([
+      '/etc/group\tgroup kvorum-team',
+      '/etc/passwd\tuser kvorum-ops',
+      '/var/lib/kvorum/ssh-keys/kvorum-ops\tuser kvorum-ops',
+      '/etc/systemd/system/a.service.d/b.conf\ta.service',
+    ]);
+  });
+
+  describe('a user who leaves the program', () => {
+    const RULE = 'ALL=(root) NOPASSWD: ALL';
+    const admin = [
+      ...user({ admin: true }),
+      new SudoRules({ rules: [{ group: 'sudo', commands: 'ALL', noPassword: true }] }),
+    ];
+    const run = (login: string) => `systemctl() { [ "$*" = daemon-reload ]; }; mount -t tmpfs run /run
+      export SUDO_USER=${login}; (main install > /dev/null); (main diff)`;
+    const ACCESS = `id -Gn kvorum-ops; grep -rh . ${KEYS} /etc/sudoers.d || true`;
+    const AS_RELEASED = 'rm -r /var/lib/kvorum/{users,file-origins}';
+    const OWN_KEY = `echo 'ssh-ed25519 theirs' >> ${KEYS}`;
+    // cloud-init has written the rule before the installer runs.
+    beforeEach(() => shell(`rm -rf etc/sudoers.d; mkdir etc/sudoers.d; echo '%sudo ${RULE}' > etc/sudoers.d/sudo`));
+
+    it.each([
+      ['', OWN_KEY, 'kvorum-ops\nssh-ed25519 theirs'],
+      [' that kvorum 0.3 delivered', AS_RELEASED, 'kvorum-ops'],
+    ])('loses the keys and sudo rights%s', (_, prepare, stdout) => {
+      expect(onHost(admin, `${run('other')}; ${prepare}`)).toEqual({ status: 0, stdout: '', stderr: '' });
+      expect(onHost([], "only=('/usr/*'); compare; install").stdout).toBe('');
+      expect(onHost([], 'compare').stdout).toBe('/etc/group\n/var/lib/kvorum/ssh-keys/kvorum-ops');
+      expect(onHost([], `${run('other')}; ${ACCESS}`)).toEqual({ status: 0, stdout, stderr: '' });
+    });
+
+    it.each([
+      ['does not come', ':', /^$/],
+      ['may not come', `${OWN_KEY}; rm -r /var/lib/kvorum/users`, /stays in the group sudo/],
+    ])('keeps a group that %s from the program', (_, prepare, warning) => {
+      onHost(user(), `install; usermod -aG sudo kvorum-ops; ${prepare}`);
+      expect(onHost([], 'install; id -Gn kvorum-ops')).toMatchObject({
+        stdout: 'kvorum-ops sudo',
+        stderr: expect.stringMatching(warning),
+      });
+    });
+
+    it('keeps everything while it is the login in use', () => {
+      onHost(admin, run('kvorum-ops'));
+      expect(onHost([], `${run('kvorum-ops')}; ${run('kvorum-ops')}; ${ACCESS}`)).toMatchObject({
+        stdout: `kvorum-ops sudo\n${SSH_KEY}\nkvorum-ops ${RULE}`,
+        stderr: expect.stringContaining('is the login in use'),
+      });
+      expect(onHost([], `${run('other')}; ${ACCESS}`)).toEqual({ status: 0, stdout: 'kvorum-ops', stderr: '' });
+    });
   });
 
   it("does not follow a user's symlink to a root-owned file", () => {

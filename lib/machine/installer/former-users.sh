@@ -1,0 +1,68 @@
+# --- users who leave the program
+
+# A file for each user of the program. It has the line `sudo` if the program has ever put the user into that group.
+readonly USERS=/var/lib/kvorum/users
+# With a user's name appended: the sudo rules of a login that has left the program while it was in use.
+readonly KEPT_RULES=/etc/sudoers.d/zz-kvorum-login-
+
+is_in_sudo_group() { [[ ,$(getent group sudo | cut -d : -f 4), = *,"$1",* ]]; }
+
+# record_user NAME [sudo]
+record_user() {
+  [ "$mode" = install ] && is_selected /etc/passwd || return 0
+  mkdir -p "$USERS"
+  if [ $# = 2 ]; then echo "$2" > "$USERS/$1"; else touch "$USERS/$1"; fi
+}
+
+# keep_sudo_rules USER: copies the delivered rules that apply to the user, because this run may edit or remove their files.
+keep_sudo_rules() {
+  local path subject rule rules='' subjects
+  subjects=" $1 %$(id -Gn "$1" | sed 's/ / %/g') "
+  if [ -e "$KEPT_RULES$1" ]; then
+    rules=$(< "$KEPT_RULES$1")$'\n'
+  else
+    while IFS= read -r path; do
+      while read -r subject rule; do
+        if [[ $subjects = *" $subject "* ]]; then rules+="$1 $rule"$'\n'; fi
+      done < <(grep -s '[^\\]$' "$path")
+    done < <(grep -s '^/etc/sudoers\.d/[^.]*$' "$INSTALLED" | sort)
+  fi
+  # Like any other file, it is removed by the first run that does not deliver it.
+  [ -z "$rules" ] || put_text "$KEPT_RULES$1" 440 root root "$rules"
+}
+
+# has_other_login USER: whether the user has a password, or SSH keys that are not the program's.
+has_other_login() {
+  [[ $(getent shadow "$1" | cut -d : -f 2) = [^\!*]* ]] ||
+    grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"
+}
+
+# retire_user NAME: the account and its home folder stay.
+retire_user() {
+  local entry="user $1"
+  if is_in_sudo_group "$1"; then
+    if [ ! -e "$USERS/$1" ] && has_other_login "$1"; then
+      warn "the user $1 has left the program, but stays in the group sudo, which may not come from it. To revoke that, run: gpasswd --delete $1 sudo"
+    elif [[ -s $USERS/$1 || ! -e $USERS/$1 ]] && record_change /etc/group; then
+      gpasswd --delete "$1" sudo > /dev/null || fail "cannot remove $1 from the group sudo"
+    fi
+  fi
+  put_ssh_keys "$1"
+}
+
+# retire_users_except NAME...
+retire_users_except() {
+  local name
+  is_selected /etc/passwd || return 0
+  while read -r name; do
+    if matches "$name" "$@" || ! is_selected "$SSH_KEYS/$name"; then continue; fi
+    if [ "$name" = "${SUDO_USER:-root}" ]; then
+      warn "the user $name has left the program, but is the login in use, and keeps its SSH keys and sudo rules." \
+        "To revoke them, run \`kvorum apply --all-steps\` with another login"
+      keep_sudo_rules "$name"
+      continue
+    fi
+    if getent passwd "$name" > /dev/null; then retire_user "$name"; fi
+    [ "$mode" = diff ] || rm -f "$SSH_KEYS/$name" "$USERS/$name"
+  done < <(find "$SSH_KEYS" "$USERS" -type f -printf '%f\n' 2> /dev/null | sort -u)
+}
