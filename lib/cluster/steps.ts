@@ -50,7 +50,14 @@ export function orderSteps(
 /** A line break in a command argument or a title would break the layout of reports and runbooks. */
 function checkWords(step: ClusterStep, i: number, report: (i: number, details: FindingDetails) => void): void {
   const { title, where, run = [], check = [], needs = [], files = [], until } = step;
-  const words = [...run, ...check, ...(step.listChanges ?? []), ...needs, ...(until?.run ?? [])];
+  const words = [
+    ...run,
+    ...check,
+    ...(step.listChanges ?? []),
+    ...(step.listMasters ?? []),
+    ...needs,
+    ...(until?.run ?? []),
+  ];
   if (!isLine(title) || (until !== undefined && !isLine(until.title))) {
     report(i, { message: 'the step title is empty or is not a single line', given: show(title) });
   }

@@ -70,6 +70,7 @@ function applyStep(script: StepFile, stack: ClusterStack, isFirst: boolean, join
     applies: [path],
     delivers: 'stack',
     ...(isFirst ? { check: [script, '--plan', '--only', id] } : {}),
+    ...(master === undefined ? {} : { listMasters: [script, '--list-masters', '--only', id] }),
     ...(joinsAtBoot && master !== undefined ? { until } : {}),
   };
 }

@@ -123,6 +123,13 @@ export interface ClusterStep {
    */
   readonly listChanges?: readonly StepWord[];
   /**
+   * A command that changes nothing, and prints the masters whose machines the step has already created, one name on each
+   * line. `kvorum apply` does not create a cluster while one of them may have data.
+   *
+   * @default - only the masters that answer show that the cluster exists
+   */
+  readonly listMasters?: readonly StepWord[];
+  /**
    * A condition that must be true before the next step.
    *
    * @default - the command has exited with 0

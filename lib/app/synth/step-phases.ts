@@ -6,7 +6,10 @@ import type { ClusterStep, StepWord } from '../../topology/cluster-step';
 import { stepsOf } from '../../topology/cluster-step';
 
 /** A step of a cluster in the report. */
-export interface StepPhase extends Pick<ClusterStep, 'creates' | 'delivers' | 'needs' | 'check' | 'listChanges'> {
+export interface StepPhase extends Pick<
+  ClusterStep,
+  'creates' | 'delivers' | 'needs' | 'check' | 'listChanges' | 'listMasters'
+> {
   /** The path of the cluster and the id of the step. */
   readonly path: string;
   readonly kind: 'step';
@@ -48,6 +51,7 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
     needs,
     check,
     listChanges: step.listChanges,
+    listMasters: step.listMasters,
     run,
     files: [...(run ?? []), ...files].flatMap((word) => (typeof word === 'string' ? [] : [word.file])),
     applies: applies.flatMap((path) => chartsAppliedWith(cluster, path)),

@@ -28,6 +28,7 @@ export interface Task {
   readonly needs: readonly string[];
   readonly check?: CommandLine | undefined;
   readonly listChanges?: CommandLine | undefined;
+  readonly listMasters?: CommandLine | undefined;
   readonly until?: { readonly title: string; readonly command: CommandLine | undefined } | undefined;
   readonly delivers?: StepDelivery | undefined;
   readonly once?: boolean;
@@ -60,6 +61,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     ],
     check: check && resolve(check),
     listChanges: step.listChanges && resolve(step.listChanges),
+    listMasters: step.listMasters && resolve(step.listMasters),
     until: until && { title: until.title, command: until.run && resolve(until.run) },
     delivers: manifests.length > 0 && step.delivers !== 'network' ? 'manifest' : step.delivers,
     once,
