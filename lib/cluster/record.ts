@@ -4,7 +4,9 @@ import { LIBRARY_VERSION } from '../core/version';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ConfiguredHost, HostPlan } from '../roles/plans';
-import { digest, digestsOfFiles, recordedMachines, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
+import { OutputDigests } from './output-digests';
+import { recordedMachines } from './recorded-machines';
+import { digestsOfFiles, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
 import { unsentObjects } from './unsent-objects';
 
 /** The input for a cluster's record: a cluster whose strategies are bound. */
@@ -32,6 +34,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const objects = recordedObjects(context, held);
   const stacks = recordedStacks(context);
   const network = descriptions.find((one) => one._network !== undefined)?._network;
+  const digests = new OutputDigests(context.deployed, descriptions);
   return {
     library: LIBRARY_VERSION,
     tracked: {
@@ -59,13 +62,18 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     objects: {
       ...objects.objects,
       ...stacks.objects,
-      ...digestsOfFiles(context, machines),
-      ...Object.fromEntries(machines.map(({ host, config }) => [`machine/${host.name}`, digest(config.toButane())])),
+      ...digestsOfFiles(context, machines, (key, content) => digests.ofObject(key, content)),
+      ...Object.fromEntries(
+        machines.map(({ host, config }) => [
+          `machine/${host.name}`,
+          digests.ofObject(`machine/${host.name}`, config.toButane()),
+        ]),
+      ),
     },
     contents: withoutFields({ ...objects.contents, ...stacks.contents }, fields),
     ...(network === undefined ? {} : { network }),
     unsent: unsentObjects(context, network),
-    ...(machines.length === 0 ? {} : { machines: recordedMachines(machines) }),
+    ...(machines.length === 0 ? {} : { machines: recordedMachines(machines, digests), exactMachines: true }),
   };
 }
 

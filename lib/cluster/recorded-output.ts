@@ -8,10 +8,8 @@ import type { Contents } from '../changes/lock/contents';
 import { contentsOf, digestsIn } from '../changes/lock/contents';
 import { FILE, LIBVIRT_SCRIPT, RESOURCE, SECURITY_RULES, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { digestOf } from '../core/digest';
-import { propertyPath } from '../core/errors/format';
 import { OutputFile } from '../core/output/output-file';
 import { renderedManifest } from '../core/output/rendered';
-import { isPlain } from '../core/schema/type-guards';
 import { SecretValue } from '../core/secrets/secret-value';
 import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -98,36 +96,6 @@ function add({ objects, contents }: Recorded, key: string, value: unknown, read?
   else if (read !== undefined) contents[key] = read(value);
 }
 
-/** The digests of machine config entries. An entry that is the same on all hosts that have it gets a single digest. */
-export function recordedMachines(machines: readonly ConfiguredHost[]): NonNullable<ClusterRecord['machines']> {
-  const entries = new Map<string, Record<string, string>>();
-  for (const { host, config } of machines) {
-    for (const [name, entry] of entriesOf(config.toButane())) {
-      entries.set(name, { ...entries.get(name), [host.name]: digestOf(JSON.stringify(entry), 8) });
-    }
-  }
-  return Object.fromEntries(
-    [...entries].map(([name, digests]) => {
-      const [first = '', ...others] = Object.values(digests);
-      return [name, others.every((other) => other === first) ? first : digests];
-    }),
-  );
-}
-
-/** The entries of a machine config: files and directories by their paths, units and users by their names. */
-function entriesOf(value: unknown, at = ''): readonly (readonly [name: string, entry: unknown])[] {
-  if (Array.isArray(value)) {
-    return value.map((entry: unknown, i) => {
-      const { path, name, device } = isPlain(entry) ? entry : {};
-      const own = path ?? name ?? device;
-      const sort = at.startsWith('passwd.') ? `${at.slice('passwd.'.length, -1)} ` : '';
-      return [typeof own === 'string' ? `${sort}${own}` : `${at}[${i}]`, entry] as const;
-    });
-  }
-  if (!isPlain(value)) return [[at, value]];
-  return Object.entries(value).flatMap(([key, inner]) => entriesOf(inner, propertyPath(at, key)));
-}
-
 /**
  * The digests of files that are neither manifests nor part of a machine: those of the endpoint, of dhctl, and of the
  * program itself. Runbooks are excluded, because they are derived from the cluster and change nothing. So are the files
@@ -136,6 +104,7 @@ function entriesOf(value: unknown, at = ''): readonly (readonly [name: string, e
 export function digestsOfFiles(
   { chart, folder }: ClusterContext,
   machines: readonly ConfiguredHost[],
+  digestFile: (key: string, content: string) => string,
 ): Readonly<Record<string, string>> {
   const left = [
     'runbooks/',
@@ -160,7 +129,8 @@ export function digestsOfFiles(
       .filter(({ path }) => !path.startsWith(`${folder}/libvirt/`) || LIBVIRT_SCRIPT.test(path))
       .flatMap((file) => {
         const content = contentOf(file);
-        return content === undefined ? [] : [[`${FILE}/${file.path}`, digest(content)] as const];
+        const key = `${FILE}/${file.path}`;
+        return content === undefined ? [] : [[key, digestFile(key, content)] as const];
       }),
   );
 }

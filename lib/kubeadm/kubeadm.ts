@@ -41,6 +41,7 @@ import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { clusterImages, upgradeImages } from './kubernetes/images';
 import { keyDigests, requireKnownKeys } from './secrets/known-keys';
+import { withStandardSource } from './secrets/standard-source';
 import { validateCluster } from './validate-cluster';
 
 /**
@@ -110,7 +111,9 @@ export class Kubeadm implements IDistribution {
   /** What the lock records: the version, and settings that cannot change in a running cluster. */
   public describe(context: ClusterContext, input: DistributionInput): ClusterDescription {
     const { deployed } = context;
-    const description = describeCluster(this.planOf(context, input));
+    const plan = this.planOf(context, input);
+    const keyNumbers = [this.props.encryptionKeyNumber ?? 1, plan.formerKey?.number ?? 1];
+    const description = { ...describeCluster(plan), _normalize: withStandardSource(this.props.secrets, keyNumbers) };
     if (!limitsAnonymous(this.props)) return description;
     const isPostponed =
       deployed !== undefined &&

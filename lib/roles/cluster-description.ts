@@ -51,4 +51,10 @@ export interface ClusterDescription {
    * @internal
    */
   readonly _network?: ClusterRecord['network'];
+  /**
+   * Rewrites the JSON of a file or a machine config before its digest is computed.
+   *
+   * @internal
+   */
+  readonly _normalize?: (json: string) => string;
 }

@@ -1,13 +1,14 @@
 /** A cluster that runs keeps the keys without which nobody can read its data. */
-import { randomBytes } from 'node:crypto';
+import { createHash, createHmac, randomBytes } from 'node:crypto';
 import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, KvorumError } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
+import { variableOf } from '../../lib/kubeadm/secrets/files';
 import { kvorum } from '../cli/kvorum';
-import { newFolder, removeFolder } from '../support/folders';
+import { newFolder, removeFolder, textsBelow } from '../support/folders';
 import { silentStderr } from '../support/stderr';
 import { kubeadm, lab } from './clusters';
 
@@ -18,9 +19,15 @@ afterAll(() => removeFolder(folder));
 
 let runs = 0;
 
-function synth(secrets = at('secrets')): ClusterApp {
-  const app = new ClusterApp({ outdir: at(`${++runs}/dist`), lock: at('kvorum.lock.json') });
-  lab(app, kubeadm({ phase: 'steady', secrets: ClusterSecrets.fromDirectory(secrets) }));
+function synth(secrets: string | ClusterSecrets = at('secrets'), lock = at('kvorum.lock.json')): ClusterApp {
+  const app = new ClusterApp({ outdir: at(`${++runs}/dist`), lock });
+  lab(
+    app,
+    kubeadm({
+      phase: 'steady',
+      secrets: typeof secrets === 'string' ? ClusterSecrets.fromDirectory(secrets) : secrets,
+    }),
+  );
   app.synth();
   return app;
 }
@@ -56,6 +63,37 @@ test('the same keys are accepted, even with other line endings', () => {
   writeFileSync(at('secrets/encryption-key'), key.trim());
   expect(() => synth()).not.toThrow();
   writeFileSync(at('secrets/encryption-key'), key);
+});
+
+describe.each<readonly [string, (text: string) => string]>([
+  ['without the last line end', (text) => text.trimEnd()],
+  ['with CRLF', (text) => text.replaceAll('\n', '\r\n')],
+])('the same keys %s', (_, save) => {
+  afterEach(() => jest.restoreAllMocks());
+
+  test('give the same machine configs and no plan row, also from variables', () => {
+    const variables = Object.entries(textsBelow(at('secrets'))).map(
+      ([file, text]) => [variableOf('LAB', file), save(text)] as const,
+    );
+    jest.replaceProperty(process, 'env', { ...process.env, ...Object.fromEntries(variables) });
+    const { kvorumOutdir } = synth(ClusterSecrets.fromEnv('LAB'));
+    expect(textsBelow(join(kvorumOutdir, 'lab/hosts'))).toEqual(textsBelow(at('1/kvorum.out/lab/hosts')));
+    expect(kvorum('plan', '--lock', at('kvorum.lock.json'), '--output', kvorumOutdir)).toMatchObject({ code: 0 });
+  });
+
+  test('may be what kvorum 0.3 has recorded', () => {
+    const saved = (file: string) => save(readFileSync(at(`secrets/${file}`), 'utf8'));
+    const lock = JSON.parse(readFileSync(at('kvorum.lock.json'), 'utf8')) as { clusters: { lab: { keys: object } } };
+    Object.assign(lock.clusters.lab.keys, {
+      'pki/sa.pub': createHash('sha256').update(saved('pki/sa.pub').trim()).digest('hex').slice(0, 12),
+      'encryption-key': createHmac('sha256', saved('pki/sa.key'))
+        .update(saved('encryption-key').trim())
+        .digest('hex')
+        .slice(0, 12),
+    });
+    writeFileSync(at('released.lock.json'), JSON.stringify(lock));
+    expect(() => synth(undefined, at('released.lock.json'))).not.toThrow();
+  });
 });
 
 test('a different key is rejected, and the message says where the right one is', () => {

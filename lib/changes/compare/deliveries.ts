@@ -13,10 +13,14 @@ const BALANCER_FILE = /\/hosts\/([^/]+)\/(?:haproxy\.cfg|keepalived\.conf|instal
 /** Adds to each row what delivers it. */
 export function addDeliveries(comparison: Comparison, rows: readonly DraftRow[]): readonly Row[] {
   const runbooks = runbooksOfHosts(comparison, rows);
+  const configs = new Map(rows.filter(isMachineConfigRow).map((row) => [nameOf(row.target.name), row]));
   return rows.map((row) => {
     const runbook = runbooks.get(hostOfTarget(row.target, comparison.platforms) ?? '');
     if (runbook !== undefined && isMadeByRunbook(row, comparison)) return { runbook, ...row, delivery: 'runbook' };
-    const { note, ...delivery } = deliveryOf(row, comparison);
+    // A worker gets its new address together with its machine config.
+    const config =
+      row.target.type === 'host' && row.effect === 'replaces nodes' ? configs.get(row.target.name) : undefined;
+    const { note, ...delivery } = deliveryOf(config ?? row, comparison);
     return { ...row, ...delivery, ...(note !== undefined && row.note === undefined && { note }) };
   });
 }
@@ -67,7 +71,7 @@ function deliveryOfObject(row: DraftRow, records: Records): RowDelivery {
   const { name: key } = row.target;
   const kind = kindOf(key);
   if (kind === FILE) return deliveryOfFile(key);
-  if (kind === MACHINE && row.property === undefined) return { delivery: deliveryOfMachineConfig(row, records) };
+  if (isMachineConfigRow(row)) return { delivery: deliveryOfMachineConfig(row, records) };
   if ([STACK, SETTINGS, RESOURCE].includes(kind)) return { delivery: 'stack' };
   if (isKubernetesObject(after, key)) return { delivery: 'manifest' };
   if (isKubernetesObject(before, key)) return { delivery: 'deletion', command: deleteCommand(key) };
@@ -92,6 +96,11 @@ function deliveryOfMachineConfig({ target, effect }: DraftRow, records: Records)
   if (!Object.hasOwn(records.after.objects, target.name) || !isNewMachine(records, nameOf(target.name))) return 'none';
   // A machine that the infrastructure creates from its config joins automatically.
   return hasStacks(records.after) ? 'stack' : 'host update';
+}
+
+/** Whether a row is about the config of a machine, and not about its hardware. */
+export function isMachineConfigRow({ target, property }: DraftRow): boolean {
+  return target.type === 'object' && kindOf(target.name) === MACHINE && property === undefined;
 }
 
 /** Whether a host is new, or gets another address, which takes another machine. */

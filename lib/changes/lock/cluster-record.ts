@@ -1,5 +1,5 @@
 import type { FieldChange, Schema } from '../../core/schema/schema';
-import { integer, json, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
+import { flag, integer, json, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { ApiRoute } from '../../topology/api-route';
 import { API_ROUTE } from '../../topology/api-route';
 
@@ -157,6 +157,12 @@ export interface ClusterRecord {
    */
   readonly machines?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   /**
+   * Whether a single digest in `machines` means that every host has the entry.
+   *
+   * @default - it only means that the entry is the same on all hosts that have it
+   */
+  readonly exactMachines?: boolean;
+  /**
    * Digests of the keys that are needed to read the cluster's data, by file name.
    *
    * @default - no change has been accepted yet with access to the keys
@@ -236,6 +242,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   network: optional(map(map(json()))),
   unsent: optional(list(text())),
   machines: optional(map(json() as Schema<string | Readonly<Record<string, string>>>)),
+  exactMachines: optional(flag()),
   keys: optional(map(text(DIGEST))),
   moved: optional(map(text())),
   accepted: optional(object<Acceptance>({ plan: optional(text()), byHand: optional(text()) })),

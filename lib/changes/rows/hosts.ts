@@ -1,10 +1,12 @@
 import { tolerated } from '../../topology/quorum';
 import type { MastersOfCluster } from '../compare/changed-masters';
 import { hasOtherMasters, movedMasters, SCALE_MASTERS } from '../compare/changed-masters';
+import { isMachineConfigRow, isNewMachine } from '../compare/deliveries';
 import { needsRunbook } from '../compare/field-effects';
 import type { Comparison, Records } from '../compare/platform-rules';
 import { hostOfTarget } from '../compare/platform-rules';
 import type { ClusterRecord, RecordedHost } from '../lock/cluster-record';
+import { nameOf } from '../lock/object-keys';
 import type { DraftRow } from '../target';
 import { startHostRow, startRow, targetId } from '../target';
 
@@ -30,13 +32,20 @@ export function listLeavingWorkers({ before, after }: Records, runbook: string):
 /**
  * Rows for the workers that are added, removed or moved.
  *
- * @param reported Earlier rows. A worker that already has one gets no second row.
+ * @param reported Earlier rows. A worker that already has one gets no second row, unless only its machine config has
+ * one, which does not show an address.
  */
 export function diffWorkers(
   { before, after, platforms }: Comparison,
   reported: readonly DraftRow[],
 ): readonly DraftRow[] {
-  const reportedHosts = new Set(reported.map(({ target }) => hostOfTarget(target, platforms)));
+  const hidesAddress = (row: DraftRow): boolean => {
+    const host = nameOf(row.target.name);
+    return isMachineConfigRow(row) && before.hosts[host]?.role === 'worker' && isNewMachine({ before, after }, host);
+  };
+  const reportedHosts = new Set(
+    reported.filter((row) => !hidesAddress(row)).map(({ target }) => hostOfTarget(target, platforms)),
+  );
   const workersOf = (record: ClusterRecord): readonly string[] =>
     hostNamesWithRole(record, 'worker').filter((name) => !reportedHosts.has(name));
   const addressIn = (record: ClusterRecord, name: string): string => record.hosts[name]?.address ?? 'a host';

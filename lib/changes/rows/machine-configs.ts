@@ -25,7 +25,11 @@ function effectOfEntries(comparison: Comparison, host: string): Partial<Verdict>
   const from = comparison.before.machines;
   const to = comparison.after.machines;
   if (from === undefined || to === undefined) return { note: 'the lock is too old to say which files differ' };
-  const entries = keysOfBoth(from, to).filter((name) => entryDigest(from[name], host) !== entryDigest(to[name], host));
+  const mayBeOfOthers = (name: string): boolean =>
+    comparison.before.exactMachines !== true && to[name] !== undefined && entryDigest(to[name], host) === undefined;
+  const entries = keysOfBoth(from, to).filter(
+    (name) => entryDigest(from[name], host) !== entryDigest(to[name], host) && !mayBeOfOthers(name),
+  );
   const verdict = firstResult(comparison.platforms, (platform) => platform.machineConfigEffect?.(entries, comparison));
   return verdict ?? (entries.length === 0 ? {} : { note: entries.join(', ') });
 }

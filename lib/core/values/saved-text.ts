@@ -11,3 +11,8 @@ export function tidyPem(pem: string): string {
     .replace(/[\ufeff\u200b]/g, '')
     .replace(/[^\r\n]+/g, (line) => (line.includes('\u00a0') ? line.replaceAll('\u00a0', ' ').trim() : line));
 }
+
+/** PEM as OpenSSL writes it: every line ends with LF. Shells drop the last line end, and Windows adds CR. */
+export function normalizePem(pem: string): string {
+  return `${tidyPem(pem).replaceAll('\r\n', '\n').trim()}\n`;
+}

@@ -34,14 +34,18 @@ fact() { sed -n "s/^$2 //p" "$work/$1.facts"; }
 
 # inspect_hosts HOST...: sets their states, and `control` to the master that runs commands for the cluster.
 inspect_hosts() {
-  local host
+  local host node
   in_parallel inspect "$@"
   for host; do
     state[$host]=$(fact "$host" state)
     succeeded inspect "$host" && [ -n "${state[$host]}" ] || state[$host]=unreachable
+    node=$(fact "$host" node)
     if [ -n "$(fact "$host" ca)" ] && [ "$(fact "$host" ca)" != "$ca" ]; then
       state[$host]=foreign
       problems+=("$host: it belongs to a cluster with another CA. Check its address, and the secrets of the program")
+    elif $has_installer && [ "${node:-$host}" != "$host" ]; then
+      state[$host]=foreign
+      echo "problem the host at ${address[$host]} has joined as the node $node. Correct \`address\`, or remove that node first" >> "$work/$host.facts"
     fi
   done
   control=

@@ -26,6 +26,11 @@ inspect_host() {
     echo "ca $(tr -d '[:space:]' <<< "$found" | sha256sum | cut -d ' ' -f 1)"
     [ -e /var/lib/kvorum/member ] || { echo 'state joining' && return; }
     echo 'state member'
+    # The API knows a node by its certificate. If that is damaged, the configuration with which it joined has the name.
+    found=$(openssl x509 -noout -subject -nameopt multiline -in /var/lib/kubelet/pki/kubelet-client-current.pem 2> /dev/null |
+      sed -n 's/.*= system:node://p')
+    [ -n "$found" ] || found=$(sed -n '/^nodeRegistration:/,/^[^ ]/s/^  name: //p' /etc/kvorum/kubeadm.yaml 2> /dev/null | tr -d "\"'")
+    echo "node $found"
     echo "kubeadm $(kubeadm version --output short 2> /dev/null)"
     echo "kubelet $(kubelet --version 2> /dev/null | cut -d ' ' -f 2)"
     if kubectl version --client &> /dev/null; then echo 'kubectl works'; fi

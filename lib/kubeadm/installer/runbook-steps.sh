@@ -18,11 +18,14 @@ deliver_in_turn() {
 
 # Stops unless the selected hosts are members.
 require_members() {
-  local host
+  local host reason
   verify_host_keys "${selected[@]}"
   inspect_hosts "${selected[@]}"
   for host in "${selected[@]}"; do
-    if check_reachable "$host" && [ "${state[$host]}" != member ]; then problems+=("$host: it is not a member of the cluster"); fi
+    check_reachable "$host" && [ "${state[$host]}" != member ] || continue
+    reason='it is not a member of the cluster'
+    [ -z "$(fact "$host" node)" ] || reason="the host at ${address[$host]} has joined as the node $(fact "$host" node)"
+    problems+=("$host: $reason")
   done
   stop_on_problems
 }

@@ -1,9 +1,10 @@
 # --- hosts that have joined
 
 readonly HEALTHY_SECONDS=180
-# The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
-selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}")
 key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
+# The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
+# A host may have got its keys with other line ends.
+selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "${key_files[@]/#/--loose=}")
 # Only runbooks change these items on members.
 protected=("${key_files[@]}" '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
@@ -83,6 +84,7 @@ plan_updates() {
   local host runbook unfinished=() other_workers=() other_masters=()
   compare_hosts "$@"
   for host; do
+    sed -n "s/^warning: /warning: $host: /p" "$work/$host.compare"
     check_protected "$host"
     if [ -n "$(fact "$host" update)" ]; then
       unfinished+=("$host")

@@ -6,7 +6,7 @@ import { show, typeName } from '../../core/errors/format';
 import type { Schema } from '../../core/schema/schema';
 import { instance } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
-import { tidyPem } from '../../core/values/saved-text';
+import { normalizePem, tidyPem } from '../../core/values/saved-text';
 import type { AuthorityFiles } from './files';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, encryptionKeyFile, newerFormat, SERVICE_ACCOUNT, variableOf } from './files';
 import {
@@ -100,13 +100,20 @@ export class ClusterSecrets {
   public readonly encryptionKey: SecretValue;
   /** @internal */
   public readonly _encryptionKey: (number: number) => SecretValue;
+  /**
+   * A PEM file with its own line ends, on which the digests in some locks depend.
+   *
+   * @internal
+   */
+  public readonly _savedPem: (file: string) => SecretValue;
 
   private constructor(
     /** Where they come from, for example `file:~/.kvorum/lab`. */
     public readonly source: string,
     read: (file: string, optionsOfInit?: string) => SecretValue,
   ) {
-    const pem = (file: string): SecretValue => read(file)._tidied(tidyPem);
+    const pem = (file: string): SecretValue => read(file)._tidied(normalizePem);
+    this._savedPem = (file) => read(file)._tidied(tidyPem);
     this.kubernetesCa = readAuthority(AUTHORITIES.kubernetesCa, pem);
     this.frontProxyCa = readAuthority(AUTHORITIES.frontProxyCa, pem);
     this.etcdCa = readAuthority(AUTHORITIES.etcdCa, pem);

@@ -53,42 +53,49 @@ export function requireKnownKeys(
   const held = (
     secret: SecretValue,
     file: string,
-    digest: (value: string) => string | undefined,
+    digests: (value: string) => readonly string[],
     way: string,
   ): SecretValue =>
     secret._guarded((value) => {
       const expected = known[file];
-      const given = expected === undefined ? undefined : digest(value);
-      if (given === undefined || given === expected) return;
+      if (expected === undefined) return;
+      const given = digests(value);
+      if (given.length === 0 || given.includes(expected)) return;
       raise(
         new KvorumError(CHANGES.otherKey, undefined, {
           message: `the secret ${secret.source} is not ${file} of the running cluster`,
-          given: `a key with the digest ${given}`,
+          given: `a key with the digest ${given[0]}`,
           allowed: `the key with the digest ${expected}, which the lock has`,
           fix: `${way}. If the cluster was re-created, run \`kvorum accept --forget\` with its name`,
         }),
       );
     });
-  const pair = (secret: SecretValue, file: string, digest: (value: string) => string): SecretValue =>
-    held(secret, file, digest, `restore it and its private key ${FROM} /etc/kubernetes/${file} of a master`);
+  const pair = (secret: SecretValue, file: string, digests: (value: string) => readonly string[]): SecretValue =>
+    held(secret, file, digests, `restore it and its private key ${FROM} /etc/kubernetes/${file} of a master`);
+  const formsOf = (file: string, pem: string): readonly string[] => [
+    ...withAnyLineEnds(pem),
+    secrets._savedPem(file)._resolve(),
+  ];
+  const ofServiceAccount = (pem: string): readonly string[] => formsOf(SERVICE_ACCOUNT.publicKey, pem).map(ofPublicKey);
+  const ofAuthority = (pem: string): readonly string[] => [ofCertificate(pem)];
   // The digest is keyed with the service account key. If that key is wrong, which is reported separately, even a
   // correct encryption key gets a different digest.
-  const ofEncryptionKey = (value: string): string | undefined =>
-    ofPublicKey(serviceAccount.publicKey._resolve()) === known[SERVICE_ACCOUNT.publicKey]
-      ? computeHmac(value, serviceAccount.privateKey._resolve())
-      : undefined;
+  const ofEncryptionKey = (value: string): readonly string[] =>
+    ofServiceAccount(serviceAccount.publicKey._resolve()).includes(known[SERVICE_ACCOUNT.publicKey] ?? '')
+      ? formsOf(SERVICE_ACCOUNT.privateKey, serviceAccount.privateKey._resolve()).map((by) => computeHmac(value, by))
+      : [];
   const next = keyNumber + 1;
   const rotation = `For a new key, run \`kvorum secrets init --encryption-key ${next}\` and set encryptionKeyNumber: ${next}`;
   return {
     ...secrets,
     kubernetesCa: {
       ...kubernetesCa,
-      certificate: pair(kubernetesCa.certificate, AUTHORITIES.kubernetesCa.certificate, ofCertificate),
+      certificate: pair(kubernetesCa.certificate, AUTHORITIES.kubernetesCa.certificate, ofAuthority),
     },
-    etcdCa: { ...etcdCa, certificate: pair(etcdCa.certificate, AUTHORITIES.etcdCa.certificate, ofCertificate) },
+    etcdCa: { ...etcdCa, certificate: pair(etcdCa.certificate, AUTHORITIES.etcdCa.certificate, ofAuthority) },
     serviceAccount: {
       ...serviceAccount,
-      publicKey: pair(serviceAccount.publicKey, SERVICE_ACCOUNT.publicKey, ofPublicKey),
+      publicKey: pair(serviceAccount.publicKey, SERVICE_ACCOUNT.publicKey, ofServiceAccount),
     },
     encryptionKey: held(
       encryptionKey,
@@ -100,6 +107,11 @@ export function requireKnownKeys(
 }
 
 const FROM = 'from the secrets that the cluster was created with, or from';
+
+/** A lock may have the digest of a key as another machine had saved it. The normalized form comes first. */
+function withAnyLineEnds(pem: string): readonly string[] {
+  return [pem, pem.replaceAll('\n', '\r\n')].flatMap((text) => [text, text.slice(0, -1), text.trimEnd()]);
+}
 
 function ofPublicKey(pem: string): string {
   return digestOf(pem.trim(), DIGITS);

@@ -346,6 +346,22 @@ describe('members', () => {
   });
 });
 
+it.each([[[]], [['--check-hosts']], [['--runbook-step', 'repair', 'w1']], [['--runbook-step', 'join', 'w1']]])(
+  'a member with another node name gets no file: %j',
+  (args) => {
+    differ('w1', HAPROXY);
+    const named = (name: string) => apply('steady', ['member', 'member', 'member', `member; node ${name}`], ...args);
+    const stderr = expect.stringContaining('w1: the host at 10.77.0.21 has joined as the node db') as string;
+    expect(named('db')).toMatchObject({ status: 1, steps: '', stderr });
+    expect(named('w1').status).toBe(0);
+  },
+);
+
+it('keys with other line ends do not count as changed', () => {
+  apply('steady', MEMBERS, '--check');
+  expect(readFileSync(join(hosts(), 'commands'), 'utf8')).toContain('--loose=/etc/kvorum/pki/');
+});
+
 it('lists the changes of members while a runbook is pending, and the hosts that it cannot compare', () => {
   differ('m1', HAPROXY, '/etc/kvorum/join.sh', '/etc/kvorum/pki/sa.key');
   const states = ['member', 'member', 'down', 'empty'];

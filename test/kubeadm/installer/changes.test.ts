@@ -1,5 +1,11 @@
 import { KubernetesVersion } from 'kvorum/kubeadm';
+import type { IMachinePart } from 'kvorum/machine';
+import type { ClusterRecord } from 'kvorum/operations';
 
+import { entryDigest } from '../../../lib/changes/rows/machine-configs';
+import { compareClusters } from '../../../lib/plan/compare-clusters';
+import { takeChanges } from '../../../lib/plan/delivered-changes';
+import { recordOf } from '../../changes/records';
 import { kvorum } from '../../cli/kvorum';
 import { adopted, changed, outputOf } from '../../cluster/changed-programs';
 import type { Program } from '../../cluster/changed-programs';
@@ -29,6 +35,40 @@ it('a kubelet setting is a row for apply.sh', () => {
     [expect.stringMatching(/machine w1 +apply.sh delivers it, to one host at a time; \/etc\/kvorum\/patches\/kubelet/)],
   ]);
   expect(kvorum('plan', '--lock', lock, '--output', app.kvorumOutdir).out).toContain('run apply.sh');
+});
+
+it("a worker's new address is a row, which is delivered with its machine config", () => {
+  const before = recordOf(program());
+  const after = recordOf(program({}, { workers: [{ ...worker, address: '10.77.0.22' }] }));
+  const { taken, left } = takeChanges(before, after, ({ delivery }) => delivery === 'host update');
+  expect(taken).toContainEqual(
+    expect.objectContaining({ before: '10.77.0.21', after: '10.77.0.22', effect: 'replaces nodes' }),
+  );
+  expect(left.filter(({ delivery }) => delivery !== 'none')).toEqual([]);
+});
+
+describe("a host's row lists only its own files", () => {
+  const file = (name: string): IMachinePart => ({
+    name,
+    bind: (machine) => machine.addFile({ path: `/etc/${name}`, contents: '' }),
+  });
+  const recordWith = (shared: string[], own: string[]) =>
+    recordOf(program({}, { parts: shared.map(file), workers: [{ ...worker, parts: own.map(file) }] }));
+  const notes = (before: ClusterRecord, after: ClusterRecord) =>
+    ['m1', 'w1'].map(
+      (host) => compareClusters(before, after).find(({ subject }) => subject === `machine ${host}`)?.note,
+    );
+
+  it('when files are added, or leave some hosts', () => {
+    expect(notes(recordWith([], []), recordWith(['all'], ['db']))).toEqual(['/etc/all', '/etc/all, /etc/db']);
+    expect(notes(recordWith(['db'], []), recordWith(['all'], ['db']))).toEqual(['/etc/all, /etc/db', '/etc/all']);
+  });
+
+  it('with a lock that does not say which hosts have a file', () => {
+    const { exactMachines: _exact, ...record } = recordWith([], ['db']);
+    const machines = { ...record.machines, '/etc/db': entryDigest(record.machines!['/etc/db'], 'w1')! };
+    expect(notes({ ...record, machines }, recordWith(['all'], ['db']))).toEqual(['/etc/all', '/etc/all']);
+  });
 });
 
 it('a label reaches only new machines', () => {
