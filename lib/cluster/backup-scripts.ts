@@ -17,7 +17,7 @@ export function writeBackupScripts({ chart, folder, name }: ClusterContext): voi
   };
   onScheduledBackup(chart, (backup) => {
     backups.push(backup);
-    if (backups.length === 1) write('run-scheduled-backup.sh', () => runScriptFor(backups));
+    if (backups.length === 1) write('run-scheduled-backup.sh', () => runScriptFor(runbookName(name), backups));
     const access = backup.offCluster?._access;
     if (access === undefined) return;
     const { tool, destination = '', secretName: secret, environment } = access;
@@ -28,11 +28,15 @@ export function writeBackupScripts({ chart, folder, name }: ClusterContext): voi
   });
 }
 
-function runScriptFor(backups: readonly ScheduledBackup[]): string {
+function runScriptFor(cluster: string, backups: readonly ScheduledBackup[]): string {
   // The program may have removed a backup from the tree.
   const present = backups.filter(({ cronJob }) => cronJob.chart.node.findAll().includes(cronJob));
   const nameOf = ({ cronJob }: ScheduledBackup): string => `${cronJob.metadata.namespace ?? ''}/${cronJob.name}`;
-  return renderRunScript(present.map(nameOf), present.filter(({ runsAtCreation }) => runsAtCreation).map(nameOf));
+  return renderRunScript(
+    cluster,
+    present.map(nameOf),
+    present.filter(({ runsAtCreation }) => runsAtCreation).map(nameOf),
+  );
 }
 
 function renderExports(environment: Readonly<Record<string, string | SecretValue>>): string | SecretValue {

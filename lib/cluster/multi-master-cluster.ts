@@ -32,6 +32,7 @@ import { CLUSTER } from './codes';
 import { deployedCluster, watchChanges } from './deployment';
 import { EarlierRuns } from './earlier-runs';
 import { compareHosts } from './hosts-of-app';
+import { writeIdentity } from './identity';
 import { reportUnusedSsh, writeLogin } from './login';
 import { OwnedContext } from './owned-context';
 import { watchPlainApp } from './plain-app';
@@ -119,6 +120,7 @@ export class MultiMasterCluster extends Chart {
       const earlier = new EarlierRuns(this.context);
       if (wantsRunbooks) writeRunbooks(this.context, cluster.runbooks(), plans, earlier);
       if (given.login !== undefined) writeLogin(this.context, cluster.hosts, given.login);
+      writeIdentity(this.context, infrastructure, cluster.describe);
       reportUnusedSsh(this.context, cluster.hosts, distribution);
       const recorded = { ...cluster, context: this.context, platform: distribution.name, moved: given.moved };
       watchChanges(recorded, plans, earlier);

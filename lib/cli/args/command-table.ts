@@ -94,6 +94,7 @@ export const COMMANDS = {
       'DIR is created, or must be empty; the default is the working folder. On a terminal, the command asks for missing options. ' +
       'It installs nothing, but prints the commands for that.',
     options: {
+      name: { type: 'string', value: 'NAME', description: 'the name of the cluster (default prod)' },
       distribution: {
         type: 'string',
         value: 'NAME',
@@ -271,7 +272,7 @@ export const COMMANDS = {
       "It verifies the snapshot and the keys, and asks for the cluster's name. If all masters of a kubeadm cluster are empty, it installs them. " +
       'Then it runs restore-cluster.sh, writes the kubeconfig, and ends with status.sh. If it is interrupted, run it again.',
     options: {
-      foreign: { type: 'boolean', description: 'accept a snapshot of masters with other addresses' },
+      foreign: { type: 'boolean', description: 'accept a snapshot of another cluster' },
       round: {
         type: 'string',
         value: 'NUMBER',

@@ -8,7 +8,7 @@ import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/open-rows';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/schedule';
-import { describeKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
+import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
 import { requireProgram } from '../../tools/project/program';
@@ -72,7 +72,8 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const status = await reportStatus(run);
   const { rows } = run.cluster;
   run.log.write(describeOpenRows(name, rows));
-  if (outcome === 'created' || outcome === 'edited') run.log.write(`${name} is running.${describeKubeconfig(name)}\n`);
+  if (outcome === 'created' || outcome === 'edited')
+    run.log.write(`${name} is running.${run.api.describeKubeconfig()}\n`);
   if (status !== 0) return status === EXIT.notAsPlanned ? status : EXIT.unknown;
   const isLeftOnPurpose = run.options.skipsManifests && rows.every(({ delivery }) => delivery === 'manifest');
   return rows.length === 0 || isLeftOnPurpose ? EXIT.ok : EXIT.differences;

@@ -9,8 +9,11 @@ import { isWithin } from '../../changes/lock/contents';
 import type { DraftRow } from '../../changes/target';
 import { toChange } from '../../changes/target';
 import { show } from '../../core/errors/format';
+import { stringAt } from '../../core/schema/fields-at';
 import type { Differences } from '../../tools/drift/cluster-differences';
 import { findDifferences } from '../../tools/drift/cluster-differences';
+import { recordedIdentity, rejectOtherIdentity, UNCHECKED_IDENTITY } from '../../tools/kubeconfig/identity';
+import { clustersBelow } from '../../tools/project/deployed-clusters';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import type { AppPlan } from '../../tools/project/run-program';
@@ -43,6 +46,7 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
     const manifests = parts.flatMap((part) => part.manifests);
     const progress = new Progress();
     const options = { kubectl: new Kubectl(values.context, callSeconds), asksServer: values.server === true, progress };
+    for (const app of apps) checkIdentity(app, positionals[0], options.kubectl, err);
     const found = progress.during(() => findDifferences(manifests, options));
     const report = {
       objects: manifests.length,
@@ -58,6 +62,17 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
     if (report.unseen.length > 0) return EXIT.unknown;
     return report.changes.length > 0 ? EXIT.differences : EXIT.ok;
   });
+}
+
+/** @param name Undefined if the program has only one cluster. */
+function checkIdentity({ folder, lock }: AppPlan, name: string | undefined, kubectl: Kubectl, err: TextSink): void {
+  const cluster = clustersBelow(folder).find((one) => name === undefined || one.name === name);
+  if (cluster === undefined || lock === null) return;
+  const expected = recordedIdentity(lock, cluster);
+  if (expected === undefined) return;
+  const actual = stringAt(kubectl.get({ resource: 'namespace', names: ['kube-system'] }).objects[0], 'metadata', 'uid');
+  if (actual === undefined) err.write(UNCHECKED_IDENTITY);
+  rejectOtherIdentity(cluster.name, { expected, actual }, 'the kube context', 'Name its context with --context');
 }
 
 function readPlannedObjects({ folder }: AppPlan): readonly PlannedObjects[] {

@@ -58,6 +58,7 @@ function collectChoices(values: Args<'init'>['values'], name: string, ask: Ask |
     const answer = values[option] ?? ask?.(`${description.replace(/ \(.*/, '')}?`, DEFAULTS[option], choices);
     return (answer ?? DEFAULTS[option]) as (typeof OPTIONS)[K]['choices'][number];
   };
+  const cluster = checkedClusterName(values.name ?? 'prod');
   const isLibvirt = values.infrastructure === 'libvirt';
   if (isLibvirt && values.distribution === 'deckhouse') {
     throw new UsageError(
@@ -79,6 +80,7 @@ function collectChoices(values: Args<'init'>['values'], name: string, ask: Ask |
   }
   return {
     name,
+    cluster,
     distribution,
     release,
     infrastructure,
@@ -88,6 +90,14 @@ function collectChoices(values: Args<'init'>['values'], name: string, ask: Ask |
     ci: choose('ci'),
     esm: values.esm === true,
   };
+}
+
+/** The name becomes part of DNS names, and of the names of cloud resources. */
+function checkedClusterName(name: string): string {
+  if (/^[a-z](?:[a-z0-9-]{0,18}[a-z0-9])?$/.test(name)) return name;
+  throw new UsageError(
+    `--name ${JSON.stringify(name)} is not valid: use up to 20 lower-case letters, digits and inner hyphens, starting with a letter`,
+  );
 }
 
 function checkedRelease(distribution: Choices['distribution'], release: string): string {

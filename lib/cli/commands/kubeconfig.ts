@@ -3,7 +3,11 @@ import { resolve } from 'node:path';
 
 import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
-import { kubeconfigPath, saveKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
+import { IDENTITY_VARIABLE } from '../../runbooks/script/identity';
+import { cloudPrefix } from '../../tools/kubeconfig/api-addresses';
+import { recordedIdentity, rejectOtherIdentity } from '../../tools/kubeconfig/identity';
+import { LocalFiles } from '../../tools/kubeconfig/local-files';
+import { fetchKubeconfig, validateServer, writeKubeconfig } from '../../tools/kubeconfig/save-kubeconfig';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import { CommandError, UsageError } from '../../tools/system/errors';
@@ -33,10 +37,22 @@ export function writeAdminKubeconfig(
   }
   return withClusterPlaces(values, positionals, err, (places) => {
     const cluster = onlyCluster(clustersAt(places));
-    const file = resolve(values.file ?? kubeconfigPath(cluster.name));
-    const saved = saveKubeconfig(cluster, { file, server, host }, err, (content) => {
-      if (!force) confirmReplacement(file, content, ask);
-    });
+    const { name, wanted } = cluster;
+    const recorded = recordedIdentity(places[0]!.lock, cluster);
+    const saved = fetchKubeconfig(cluster, { server, host }, err);
+    if (saved.identity !== process.env[IDENTITY_VARIABLE]) {
+      const fix = `Name one of its masters with --host, or accept this one with ${IDENTITY_VARIABLE}=${saved.identity}`;
+      rejectOtherIdentity(name, { expected: recorded, actual: saved.identity }, saved.server, fix);
+    }
+    // The last known addresses in a cloud may be another cluster's, so they prove nothing.
+    const identity = recorded ?? (host === undefined && cloudPrefix(wanted) !== undefined ? undefined : saved.identity);
+    const found = LocalFiles.of(name, { ...wanted, identity });
+    const isOther = identity !== undefined && !force && !found.hasOwner && found.hasCa(saved.ca) === false;
+    const files = isOther ? found.withSuffix() : found;
+    const file = resolve(values.file ?? files.kubeconfig);
+    if (!force) confirmReplacement(file, saved.content, ask);
+    if (values.file === undefined && identity !== undefined) files.claim(identity);
+    writeKubeconfig(file, saved.content);
     out.write(`# ${toPrintable(cluster.name)} at ${saved.server}, with all rights until ${saved.expiry}\n`);
     out.write(`export KUBECONFIG=${toPrintable(quoteBashWord(file))}\n`);
     return EXIT.ok;

@@ -5,7 +5,8 @@ import { synthesizeCluster } from '../../tools/apply/cluster-output';
 import { reportStatus } from '../../tools/apply/health';
 import { runTasks } from '../../tools/apply/run-tasks';
 import { runbookTask } from '../../tools/apply/tasks';
-import { describeKubeconfig, validateServer } from '../../tools/kubeconfig/save-kubeconfig';
+import { adoptionCommands } from '../../tools/kubeconfig/identity';
+import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import { restoreCluster } from '../../tools/restore/restore-cluster';
@@ -48,9 +49,13 @@ async function checkResult(run: ApplyRun): Promise<number> {
   if (status === 0 && backup !== undefined) await runTasks(run, [backup]);
   run.journal.remove();
   run.log.write(
-    `${name} is restored${status === 0 ? '' : ', but has the problems above'}.${describeKubeconfig(name)}\n`,
+    `${name} is restored${status === 0 ? '' : ', but has the problems above'}.${run.api.describeKubeconfig()}\n`,
   );
   if (deployed === undefined) run.log.write(`It is not in ${lockPath}. To record it, run: kvorum apply --adopt\n`);
+  const { identity = deployed?.identity } = await run.api.connect();
+  if (deployed?.identity !== undefined && identity !== deployed.identity) {
+    run.log.write(`It now has the identity of the snapshot's cluster. To record that, run ${adoptionCommands(name)}\n`);
+  }
   if (rows.length > 0) run.log.write('The program has changes that are not applied yet: see kvorum plan\n');
   return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
 }

@@ -6,6 +6,7 @@ import type { ClusterContext } from '../../roles/cluster-context';
 import { runbookName } from '../../roles/runbook-hosts';
 import { HELP, KUBECTL, requirements } from '../../runbooks/script/beginning';
 import { FORMAT } from '../../runbooks/script/format';
+import { loadIdentity } from '../../runbooks/script/identity';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import type { SshAccess } from '../../topology/host';
 import type { DeckhouseRelease } from '../release';
@@ -63,7 +64,7 @@ function renderScript(cluster: string, installation: Installation, hasLogin: boo
     asks_password: flag(ssh?.sudoPassword !== undefined && !release.isAtLeast('1.76')),
   };
   return withValues(source, {
-    beginning: [HELP, requirements(1), KUBECTL, SSH_FUNCTIONS].join('\n'),
+    beginning: [HELP, requirements(1), KUBECTL, SSH_FUNCTIONS, loadIdentity(cluster, '../runbooks/')].join('\n'),
     cluster: Object.entries(variables)
       .map(([name, value]) => `${name}=${quoteBashWord(value)}`)
       .join('\n'),

@@ -17,10 +17,14 @@
 here=$(cd "$(dirname "$0")" && pwd)
 read_logins "$here/.."
 image=${KVORUM_INSTALLER_IMAGE:-$image}
-# Two clusters may have the same name, but not the same first master.
-container=kvorum-dhctl-$cluster-${target//:/-}
+# Two clusters may have the same name, but not the same first master, unless they are in different places in a cloud.
 state=$HOME/.kvorum/dhctl/$cluster-${target//:/-}
-kept=$HOME/.kvorum/addresses/$cluster
+is_state_of_another() {
+  if [ -e "$state/place" ]; then [ "$(< "$state/place")" != "$cluster_place" ]; else [ "$local_name" != "$cluster" ]; fi
+}
+if [ -n "$cluster_place" ] && { [ -e "$state.$cluster_place" ] || is_state_of_another; }; then state+=.$cluster_place; fi
+container=kvorum-dhctl-${state##*/}
+kept=$HOME/.kvorum/addresses/$local_name
 problems=() options=() flags=()
 
 fail() {
@@ -78,14 +82,26 @@ choose_login() {
   choose_key
 }
 
+# Whether kubectl leads to a cluster that this machine knows to be in another place.
+is_kubectl_elsewhere() {
+  local file uid
+  for file in "$HOME"/.kvorum/owners/*; do
+    read_owner "$file"
+    if [[ -z $owner_identity || $owner_place = "$cluster_place" ]]; then continue; fi
+    uid=${uid-$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> /dev/null || true)}
+    if [ "$uid" = "$owner_identity" ]; then return 0; fi
+  done
+  return 1
+}
+
 # Without its state, dhctl would create the machines of a cloud cluster a second time.
 check_not_created() {
   local adopt='If the lock is lost, restore it, or run kvorum accept --adopt'
   if [ -z "$prefix" ] || [ -e "$state" ]; then return; fi
   if grep -qs "^$prefix-master-" "$kept"; then
     problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
-  elif kube get node "$target" > /dev/null 2>&1; then
-    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt")
+  elif kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; then
+    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
   fi
 }
 
@@ -123,6 +139,7 @@ run_dhctl() {
   local name
   pull_image
   mkdir -p "$state/cache"
+  if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
   # Only the names are arguments: a proxy URL may contain a password.
   for name in "${!DHCTL_CLI_@}" {HTTP,HTTPS,NO}_PROXY {http,https,no}_proxy; do
     if [ -n "${!name-}" ]; then options+=(--env "$name"); fi
@@ -137,6 +154,8 @@ run_dhctl() {
 # At its end, dhctl prints a line for each master in a cloud: NAME | ssh [-J JUMP_HOST] USER@ADDRESS
 keep_addresses() {
   local known
+  # An earlier cluster in this place is gone, and its identity with it.
+  if [ -e "$HOME/.kvorum/owners/$local_name" ]; then claim_local_name; else claim_if_free; fi
   known=$("${docker[@]}" logs "$container" 2>&1 |
     sed -nE "s/.*($prefix-master-[0-9]+) \| ssh (-J [^ ]+ )?([^ ]+@)?([0-9]+(\.[0-9]+){3}).*/\1 \4/p" | sort -u)
   if [ -z "$known" ]; then

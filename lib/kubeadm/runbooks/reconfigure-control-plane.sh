@@ -1,6 +1,6 @@
 # The settings that an interrupted run has replaced.
 read_replaced() {
-  replaced=$(cat ~/.kvorum/"$cluster"-ClusterConfiguration.yaml 2> /dev/null || true)
+  replaced=$(cat ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml 2> /dev/null || true)
 }
 
 # No manual edit of the manifests is lost without confirmation
@@ -63,7 +63,7 @@ do_keep_configuration() {
   version=$(sed -n "s/^kubernetesVersion: //p" <<< "$current")
   wanted=$(awk -v version="$version" '/^kubernetesVersion: / { $2 = version } 1' <<< "$configuration")
   mkdir -p ~/.kvorum
-  echo "$current" > ~/.kvorum/"$cluster"-ClusterConfiguration.yaml
+  echo "$current" > ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml
   new=$(kube -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/dev/stdin --dry-run=client -o yaml <<< "$wanted")
   kube replace -f - <<< "$new"
 }

@@ -1,4 +1,4 @@
-cluster=@cluster@ tool=@tool@ label=@label@ destination=@destination@ secret=@secret@
+tool=@tool@ label=@label@ destination=@destination@ secret=@secret@
 environment=${0%.sh}.env identity='' copy=latest parent='' action=fetch
 
 # fail MESSAGE [CODE]
@@ -45,7 +45,10 @@ if [ "$action" = list ]; then
   exit
 fi
 
-: "${parent:=$HOME/.kvorum/fetched/$cluster}"
+if [ -z "$parent" ]; then
+  claim_if_free
+  parent=$HOME/.kvorum/fetched/$local_name
+fi
 if [[ $parent != /* ]]; then parent=$PWD/$parent; fi
 mkdir -p "$parent"
 work=$(mktemp -d "$parent/.incomplete-XXXXXX")

@@ -17,6 +17,9 @@ while [ $# -gt 0 ]; do
   shift
 done
 
+# @ask_kubectl@
+if [ -n "$kubectl_identity" ]; then describe_other_kubectl >&2 && exit 1; fi
+
 in_namespace() { kube ${namespace:+"--namespace=$namespace"} "$@"; }
 
 # Prints what keeps the Job's Pod from running, such as a missing image or Secret. Prints nothing while the Pod makes progress.

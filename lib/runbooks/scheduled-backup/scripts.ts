@@ -1,5 +1,6 @@
 import { quoteBashWord } from '../../core/output/bash-word';
 import { HELP, KUBECTL, requirements } from '../script/beginning';
+import { ASK_KUBECTL, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
 import { toComment } from '../script/quote';
 import { part } from '../script/script';
@@ -39,7 +40,7 @@ export function renderFetchScript(source: CopySource): string {
     'Exit codes: 0 fetched, 1 failed, 2 invalid or missing options.',
   ];
   const values = Object.entries<string>({ ...source }).map(([name, value]) => [name, quoteBashWord(value)] as const);
-  return assemble(header, [part(fetchBackup, Object.fromEntries(values))]);
+  return assemble(header, [loadIdentity(source.cluster), part(fetchBackup, Object.fromEntries(values))]);
 }
 
 /**
@@ -48,7 +49,7 @@ export function renderFetchScript(source: CopySource): string {
  * @param all The CronJobs, each as `NAMESPACE/NAME`.
  * @param atCreation Those that run in a new cluster.
  */
-export function renderRunScript(all: readonly string[], atCreation: readonly string[]): string {
+export function renderRunScript(cluster: string, all: readonly string[], atCreation: readonly string[]): string {
   const header = [
     'Runs each scheduled backup now, waits for it, and shows its message if it fails.',
     'It uses the current context of kubectl, or the command in KVORUM_KUBECTL.',
@@ -62,8 +63,12 @@ export function renderRunScript(all: readonly string[], atCreation: readonly str
     '',
     'Exit codes: 0 no backup failed, 1 a backup failed, 2 invalid options.',
   ];
-  const values = { all: all.map(quoteBashWord).join(' '), at_creation: atCreation.map(quoteBashWord).join(' ') };
-  return assemble(header, [KUBECTL, part(jobFailure), part(runScheduledBackup, values)]);
+  const values = {
+    ask_kubectl: ASK_KUBECTL,
+    all: all.map(quoteBashWord).join(' '),
+    at_creation: atCreation.map(quoteBashWord).join(' '),
+  };
+  return assemble(header, [KUBECTL, loadIdentity(cluster), part(jobFailure), part(runScheduledBackup, values)]);
 }
 
 function assemble(header: readonly string[], parts: readonly string[]): string {

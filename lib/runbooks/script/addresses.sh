@@ -4,7 +4,7 @@
 fixed() {
   masters='@masters@'
   addresses='@addresses@'
-  backups=$HOME/.kvorum/backups/@cluster@
+  backups=$HOME/.kvorum/backups/$local_name
   address_of() {
     # A new machine may have another address.
     if [ "$1" = "${dead-}" ] && [ -n "${new_address-}" ]; then echo "$new_address" && return; fi
@@ -18,9 +18,9 @@ fixed() {
 # Only the API knows them. find_masters asks it again: while a runbook works, machines come and go. What it said last is kept in a file, because it
 # says nothing when most masters are lost.
 asked() {
-  backups=$HOME/.kvorum/backups/@cluster@
+  backups=$HOME/.kvorum/backups/$local_name
   masters='@masters@'
-  kept=$HOME/.kvorum/addresses/@cluster@
+  kept=$HOME/.kvorum/addresses/$local_name
   known='' addresses='' api=''
   if is_known "$kept"; then known=$(sed '1{/^format /d;}' "$kept" 2> /dev/null || true); fi
   address_of() { awk -v name="$1" '$1 == name { print $2; found = 1; exit } END { exit !found }' <<< "$known"; }
@@ -40,7 +40,8 @@ asked() {
   }
   keep_addresses() {
     local text="format @format@"$'\n'"$known"
-    if [ -z "$known" ] || ! is_known "$kept" || [ "$text" = "$(cat "$kept")" ]; then return; fi
+    if [ -z "$known" ] || [ -n "${kubectl_identity-}" ] || ! is_known "$kept" || [ "$text" = "$(cat "$kept")" ]; then return; fi
+    claim_if_free
     mkdir -p "${kept%/*}" && echo "$text" > "$kept.$BASHPID" && mv "$kept.$BASHPID" "$kept"
   }
 }

@@ -9,8 +9,8 @@ const BASH = new BashFile(source);
 
 /** Code that lists the cluster's current and new hosts, and defines a function that prints their addresses. */
 export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHost[]): string {
-  const { name, masterNames, masters, workers, parts } = cluster;
-  const values = { cluster: quoteBashWord(name), masters: masterNames.join(' ') };
+  const { masterNames, masters, workers, parts } = cluster;
+  const values = { masters: masterNames.join(' ') };
   if (parts.itself !== undefined) {
     const names = newHosts.map((host) => host.name).join(' ');
     const coming = names === '' ? '' : BASH.lines('coming', { names });

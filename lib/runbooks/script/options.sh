@@ -42,6 +42,7 @@ done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # @choose_cluster@
+# @check_kubectl@
 # @check@
 for one in ${powered_off//,/ }; do
   if [[ " $masters " != *" $one "* ]]; then refuse "--powered-off: $one is not one of $masters"; fi
@@ -54,11 +55,13 @@ trap 'give_up 30 "The script was interrupted."' INT TERM
 exec 7<&0 < /dev/null
 # The terminal, for steps whose output goes to the log.
 exec 8>&1
+claim_if_free
 mkdir -p "$backups"
 # @demand_addresses@
 command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
+# @check_hosts@
 # @opening@
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"

@@ -60,6 +60,7 @@ meet() {
       on "$host" > "$work/unfit-$host" 2> "$work/met-$host" << 'HOST' || status=$?
 stranger
 newer_state
+if [ -n "$cluster_identity" ]; then printf '\nidentity %s\n' "$(host_identity)"; fi
 HOST
       case $status/$(reachability_of "$host" "$status" "$work/met-$host") in
         124/* | */unreachable) touch "$work/no-answer-$host" ;;

@@ -4,12 +4,13 @@ import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
 import type { RunbookCommand, RunbookCopy, Step } from '../step';
 import type { RunbookText } from '../text';
-import { text } from '../text';
+import { extractBashMessages, text } from '../text';
 import { addresses, askedOnly, remoteFunction } from './addresses';
 import { HELP, IS_KNOWN, requirements } from './beginning';
 import { FORMAT } from './format';
 import { hostFunctions } from './host-functions';
 import hosts from './hosts.sh';
+import { identityChecks, loadIdentity } from './identity';
 import kubectl from './kubectl.sh';
 import { formatMessage, languageOf } from './language';
 import type { ScriptOption } from './option';
@@ -59,6 +60,7 @@ export function renderScript(input: ScriptInput): string {
   const { cluster, steps, afterwards = text('Done.') } = input;
   // Steps of one kind have the same commands. See stepsProblem.
   const kinds = new Map(steps.map((step) => [step.kind, step]));
+  const identityMessages = Object.values(identityChecks(cluster, input.options)).flatMap(extractBashMessages);
   const sections = [
     renderHeader(input),
     HELP,
@@ -69,7 +71,7 @@ export function renderScript(input: ScriptInput): string {
       part(hosts, { arbiter: cluster.arbiter === undefined ? '' : `${cluster.arbiter} ` }),
     ].join('\n'),
     ...(cluster.hasKubernetes ? [part(kubectl)] : []),
-    languageOf([...steps.flatMap(wordsOf), afterwards]),
+    languageOf([...steps.flatMap(wordsOf), ...identityMessages, afterwards]),
     part(run),
     ['# --- what is asked and done', '', ...[...kinds.values()].flatMap((step) => functionsOf(step, cluster))].join(
       '\n',
@@ -123,7 +125,7 @@ function renderDefinitions(input: ScriptInput): string {
   const own = [
     'cluster',
     ...(hasEtcd ? ['etcd', 'tools'] : ['avoid']),
-    ...['addresses', 'its_name', 'its_address', 'KVORUM_NAMES'],
+    ...['addresses', 'its_name', 'its_address', 'KVORUM_NAMES', 'cluster_identity'],
   ];
   const shared = [...new Set([...own, ...options.map(variableOf), ...variables, ...printed])];
   return [
@@ -136,6 +138,7 @@ function renderDefinitions(input: ScriptInput): string {
     `cluster=${quoteBashWord(name)} operation=${operation}`,
     `plan=${hash}`,
     ...(hasEtcd ? [`etcd=${etcd.version} tools=${quoteBashWord([...tools].join(' '))}`] : []),
+    loadIdentity(name),
     addresses(cluster, newHosts),
     '# Hosts get these variables.',
     `shared=${quoteBashWord(shared.join(' '))}`,
@@ -183,7 +186,10 @@ function namesOf(shared: readonly string[], steps: readonly Step[]): string {
 function renderPreamble({ cluster, options, opening, steps }: ScriptInput): string {
   const isAsked = cluster.parts.itself !== undefined;
   const lines = (all: readonly string[]): string => all.join('\n');
+  const { ofKubectl, ofHosts } = identityChecks(cluster, options);
   return part(optionsPart, {
+    check_kubectl: ofKubectl,
+    check_hosts: ofHosts,
     give_address: askedOnly(cluster, 'give_address'),
     harmless: namesOf(
       HARMLESS,

@@ -39,6 +39,8 @@ ask_master() {
   local begin
   printf -v begin '%(%s)T' -1
   {
+    # shellcheck disable=SC2016 # this is for the host's shell
+    if [ -n "$cluster_identity" ]; then echo 'echo "identity $(host_identity)"'; fi
     # @early_questions@
     cat << 'HOST'
 # @questions@
@@ -48,6 +50,17 @@ HOST
 }
 # @ask_worker@
 workers='@workers@'
+declare -A said=()
+# Findings about another cluster would lead to repairs of that cluster.
+stop_at_other_cluster() {
+  touch "$work/last-backup"
+  "print_$format"
+  exit "$code"
+}
+if [ -n "${kubectl_identity-}" ]; then
+  found wrong-cluster 1 5 '' '%s' "$(describe_other_kubectl)"
+  stop_at_other_cluster
+fi
 for host in $masters; do ask_master "$host" & done
 running=0
 for host in $workers; do
@@ -58,7 +71,6 @@ wait
 
 # --- the answers
 
-declare -A said=()
 # hear HOST: takes what it has said.
 hear() {
   local word value name version
@@ -78,6 +90,15 @@ for host in $masters $workers; do
   hear "$host"
   lock_holder=${said[$host lock]-$lock_holder}
 done
+has_own_master=''
+for host in $masters; do
+  if is_other_identity "${said[$host identity]-}"; then
+    found wrong-cluster 9 5 '' '%s' "$(describe_other_host "$host" "${said[$host identity]}")"
+  elif [ -n "${said[$host identity]-}" ]; then
+    has_own_master=yes
+  fi
+done
+if [ "$code" != 0 ] && [ -z "$has_own_master" ]; then stop_at_other_cluster; fi
 # These questions need the first answers.
 has_etcd='@has_etcd@'
 if [ -n "$has_etcd" ]; then ask_hashes & fi

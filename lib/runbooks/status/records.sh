@@ -1,7 +1,22 @@
 # --- backups and journals
 
+# The folder without a suffix may have snapshots of all clusters with this name.
 last_backup() {
-  find "$backups" -name etcd.db 2> /dev/null | sort | tail -n 1 || true
+  local file
+  while IFS=/ read -r _ file; do
+    if may_be_own_snapshot "$file"; then printf '%s\n' "$file" && return; fi
+  done < <(find "$backups" "${backups%/*}"/@cluster@ -name etcd.db 2> /dev/null | awk -F / '{ print $(NF - 1) "/" $0 }' | sort -ru || true)
+}
+# Without an identity, the addresses of its members decide.
+may_be_own_snapshot() {
+  local uid='' one urls=()
+  if [ -n "$cluster_identity" ]; then uid=$(identity_in cat "$1"); fi
+  for one in $addresses; do urls+=(-e "https://$one:@peer_port@"); done
+  if [ -n "$uid" ]; then
+    [ "$uid" = "$cluster_identity" ]
+  else
+    [ ${#urls[@]} = 0 ] || grep -aqF "${urls[@]}" "$1" || ! grep -aqF '"peerURLs"' "$1"
+  fi
 }
 
 # A missing backup is a hint: the cluster works without one.

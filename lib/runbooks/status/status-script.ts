@@ -5,6 +5,7 @@ import { certificatesOf } from '../cluster';
 import { addresses, askedOnly, remoteFunction } from '../script/addresses';
 import { HELP, IS_KNOWN, KUBECTL, requirements } from '../script/beginning';
 import { hostFunctions } from '../script/host-functions';
+import { ASK_KUBECTL, HOST_MESSAGES, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
 import { toComment } from '../script/quote';
 import { part } from '../script/script';
@@ -67,10 +68,10 @@ export function statusScript(cluster: RunbookCluster): string {
       requirements(5),
       'if [ "${1-}" = --lang ]; then language=${2-}; fi',
       '',
-      ...(isAsked ? [IS_KNOWN, KUBECTL] : []),
+      ...(isAsked ? [IS_KNOWN] : []),
+      loadIdentity(name),
       addresses(cluster, []),
-      ...(isAsked ? [askedOnly(cluster, 'ask')] : []),
-      "shared='addresses KVORUM_NAMES slow_etcd_ms'",
+      "shared='addresses KVORUM_NAMES slow_etcd_ms cluster_identity'",
       hostFunctions(cluster),
     ].join('\n'),
     part(transport, { remote: remoteFunction(cluster) }),
@@ -95,6 +96,9 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
   const stopEtcd =
     unit === undefined ? 'mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/' : `systemctl stop ${unit}`;
   return [
+    ...(hasKubernetes ? [`${KUBECTL}\n${ASK_KUBECTL}`] : []),
+    ...(parts.itself === undefined ? [] : [askedOnly(cluster, 'ask')]),
+    HOST_MESSAGES,
     part(findings),
     part(networkRules),
     part(hostVerdicts, { ...values, verdict, renewal }),
@@ -114,7 +118,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
           SHARED_STATE.lines('verdicts', { pki: certificatesOf(cluster) }),
         ]
       : []),
-    part(records, { missing_keys: missingKeys(cluster) }),
+    part(records, { ...values, missing_keys: missingKeys(cluster) }),
     part(redact),
     part(output, values),
     part(main, {
@@ -139,7 +143,7 @@ function kubernetesVerdicts(cluster: RunbookCluster): string {
     NODES.lines('check_workers', { workers: workerNames(cluster), worker_verdict: workerVerdict }),
     'check_cluster',
     'show_recent_changes',
-    NODES.lines('check_kubeconfig', { has_ended: HAS_ENDED, cluster: cluster.name }),
+    NODES.lines('check_kubeconfig', { has_ended: HAS_ENDED }),
   ].join('\n');
 }
 

@@ -10,7 +10,7 @@ has_ended() {
 # You have a valid kubeconfig
 is_own_kubeconfig() {
   # @has_ended@
-  new=$HOME/.kvorum/$cluster.conf
+  new=$HOME/.kvorum/${local_name:-$cluster}.conf
   "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" || true
   if ! has_ended "$work/own.conf"; then echo yes && return; fi
   if [ -s "$new" ] && ! has_ended "$new"; then
@@ -32,7 +32,7 @@ HOST
   # The server in admin.conf may exist only on nodes. That of your old kubeconfig may be an ingress, which takes no certificates.
   old_server=$("${kubectl[@]}" config view --minify | sed -n 's/^ *server: //p' || true)
   for server in $old_server "https://$master_address:6443"; do
-    sed "s#server: .*#server: $server#" "$work/admin.conf" > "$HOME/.kvorum/$cluster.conf"
-    if "${kubectl[@]}" "--kubeconfig=$HOME/.kvorum/$cluster.conf" --request-timeout=5s get namespace kube-system; then break; fi
+    sed "s#server: .*#server: $server#" "$work/admin.conf" > "$HOME/.kvorum/${local_name:-$cluster}.conf"
+    if "${kubectl[@]}" "--kubeconfig=$HOME/.kvorum/${local_name:-$cluster}.conf" --request-timeout=5s get namespace kube-system; then break; fi
   done
 }

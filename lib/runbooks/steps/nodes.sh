@@ -1,7 +1,7 @@
 # kubectl talks to this cluster
 is_right_kubectl() {
   if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
-    newer=$HOME/.kvorum/$cluster.conf
+    newer=$HOME/.kvorum/${local_name:-$cluster}.conf
     echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
     return 1
   fi

@@ -1,4 +1,5 @@
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { splitFieldKey } from '../../changes/lock/object-keys';
 import { YamlError } from '../../yaml/error';
 import { CommandError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
@@ -15,7 +16,7 @@ export interface ClusterFact {
 }
 
 /** Where a distribution stores the values that a cluster was created with. */
-interface Source {
+export interface FactSource {
   /** The kubectl arguments that select the object. */
   readonly object: readonly string[];
   /** Extracts the YAML from the object's data. */
@@ -26,7 +27,7 @@ interface Source {
 
 const DECKHOUSE = ['podSubnetCIDR', 'serviceSubnetCIDR', 'podSubnetNodeCIDRPrefix'];
 
-const SOURCES: Readonly<Record<string, Source>> = {
+const SOURCES: Readonly<Record<string, FactSource>> = {
   Deckhouse: {
     object: ['secret', 'd8-cluster-configuration'],
     text: ({ 'cluster-configuration.yaml': text }) => text && Buffer.from(text, 'base64').toString('utf8'),
@@ -44,11 +45,31 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
 };
 
+/** The settings of a cloud provider that say where the machines are. Credentials may change, so they are left out. */
+const PROVIDER_FIELD =
+  /^\w+ClusterConfiguration (?:nodeNetworkCIDR|provider\.(?:cloudID|folderID|region|location|subscriptionId|tenantID|tenantName))$/;
+
+/** Where a cluster stores its networks. Undefined for an unknown distribution. */
+export function networkSource({ platform }: ClusterRecord): FactSource | undefined {
+  return SOURCES[platform];
+}
+
+/** Where a cluster stores its cloud provider's settings. Undefined if the record has none. */
+export function providerSource({ fields }: ClusterRecord): FactSource | undefined {
+  const keys = Object.keys(fields).filter((key) => PROVIDER_FIELD.test(key));
+  if (keys.length === 0) return undefined;
+  return {
+    object: ['secret', 'd8-provider-cluster-configuration'],
+    text: ({ 'cloud-provider-cluster-configuration.yaml': text }) =>
+      text && Buffer.from(text, 'base64').toString('utf8'),
+    places: Object.fromEntries(keys.map((key) => [key, splitFieldKey(key).at(-1)!.split('.')])),
+  };
+}
+
 /** The values of a record that were taken from the program, although only the cluster can confirm them. */
-export function assumedFacts({ platform, fields }: ClusterRecord): readonly ClusterFact[] {
-  const { places = {} } = SOURCES[platform] ?? {};
-  return Object.keys(places).flatMap((key) => {
-    const value = fields[key]?.value;
+export function assumedFacts(record: ClusterRecord, source = networkSource(record)): readonly ClusterFact[] {
+  return Object.keys(source?.places ?? {}).flatMap((key) => {
+    const value = record.fields[key]?.value;
     return value === undefined || value === null ? [] : [{ key, name: key.slice(key.indexOf(' ') + 1), value }];
   });
 }
@@ -61,13 +82,27 @@ export function assumedFacts({ platform, fields }: ClusterRecord): readonly Clus
  * @throws CommandError if kubectl cannot read them.
  */
 export function readFacts(record: ClusterRecord, context: string): readonly ClusterFact[] {
-  const source = SOURCES[record.platform];
+  const source = networkSource(record);
   if (source === undefined) throw new CommandError(`--context is not supported for ${record.platform}`);
   const [kind = '', name = ''] = source.object;
   const text = source.text(dataOf(context, kind, name));
   if (text === undefined) throw new CommandError(`the ${kind} ${name} of ${context} has no configuration`);
-  return assumedFacts(record).flatMap((fact) => {
-    const value = readFact(text, source.places[fact.key]!, `the ${kind} ${name} of ${context}`);
+  return factsIn(text, source, record, context);
+}
+
+/**
+ * The actual value of each of a record's facts, from the YAML of their source.
+ *
+ * @param context The kubectl context, for errors.
+ */
+export function factsIn(
+  text: string,
+  source: FactSource,
+  record: ClusterRecord,
+  context: string,
+): readonly ClusterFact[] {
+  return assumedFacts(record, source).flatMap((fact) => {
+    const value = readFact(text, source.places[fact.key]!, `the ${source.object.join(' ')} of ${context}`);
     return value === undefined ? [] : [{ ...fact, value }];
   });
 }

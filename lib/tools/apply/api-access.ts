@@ -1,25 +1,27 @@
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 
-import type { RecordedHost } from '../../changes/lock/cluster-record';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { toPrintable } from '../../core/errors/printable';
+import { quoteBashWord } from '../../core/output/bash-word';
+import { IDENTITY_VARIABLE } from '../../runbooks/script/identity';
 import { cloudPrefix, masterAddresses } from '../kubeconfig/api-addresses';
-import { kubeconfigPath, saveKubeconfig } from '../kubeconfig/save-kubeconfig';
+import { rejectOtherIdentity, UNCHECKED_IDENTITY, WrongClusterError } from '../kubeconfig/identity';
+import { includesCertificate, LocalFiles } from '../kubeconfig/local-files';
+import { fetchKubeconfig, writeKubeconfig } from '../kubeconfig/save-kubeconfig';
 import { CommandError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import type { ClusterOutput } from './cluster-output';
-import type { MasterStates } from './master-locks';
-import { lastLines, runCommand } from './run-command';
+import { compareFacts, compareNodeNetwork, compareNodes, hasAddress } from './compare-cluster';
+import type { ClusterNode, LiveCluster } from './live-cluster';
+import { readLiveCluster } from './live-cluster';
+import type { MasterLocks, MasterStates } from './master-locks';
+import { runCommand } from './run-command';
 import { commandLine } from './tasks';
 
-/** A Node, as the API returns it. */
-export interface ClusterNode {
-  readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> };
-  readonly status?: {
-    readonly addresses?: readonly { readonly type?: string; readonly address: string }[];
-    readonly nodeInfo?: { readonly kubeletVersion?: string };
-  };
-}
+export { WrongClusterError };
+export type { ClusterNode };
 
 /** A kubectl context that leads to the cluster. */
 export interface Connection {
@@ -33,19 +35,22 @@ export interface Connection {
   readonly identity: string | undefined;
 }
 
-/** The API or a master answers, but belongs to another cluster. */
-export class WrongClusterError extends CommandError {}
-
-class ForbiddenError extends CommandError {}
+/**
+ * What the API should lead to: the cluster that was there before the run, one that the run has created or restored, or
+ * an empty one that it is about to restore.
+ */
+type Target = 'existing' | 'new' | 'empty';
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+const NAME_CONTEXT = 'Name its context with --context';
 
 /** Chooses the kubeconfig of a run, checks that it leads to the cluster, and sets KUBECONFIG for all later commands. */
 export class ApiAccess {
   private readonly given = process.env.KUBECONFIG ?? '';
-  private readonly ownFile: string;
   private readonly pinFile: string;
-  private identity: string | undefined;
+  private readonly record: ClusterRecord;
+  private files: LocalFiles;
+  private target: Target = 'existing';
   private connection: Connection | undefined;
 
   /**
@@ -57,18 +62,20 @@ export class ApiAccess {
     private readonly context: string | undefined,
     private readonly server: string | undefined,
     private readonly out: TextSink,
-    private readonly masters: () => Promise<MasterStates>,
+    private readonly holdMasters: () => Promise<MasterStates>,
+    private readonly locks: MasterLocks,
   ) {
-    this.identity = cluster.deployed?.identity;
-    this.ownFile = kubeconfigPath(cluster.name);
+    this.record = cluster.deployed ?? cluster.wanted;
+    this.files = LocalFiles.of(cluster.name, this.record);
     this.pinFile = resolve(cluster.folder, 'apply.context');
+    delete process.env[IDENTITY_VARIABLE];
   }
 
   /** Chooses a kubeconfig for commands that only read, without contacting anything. */
   public choose(): void {
     if (this.connection !== undefined) return;
     if (this.context !== undefined) this.use(this.given, this.context);
-    else if (!this.isChosenByOperator && existsSync(this.ownFile)) this.use(this.ownFile);
+    else if (!this.isChosenByOperator && existsSync(this.files.kubeconfig)) this.use(this.files.kubeconfig);
   }
 
   /**
@@ -78,120 +85,187 @@ export class ApiAccess {
    * @throws CommandError if the API does not answer; WrongClusterError if it belongs to another cluster.
    */
   public async connect(isNew = false): Promise<Connection> {
-    if (isNew) this.identity = undefined;
-    return (this.connection ??= await this.open(isNew));
+    return this.connection ?? this.reconnect(isNew ? 'new' : 'existing');
+  }
+
+  /** Connects like `connect`, after a step that has replaced the cluster's data. */
+  public async reconnect(target: Target): Promise<Connection> {
+    this.target = target;
+    const { context, nodes, identity } = await this.open();
+    if (identity === undefined) {
+      this.out.write(UNCHECKED_IDENTITY);
+    } else if (target !== 'empty') {
+      // The lock, from which scripts get it, may not have it yet.
+      process.env[IDENTITY_VARIABLE] = identity;
+    }
+    const masters = nodes.filter(({ metadata }) => metadata.labels?.[CONTROL_PLANE] !== undefined);
+    return (this.connection = { context, masters: masters.map(({ metadata }) => metadata.name), nodes, identity });
+  }
+
+  /** In a cloud, finds out whether addresses without an owner are another cluster's, before the run logs in there. */
+  public async avoidOtherAddresses(): Promise<void> {
+    const { files, record, cluster } = this;
+    if (cloudPrefix(record) === undefined || files.hasOwner || !existsSync(files.addresses)) return;
+    try {
+      if (cluster.deployed !== undefined) {
+        if (this.isChosenByOperator) await this.verify(this.given, this.context);
+      } else if (await this.leadsElsewhere(files.kubeconfig)) {
+        this.files = files.withSuffix();
+        this.files.claim(undefined);
+      }
+    } catch (e) {
+      // Without an answer, they count as this cluster's.
+      if (!(e instanceof CommandError)) throw e;
+    } finally {
+      this.use(this.given);
+    }
+  }
+
+  /** The end of a message that says how to use the cluster's kubeconfig. Empty if there is none. */
+  public describeKubeconfig(): string {
+    const { kubeconfig } = this.files;
+    return existsSync(kubeconfig) ? ` To use it:\n  export KUBECONFIG=${quoteBashWord(kubeconfig)}` : '';
   }
 
   public close(): void {
     rmSync(this.pinFile, { force: true });
+    delete process.env[IDENTITY_VARIABLE];
   }
 
   private get isChosenByOperator(): boolean {
     return this.context !== undefined || this.given !== '' || (process.env.KVORUM_KUBECTL ?? '') !== '';
   }
 
-  private async open(isNew: boolean): Promise<Connection> {
-    const { cluster, ownFile } = this;
-    if (this.context !== undefined || (this.isChosenByOperator && !isNew)) return this.verify(this.given, this.context);
-    const canFetch = masterAddresses(cluster.wanted, cluster.name).length > 0;
-    if (existsSync(ownFile)) {
-      try {
-        return await this.verify(ownFile);
-      } catch (e) {
-        if (!canFetch || !(e instanceof CommandError)) throw e;
-      }
-    }
-    if (!canFetch) return this.verify(this.given, this.context);
-    saveKubeconfig(cluster, { file: ownFile, server: this.server }, this.out, (content) => {
-      if (!existsSync(ownFile) || readFileSync(ownFile).equals(content)) return;
-      // It may belong to another cluster with the same name.
-      renameSync(ownFile, `${ownFile}.old`);
-      this.out.write(`The earlier ${ownFile} is kept as ${ownFile}.old\n`);
-    });
-    return this.verify(ownFile);
+  private async leadsElsewhere(kubeconfig: string): Promise<boolean> {
+    if (!existsSync(kubeconfig)) return false;
+    const { record } = this;
+    const { provider, nodes } = await this.read(kubeconfig, undefined);
+    const problem = provider.length > 0 ? compareFacts(record, provider) : compareNodeNetwork(record, nodes);
+    return (problem ?? compareNodes(record, nodes)) !== undefined;
   }
 
-  private async verify(files: string, named?: string): Promise<Connection> {
-    this.use(files, named);
+  private async open(): Promise<LiveCluster> {
+    if (this.context !== undefined || (this.isChosenByOperator && this.target === 'existing')) {
+      return this.verify(this.given, this.context);
+    }
+    const canFetch = (): boolean => masterAddresses(this.cluster.wanted, this.cluster.name).length > 0;
+    if (existsSync(this.files.kubeconfig)) {
+      try {
+        return await this.verify(this.files.kubeconfig);
+      } catch (e) {
+        if (!(e instanceof CommandError) || !canFetch()) throw e;
+        // Masters that do not answer must not hide that the API is another cluster's.
+        return this.fetch(e instanceof WrongClusterError).catch((next: unknown) => {
+          throw e instanceof WrongClusterError && next instanceof CommandError && !(next instanceof WrongClusterError)
+            ? new WrongClusterError(`${e.message}\n${next.message}`)
+            : next;
+        });
+      }
+    }
+    return canFetch() ? this.fetch(false) : this.verify(this.given);
+  }
+
+  /** @param hasOtherFile Whether the existing kubeconfig leads to another cluster. */
+  private async fetch(hasOtherFile: boolean): Promise<LiveCluster> {
+    const { content } = fetchKubeconfig(this.cluster, { server: this.server }, this.out);
+    const drafts = mkdtempSync(join(tmpdir(), 'kvorum-kubeconfig-'));
+    try {
+      writeKubeconfig(join(drafts, 'config'), content);
+      const live = await this.verify(join(drafts, 'config'), undefined, hasOtherFile);
+      const file = this.files.kubeconfig;
+      if (existsSync(file) && !readFileSync(file).equals(content)) {
+        renameSync(file, `${file}.old`);
+        this.out.write(`The earlier ${file} is kept as ${file}.old\n`);
+      }
+      writeKubeconfig(file, content);
+      this.use(file, live.context);
+      return live;
+    } finally {
+      rmSync(drafts, { recursive: true, force: true });
+    }
+  }
+
+  private async verify(kubeconfig: string, context?: string, hasOtherFile = false): Promise<LiveCluster> {
+    const live = await this.read(kubeconfig, context);
+    this.compareApi(live);
+    // In a cloud the masters' addresses are among the local files, so they count less than what the API has proved.
+    const isProved =
+      live.provider.length > 0 || (live.identity !== undefined && live.identity === this.record.identity);
+    if (!isProved) await this.compareMasters(live);
+    this.claimFiles(live, kubeconfig, hasOtherFile);
+    if (isProved) await this.compareMasters(live);
+    return live;
+  }
+
+  private async read(kubeconfig: string, named: string | undefined): Promise<LiveCluster> {
+    this.use(kubeconfig, named);
     const current = await runCommand(commandLine(['kubectl', 'config', 'current-context']));
     const context = current.status === 0 ? current.stdout.trim() : undefined;
     // A context that somebody chooses in another terminal must not redirect this run.
-    this.use(files, context);
-    const shown = context === undefined ? 'kubectl' : `the kube context ${context}`;
-    const [list, identity, caProblem] = await Promise.all([
-      this.get<{ readonly items: readonly ClusterNode[] }>(shown, 'nodes'),
-      this.readIdentity(shown),
-      this.compareCa(shown),
-    ]);
-    const nodes = list?.items ?? [];
-    const isOther = identity !== undefined && this.identity !== undefined && identity !== this.identity;
-    const problem = isOther
-      ? `its identity is ${identity}, but ${this.cluster.lockPath} has ${this.identity}`
-      : (this.compareNodes(nodes) ?? caProblem);
-    if (problem !== undefined) {
-      throw new WrongClusterError(
-        `${shown} is not the cluster ${this.cluster.name}: ${problem}. Name its context with --context`,
-      );
-    }
-    const masters = nodes.filter(({ metadata }) => metadata.labels?.[CONTROL_PLANE] !== undefined);
-    return { context, masters: masters.map(({ metadata }) => metadata.name), nodes, identity };
+    this.use(kubeconfig, context);
+    return readLiveCluster(context, this.target === 'existing' ? this.record : undefined);
   }
 
-  private async readIdentity(shown: string): Promise<string | undefined> {
-    try {
-      return (await this.get<{ metadata: { uid: string } }>(shown, 'namespace', 'kube-system'))?.metadata.uid;
-    } catch (e) {
-      if (!(e instanceof ForbiddenError)) throw e;
-      this.out.write(`warning: ${shown} may not read the namespace kube-system, so its identity was not checked\n`);
-      return undefined;
+  private compareApi(live: LiveCluster): void {
+    const { record, cluster } = this;
+    const { shown, identity, nodes, ca, networks, provider } = live;
+    const isRecorded = this.target === 'existing' && cluster.deployed !== undefined;
+    if (isRecorded)
+      rejectOtherIdentity(cluster.name, { expected: record.identity, actual: identity }, shown, NAME_CONTEXT);
+    this.reject(live, compareNodes(record, nodes));
+    const file = join(cluster.folder, 'ca.crt');
+    if (ca !== undefined && existsSync(file) && !includesCertificate(ca, readFileSync(file, 'utf8'))) {
+      this.reject(live, `its CA differs from ${file}`);
+    }
+    if (!isRecorded) {
+      // An adoption takes the networks from the cluster.
+      this.reject(live, compareFacts(record, provider));
+    } else if (record.identity === undefined || identity === undefined) {
+      const fix = `${NAME_CONTEXT}. If the lock is wrong, correct the program, and run: kvorum accept ${quoteBashWord(cluster.name)} --correct FIELD=VALUE`;
+      this.reject(live, compareFacts(record, [...provider, ...networks]), fix);
+      if (provider.length === 0) this.reject(live, compareNodeNetwork(record, nodes), fix);
     }
   }
 
-  private compareNodes(nodes: readonly ClusterNode[]): string | undefined {
-    const { deployed, wanted } = this.cluster;
-    const prefix = cloudPrefix(deployed ?? wanted);
-    if (prefix !== undefined && !nodes.some(({ metadata }) => metadata.name.startsWith(`${prefix}-master-`))) {
-      return `it has no node ${prefix}-master-N`;
+  /** Clusters at two sites may have the same names, private addresses and keys. */
+  private async compareMasters(live: LiveCluster): Promise<void> {
+    const { ca, identity } = live;
+    const fix = `${NAME_CONTEXT}, or check where SSH leads`;
+    const states = await this.holdMasters();
+    for (const [address, state] of states) {
+      if (state.type !== 'held' || ca === undefined || includesCertificate(ca, state.ca ?? '')) continue;
+      this.reject(live, `its CA differs from that of the master ${address}`, fix);
     }
-    const masters = Object.entries((deployed ?? wanted).hosts).filter(([, { role }]) => role === 'master');
-    const isNode = ([name, host]: readonly [string, RecordedHost]): boolean =>
-      nodes.some(({ metadata, status }) => {
-        const addresses = status?.addresses ?? [];
-        if (host.address === undefined || addresses.length === 0) return metadata.name === name;
-        return addresses.some(({ address }) => address === host.address);
-      });
-    if (masters.length === 0 || masters.some(isNode)) return undefined;
-    return `it has none of the masters ${masters.map(([name, { address }]) => (address === undefined ? name : `${name} at ${address}`)).join(', ')}`;
+    if (identity === undefined) return;
+    for (const [address, found] of await this.locks.readIdentities(identity)) {
+      if (found === undefined || found === identity || !states.has(address)) continue;
+      this.reject(live, `its identity is ${identity}, but that of the master ${address} is ${found}`, fix);
+    }
   }
 
-  /** Clusters at two sites may have the same names and private addresses. */
-  private async compareCa(shown: string): Promise<string | undefined> {
-    const compact = (pem: string): string => pem.replace(/\s/g, '');
-    const words = ['--namespace', 'kube-system', 'configmap', 'kube-root-ca.crt'];
-    const roots = await this.get<{ readonly data?: Readonly<Record<string, string>> }>(shown, ...words);
-    if (roots === undefined) return undefined;
-    const trusted = compact(roots.data?.['ca.crt'] ?? '');
-    const file = join(this.cluster.folder, 'ca.crt');
-    if (existsSync(file) && !trusted.includes(compact(readFileSync(file, 'utf8'))))
-      return `its CA differs from ${file}`;
-    const states = [...(await this.masters())];
-    const [stranger] = states.find(([, state]) => state.type === 'held' && !trusted.includes(state.ca ?? '')) ?? [];
-    return stranger && `its CA differs from that of the master ${stranger}`;
+  private reject({ shown }: LiveCluster, problem: string | undefined, fix = NAME_CONTEXT): void {
+    if (problem === undefined) return;
+    throw new WrongClusterError(toPrintable(`${shown} is not the cluster ${this.cluster.name}: ${problem}. ${fix}`));
   }
 
-  private async get<T>(shown: string, ...words: readonly string[]): Promise<T | undefined> {
-    const outcome = await runCommand(
-      commandLine(['kubectl', 'get', ...words, '--ignore-not-found', '--output', 'json']),
-    );
-    if (outcome.status !== 0) {
-      const Failure = outcome.output.includes('(Forbidden)') ? ForbiddenError : CommandError;
-      throw new Failure(`${shown} does not answer: ${lastLines(outcome, 1).trim()}`);
+  /** @param kubeconfig What has led to the cluster. */
+  private claimFiles(live: LiveCluster, kubeconfig: string, hasOtherFile: boolean): void {
+    const { record, cluster } = this;
+    const identity = this.target === 'empty' ? (record.identity ?? live.identity) : (live.identity ?? record.identity);
+    if (identity === undefined) return;
+    if (kubeconfig !== this.files.kubeconfig) {
+      const files = LocalFiles.of(cluster.name, { ...record, identity });
+      const isShared = !files.hasOwner && files.kubeconfig === this.files.kubeconfig;
+      this.files = isShared && (hasOtherFile || this.areOtherFiles(live)) ? files.withSuffix() : files;
     }
-    try {
-      return outcome.stdout.trim() === '' ? undefined : (JSON.parse(outcome.stdout) as T);
-    } catch {
-      throw new CommandError(`kubectl has printed no JSON for ${words.join(' ')}`);
-    }
+    this.files.claim(identity);
+  }
+
+  private areOtherFiles({ ca, nodes }: LiveCluster): boolean {
+    const hasCa = this.files.hasCa(ca);
+    if (hasCa !== undefined || cloudPrefix(this.record) === undefined) return hasCa === false;
+    const addresses = masterAddresses(this.record, this.cluster.name);
+    return addresses.length > 0 && !addresses.some((address) => nodes.some((node) => hasAddress(node, address)));
   }
 
   /** The first file of KUBECONFIG decides the current context, so a file with nothing else pins it. */

@@ -75,7 +75,7 @@ export class ApplyRun {
     this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
     this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
     this.locks = new MasterLocks(this.log, (address) => sshTarget(this.cluster, address));
-    this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters());
+    this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters(), this.locks);
   }
 
   /** What decides which steps are needed now, besides the plan. */
@@ -115,6 +115,7 @@ export class ApplyRun {
   public async perform(work: () => Promise<number>): Promise<number> {
     try {
       this.log.note(`\n--- ${new Date().toISOString()} kvorum ${this.command} ${this.cluster.name}\n`);
+      await this.api.avoidOtherAddresses();
       return await work();
     } catch (e) {
       this.log.note(`${(e as Error).message}\n`);

@@ -13,6 +13,10 @@ hold_master() {
       alive) continue ;;
       'creating '*) mkdir -p "${mark%/*}" && echo "${request#* }" > "$mark.new" && sync "$mark.new" && mv "$mark.new" "$mark" ;;
       record) echo "kvorum record $(cat "$mark" 2> /dev/null)" && continue ;;
+      'identity '*)
+        echo "kvorum identity $(cluster_identity=${request#* } host_identity < /dev/null)"
+        continue
+        ;;
       created) rm -f "$mark" ;;
       'installing '*) mkdir -p "${mark%/*}" && echo "${request#* }" > "$restore_mark" && sync "$restore_mark" ;;
       installed) rm -f "$restore_mark" ;;

@@ -62,6 +62,14 @@ export class MasterLocks {
     return Promise.all([...this.held.values()].map((session) => session.creationRecord()));
   }
 
+  /** The identity in the etcd data of each locked master, by address. The expected one is the fastest to find. */
+  public async readIdentities(expected: string): Promise<ReadonlyMap<string, string | undefined>> {
+    const answers = [...this.held].map(
+      async ([address, session]) => [address, await session.readIdentity(expected)] as const,
+    );
+    return new Map(await Promise.all(answers));
+  }
+
   public async release(): Promise<void> {
     await Promise.all([...this.held.values()].map((session) => session.close()));
     this.held.clear();

@@ -4,6 +4,7 @@ import { hostname } from 'node:os';
 import type { Stream } from 'node:stream';
 
 import { quoteBashWord } from '../../core/output/bash-word';
+import { hostIdentity } from '../../runbooks/script/identity';
 import type { SshTarget } from '../system/ssh';
 import { sshCommand, sshReason } from '../system/ssh';
 import source from './hold-master.sh';
@@ -59,6 +60,7 @@ export class MasterSession {
       this.hasEnded = true;
       this.onNews();
     });
+    this.send(hostIdentity('/var/lib/etcd'));
     this.send(`${source}\nhold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
   }
 
@@ -104,6 +106,13 @@ export class MasterSession {
     this.printed = '';
     this.send('record');
     return (await this.waitFor(/kvorum record (\S*)\r?\n/))?.[1] ?? '';
+  }
+
+  /** The identity in the master's etcd data. Undefined if it has none, or it cannot be read. */
+  public async readIdentity(expected: string): Promise<string | undefined> {
+    this.printed = '';
+    this.send(`identity ${expected}`);
+    return (await this.waitFor(/kvorum identity (.+)?\r?\n/))?.[1];
   }
 
   /** Frees the lock, and ends the connection. */

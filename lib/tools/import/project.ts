@@ -21,6 +21,7 @@ export function importedFiles(
     ...projectFiles(
       {
         name: draft.input.name,
+        cluster: draft.input.name,
         release: NEW_PROGRAM.deckhouse,
         masters: 3,
         distribution: 'deckhouse',

@@ -1,13 +1,11 @@
 import { readFileSync, statSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { stringAt } from '../../core/schema/fields-at';
-import { runbookName } from '../../roles/runbook-hosts';
 import { FORMAT } from '../../runbooks/script/format';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import type { SshTarget } from '../system/ssh';
+import { LocalFiles } from './local-files';
 
 /** A URL at which clients may reach the API. */
 export interface ApiAddress {
@@ -25,7 +23,7 @@ const API_SERVER_PORT = 6443;
  */
 export function masterAddresses(record: ClusterRecord, name: string): readonly string[] {
   const prefix = cloudPrefix(record);
-  if (prefix !== undefined) return [...lastKnownMasters(name, prefix).keys()];
+  if (prefix !== undefined) return [...lastKnownMasters(name, record, prefix).keys()];
   return Object.values(record.hosts).flatMap(({ role, address }) =>
     role === 'master' && address !== undefined ? [address] : [],
   );
@@ -34,7 +32,11 @@ export function masterAddresses(record: ClusterRecord, name: string): readonly s
 /** A host of a cluster, for logging in to it. */
 export function sshTarget({ name, folder, wanted }: SynthesizedCluster, address: string): SshTarget {
   const prefix = cloudPrefix(wanted);
-  return { folder, address, name: prefix === undefined ? undefined : lastKnownMasters(name, prefix).get(address) };
+  return {
+    folder,
+    address,
+    name: prefix === undefined ? undefined : lastKnownMasters(name, wanted, prefix).get(address),
+  };
 }
 
 /** The start of the names of the machines that dhctl creates. Undefined if it creates none. */
@@ -43,8 +45,8 @@ export function cloudPrefix({ fields }: ClusterRecord): string | undefined {
 }
 
 /** Names by address, from the file that `bootstrap.sh` and the runbooks keep. Masters with another prefix belong to another cluster of the same name. */
-function lastKnownMasters(name: string, prefix: string): ReadonlyMap<string, string> {
-  const file = join(homedir(), '.kvorum', 'addresses', runbookName(name));
+function lastKnownMasters(name: string, record: ClusterRecord, prefix: string): ReadonlyMap<string, string> {
+  const file = LocalFiles.of(name, record).addresses;
   const text = statSync(file, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(file, 'utf8') : '';
   if (Number(/^format (\d+)\n/.exec(text)?.[1] ?? 1) > FORMAT) return new Map();
   return new Map(

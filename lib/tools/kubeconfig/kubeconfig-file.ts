@@ -1,3 +1,4 @@
+import type { SpawnSyncReturns } from 'node:child_process';
 import { spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -63,12 +64,7 @@ export function chooseAddress(
   const reasons: string[] = [];
   for (const address of addresses) {
     write(address.server);
-    const words = [`--kubeconfig=${draft}`, '--request-timeout=5s', 'get', '--raw', '/api'];
-    const { status, stderr, error } = spawnSync('kubectl', words, {
-      encoding: 'utf8',
-      env: process.env,
-      timeout: 60_000,
-    });
+    const { status, stderr, error } = getRaw(draft, '/api');
     if (error !== undefined && 'code' in error && error.code === 'ENOENT') {
       err.write(`warning: kubectl is not installed, so ${address.server} was not checked\n`);
       return address;
@@ -79,4 +75,15 @@ export function chooseAddress(
   const fix =
     'Name an address with --server: a public one, or https://127.0.0.1:6443 through `ssh -L 6443:MASTER:6443 HOST`.';
   throw new CommandError(['the API does not answer from this machine', ...reasons, fix].join('\n'));
+}
+
+/** The identity of the cluster that a kubeconfig leads to. Undefined if it cannot be read. */
+export function readIdentity(kubeconfig: string): string | undefined {
+  const { status, stdout } = getRaw(kubeconfig, '/api/v1/namespaces/kube-system');
+  return status === 0 ? /"uid": *"([^"]+)"/.exec(stdout)?.[1] : undefined;
+}
+
+function getRaw(kubeconfig: string, path: string): SpawnSyncReturns<string> {
+  const words = [`--kubeconfig=${kubeconfig}`, '--request-timeout=5s', 'get', '--raw', path];
+  return spawnSync('kubectl', words, { encoding: 'utf8', env: process.env, timeout: 60_000 });
 }

@@ -1,20 +1,17 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-import { quoteBashWord } from '../../core/output/bash-word';
 import { runbookName } from '../../roles/runbook-hosts';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import { fetchAdminCredentials } from './admin-credentials';
 import { apiAddresses, masterAddresses, sshTarget } from './api-addresses';
-import { chooseAddress, renderKubeconfig, validateCredentials } from './kubeconfig-file';
+import { chooseAddress, readIdentity, renderKubeconfig, validateCredentials } from './kubeconfig-file';
 
-/** Options of `saveKubeconfig`. */
+/** Options of `fetchKubeconfig`. */
 export interface KubeconfigOptions {
-  /** The file to write. */
-  readonly file: string;
   /** @default - the first address of the API that answers */
   readonly server?: string | undefined;
   /** @default - the first master that answers */
@@ -30,30 +27,28 @@ export function validateServer(server: string | undefined): void {
   }
 }
 
-/** The default path of a cluster's kubeconfig. */
-export function kubeconfigPath(cluster: string): string {
-  return join(homedir(), '.kvorum', `${runbookName(cluster)}.conf`);
-}
-
-/** The end of a message that says how to use that file. Empty if it does not exist. */
-export function describeKubeconfig(cluster: string): string {
-  const file = kubeconfigPath(cluster);
-  return existsSync(file) ? ` To use it:\n  export KUBECONFIG=${quoteBashWord(file)}` : '';
+/** An administrator's kubeconfig. */
+export interface FetchedKubeconfig {
+  readonly content: Buffer;
+  readonly server: string;
+  /** The date on which the certificate expires. */
+  readonly expiry: string;
+  /** The cluster's CA, in PEM. */
+  readonly ca: string;
+  /** The cluster's identity. Undefined without kubectl. */
+  readonly identity: string | undefined;
 }
 
 /**
- * Fetches an administrator's credentials from a master, and writes them with an address that works from this machine.
+ * Fetches an administrator's credentials from a master, and adds an address that works from this machine.
  *
- * @param beforeWrite Gets the new content, and may throw to keep the existing file.
- * @returns The address, and the date on which the certificate expires.
  * @throws CommandError if no master, or no address of the API, answers.
  */
-export function saveKubeconfig(
+export function fetchKubeconfig(
   cluster: SynthesizedCluster,
-  { file, server, host }: KubeconfigOptions,
+  { server, host }: KubeconfigOptions,
   err: TextSink,
-  beforeWrite: (content: Buffer) => void,
-): { readonly server: string; readonly expiry: string } {
+): FetchedKubeconfig {
   const name = runbookName(cluster.name);
   const masters = masterAddresses(cluster.wanted, cluster.name);
   if (host === undefined && masters.length === 0) {
@@ -68,19 +63,29 @@ export function saveKubeconfig(
   const direct = masters.length === 0 ? [host!.replace(/^.*@/, '')] : masters;
   const addresses = server === undefined ? apiAddresses(cluster.wanted, direct) : [{ server, isSingleMaster: false }];
 
-  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-  const drafts = mkdtempSync(join(dirname(file), '.kvorum-kubeconfig-'));
+  const drafts = mkdtempSync(join(tmpdir(), 'kvorum-kubeconfig-'));
   try {
     const draft = join(drafts, 'config');
     const write = (url: string): void =>
       writeFileSync(draft, renderKubeconfig(name, url, cluster.wanted.route?.endpoint, credentials), { mode: 0o600 });
     const address = chooseAddress(addresses, write, draft, err);
-    beforeWrite(readFileSync(draft));
-    renameSync(draft, file);
     if (address.isSingleMaster && cluster.wanted.masters > 1) {
       err.write(`warning: ${address.server} is a single master. For an address that survives its loss, use --server\n`);
     }
-    return { server: address.server, expiry };
+    const ca = Buffer.from(credentials.ca, 'base64').toString();
+    return { content: readFileSync(draft), server: address.server, expiry, ca, identity: readIdentity(draft) };
+  } finally {
+    rmSync(drafts, { recursive: true, force: true });
+  }
+}
+
+/** Replaces a file atomically with one that only its owner can read. */
+export function writeKubeconfig(file: string, content: Buffer): void {
+  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+  const drafts = mkdtempSync(join(dirname(file), '.kvorum-kubeconfig-'));
+  try {
+    writeFileSync(join(drafts, 'config'), content, { mode: 0o600 });
+    renameSync(join(drafts, 'config'), file);
   } finally {
     rmSync(drafts, { recursive: true, force: true });
   }

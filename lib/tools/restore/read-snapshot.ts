@@ -9,6 +9,8 @@ export interface Snapshot {
   readonly digest: string;
   /** The certificates in its objects, in PEM. Every namespace has the cluster's CA. */
   readonly certificates: ReadonlySet<string>;
+  /** The UIDs of its cluster-scoped objects named kube-system. Empty if namespaces are encrypted. */
+  readonly identities: ReadonlySet<string>;
   /** The addresses of its etcd members. */
   readonly members: ReadonlySet<string>;
   /** The numbers of the keys that encrypt its Secrets: 2 for `key2`. */
@@ -22,6 +24,8 @@ const HEADER = { magic: 16, pageSize: 24, pages: 56, end: 64 } as const;
 const MAGIC = 0xed0cdaed;
 /** More than any match, so that none is lost between two chunks. */
 const OVERLAP = 16_384;
+/** In protobuf, the name is followed by three empty fields and the UID. */
+const IDENTITY = /\n\vkube-system.\0.\0"\0\*\$([0-9a-f-]{36})/g;
 
 /**
  * Reads a snapshot, or a copy of etcd's database file, which has no checksum.
@@ -41,7 +45,12 @@ export async function readSnapshot(file: string): Promise<Snapshot> {
   }
 
   const hash = createHash('sha256');
-  const found = { certificates: new Set<string>(), members: new Set<string>(), keyNumbers: new Set<number>() };
+  const found = {
+    certificates: new Set<string>(),
+    identities: new Set<string>(),
+    members: new Set<string>(),
+    keyNumbers: new Set<number>(),
+  };
   let text = '';
   for await (const chunk of createReadStream(file, { end: databaseBytes - 1, highWaterMark: 2 ** 20 })) {
     hash.update(chunk as Buffer);
@@ -50,6 +59,7 @@ export async function readSnapshot(file: string): Promise<Snapshot> {
       // A substring would keep its whole chunk in memory.
       found.certificates.add(Buffer.from(pem).toString());
     }
+    for (const [, uid] of text.matchAll(IDENTITY)) found.identities.add(uid!);
     for (const [, address] of text.matchAll(/"peerURLs":\["https:\/\/([\w.-]{1,253}):/g)) found.members.add(address!);
     for (const [, number] of text.matchAll(/k8s:enc:secretbox:v1:key(\d{1,4}):/g)) found.keyNumbers.add(Number(number));
   }

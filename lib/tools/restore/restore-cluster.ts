@@ -16,7 +16,7 @@ import { masterNames, validateProgram, validateSnapshot } from './validate-resto
 export interface RestoreOptions {
   /** The path of the snapshot. */
   readonly snapshot: string;
-  /** Whether it may come from masters at other addresses. */
+  /** Whether it may come from another cluster. */
   readonly isForeign: boolean;
   /** What distinguishes this restore from an earlier one of the same snapshot. */
   readonly round: string | undefined;
@@ -61,18 +61,19 @@ export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Pr
         stopOnProblems(validateMasters(await run.holdMasters(), snapshot.digest));
         await run.locks.mark(`installing ${snapshot.digest}`);
       } else {
-        await run.api.connect(true);
+        await run.api.reconnect('empty');
         await run.locks.mark('installed');
       }
     },
   });
+  await run.api.reconnect('new');
 }
 
 /** The runbook verifies the snapshot on the masters, and asks. */
 async function runOnExistingMasters(run: ApplyRun, restore: Task): Promise<void> {
   run.api.choose();
   await runTasks(run, [restore]);
-  await run.api.connect(true);
+  await run.api.reconnect('new');
 }
 
 function restoreTask(cluster: ClusterOutput, { snapshot, isForeign, round }: RestoreOptions): Task {

@@ -12,10 +12,10 @@ import type { Snapshot } from './read-snapshot';
  * Why new masters of a kubeadm cluster could not use a snapshot. The synth has already compared the secrets with the
  * digests in the lock.
  *
- * @param isForeign Whether the snapshot may come from masters at other addresses.
+ * @param isForeign Whether the snapshot may come from another cluster.
  */
 export function validateSnapshot(cluster: ClusterOutput, snapshot: Snapshot, isForeign: boolean): readonly string[] {
-  const { name, folder, wanted } = cluster;
+  const { name, folder, deployed, wanted } = cluster;
   const problems: string[] = [];
   const caFile = join(folder, 'ca.crt');
   // A CA may have been renewed with the same key.
@@ -32,7 +32,13 @@ export function validateSnapshot(cluster: ClusterOutput, snapshot: Snapshot, isF
         `${keyNumber === undefined ? 'no key' : `key ${keyNumber}`}. Check out the program and the lock from the time of the snapshot`,
     );
   }
-  if (!isForeign && !masterAddresses(wanted, name).some((address) => snapshot.members.has(address))) {
+  const identity = deployed?.identity;
+  if (isForeign || (identity !== undefined && snapshot.identities.has(identity))) return problems;
+  if (identity !== undefined && snapshot.identities.size > 0) {
+    problems.push(
+      `the snapshot is of another cluster: its identity is ${[...snapshot.identities].join(' or ')}, but the lock has ${identity}. To restore it anyway, add --foreign`,
+    );
+  } else if (!masterAddresses(wanted, name).some((address) => snapshot.members.has(address))) {
     problems.push(
       `the snapshot's masters had other addresses: ${[...snapshot.members].join(', ')}. To restore it anyway, add --foreign`,
     );

@@ -13,6 +13,8 @@ export const NEW_PROGRAM = { deckhouse: '1.77', kubeadm: '1.36.3' } as const;
 export interface Choices {
   /** The package name, taken from the folder. */
   readonly name: string;
+  /** The name of the cluster. */
+  readonly cluster: string;
   /** Which Kubernetes the cluster runs. */
   readonly distribution: (typeof CHOICES.distribution)[number];
   /** Its release: `1.76` for Deckhouse, `1.36.3` for Kubernetes. */
@@ -34,4 +36,9 @@ export interface Choices {
 /** Whether the program creates the users of its machines, and so needs a public SSH key. */
 export function needsSshKey({ infrastructure, os }: Pick<Choices, 'infrastructure' | 'os'>): boolean {
   return infrastructure !== 'hosts' || os === 'flatcar';
+}
+
+/** The program's variable for the cluster. A name that the user chooses may be a keyword, or already in use. */
+export function clusterVariable({ cluster }: Pick<Choices, 'cluster'>): string {
+  return cluster === 'prod' ? cluster : 'result';
 }

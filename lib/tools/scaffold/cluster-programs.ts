@@ -1,4 +1,5 @@
 import type { Choices } from './choices';
+import { clusterVariable } from './choices';
 import { deckhouseParts } from './deckhouse-program';
 import { kubeadmParts } from './kubeadm-program';
 import type { Part } from './program-part';
@@ -15,11 +16,11 @@ export const audit = AuditPolicy.recommended();
 ${above.map((text) => `\n${text}`).join('')}
 /** The cluster. Replace the example values with yours: errors say which ones cannot work, and how to fix them. */
 export function cluster(app: ClusterApp): MultiMasterCluster {
-  ${after === '' ? 'return' : 'const prod ='} new MultiMasterCluster(app, 'prod', {
+  ${after === '' ? 'return' : `const ${clusterVariable(choices)} =`} new MultiMasterCluster(app, '${choices.cluster}', {
     replicas: ${choices.masters},
     audit,
 ${parts.map(({ code }) => indent(code, 4)).join('')}  });
-${after === '' ? '' : indent(`${after}return prod;\n`, 2)}}
+${after === '' ? '' : indent(`${after}return ${clusterVariable(choices)};\n`, 2)}}
 `;
 }
 

@@ -1,6 +1,6 @@
 import { NEW_ZONES } from '../../yandex/facts/zones';
 import type { Choices } from './choices';
-import { needsSshKey } from './choices';
+import { clusterVariable, needsSshKey } from './choices';
 import type { Part } from './program-part';
 import { login, numbers, quoteItems, sshPublicKey } from './program-part';
 
@@ -95,13 +95,14 @@ namespace: 'kube-system',
 function infrastructure(choices: Choices): readonly Part[] {
   if (!needsSshKey(choices)) return [existingHosts(choices)];
   const machines = { hosts: ignitionHosts, libvirt, yandex }[choices.infrastructure];
-  return [sshPublicKey(choices), OPERATOR, machines(choices)];
+  return [sshPublicKey(choices), operator(choices), machines(choices)];
 }
 
 /** Declares `parts`, for machines that start without a user. */
-const OPERATOR: Part = {
-  imports: { kvorum: ['Findings'], 'kvorum/machine': ['LoginUser', 'SudoRules', 'TimeSync'] },
-  above: `/** What every machine gets in addition to Kubernetes. */
+function operator(choices: Choices): Part {
+  return {
+    imports: { kvorum: ['Findings'], 'kvorum/machine': ['LoginUser', 'SudoRules', 'TimeSync'] },
+    above: `/** What every machine gets in addition to Kubernetes. */
 const parts = [
   new LoginUser({ name: 'ops', admin: true, sshAuthorizedKeys: [sshPublicKey] }),
   // Scripts log in as this user, and cannot type a password.
@@ -109,10 +110,10 @@ const parts = [
   new TimeSync({ servers: ['0.pool.ntp.org', '1.pool.ntp.org'] }),
 ];
 `,
-  code: '',
-  after:
-    "Findings.of(prod).acknowledge('KV5764', 'runbooks need sudo without a password, and ops logs in only by key');\n",
-};
+    code: '',
+    after: `Findings.of(${clusterVariable(choices)}).acknowledge('KV5764', 'runbooks need sudo without a password, and ops logs in only by key');\n`,
+  };
+}
 
 function existingHosts({ masters, os }: Choices): Part {
   const rows = numbers(masters).map((i) => `    { name: 'master-${i}', address: '10.0.0.${10 + i}' },\n`);
@@ -230,10 +231,10 @@ const state = {
 }
 
 /** Nodes reach the API through their own haproxy. Clients get a virtual IP, or the cloud's load balancer. */
-function endpoint({ os, infrastructure: machines }: Choices): Part {
+function endpoint({ cluster, os, infrastructure: machines }: Choices): Part {
   const above = `/** The name and port of the API, and where its balancers come from. */
 const api = {
-  name: 'api.prod.internal',
+  name: 'api.${cluster}.internal',
   port: 8443,
   ca: Kubeadm.CA_FILE,
   programs: ${SYSTEMS[os].balancers},

@@ -6,7 +6,7 @@ export interface Part {
   readonly code: string;
   /** Declarations above the cluster. */
   readonly above?: string;
-  /** Statements after the cluster, which is named `prod` there. */
+  /** Statements after the cluster, which is in the variable `clusterVariable`. */
   readonly after?: string;
 }
 

@@ -51,9 +51,9 @@ ${isVendored ? VENDOR_ROW : ''}| \`dist/\` | manifests, for kubectl or GitOps; \
 ${choices.distribution === 'kubeadm' ? kubeadmSteps(choices) : deckhouseSteps(choices)}
 
 \`kvorum apply\` shows its steps, and asks before it runs them. You can interrupt it and run it again. It ends with a verified
-snapshot in \`~/.kvorum/backups/prod/\`, a kubeconfig, and the lock. Commit the lock: without it, changes are not checked.
+snapshot in \`~/.kvorum/backups/${choices.cluster}/\`, a kubeconfig, and the lock. Commit the lock: without it, changes are not checked.
 
-${commands('export KUBECONFIG=~/.kvorum/prod.conf', 'kubectl get nodes')}
+${commands(`export KUBECONFIG=~/.kvorum/${choices.cluster}.conf`, 'kubectl get nodes')}
 
 ${commands('git add kvorum.lock.json')}
 
@@ -63,13 +63,12 @@ ${commands('git add kvorum.lock.json')}
 2. Merge, and run \`npx kvorum apply\`. Changes that could cost the masters their quorum go through their runbook.
 3. Commit \`kvorum.lock.json\`, which records what was done.
 ${ACCEPTED_BY[choices.ci]}
-The on-call runbooks are in \`kvorum.out/prod/runbooks/\`.
+The on-call runbooks are in \`kvorum.out/${choices.cluster}/runbooks/\`.
 
 \`npx kvorum explain CODE\` explains an error. The documentation is in \`node_modules/kvorum/docs/\`.
 `;
 }
 
-const OUTPUT = 'kvorum.out/prod';
 const APPLY = 'npx kvorum apply';
 
 function commands(...lines: readonly string[]): string {
@@ -85,13 +84,13 @@ function kubeadmSteps(choices: Choices): string {
   ].join('\n\n');
 }
 
-function installSteps({ infrastructure, os }: Choices): readonly string[] {
+function installSteps({ cluster, infrastructure, os }: Choices): readonly string[] {
   const apply = commands(APPLY);
   switch (infrastructure) {
     case 'hosts':
       return [
         os === 'flatcar'
-          ? `The next command waits while you install each host with its own file from \`${OUTPUT}/hosts/\`:\n` +
+          ? `The next command waits while you install each host with its own file from \`kvorum.out/${cluster}/hosts/\`:\n` +
             '`flatcar-install -d DISK -V 4593.2.5 -i HOST.ign`.'
           : 'In `login`, replace `ops` with a user who may use sudo without a password; for a jump host, add `jumpHost`. Then:',
         apply,
@@ -101,7 +100,7 @@ function installSteps({ infrastructure, os }: Choices): readonly string[] {
         'Prepare each hypervisor:',
         commands(
           'npm run synth',
-          `ssh root@10.0.0.2 bash -s -- kvm-1 < ${OUTPUT}/libvirt/prepare-hypervisor.sh   # for each hypervisor`,
+          `ssh root@10.0.0.2 bash -s -- kvm-1 < kvorum.out/${cluster}/libvirt/prepare-hypervisor.sh   # for each hypervisor`,
         ),
         `Create the machines and the cluster. That also needs ${os === 'flatcar' ? 'virsh and curl' : 'virsh, curl and xorriso'} here:`,
         apply,
@@ -113,7 +112,7 @@ function installSteps({ infrastructure, os }: Choices): readonly string[] {
         'From outside their network, a master is the jump host. Create the machines first. That prints their `public_address`,\nand the `api_address`:',
         commands(
           'npm run synth',
-          `${OUTPUT}/apply.sh`,
+          `kvorum.out/${cluster}/apply.sh`,
           'ssh ops@PUBLIC_ADDRESS true   # confirms the host key of the jump host',
         ),
         "Add `jumpHost: 'ops@PUBLIC_ADDRESS'` to `login` in `cluster.ts`, then:",

@@ -115,12 +115,12 @@ answer test -e "$restored/kubernetes.tar"
 HOST
   )
   if [ "$replaced" = no ] || kube get namespace kube-system > /dev/null 2>&1; then
-    if [ -e "$work/admin.conf" ]; then echo "yes: run in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
+    if [ -e "$work/admin.conf" ]; then echo "yes: run in each shell: export KUBECONFIG=$HOME/.kvorum/${local_name:-$cluster}.conf"; else echo yes; fi
   else
-    echo "no: your kubeconfig is for the replaced CA. Run: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
+    echo "no: your kubeconfig is for the replaced CA. Run: export KUBECONFIG=$HOME/.kvorum/${local_name:-$cluster}.conf"
   fi
 }
 use_new_kubeconfig() {
   # The script goes on with it.
-  if [ -e "$work/kubeconfig" ]; then cp "$HOME/.kvorum/$cluster.conf" "$work/kubeconfig"; fi
+  if [ -e "$work/kubeconfig" ]; then cp "$HOME/.kvorum/${local_name:-$cluster}.conf" "$work/kubeconfig"; fi
 }

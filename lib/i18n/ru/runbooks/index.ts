@@ -4,6 +4,7 @@ import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
 import { HARDENING } from './hardening';
 import { HOST_STATE } from './host-state';
+import { IDENTITY } from './identity';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
@@ -16,6 +17,7 @@ import { UPGRADES } from './upgrades';
 export const RU: RunbookCatalogue = {
   ...COMMON,
   ...SNAPSHOTS,
+  ...IDENTITY,
   ...STATUS,
   ...SCHEDULED_BACKUP,
   ...DECKHOUSE,

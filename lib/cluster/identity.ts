@@ -1,0 +1,26 @@
+import { cloudPlace } from '../changes/lock/cloud-place';
+import { FileContent, OutputFile } from '../core/output/output-file';
+import { isDhctlInfrastructure } from '../deckhouse/dhctl/dhctl-infrastructure';
+import type { ClusterContext } from '../roles/cluster-context';
+import type { ClusterDescription } from '../roles/cluster-description';
+import type { IInfrastructure } from '../roles/roles';
+import { IDENTITY_FILE } from '../runbooks/script/identity';
+
+/** Writes the file by which the scripts tell their cluster from others with the same name. */
+export function writeIdentity(
+  { chart, folder, deployed, _hasRunbooks }: ClusterContext,
+  infrastructure: IInfrastructure | undefined,
+  describe: () => readonly ClusterDescription[],
+): void {
+  const identity = deployed?.identity ?? '';
+  // In a cloud, bootstrap.sh reads it too.
+  if (!isDhctlInfrastructure(infrastructure) && (identity === '' || _hasRunbooks === false)) return;
+  const content = FileContent.lazy(() => {
+    const fields =
+      deployed?.fields ?? Object.fromEntries(describe().flatMap((one) => Object.entries(one.fields ?? {})));
+    return Object.entries({ identity, place: cloudPlace({ fields }) })
+      .map(([key, value]) => (value === '' ? '' : `${key} ${value}\n`))
+      .join('');
+  });
+  new OutputFile(chart, IDENTITY_FILE, { path: `${folder}/runbooks/${IDENTITY_FILE}`, content });
+}
