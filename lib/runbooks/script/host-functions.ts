@@ -2,7 +2,6 @@ import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { IS_KNOWN } from './beginning';
 import source from './host-functions.sh';
-import { hostIdentity } from './identity';
 
 const BASH = new BashFile(source);
 const IS_STRANGE = BASH.lines('is_strange');
@@ -39,7 +38,6 @@ export function hostFunctions(cluster: RunbookCluster): string {
     ...(hasEtcd
       ? [BASH.lines('etcd', values), BASH.lines('stranger_in_etcd', { ...values, name, is_strange: IS_STRANGE })]
       : [BASH.lines('masters', { is_strange: IS_STRANGE })]),
-    hostIdentity(hasEtcd ? places.dataDir : undefined),
     'FUNCTIONS',
   ].join('\n');
 }

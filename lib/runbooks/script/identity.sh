@@ -21,6 +21,18 @@ master_without_etcd() {
   host_identity() { api_identity kubectl; }
 }
 
+question() {
+  # identity_question: prints the code with which a master reports its identity, if there is one to compare it with.
+  identity_question() {
+    if [ -z "$cluster_identity" ]; then return; fi
+    printf 'cluster_identity=%q\n' "$cluster_identity"
+    cat << 'IDENTITY'
+# @host_identity@
+printf '\nidentity %s\n' "$(host_identity)"
+IDENTITY
+  }
+}
+
 api() {
   # api_identity KUBECTL...: empty if it cannot be read. A raw request skips the discovery, which is slow while the API is down.
   api_identity() {

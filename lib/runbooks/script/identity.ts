@@ -41,6 +41,11 @@ export function hostIdentity(dataDir: string | undefined): string {
     : `${BASH.lines('data')}\n${BASH.lines('member', { data_dir: dataDir })}`;
 }
 
+/** Code that defines `identity_question`. */
+export function identityQuestion({ hasEtcd, places }: RunbookCluster): string {
+  return BASH.lines('question', { host_identity: hostIdentity(hasEtcd ? places.dataDir : undefined) });
+}
+
 /** A runbook's checks: of kubectl before it takes addresses from there, and of the masters once they have answered. */
 export function identityChecks(
   { hasKubernetes }: RunbookCluster,

@@ -57,11 +57,7 @@ meet() {
   for host; do
     {
       status=0
-      on "$host" > "$work/unfit-$host" 2> "$work/met-$host" << 'HOST' || status=$?
-stranger
-newer_state
-if [ -n "$cluster_identity" ]; then printf '\nidentity %s\n' "$(host_identity)"; fi
-HOST
+      on "$host" > "$work/unfit-$host" 2> "$work/met-$host" <<< $'stranger\nnewer_state\n'"$(identity_question)" || status=$?
       case $status/$(reachability_of "$host" "$status" "$work/met-$host") in
         124/* | */unreachable) touch "$work/no-answer-$host" ;;
         */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/met-$host")" >&2 ;;

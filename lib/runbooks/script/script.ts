@@ -10,7 +10,7 @@ import { HELP, IS_KNOWN, requirements } from './beginning';
 import { FORMAT } from './format';
 import { hostFunctions } from './host-functions';
 import hosts from './hosts.sh';
-import { identityChecks, loadIdentity } from './identity';
+import { identityChecks, identityQuestion, loadIdentity } from './identity';
 import kubectl from './kubectl.sh';
 import { formatMessage, languageOf } from './language';
 import type { ScriptOption } from './option';
@@ -125,7 +125,7 @@ function renderDefinitions(input: ScriptInput): string {
   const own = [
     'cluster',
     ...(hasEtcd ? ['etcd', 'tools'] : ['avoid']),
-    ...['addresses', 'its_name', 'its_address', 'KVORUM_NAMES', 'cluster_identity'],
+    ...['addresses', 'its_name', 'its_address', 'KVORUM_NAMES'],
   ];
   const shared = [...new Set([...own, ...options.map(variableOf), ...variables, ...printed])];
   return [
@@ -139,6 +139,7 @@ function renderDefinitions(input: ScriptInput): string {
     `plan=${hash}`,
     ...(hasEtcd ? [`etcd=${etcd.version} tools=${quoteBashWord([...tools].join(' '))}`] : []),
     loadIdentity(name),
+    identityQuestion(cluster),
     addresses(cluster, newHosts),
     '# Hosts get these variables.',
     `shared=${quoteBashWord(shared.join(' '))}`,

@@ -39,8 +39,7 @@ ask_master() {
   local begin
   printf -v begin '%(%s)T' -1
   {
-    # shellcheck disable=SC2016 # this is for the host's shell
-    if [ -n "$cluster_identity" ]; then echo 'echo "identity $(host_identity)"'; fi
+    identity_question
     # @early_questions@
     cat << 'HOST'
 # @questions@

@@ -5,7 +5,7 @@ import { certificatesOf } from '../cluster';
 import { addresses, askedOnly, remoteFunction } from '../script/addresses';
 import { HELP, IS_KNOWN, KUBECTL, requirements } from '../script/beginning';
 import { hostFunctions } from '../script/host-functions';
-import { ASK_KUBECTL, HOST_MESSAGES, loadIdentity } from '../script/identity';
+import { ASK_KUBECTL, HOST_MESSAGES, identityQuestion, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
 import { toComment } from '../script/quote';
 import { part } from '../script/script';
@@ -70,8 +70,9 @@ export function statusScript(cluster: RunbookCluster): string {
       '',
       ...(isAsked ? [IS_KNOWN] : []),
       loadIdentity(name),
+      identityQuestion(cluster),
       addresses(cluster, []),
-      "shared='addresses KVORUM_NAMES slow_etcd_ms cluster_identity'",
+      "shared='addresses KVORUM_NAMES slow_etcd_ms'",
       hostFunctions(cluster),
     ].join('\n'),
     part(transport, { remote: remoteFunction(cluster) }),

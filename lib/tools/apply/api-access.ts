@@ -102,6 +102,12 @@ export class ApiAccess {
     return (this.connection = { context, masters: masters.map(({ metadata }) => metadata.name), nodes, identity });
   }
 
+  /** Forgets the connection before a step that may start the cluster again from nothing, with another identity. */
+  public disconnect(): void {
+    this.connection = undefined;
+    delete process.env[IDENTITY_VARIABLE];
+  }
+
   /** In a cloud, finds out whether addresses without an owner are another cluster's, before the run logs in there. */
   public async avoidOtherAddresses(): Promise<void> {
     const { files, record, cluster } = this;
@@ -129,7 +135,7 @@ export class ApiAccess {
 
   public close(): void {
     rmSync(this.pinFile, { force: true });
-    delete process.env[IDENTITY_VARIABLE];
+    this.disconnect();
   }
 
   private get isChosenByOperator(): boolean {

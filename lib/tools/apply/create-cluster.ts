@@ -103,6 +103,7 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
     before: async ({ creates, isManual }) => {
       // Hosts that form the cluster when they boot cannot be asked before.
       if (creates !== true || isManual) return;
+      run.api.disconnect();
       const now = await waitForMasters(run);
       if (!isResumed(run, now)) rejectData(now);
       // A master that was silent before may have data.
