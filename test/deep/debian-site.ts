@@ -77,12 +77,17 @@ export class DebianSite {
     await this.lab.up(releases);
     copyFileSync(PROGRAM, join(this.folder, 'main.cjs'));
     write(join(this.folder, 'cdk8s.yaml'), 'app: node main.cjs\n');
-    link(join(this.folder, 'node_modules/kvorum'), checkout);
-    const command = `#!/bin/sh\nexec '${process.execPath}' '${join(checkout, 'build/cli/main.js')}' "$@"\n`;
-    write(join(this.folder, 'bin/kvorum'), command, 0o755);
+    this.useLibrary(checkout);
     initSecrets(join(this.folder, 'secrets'), 'ECDSA-P256');
     this.edit({ release: releases[0]! });
     await this.boot(...this.hosts);
+  }
+
+  /** Makes the program and the command use a built checkout. */
+  public useLibrary(library: string): void {
+    link(join(this.folder, 'node_modules/kvorum'), library);
+    const command = `#!/bin/sh\nexec '${process.execPath}' '${join(library, 'build/cli/main.js')}' "$@"\n`;
+    write(join(this.folder, 'bin/kvorum'), command, 0o755);
   }
 
   public boot(...hosts: readonly HostName[]): Promise<void> {

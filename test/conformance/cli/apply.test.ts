@@ -3,13 +3,13 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import { modeOf } from '../../support/folders';
-import { ToyProject } from './toy-project';
+import { LOCK, pull, ToyCluster } from './toy-cluster';
+import type { ToyProject } from './toy-project';
 
-const LOCK = 'kvorum.lock.json';
 const BLOCK = 'touch blocked; while [ -e blocked ]; do sleep 0.1; done';
 const SUCCESS = { code: 0, err: '' };
 const saying = (text: string) => expect.stringContaining(text);
@@ -28,40 +28,18 @@ function reporting(...problems: readonly { id: string; message: string; runbooks
 }
 
 describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-keygen'] }, () => {
-  let server: ApiServer;
+  let cluster: ToyCluster;
   let toy: ToyProject;
-  let others: ToyProject[];
-  const admin = async (line: string, input?: object): Promise<string> => {
-    const verdict = await kubectl(server.kubeconfig, line.split(' '), JSON.stringify(input));
-    expect(verdict).toMatchObject({ accepted: true });
-    return verdict.stdout;
-  };
+  const admin = (line: string) => cluster.admin(line);
   const valueOf = (name: string) => admin(`get configmap ${name} --ignore-not-found -o jsonpath={.data.value}`);
   const blocked = async (): Promise<void> => {
     while (!existsSync(toy.at('blocked'))) await sleep(50);
   };
-  /** The same program on another machine. */
-  const colleague = (): ToyProject => {
-    const other = new ToyProject(server.kubeconfig, toy.at('masters'));
-    if (existsSync(toy.at(LOCK))) other.write(LOCK, toy.read(LOCK));
-    others.push(other);
-    return other;
-  };
 
-  beforeAll(async () => {
-    server = await ApiServer.start();
-    const metadata = { name: 'm0', labels: { 'node-role.kubernetes.io/control-plane': '' } };
-    const status = { addresses: [{ type: 'InternalIP', address: '192.0.2.1' }] };
-    await admin('create -f -', { apiVersion: 'v1', kind: 'Node', metadata, status });
-    await admin('-n kube-system create configmap kube-root-ca.crt --from-literal=ca.crt=OUR-CA');
-  });
-  afterAll(() => server.stop());
-  beforeEach(async () => {
-    toy = new ToyProject(server.kubeconfig);
-    others = [];
-    await admin('delete configmaps,secrets --all');
-  });
-  afterEach(() => [toy, ...others].forEach((project) => project.remove()));
+  beforeAll(async () => void (cluster = await ToyCluster.start()));
+  afterAll(() => cluster.stop());
+  beforeEach(() => void (toy = cluster.checkout()));
+  afterEach(() => cluster.reset());
 
   describe('a new cluster', () => {
     it('gets its manifests, a backup and a lock; then there is nothing to do', async () => {
@@ -123,9 +101,10 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       const { code, err } = await toy.kvorum('apply --yes');
       expect(err).toMatch(/step create .* exited with 7\n {2}disk on fire\n.*run the same command again/);
       expect([code, toy.ran().at(-1), toy.read(LOCK)]).toEqual([1, 'create', '']);
-      const other = colleague();
+      const other = cluster.checkout();
       expect(await other.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying('It is continued') });
       expect(other.ran()).toContain('create');
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, out: saying('another run has finished it') });
     });
 
     it('is never created twice: without its lock it is adopted, if the operator says so', async () => {
@@ -164,6 +143,35 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       await admin('delete configmap one');
       expect(await toy.kvorum('apply --yes --all-steps')).toMatchObject(SUCCESS);
       expect([toy.ran(), await valueOf('one')]).toEqual([['check', 'status', 'machines', 'tidy', 'status'], 'b']);
+    });
+
+    it('is not made from a stale checkout, which is told what it would have undone', async () => {
+      const stale = cluster.checkout();
+      toy.edit({ size: 5 });
+      expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
+      stale.edit({ maps: { one: 'b' } });
+      const { code, err } = await stale.kvorum('apply --yes');
+      expect(err).toMatch(/is stale.*\n.*undone.*\n {2}terraform toy size 5 -> 1\nPull first/);
+      expect([code, await valueOf('one')]).toEqual([1, 'a']);
+      pull(stale, toy);
+      expect(await stale.kvorum('apply --yes')).toMatchObject(SUCCESS);
+      expect(await valueOf('one')).toBe('b');
+    });
+
+    it('is shown with the live differences that it overwrites, and of secrets only with names', async () => {
+      toy.edit({ maps: { one: 'a', two: 'a' }, secret: {}, secretMap: true });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: expect.not.stringContaining('also') });
+      await admin('patch configmap two -p {"data":{"value":"by-hand"}}');
+      const idle = await toy.kvorum('apply --yes', { WORD: 'hunter-3' });
+      expect(idle.out).toMatch(/stay as they are without --all-steps.*\n.*default\/two/);
+      toy.edit({ maps: { one: 'b', two: 'a' } });
+      const { out } = await toy.kvorum('apply', { WORD: 'hunter-3' });
+      expect(/also changes.*\n([^]*?)\n\n/.exec(out)![1]!.trim().split(/\n +/).sort()).toEqual([
+        '~ ConfigMap default/greeting',
+        '~ ConfigMap default/two  data.value  by-hand -> a',
+        '~ Secret default/word',
+      ]);
+      expect(idle.out + out).not.toMatch(/hunter|aHVudGVy/);
     });
 
     it('is recorded as far as its steps have succeeded', async () => {
@@ -211,7 +219,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     });
 
     it('does not reach a cluster with other masters, or another CA', async () => {
-      const env = { KUBECONFIG: server.kubeconfig };
+      const env = { KUBECONFIG: cluster.server.kubeconfig };
       toy.edit({ maps: { one: 'b' } });
       toy.write('masters/192.0.2.1/etc/kubernetes/pki/ca.crt', 'THEIR-CA\n');
       expect(await toy.kvorum('apply --yes', env)).toMatchObject({ code: 1, err: saying('its CA differs') });
@@ -228,7 +236,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     });
 
     it('stays with its context when somebody chooses another', async () => {
-      toy.write('config', readFileSync(server.kubeconfig, 'utf8'));
+      toy.write('config', readFileSync(cluster.server.kubeconfig, 'utf8'));
       toy.edit({ size: 2, maps: { one: 'b' } });
       toy.on('machines', 'kubectl --kubeconfig config config unset current-context');
       expect(await toy.kvorum('apply --yes', { KUBECONFIG: toy.at('config') })).toMatchObject(SUCCESS);
@@ -271,7 +279,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     });
 
     it('excludes a second run, from the same folder or another machine', async () => {
-      const other = colleague();
+      const other = cluster.checkout();
       for (const project of [toy, other]) project.edit({ size: 2 });
       toy.on('machines', BLOCK);
       const first = toy.start('apply --yes');
@@ -308,6 +316,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       const key = execFileSync(judge('age-keygen'), { encoding: 'utf8', stdio: 'pipe' });
       toy.edit({ secret: {}, recipients: key.match(/age1\w+/) });
       expect(await toy.kvorum('apply --yes', { SOPS_AGE_KEY: key })).toMatchObject(SUCCESS);
+      expect((await toy.kvorum('apply')).out).toMatch(/nothing changes[^]*Secret values in objects were not compared/);
       expect(toy.read('dist/toy-secrets.sops.k8s.yaml')).toContain('ENC[');
       expect(atob(await admin('get secret word -o jsonpath={.data.word}'))).toBe('hunter-2-hunter');
     });
@@ -317,7 +326,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying('secret/word created') });
       toy.edit({ secret: { immutable: 'maybe' } });
       const { code, out, err } = await toy.kvorum('apply --yes');
-      const byHand = await kubectl(server.kubeconfig, ['apply', '-f', toy.at('dist/toy-secrets.k8s.yaml')]);
+      const byHand = await kubectl(cluster.server.kubeconfig, ['apply', '-f', toy.at('dist/toy-secrets.k8s.yaml')]);
       expect([code, byHand.stderr]).toEqual([1, saying('hunter-2')]);
       expect(out + err + toy.read('kvorum.out/toy/apply.log')).not.toMatch(/hunter-2|aHVudGVy/);
       expect(modeOf(toy.at('kvorum.out/toy/apply.log'))).toBe('0600');

@@ -17,6 +17,7 @@ const distribution = {
       new ApiObject(chart, name, { apiVersion: 'v1', kind, metadata: { name, namespace: 'default' }, ...more });
     for (const [name, value] of Object.entries(maps)) object('ConfigMap', name, { data: { value } });
     if (secret) object('Secret', 'word', { ...secret, stringData: { word: SecretValue.fromEnv('WORD') } });
+    if (wish.secretMap) object('ConfigMap', 'greeting', { data: { value: SecretValue.fromEnv('WORD') } });
     return {
       steps: [
         step('machines', { delivers: 'stack', needs: wish.needs, check: ['./step', 'check'] }),
@@ -32,7 +33,7 @@ const distribution = {
       ],
     };
   },
-  describe: () => ({ fields: { 'terraform/toy size': { value: size, change: 'stops' } } }),
+  describe: () => ({ fields: { 'terraform/toy size': { value: size, change: 'stops' }, ...wish.fields } }),
   operations: () => ['status', 'back-up', ...(wish.isScheduled ? ['run-scheduled-backup'] : [])].map(script),
   changePlans: ({ deployed }) =>
     deployed.masters === replicas

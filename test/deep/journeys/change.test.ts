@@ -1,6 +1,9 @@
 /** Everyday changes of a kubeadm cluster on unmodified Debian hosts, from its creation to its deletion. */
+import { join } from 'node:path';
+
 import { commandsOf } from '../../docs/tutorial';
 import { describeConformance } from '../../judges/shared';
+import { addAddOn, expectAddOnWorking } from '../../lab/add-on';
 import { Journey } from '../../lab/journey';
 import { labJudges } from '../../lab/releases';
 import { checkTraffic } from '../../lab/traffic';
@@ -28,6 +31,7 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
   });
 
   step('adds a worker', async () => {
+    await journey.reader.type('git clone --quiet . ../colleague\ncp -a secrets node_modules ../colleague');
     await journey.boot('worker-1');
     await journey.keepingTheApiUp(async () => {
       expect(await journey.reader.follow('how-to/workers.md', 'Add a worker node')).toMatch(/^worker-1 +Ready /m);
@@ -35,9 +39,28 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
     await journey.expectWorking(MORE_NODES);
   });
 
-  step('changes a kubelet setting', async () => {
+  step('a second checkout is stopped until it has pulled', async () => {
+    await journey.reader.type("git commit --allow-empty -am 'Add a worker'");
+    const output = await journey.reader.type('cd ../colleague\nnpx kvorum apply --yes || echo "exit code $?"');
+    expect(output).toMatch(/is stale[^]*would have undone[^]*worker-1[^]*Pull first[^]*exit code 1/);
+    const idle = await journey.reader.type('cd ../colleague\ngit pull --quiet\nnpx kvorum apply');
+    expect(idle).toMatch(/nothing changes\s+Secret values on hosts were not compared/);
+  });
+
+  step('the second checkout adds an add-on in one run', async () => {
+    const colleague = join(lab.home, 'colleague');
+    addAddOn(colleague);
+    await journey.reader.type("cd ../colleague\nnpx kvorum apply\ngit add .\ngit commit -m 'Add an add-on'");
+    await journey.reader.type('git pull --quiet ../colleague\nnpm run synth');
+    await expectAddOnWorking(journey);
+  });
+
+  step('changes a kubelet setting, and shows the edits by hand that this overwrites', async () => {
     journey.edit(['hardening: true,', 'hardening: true,\n      kubelet: { maxPods: 50 },']);
+    await lab.host('worker-1').exec("echo '# by hand' >> /etc/haproxy/haproxy.cfg");
     await journey.apply();
+    const log = await journey.reader.type('cat kvorum.out/prod/apply.log');
+    expect(log).toMatch(/This run also changes.*\s+~ host worker-1 +\/etc\/haproxy\/haproxy.cfg\s+Steps/);
     await journey.expectWorking(MORE_NODES);
     expect(await journey.ofNodes('status.capacity.pods')).toEqual(['50', '50', '50']);
   });

@@ -37,6 +37,7 @@ describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEA
     await journey.expectWorking(NODES);
     await expectShopOpen(journey);
     await journey.expectNoAnonymousAccess();
+    expect(await journey.reader.type('npx kvorum apply\ngit diff --exit-code')).toContain('No problems found');
   }
 
   afterAll(() => journey.stop());
