@@ -162,15 +162,10 @@ export class ClusterApp extends App {
 
   /** Writes the plan for the command, instead of the output. */
   private plan(folder: string): void {
-    const { files, charts, errors, findings } = this.synthesize();
+    const { files, charts, steps, errors, findings } = this.synthesize();
     const all = [...errors, ...validatePlace(this.places)];
-    reportPlan(
-      folder,
-      this,
-      files,
-      all,
-      setting(PLAN_OBJECTS) === undefined ? undefined : plannedObjects(this, charts),
-    );
+    const objects = setting(PLAN_OBJECTS) === undefined ? undefined : plannedObjects(this, charts);
+    reportPlan(folder, this, files, all, { steps, objects });
     if (all.length > 0) raise(joinErrors(sortErrors(all)));
     printWarnings(findings.warnings.filter(({ type }) => type.code !== WAITS_FOR_RUNBOOK));
   }

@@ -1,4 +1,5 @@
 import type { WantedDrift } from './drift';
+import type { StepPhase } from './synth/step-phases';
 
 /**
  * The environment variable with the private folder in which `kvorum plan` requests a program's plan. If it is set, no
@@ -20,6 +21,8 @@ export interface PlannedApp {
   readonly output: string;
   /** The other output folders, by their names in the report. Earlier releases leave them out. */
   readonly folders?: { readonly manifests: string; readonly terraform: string };
+  /** The steps of its clusters. Left out by earlier releases, and if a report has them. */
+  readonly steps?: readonly StepPhase[];
   /** The codes of its errors. */
   readonly errors: readonly string[];
 }

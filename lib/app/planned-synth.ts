@@ -31,12 +31,13 @@ export function reportPlan(
   },
   files: readonly PendingFile[],
   errors: readonly KvorumError[],
-  objects?: readonly PlannedObjects[],
+  { steps, objects }: Pick<PlannedApp, 'steps'> & { readonly objects?: readonly PlannedObjects[] } = {},
 ): void {
   const about: PlannedApp = {
     lock: app.lockFile === undefined ? null : resolve(app.lockFile),
     output: app.kvorumOutdir,
     folders: { manifests: app.outdir, terraform: app.terraformOutdir },
+    steps,
     errors: [...new Set(errors.flatMap(({ all }) => all.map(({ code }) => code)))],
   };
   const records = files.filter((file) => file.folder === 'files' && /\/(?:shape|plan)\.json$/.test(file.path));

@@ -116,10 +116,13 @@ export function runbooksIn(changes: readonly Change[]): readonly string[] {
   return [...new Set(changes.flatMap(({ effect, runbook }) => (effect === 'needs a runbook' ? (runbook ?? []) : [])))];
 }
 
+/** A cluster in a few words: `kubeadm 1.34.3, 3 masters`. */
+export function describeShape({ platform, version = '', masters }: ClusterRecord): string {
+  return `${`${platform} ${version}`.trim()}, ${masters} ${masters === 1 ? 'master' : 'masters'}`;
+}
+
 function clusterTitle({ name, deployed, changes }: ChangedCluster): string {
-  const { platform, version = '', masters } = deployed;
-  const about = `${`${platform} ${version}`.trim()}, ${masters} ${masters === 1 ? 'master' : 'masters'}`;
-  return `${name} (${about})${changes.length === 0 ? ': nothing changes' : ''}`;
+  return `${name} (${describeShape(deployed)})${changes.length === 0 ? ': nothing changes' : ''}`;
 }
 
 function markOf({ effect, property, before, after }: Change): string {

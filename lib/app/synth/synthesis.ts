@@ -22,6 +22,7 @@ import { planPhases } from './phases';
 import type { RenderedDocument } from './render';
 import { Renderer } from './render';
 import { applyRevision } from './revised-chart';
+import type { StepPhase } from './step-phases';
 import { stepPhases } from './step-phases';
 import { renderStacks } from './terraform';
 import type { TerraformHost } from './terraform-host';
@@ -47,6 +48,7 @@ export interface Synthesis {
   readonly files: readonly PendingFile[];
   /** The charts with their documents, in the order in which they are applied. */
   readonly charts: readonly RenderedChart[];
+  readonly steps: readonly StepPhase[];
   readonly findings: FindingSet;
   /** All errors, including those among the findings. */
   readonly errors: readonly KvorumError[];
@@ -92,7 +94,8 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     const collected = collectFindings(app, extra, tree.constructs);
     const findings = { ...collected, warnings: [...collected.warnings].sort(byPathAndCode) };
     const plan = planPhases(tree, dependencies, chartNumbers, pending);
-    pending.push(reportFile({ pending: [...pending], findings, phases: plan.phases, steps: stepPhases(app) }));
+    const steps = stepPhases(app);
+    pending.push(reportFile({ pending: [...pending], findings, phases: plan.phases, steps }));
 
     const errors = [...stacks.errors, ...orderProblems, ...renderer.errors, ...findings.errors, ...files.errors];
     // The app's own files come first, so that a clash is reported at the construct that uses one of their paths.
@@ -101,7 +104,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     if (errors.length === 0) for (const error of contentErrors(pending)) errors.push(error);
     for (const error of checkLateConstructs(app, tree)) errors.push(error);
     const named = errors.map((error) => withProp(app, error));
-    return { files: pending, charts, findings, errors: named };
+    return { files: pending, charts, steps, findings, errors: named };
   });
 }
 

@@ -26,6 +26,7 @@ import type { TextSink } from '../../tools/system/text-sink';
 import { printableSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
+import { describeNewCluster } from '../output/new-cluster';
 import type { PlacedCluster } from '../output/next-steps';
 import { acceptCommand } from '../output/next-steps';
 import type { DividedCluster } from '../output/plan-page';
@@ -75,6 +76,7 @@ async function planOfProgram(
 ): Promise<number> {
   const { compared, mismatches } = await planProgram(program, { folder: '.', seconds }, err, (planned) => {
     const apps = appsOf(planned, values.lock);
+    if (values.json !== true) showNewClusters(apps, positionals, values, out);
     return { compared: compareApps(apps, positionals), mismatches: compareWithLastSynth(apps, positionals) };
   });
   const { since, ...others } = values;
@@ -90,9 +92,23 @@ async function planOfProgram(
   return [EXIT.failure, EXIT.runbookNeeded].find((grave) => codes.includes(grave)) ?? EXIT.differences;
 }
 
+function showNewClusters(apps: readonly PlannedApp[], names: readonly string[], values: Values, out: TextSink): void {
+  const texts = apps.flatMap(({ lock, clusters, steps = [] }) =>
+    clusters
+      .filter(({ name }) => names.length === 0 || names.includes(name))
+      .filter(({ name, wanted }) => lock?._moved(name, wanted.moved ?? {}).record === undefined)
+      .map((cluster) => describeNewCluster(cluster, steps)),
+  );
+  for (const text of texts.filter((one) => one !== '')) {
+    printableSink(out).write(`${values.markdown === true ? text.replace(/^(?=.)/gm, '    ') : text}\n`);
+  }
+}
+
 function noLock(places: ProgramPlaces): CommandError {
   const how = acceptCommand(places, '--adopt');
-  return new CommandError(`there is no ${places.lock} to compare with: run ${how} to create it, once the cluster runs`);
+  return new CommandError(
+    `there is no ${places.lock} to compare with: \`npx kvorum apply\` writes it with a new cluster; for one that is running, run ${how}`,
+  );
 }
 
 /**

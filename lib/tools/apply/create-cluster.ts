@@ -1,4 +1,4 @@
-import { formatRows } from '../../changes/change-report';
+import { describeShape, formatRows } from '../../changes/change-report';
 import { compareClusters } from '../../plan/compare-clusters';
 import { withoutManifests } from '../../plan/delivered-changes';
 import { adoptedRecord } from '../accept/adopted-record';
@@ -52,9 +52,8 @@ export function describeCreation(cluster: ClusterOutput, skipsManifests: boolean
   if (!tasks.some(({ creates }) => creates)) {
     return `${name} is not in ${lockPath}, and the program has no step that creates it. It can only be adopted.\n`;
   }
-  const about = `${`${wanted.platform} ${wanted.version ?? ''}`.trim()}, ${wanted.masters} ${wanted.masters === 1 ? 'master' : 'masters'}`;
   const status = statusTask(cluster);
-  return `${name} (${about}) is not in ${lockPath}. To create it:\n${formatTasks([...tasks, ...(status ? [status] : [])])}`;
+  return `${name} (${describeShape(wanted)}) is not in ${lockPath}. To create it:\n${formatTasks([...tasks, ...(status ? [status] : [])])}`;
 }
 
 /**

@@ -22,6 +22,8 @@ export interface PlannedApp {
   readonly lock: Lock | undefined;
   /** The clusters, as the program describes them. */
   readonly clusters: readonly SynthesizedCluster[];
+  /** The steps of the clusters; undefined if the program was not run. */
+  readonly steps?: AppPlan['steps'];
   /** Whether the program has compared them with this lock. */
   readonly isOfLock: boolean;
 }
@@ -39,7 +41,13 @@ export function appsOf(apps: readonly AppPlan[], given: string | undefined): rea
     const lock = given ?? own;
     const places = { lock, output: app.output };
     return [
-      { places, lock: Lock.read(lock), clusters: clustersBelow(app.folder), isOfLock: relative('.', lock) === own },
+      {
+        places,
+        lock: Lock.read(lock),
+        clusters: clustersBelow(app.folder),
+        steps: app.steps,
+        isOfLock: relative('.', lock) === own,
+      },
     ];
   });
   if (compared.length === 0) throw new CommandError('the program compares nothing: its apps have `lock: false`');

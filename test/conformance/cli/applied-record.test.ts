@@ -19,7 +19,8 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
   let toy: ToyProject;
   const stored = async () => JSON.parse(await cluster.admin(`get ${SECRET} -o json`)).data;
   const storedRevision = async () => Number(atob((await stored()).revision));
-  const setByHand = (name: string, value: string) => cluster.admin(`patch configmap ${name} -p {"data":{"value":"${value}"}}`);
+  const setByHand = (name: string, value: string) =>
+    cluster.admin(`patch configmap ${name} -p {"data":{"value":"${value}"}}`);
   const apply = async (project: ToyProject, change: object = {}): Promise<string> => {
     project.edit(change);
     const ended = await project.kvorum('apply --yes');
@@ -44,7 +45,11 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
     const data = await stored();
     const lock = JSON.parse(gunzipSync(Buffer.from(data['lock.json.gz'], 'base64')).toString());
     expect(lock.clusters.cluster).toEqual(entryOf(toy));
-    expect([data.revision, data.commit, data.time].map(atob)).toEqual(['2', git('rev-parse HEAD'), expect.stringMatching(/^20.*T.*Z$/)]);
+    expect([data.revision, data.commit, data.time].map(atob)).toEqual([
+      '2',
+      git('rev-parse HEAD'),
+      expect.stringMatching(/^20.*T.*Z$/),
+    ]);
     expect(entryOf(toy).identity).toBe(await cluster.admin('get namespace kube-system -o jsonpath={.metadata.uid}'));
   });
 
@@ -71,7 +76,11 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
     const lock = toy.read(LOCK);
     expect(await toy.kvorum('accept --from-cluster')).toMatchObject({ code: 0, out: saying('stays as it is') });
     expect(await apply(toy)).toContain('nothing changes');
-    expect([await storedRevision(), toy.read(LOCK), await cluster.maps()]).toEqual([2, lock, { one: 'b', two: 'by-hand' }]);
+    expect([await storedRevision(), toy.read(LOCK), await cluster.maps()]).toEqual([
+      2,
+      lock,
+      { one: 'b', two: 'by-hand' },
+    ]);
   });
 
   it('shows what a restore has lost, until that is delivered again', async () => {
@@ -111,14 +120,21 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
   });
 
   it('is added to an older lock and its cluster, without undoing an edit by hand', async () => {
-    const older = toy.read(LOCK).replace(/ *"identity".*\n/, '').replace(/ *"revision": \{[^}]*\},\n/, '');
+    const older = toy
+      .read(LOCK)
+      .replace(/ *"identity".*\n/, '')
+      .replace(/ *"revision": \{[^}]*\},\n/, '');
     expect(older).not.toMatch(/identity|revision/);
     toy.write(LOCK, older);
     const other = cluster.checkout();
     await cluster.admin(`delete ${SECRET}`);
     await setByHand('two', 'by-hand');
     for (const project of [toy, other]) expect(await apply(project)).toContain('Recorded the identity');
-    expect([other.read(LOCK), await storedRevision(), (await cluster.maps()).two]).toEqual([toy.read(LOCK), 1, 'by-hand']);
+    expect([other.read(LOCK), await storedRevision(), (await cluster.maps()).two]).toEqual([
+      toy.read(LOCK),
+      1,
+      'by-hand',
+    ]);
 
     await apply(toy, { size: 2 });
     other.write(LOCK, older);

@@ -69,6 +69,21 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect([toy.ran(), toy.read(LOCK)]).toEqual([['check'], '']);
     });
 
+    it('is planned, created and compared with --app, in a repository without cdk8s.yaml', async () => {
+      rmSync(toy.at('cdk8s.yaml'));
+      toy.write('synth', '#!/bin/sh\nexec node main.cjs\n');
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('--app') });
+      const { code, out } = await toy.kvorum('plan --app ./synth');
+      expect(out).toMatch(/\+ master m0 +192.0.2.1\n +\+ ConfigMap default\/one\n[^]*2\. Step create/);
+      expect([code, existsSync(toy.at('kvorum.out'))]).toEqual([1, false]);
+      expect(await toy.kvorum('apply --yes --app ./synth')).toMatchObject(SUCCESS);
+      expect(await toy.kvorum('plan -a ./synth')).toMatchObject({
+        code: 0,
+        out: expect.not.stringContaining('create'),
+      });
+      expect(await toy.kvorum('diff --app ./synth', { KUBECONFIG: cluster.server.kubeconfig })).toMatchObject(SUCCESS);
+    });
+
     it('is not created while a master is silent', async () => {
       toy.edit({ replicas: 3 });
       toy.boot(2);

@@ -47,7 +47,11 @@ describeConformance('a continued creation', { judges: apiServerJudges }, () => {
   it('records the edits that its steps deliver, and leaves the others in the plan', async () => {
     const ended = await apply({ ...settings({ cable: 'new' }), maps: { one: 'b' } });
     expect(ended).toMatchObject({ code: 2, out: saying('Edited since') });
-    expect([await cluster.maps(), await toy.openRows(), entry().fields['toy cable'].value]).toEqual([{ one: 'b' }, ['toy'], 'old']);
+    expect([await cluster.maps(), await toy.openRows(), entry().fields['toy cable'].value]).toEqual([
+      { one: 'b' },
+      ['toy'],
+      'old',
+    ]);
   });
 
   it('takes any edit once the masters are empty again', async () => {

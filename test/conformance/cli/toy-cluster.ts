@@ -17,12 +17,16 @@ if [[ "after $*" =~ $KILL_AT ]]; then kill -KILL $PPID; fi
 /** The variables with which a run is killed at a call of kubectl, such as `before replace`. */
 export function killedAt(project: ToyProject, pattern: string): object {
   project.write('killing-kubectl', KILLING_KUBECTL);
-  return { KVORUM_KUBECTL: project.at('killing-kubectl'), KILL_AT: `^${pattern}`, KUBECONFIG: project.at('home/.kvorum/toy.conf') };
+  return {
+    KVORUM_KUBECTL: project.at('killing-kubectl'),
+    KILL_AT: `^${pattern}`,
+    KUBECONFIG: project.at('home/.kvorum/toy.conf'),
+  };
 }
 
 export class ToyCluster {
-  public static async start(): Promise<ToyCluster> {
-    const cluster = new ToyCluster(await ApiServer.start());
+  public static async start(...options: Parameters<typeof ApiServer.start>): Promise<ToyCluster> {
+    const cluster = new ToyCluster(await ApiServer.start(...options));
     await cluster.addMaster(0);
     await cluster.admin('-n kube-system create configmap kube-root-ca.crt --from-literal=ca.crt=OUR-CA');
     return cluster;
