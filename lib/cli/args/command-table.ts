@@ -255,6 +255,10 @@ export const COMMANDS = {
       },
       'dry-run': { type: 'boolean', description: 'print the plan and the commands, and contact nothing' },
       'skip-manifests': { type: 'boolean', description: 'leave the manifests to GitOps; their rows stay in the plan' },
+      'overwrite-edits': {
+        type: 'boolean',
+        description: 'overwrite objects that apply has never sent and that differ, without asking',
+      },
       'all-steps': {
         type: 'boolean',
         description: 'also run the steps for which the plan has no row, as after changing a secret',

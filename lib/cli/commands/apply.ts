@@ -4,6 +4,7 @@ import { changeCluster } from '../../tools/apply/change-cluster';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { idOf, synthesizeCluster } from '../../tools/apply/cluster-output';
 import { createOrAdopt, describeCreation } from '../../tools/apply/create-cluster';
+import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/first-deliveries';
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/open-rows';
@@ -42,6 +43,7 @@ export async function apply(
   const options: ApplyOptions = {
     yes: values.yes === true,
     adopts: values.adopt === true,
+    overwritesEdits: values['overwrite-edits'] === true,
     skipsManifests: values['skip-manifests'] === true,
     runsAll: values['all-steps'] === true,
     done: knownSteps(cluster, values.done ?? []),
@@ -71,10 +73,13 @@ async function applyCluster(run: ApplyRun): Promise<number> {
 
   const status = await reportStatus(run);
   const { rows } = run.cluster;
-  run.log.write(describeOpenRows(name, rows));
+  const isWithheld = isWithheldIn(run);
+  const open = rows.filter((row) => row.delivery === 'deletion' || !isWithheld(row));
+  run.log.write(describeOpenRows(name, open) + describeWithheld(run.firstDeliveries));
   if (outcome === 'created' || outcome === 'edited')
     run.log.write(`${name} is running.${run.api.describeKubeconfig()}\n`);
   if (status !== 0) return status === EXIT.notAsPlanned ? status : EXIT.unknown;
+  if (run.firstDeliveries.withheld.size > 0) return EXIT.differences;
   const isLeftOnPurpose = run.options.skipsManifests && rows.every(({ delivery }) => delivery === 'manifest');
   return rows.length === 0 || isLeftOnPurpose ? EXIT.ok : EXIT.differences;
 }
@@ -84,7 +89,12 @@ function describeRun(cluster: ClusterOutput, options: ApplyOptions): string {
   const { unfinished } = new Journal(cluster.folder);
   const manual = cluster.rows.filter(({ delivery }) => delivery === 'deletion' || delivery === 'person');
   const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
-  return describePlan(cluster) + steps + describeOpenRows(cluster.name, manual);
+  return (
+    describePlan(cluster) +
+    describeUnsent(cluster, options.skipsManifests) +
+    steps +
+    describeOpenRows(cluster.name, manual)
+  );
 }
 
 /** The warnings of the program have been printed once, so its messages are shown only if it fails. */

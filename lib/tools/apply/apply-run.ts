@@ -12,7 +12,8 @@ import { Journal } from './journal';
 import type { MasterStates } from './master-locks';
 import { MasterLocks } from './master-locks';
 import { RunLog } from './run-log';
-import type { Selection } from './select-tasks';
+import type { FirstDeliveries, Selection } from './select-tasks';
+import { NO_FIRST_DELIVERIES } from './select-tasks';
 
 /** The choices of the operator. */
 export interface ApplyOptions {
@@ -20,6 +21,8 @@ export interface ApplyOptions {
   readonly yes: boolean;
   /** Whether to record a running cluster that is not in the lock, without asking. */
   readonly adopts: boolean;
+  /** Whether a first delivery may overwrite an object that differs, without asking. */
+  readonly overwritesEdits: boolean;
   readonly skipsManifests: boolean;
   /** Whether to run steps for which the plan has no row, too. */
   readonly runsAll: boolean;
@@ -40,6 +43,7 @@ export interface ApplyOptions {
 export const NO_CHOICES: Omit<ApplyOptions, 'synthesize'> = {
   yes: false,
   adopts: false,
+  overwritesEdits: false,
   skipsManifests: false,
   runsAll: false,
   done: [],
@@ -61,6 +65,8 @@ export class ApplyRun {
   public hasStarted = false;
   /** Whether the run has written the lock. */
   public hasRecorded = false;
+  /** Set when the change is reviewed. */
+  public firstDeliveries: FirstDeliveries = NO_FIRST_DELIVERIES;
   private readonly releasePidFile: () => void;
 
   /** @throws CommandError if another run uses the cluster's folder. */
@@ -80,7 +86,7 @@ export class ApplyRun {
 
   /** What decides which steps are needed now, besides the plan. */
   public get selection(): Selection {
-    return { ...this.options, unfinished: this.journal.unfinished };
+    return { ...this.options, unfinished: this.journal.unfinished, firstDeliveries: this.firstDeliveries };
   }
 
   /** Runs the program again, because its output depends on the lock. */

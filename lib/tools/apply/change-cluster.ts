@@ -5,7 +5,9 @@ import { archiveJournal } from '../accept/accept-changes';
 import { CommandError } from '../system/errors';
 import { AppliedSecret } from './applied-record';
 import type { ApplyRun } from './apply-run';
-import { recordIdentity, recordRows, storeInCluster } from './record';
+import { isWithheldIn } from './first-deliveries';
+import { keysOf } from './manifest-objects';
+import { recordFirstDeliveries, recordIdentity, recordRows, storeInCluster } from './record';
 import { reviewChange } from './review-change';
 import { runTasks } from './run-tasks';
 import { allTasks } from './schedule';
@@ -36,7 +38,8 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
   }
   if (runbook !== undefined) {
     await runTasks(run, [...first, runbook.task]);
-    journal.set('todo', ...planned.last.map(({ id }) => id));
+    // An unfinished step sends all its objects, and a runbook releases none of the Pod network.
+    journal.set('todo', ...planned.last.flatMap(({ id, delivers }) => (delivers === 'network' ? [] : id)));
     if (!(await recordRows(run, ({ delivery }) => delivery === 'runbook', { plan: runbook.plan }))) {
       throw new CommandError(
         `${runbook.task.id} is done, but cannot be recorded alone: run \`kvorum accept ${run.cluster.name}\``,
@@ -52,7 +55,8 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
 /** Runs tasks, and records rows as soon as the last task of their delivery has succeeded. */
 async function deliver(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
   const delivered = new Set<Delivery>(['none']);
-  const record = (): Promise<boolean> => recordRows(run, ({ delivery }) => delivered.has(delivery));
+  const isWithheld = isWithheldIn(run);
+  const record = (): Promise<boolean> => recordRows(run, (row) => delivered.has(row.delivery) && !isWithheld(row));
   await runTasks(run, tasks, {
     after: async ({ delivers }, remaining) => {
       if (delivers === undefined || remaining.some((task) => task.delivers === delivers)) return;
@@ -61,4 +65,5 @@ async function deliver(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
     },
   });
   if (delivered.size === 1) await record();
+  await recordFirstDeliveries(run, new Set([...run.firstDeliveries.matching, ...keysOf(tasks)]));
 }

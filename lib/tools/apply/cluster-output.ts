@@ -72,7 +72,8 @@ export function synthesizeCluster(
   });
 }
 
-function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): ClusterOutput {
+/** Reads what a synth has written for one cluster of an app. */
+export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): ClusterOutput {
   if (app.lock === null) throw new CommandError(`apply needs a lock, but the app of ${name} has \`lock: false\``);
   if (app.folders === undefined)
     throw new CommandError('the program uses a version of kvorum without apply: update it');

@@ -179,8 +179,8 @@ async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
   const described = recordOfProgram(cluster);
   const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
   const record = withRunningState(name, withFacts, run.kubectl, log);
-  // Nothing shows that the manifests were ever applied.
-  await recordCluster(run, withoutManifests(record) ?? record);
+  // Nothing shows that the manifests or the Pod network were ever applied.
+  await recordCluster(run, { ...(withoutManifests(record) ?? record), network: undefined });
   run.journal.remove();
   // The record has the stacks of the program, including the machines of the hosts that are missing.
   if (Object.keys(record.hosts).length < Object.keys(wanted.hosts).length) {

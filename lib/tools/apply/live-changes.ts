@@ -1,19 +1,19 @@
 import { formatRows } from '../../changes/change-report';
 import { isSame } from '../../changes/lock/lock-text';
+import { keyOfObject } from '../../changes/lock/object-keys';
 import { entryDigest } from '../../changes/rows/machine-configs';
 import type { DraftRow } from '../../changes/target';
 import { targetId } from '../../changes/target';
 import { groupBy } from '../../core/group-by';
 import type { Differences } from '../drift/cluster-differences';
 import { findDifferences } from '../drift/cluster-differences';
-import { keyOf } from '../drift/live-objects';
 import { Progress } from '../system/progress';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import { findHostChanges } from './host-changes';
-import { isEncrypted, objectsIn, objectsOf } from './manifest-objects';
+import { decrypted, isEncrypted, keysOf, objectsIn } from './manifest-objects';
+import { objectTasks } from './select-tasks';
 import type { Task } from './tasks';
-import { tasksOf } from './tasks';
 
 /** How the running cluster differs from the manifests that `apply` sends. */
 export interface LiveChanges extends Pick<Differences, 'changes' | 'unseen'> {
@@ -28,18 +28,31 @@ export interface LiveChanges extends Pick<Differences, 'changes' | 'unseen'> {
  *
  * @throws CommandError if the cluster is unreachable.
  */
-export function compareLiveObjects({ cluster, kubectl }: ApplyRun): LiveChanges {
-  const tasks = tasksOf(cluster);
-  const { objects } = objectsOf(tasks);
-  const files = tasks.flatMap(({ manifests }) => manifests);
+export function compareLiveObjects({ cluster, kubectl }: ApplyRun, skipsManifests = false): LiveChanges {
+  const unsent = new Set(cluster.wanted.unsent);
+  // Only a first delivery depends on what is encrypted.
+  const files = [...new Set(objectTasks(cluster, skipsManifests).flatMap(({ manifests }) => manifests))].map((file) =>
+    objectsIn(file).some((object) => unsent.has(keyOfObject(object))) ? (decrypted(file) ?? file) : file,
+  );
+  const objects = files.filter((file) => !isEncrypted(file)).flatMap((file) => objectsIn(file));
   const progress = new Progress();
   const { changes, unseen } = progress.during(() => findDifferences(objects, { kubectl, asksServer: false, progress }));
   const withSecrets = files.filter(({ isSecret }) => isSecret).flatMap((file) => objectsIn(file));
   return {
     changes,
     unseen,
-    secret: new Set([...withSecrets, ...objects.filter(({ kind }) => kind === 'Secret')].map(keyOf)),
-    encrypted: files.filter(isEncrypted).flatMap((file) => objectsIn(file).map(keyOf)),
+    secret: new Set([...withSecrets, ...objects.filter(({ kind }) => kind === 'Secret')].map(keyOfObject)),
+    encrypted: files.filter(isEncrypted).flatMap((file) => objectsIn(file).map(keyOfObject)),
+  };
+}
+
+/** The part of a comparison that is about some objects. */
+export function narrowChanges(live: LiveChanges, isSelected: (key: string) => boolean): LiveChanges {
+  return {
+    ...live,
+    changes: live.changes.filter(({ target }) => isSelected(target.name)),
+    unseen: live.unseen.filter(({ target }) => isSelected(target.name)),
+    encrypted: live.encrypted.filter(isSelected),
   };
 }
 
@@ -64,38 +77,29 @@ function shows(row: DraftRow, change: DraftRow): boolean {
   );
 }
 
-/**
- * Describes what the tasks change in addition to the plan, what differs and stays so, and what was not compared.
- *
- * @param live Undefined if the objects were not compared.
- */
-export async function describeLiveChanges(
-  run: ApplyRun,
-  live: LiveChanges | undefined,
-  tasks: readonly Task[],
-): Promise<string> {
+/** Describes what the tasks change in addition to the plan, what differs and stays so, and what was not compared. */
+export async function describeLiveChanges(run: ApplyRun, live: LiveChanges, tasks: readonly Task[]): Promise<string> {
   const { cluster } = run;
-  const objects = live === undefined ? [] : formatRows(unplannedChanges(live, cluster.rows));
-  const sendsObjects = tasks.some(({ manifests }) => manifests.length > 0);
+  const objects = unplannedChanges(live, cluster.rows);
+  const sent = keysOf(tasks);
+  const changing = formatRows(objects.filter(({ target }) => sent.has(target.name)));
+  const staying = formatRows(objects.filter(({ target }) => !sent.has(target.name)));
   const hosts = await findHostChanges(run, tasks);
   const unplanned = hosts.changed.filter(({ host, name }) => !isPlannedEntry(cluster, host, name));
   const files = [...groupBy(unplanned, ({ host }) => host)].map(
     ([host, entries]) => `~ host ${host}  ${entries.map(({ name }) => name).join(', ')}`,
   );
   return [
-    section('This run also changes (cluster -> program):', [...(sendsObjects ? objects : []), ...files]),
-    section(
-      'These differ, and stay as they are without --all-steps (cluster -> program):',
-      sendsObjects ? [] : objects,
-    ),
+    section('This run also changes (cluster -> program):', [...changing, ...files]),
+    section('These differ, and stay as they are without --all-steps (cluster -> program):', staying),
     section('Not compared:', [
-      ...(live?.unseen ?? []).map(({ subject, reason }) => `${subject}: ${reason}`),
+      ...live.unseen.map(({ subject, reason }) => `${subject}: ${reason}`),
       ...hosts.unseen
         .filter(({ host }) => Object.hasOwn(cluster.deployed!.hosts, host))
         .map(({ host, reason }) => `host ${host}: ${reason}`),
-      ...(live?.encrypted ?? []).map((key) => `${key.replace('/', ' ')}: sops has encrypted it`),
+      ...live.encrypted.map((key) => `${key.replace('/', ' ')}: sops has encrypted it`),
     ]),
-    tasks.length === 0 ? describeUncomparedSecrets(cluster, live) : '',
+    tasks.length === 0 ? describeUncomparedSecrets(run, live) : '',
   ].join('');
 }
 
@@ -104,9 +108,9 @@ function isPlannedEntry({ deployed, wanted }: ClusterOutput, host: string, name:
   return before !== undefined && entryDigest(before[name], host) !== entryDigest(wanted.machines?.[name], host);
 }
 
-function describeUncomparedSecrets({ wanted }: ClusterOutput, live: LiveChanges | undefined): string {
+function describeUncomparedSecrets({ cluster: { wanted }, options }: ApplyRun, live: LiveChanges): string {
   const places = [
-    ...(live === undefined || live.encrypted.length > 0 ? ['in objects'] : []),
+    ...(options.skipsManifests || live.encrypted.length > 0 ? ['in objects'] : []),
     ...(Object.keys(wanted.machines ?? {}).length > 0 ? ['on hosts'] : []),
   ];
   if (places.length === 0) return '';

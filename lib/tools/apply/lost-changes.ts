@@ -1,4 +1,5 @@
 import { describeChange } from '../../changes/change-report';
+import { isSame } from '../../changes/lock/lock-text';
 import { compareClusters } from '../../plan/compare-clusters';
 import type { AppliedSecret } from './applied-record';
 import type { ApplyRun } from './apply-run';
@@ -8,12 +9,12 @@ import { isGone } from './open-rows';
 
 /** What the lock has and the cluster lacks, as after a restore. */
 export interface LostChanges {
-  /** Whether sending the manifests brings something back. */
-  readonly hasObjects: boolean;
+  /** The keys of the objects that sending the manifests brings back. */
+  readonly objects: readonly string[];
   readonly description: string;
 }
 
-export const NOTHING_LOST: LostChanges = { hasObjects: false, description: '' };
+export const NOTHING_LOST: LostChanges = { objects: [], description: '' };
 
 /**
  * Looks for the changes between the cluster's revision and the lock's. After `kvorum accept` the lock is ahead, too, but
@@ -27,8 +28,8 @@ export async function findLostChanges(
   const { name, deployed } = run.cluster;
   if (deployed?.revision === undefined || deployed.revision.number === applied?.revision.number) return NOTHING_LOST;
   const older = applied?.record;
-  const hasObjects = [...live.changes.map(({ target }) => target.name), ...live.encrypted].some(
-    (key) => older?.objects[key] !== deployed.objects[key],
+  const objects = [...live.changes.map(({ target }) => target.name), ...live.encrypted].filter(
+    (key) => older?.objects[key] !== deployed.objects[key] || !isSame(older?.network?.[key], deployed.network?.[key]),
   );
   const others: string[] = [];
   for (const row of older === undefined ? [] : compareClusters(older, deployed)) {
@@ -37,7 +38,8 @@ export async function findLostChanges(
     else if (row.delivery === 'deletion' && !(await isGone(run, row))) others.push(`the deletion of ${row.subject}`);
   }
   const description =
-    (hasObjects ? `${name} lacks changes that the lock has, as after a restore. They are delivered again.\n` : '') +
-    section(`If ${name} was restored, check these changes, which apply does not repeat:`, others);
-  return { hasObjects, description };
+    (objects.length > 0
+      ? `${name} lacks changes that the lock has, as after a restore. They are delivered again.\n`
+      : '') + section(`If ${name} was restored, check these changes, which apply does not repeat:`, others);
+  return { objects, description };
 }

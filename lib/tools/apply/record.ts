@@ -44,6 +44,26 @@ export async function recordIdentity(run: ApplyRun): Promise<void> {
   run.log.write(`Recorded the identity of ${name}.\n`);
 }
 
+/**
+ * Records that objects no longer wait for their first delivery.
+ *
+ * @param delivered The keys of the objects that the cluster now has as the program describes them.
+ */
+export async function recordFirstDeliveries(run: ApplyRun, delivered: ReadonlySet<string>): Promise<void> {
+  const { lockPath, wanted } = run.cluster;
+  const waiting = wanted.unsent ?? [];
+  const unsent = waiting.filter((key) => !delivered.has(key));
+  const count = waiting.length - unsent.length;
+  if (count === 0) return;
+  changeLock(lockPath, (lock = Lock.EMPTY) => {
+    const { formerly } = entryIn(lock, run.cluster);
+    return lock._revised(formerly, { network: wanted.network, ...lock.cluster(formerly)!, unsent });
+  });
+  run.hasRecorded = true;
+  run.log.write(`Recorded the first delivery of ${count} ${count === 1 ? 'object' : 'objects'}.\n`);
+  await storeInCluster(run);
+}
+
 /** Gives a record the identity of the connected cluster, and a revision that continues the cluster's history. */
 async function identify({ api, cluster, kubectl }: ApplyRun, record: ClusterRecord): Promise<ClusterRecord> {
   const { identity } = await api.connect(cluster.deployed === undefined);

@@ -5,23 +5,23 @@ import { CommandError } from '../system/errors';
 import { WrongClusterError } from './api-access';
 import { APPLIED_SECRET, AppliedSecret } from './applied-record';
 import type { ApplyRun } from './apply-run';
+import { reviewFirstDeliveries } from './first-deliveries';
 import { healthProblems, isRisky } from './health';
-import type { LiveChanges } from './live-changes';
-import { compareLiveObjects, describeLiveChanges } from './live-changes';
+import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
 import { findLostChanges, NOTHING_LOST } from './lost-changes';
+import { keysOf } from './manifest-objects';
 import { describeUnreachable } from './master-locks';
 import { groupsAheadOfLock, validateMasterCount, validateNodeCounts } from './node-counts';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from './preflight';
 import type { Schedule } from './schedule';
 import { allTasks, describePlan, describeSteps, schedule } from './schedule';
+import { objectTasks } from './select-tasks';
 import { rejectStaleLock } from './stale-lock';
-import { tasksOf } from './tasks';
+import { deliversObjects, tasksOf } from './tasks';
 
 /** A change that has passed the checks, and has been shown. */
 export interface ReviewedChange {
   readonly planned: Schedule;
-  /** Undefined if the objects were not compared. */
-  readonly live: LiveChanges | undefined;
   /** The IDs of the steps that bring back what the cluster has lost. */
   readonly repeated: readonly string[];
   /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
@@ -44,7 +44,7 @@ export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
   if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
   // With nothing to deliver, status.sh explains an API that is down.
   log.write(`warning: the cluster's record, objects and secret values were not compared: ${silence}\n`);
-  return { planned, live: undefined, repeated: [], isRecordBehind: false };
+  return { planned, repeated: [], isRecordBehind: false };
 }
 
 /** Returns why the API does not answer, or undefined if it does. */
@@ -70,35 +70,48 @@ async function reviewWithCluster(
   rejectStaleLock(run, secret?.applied);
 
   // A runbook changes objects even if GitOps applies the manifests.
-  const live = selection.skipsManifests && ofPlan.runbook === undefined ? undefined : compareLiveObjects(run);
-  const offered = selection.skipsManifests ? undefined : live;
-  const lost = secret && offered ? await findLostChanges(run, secret, offered) : NOTHING_LOST;
-  const repeated = tasksOf(cluster).flatMap(({ id, manifests }) => (lost.hasObjects && manifests.length > 0 ? id : []));
-  const changes = live?.changes ?? [];
+  const live = compareLiveObjects(run, selection.skipsManifests && ofPlan.runbook === undefined);
+  const senders = objectTasks(cluster, selection.skipsManifests);
+  const offered = keysOf(senders);
+  const unsent = new Set(cluster.wanted.unsent);
+  const sentBefore = narrowChanges(live, (key) => offered.has(key) && !unsent.has(key));
+  const lost = secret ? await findLostChanges(run, secret, sentBefore) : NOTHING_LOST;
+  const repeated = senders.flatMap((task) =>
+    [...keysOf([task])].some((key) => lost.objects.includes(key)) ? task.id : [],
+  );
+  const sendsWithoutRow = repeated.length > 0 || live.changes.some(({ target }) => unsent.has(target.name));
+  log.write((sendsWithoutRow && cluster.rows.length === 0 ? '' : describePlan(cluster)) + lost.description);
+  run.firstDeliveries = reviewFirstDeliveries(run, live);
+  const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
+  const { changes } = allowed;
   // The held-back manifests would remove the nodes that an interrupted runbook has added.
   const defersManifests = groupsAheadOfLock(cluster, changes).length > 0;
   const planned = schedule(
     cluster,
-    { ...selection, unfinished: [...selection.unfinished, ...repeated] },
+    { ...run.selection, unfinished: [...selection.unfinished, ...repeated] },
     defersManifests,
   );
   const tasks = allTasks(planned);
-  const differences = await describeLiveChanges(run, offered, tasks);
-  const plan = lost.hasObjects && cluster.rows.length === 0 ? '' : describePlan(cluster);
-  log.write(plan + lost.description + differences + describeSteps(cluster, planned));
+  const differences = await describeLiveChanges(
+    run,
+    narrowChanges(allowed, (key) => offered.has(key)),
+    tasks,
+  );
+  log.write(differences + describeSteps(cluster, planned));
 
   if (tasks.length > 0) {
-    const changesObjects = planned.runbook !== undefined || tasks.some(({ manifests }) => manifests.length > 0);
+    const sent = keysOf(tasks);
+    const made = changes.filter(({ target }) => planned.runbook !== undefined || sent.has(target.name));
     stopOnProblems([
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
       ...validateMasterCount(cluster, (await run.api.connect()).masters),
-      ...(changesObjects ? validateNodeCounts(cluster, changes) : []),
+      ...validateNodeCounts(cluster, made),
       ...(await riskProblems(run, planned)),
     ]);
   }
   const { revision } = cluster.deployed!;
   const isRecordBehind = revision === undefined || revision.number !== secret?.applied?.revision.number;
-  return { planned, live, repeated, isRecordBehind };
+  return { planned, repeated, isRecordBehind };
 }
 
 async function accessProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {
@@ -114,7 +127,7 @@ async function riskProblems(run: ApplyRun, planned: Schedule): Promise<readonly 
   const isDelivered = ({ delivery }: Row): boolean =>
     tasks.some(({ delivers }) => delivers === delivery) || (delivery === 'runbook' && planned.runbook !== undefined);
   // A half-made change is often the reason for the findings, and its scripts check each host before they go on.
-  const isResumed = tasks.some(({ id, delivers }) => delivers !== 'manifest' && journal.unfinished.includes(id));
+  const isResumed = tasks.some((task) => !deliversObjects(task) && journal.unfinished.includes(task.id));
   const needsHealth = !isResumed && (options.runsAll || cluster.rows.filter(isDelivered).some(isRisky));
   return needsHealth ? healthProblems(run) : [];
 }

@@ -4,7 +4,19 @@ import { isNetworkReplaced } from '../../changes/rows/pod-network';
 import { PLATFORMS } from '../../plan/compare-clusters';
 import type { ClusterOutput } from './cluster-output';
 import type { Task } from './tasks';
-import { deliversObjects, tasksOf } from './tasks';
+import { deliversObjects, narrowTask, tasksOf } from './tasks';
+
+/** What a run does with the objects that `apply` has never sent, by their keys. */
+export interface FirstDeliveries {
+  /** The cluster has them as the program describes them. */
+  readonly matching: ReadonlySet<string>;
+  /** They are sent, even without a row in the plan. */
+  readonly approved: ReadonlySet<string>;
+  /** They are not sent, even with a row. */
+  readonly withheld: ReadonlySet<string>;
+}
+
+export const NO_FIRST_DELIVERIES: FirstDeliveries = { matching: new Set(), approved: new Set(), withheld: new Set() };
 
 /** What decides which steps a change of a running cluster needs, besides its plan. */
 export interface Selection {
@@ -13,6 +25,20 @@ export interface Selection {
   readonly runsAll: boolean;
   /** The IDs of the steps that an earlier run has left unfinished. */
   readonly unfinished: readonly string[];
+  readonly firstDeliveries?: FirstDeliveries;
+}
+
+/** The steps that may run on an existing cluster. */
+function availableTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
+  return tasksOf(cluster).filter(({ creates, delivers }) => {
+    if (delivers === 'network') return !isNetworkReplaced(cluster.deployed?.network, cluster.wanted.network);
+    return delivers === 'manifest' ? !skipsManifests : creates !== true || delivers !== undefined;
+  });
+}
+
+/** The steps that may send objects to an existing cluster. */
+export function objectTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
+  return availableTasks(cluster, skipsManifests).filter(({ manifests }) => manifests.length > 0);
 }
 
 /** The steps that deliver the rows of the plan, and those that accompany every change of machines. */
@@ -24,14 +50,9 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
       delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),
     ),
   );
-  const isReplaced = isNetworkReplaced(cluster.deployed?.network, cluster.wanted.network);
-  const tasks = tasksOf(cluster)
-    .filter(({ delivers }) => !(isReplaced && delivers === 'network'))
-    .filter(
-      ({ creates, delivers }) =>
-        (creates !== true || delivers !== undefined) && !(skipsManifests && delivers === 'manifest'),
-    )
-    .flatMap((task) => (task.isManual && task.hosts.length > 0 ? forHosts(task, changedHosts, cluster) : [task]));
+  const tasks = availableTasks(cluster, skipsManifests).flatMap((task) =>
+    task.isManual && task.hosts.length > 0 ? forHosts(task, changedHosts, cluster) : [task],
+  );
   const isNeeded = (task: Task): boolean => {
     const { id, delivers, once } = task;
     if (unfinished.includes(id)) return true;
@@ -42,7 +63,12 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
     deliveries.has('stack') ||
     deliveries.has('host update') ||
     tasks.some((task) => isNeeded(task) && !deliversObjects(task));
-  return tasks.filter((task) => isNeeded(task) || (changesMachines && accompanies(task)));
+  const { approved, withheld } = selection.firstDeliveries ?? NO_FIRST_DELIVERIES;
+  return tasks.flatMap((task) => {
+    if (isNeeded(task)) return narrowTask(task, (key) => !withheld.has(key)) ?? [];
+    if (task.manifests.length > 0) return narrowTask(task, (key) => approved.has(key)) ?? [];
+    return changesMachines && accompanies(task) ? task : [];
+  });
 }
 
 /** The steps that a runbook builds on: new machines, and the objects that are not held back. */

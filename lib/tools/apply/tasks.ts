@@ -8,7 +8,7 @@ import { idOf } from './cluster-output';
 import type { CommandLine } from './command-line';
 import { commandLine, formatCommand } from './command-line';
 import { manifestCommands } from './manifest-commands';
-import { isEncrypted, objectsIn } from './manifest-objects';
+import { isEncrypted, objectsIn, selectObjects } from './manifest-objects';
 
 export type { CommandLine } from './command-line';
 export { commandLine, formatCommand } from './command-line';
@@ -72,6 +72,13 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
 /** Whether a task delivers Kubernetes objects, and so changes no machine. */
 export function deliversObjects({ delivers }: Task): boolean {
   return delivers === 'manifest' || delivers === 'network';
+}
+
+/** Narrows a task to some of its objects. Undefined if none is left. A task that sends no files stays as it is. */
+export function narrowTask(task: Task, isSelected: (key: string) => boolean): Task | undefined {
+  if (task.manifests.length === 0) return task;
+  const manifests = task.manifests.flatMap((file) => selectObjects(file, isSelected) ?? []);
+  return manifests.length === 0 ? undefined : { ...task, manifests, commands: manifestCommands(manifests) };
 }
 
 /** Turns a task that applies manifests into one that waits until somebody else has. */

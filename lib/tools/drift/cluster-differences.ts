@@ -1,5 +1,6 @@
 import { sortByUrgency } from '../../changes/change';
 import { isWithin, valuesIn } from '../../changes/lock/contents';
+import { keyOfObject } from '../../changes/lock/object-keys';
 import type { DraftRow, RowStart } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
@@ -8,7 +9,7 @@ import type { Progress } from '../system/progress';
 import { declaredPart, predictAppliedObject } from './applied-object';
 import { driftedFields } from './drifted-fields';
 import { fieldsEditedByHand, serverSideManager } from './field-owners';
-import { keyOf, nameOf, namespaceOf, readLiveObjects } from './live-objects';
+import { nameOf, namespaceOf, readLiveObjects } from './live-objects';
 
 /** An object that was not compared, or not in full. */
 export interface Remark extends RowStart {
@@ -64,7 +65,7 @@ export function findDifferences(
     manifests.filter((one) => one.kind === 'Namespace' && liveObjects.get(one)!.object === undefined).map(nameOf),
   );
   for (const [i, manifest] of manifests.entries()) {
-    const key = keyOf(manifest);
+    const key = keyOfObject(manifest);
     const start = startObjectRow(key);
     const { object: live, refusal, reason = '' } = liveObjects.get(manifest)!;
     if (refusal !== undefined) {

@@ -77,11 +77,6 @@ function resourceOf({ apiVersion, kind }: ClusterObject): string {
   return `${String(kind)}.${version}.${group}`;
 }
 
-/** The key of an object in records and rows: `ConfigMap/default/web`. */
-export function keyOf(object: ClusterObject): string {
-  return [object.kind, namespaceOf(object), nameOf(object)].filter(Boolean).join('/');
-}
-
 /** The name of an object. */
 export function nameOf(object: ClusterObject): string {
   return stringAt(object, 'metadata', 'name') ?? '';

@@ -1,0 +1,206 @@
+/** What `kvorum apply` sends to a real API server. It has no kubelet, so no Pod runs. */
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { kubectl } from '../../judges/kubernetes/kubectl';
+import { describeConformance, judge, shared } from '../../judges/shared';
+import { AT_LENGTH } from '../../support/seed';
+import { ToyProject } from './toy-project';
+
+const LOCK = 'kvorum.lock.json';
+const FLANNEL = '-n kube-flannel daemonset/flannel';
+const IMAGE = '.spec.template.spec.containers[0].image';
+const NEEDS = {
+  judges: [...apiServerJudges, 'sops', 'age-keygen'],
+  shared: AT_LENGTH ? ['upstream/addons'] : [],
+} as const;
+
+function crd(kind: string, description: string): object {
+  const plural = `${kind.toLowerCase()}s`;
+  const versions = [
+    { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object', description } } },
+  ];
+  return {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: `${plural}.example.com` },
+    spec: { group: 'example.com', scope: 'Namespaced', names: { kind, plural }, versions },
+  };
+}
+
+describeConformance('the objects of kvorum apply', NEEDS, () => {
+  let server: ApiServer;
+  let toy: ToyProject;
+  const admin = async (line: string, input?: object): Promise<string> => {
+    const verdict = await kubectl(server.kubeconfig, line.split(' '), JSON.stringify(input));
+    expect(verdict).toMatchObject({ accepted: true });
+    return verdict.stdout;
+  };
+  const get = (object: string, path: string) => admin(`get ${object} --ignore-not-found -o jsonpath={${path}}`);
+  const valueOf = (name: string) => get(`configmap/${name}`, '.data.value');
+  const managersOf = (object: string) => get(object, '.metadata.managedFields[*].manager');
+  const recorded = () => JSON.parse(toy.read(LOCK)).clusters.toy;
+  const kvorum = async (line: string, code = 0): Promise<string> => {
+    const ended = await toy.kvorum(line, { KUBECONFIG: server.kubeconfig, SOPS_AGE_KEY_FILE: toy.at('age.key') });
+    if (ended.code !== code) throw new Error(`${line} exited with ${ended.code}:\n${ended.out}${ended.err}`);
+    return ended.out + ended.err;
+  };
+  /** Records the program, and applies only its Pod network, with the command of the first master. */
+  const create = async (wish: object = {}): Promise<void> => {
+    toy.edit(wish);
+    await kvorum('apply --dry-run');
+    toy.write(LOCK, toy.read('kvorum.out/toy/shape.json'));
+    await admin(`apply --server-side --force-conflicts -f ${toy.at('kvorum.out/toy/create/network.yaml')}`);
+  };
+  const createWithOldLock = async (wish: object = {}): Promise<void> => {
+    await create(wish);
+    const record = { ...recorded(), library: '0.3.0', network: undefined, unsent: undefined };
+    toy.write(LOCK, JSON.stringify({ version: 2, clusters: { toy: record } }));
+  };
+
+  beforeAll(async () => {
+    server = await ApiServer.start();
+    const metadata = { name: 'm0', labels: { 'node-role.kubernetes.io/control-plane': '' } };
+    const status = { addresses: [{ type: 'InternalIP', address: '192.0.2.1' }] };
+    await admin('create -f -', { apiVersion: 'v1', kind: 'Node', metadata, status });
+  });
+  afterAll(() => server.stop());
+  beforeEach(async () => {
+    toy = new ToyProject(server.kubeconfig);
+    copyFileSync(join(__dirname, 'objects-program.cjs'), toy.at('main.cjs'));
+    initSecrets(toy.at('secrets'), 'ECDSA-P256');
+    await admin('delete configmaps,secrets,daemonsets --all --all-namespaces --wait=false');
+  });
+  afterEach(() => toy.remove());
+
+  it('takes over a Pod network without a write, and then delivers its changes, also with GitOps', async () => {
+    await createWithOldLock();
+    const version = await get(FLANNEL, '.metadata.resourceVersion');
+    expect(await kvorum('apply')).toContain('nothing changes');
+    expect([await get(FLANNEL, '.metadata.resourceVersion'), recorded().unsent]).toEqual([version, []]);
+
+    toy.edit({ flannel: { image: 'example.com/flannel:v2' } });
+    expect(await kvorum('apply --yes --skip-manifests')).toContain('Recorded DaemonSet kube-flannel/flannel');
+    expect([await get(FLANNEL, IMAGE), await managersOf(FLANNEL)]).toEqual(['example.com/flannel:v2', 'kubectl']);
+  });
+
+  it('withholds edited objects until it has their own consent, and delivers the rest', async () => {
+    await createWithOldLock({ maps: { edited: 'a', missing: 'a' } });
+    await admin('create configmap edited --from-literal=value=by-hand');
+    await admin(`set image ${FLANNEL} flannel=example.com/flannel:by-hand`);
+    toy.edit({ maps: { edited: 'b', missing: 'a', added: 'a' } });
+    const digest = recorded().objects['ConfigMap/default/edited'];
+    expect(await kvorum('apply --yes', 2)).toMatch(/by-hand -> b[^]*--overwrite-edits/);
+    expect(await Promise.all(['edited', 'missing', 'added'].map(valueOf))).toEqual(['by-hand', 'a', 'a']);
+    expect(recorded().objects['ConfigMap/default/edited']).toBe(digest);
+    expect(recorded().unsent).toEqual(['ConfigMap/default/edited', 'DaemonSet/kube-flannel/flannel']);
+
+    await kvorum('accept');
+    expect(await kvorum('apply --yes', 2)).toContain('by-hand -> b');
+    expect(await get(FLANNEL, IMAGE)).toContain('by-hand');
+    await kvorum('apply --yes --overwrite-edits');
+    expect([await valueOf('edited'), recorded().unsent]).toEqual(['b', []]);
+    expect(await get(FLANNEL, IMAGE)).toContain('flannel-io');
+  });
+
+  it('withholds one Secret of an encrypted file, and shows no value', async () => {
+    execFileSync(judge('age-keygen'), ['-o', toy.at('age.key')], { stdio: 'ignore' });
+    await createWithOldLock({ secrets: ['edited', 'missing'], recipients: toy.read('age.key').match(/age1\w+/g) });
+    await admin('create secret generic edited --from-literal=word=rotated');
+    const values = ['rotated', 'hunter-2-hunter'];
+    expect(await kvorum('apply --yes', 2)).not.toMatch(new RegExp([...values, ...values.map(btoa)].join('|')));
+    expect(await get('secrets edited missing', '.items[*].data.word')).toBe(values.map(btoa).join(' '));
+  });
+
+  it('never installs a second Pod network', async () => {
+    await create();
+    toy.edit({ network: toy.read('kvorum.out/toy/create/network.yaml').replaceAll('name: flannel', 'name: other') });
+    expect(await kvorum('apply --yes --overwrite-edits', 2)).toContain('kube-flannel/flannel -> kube-flannel/other');
+    await kvorum('accept');
+    expect(await kvorum('apply --yes --overwrite-edits', 2)).toContain('may run another Pod network');
+    expect(await get('daemonsets -A', '.items[*].metadata.name')).toBe('flannel');
+  });
+
+  it('delivers an add-on in one run, and only a large CRD on the server side', async () => {
+    await create();
+    const metadata = { name: 'one', namespace: 'shop' };
+    const others = [
+      ...['Small', 'Large'].map((kind) => ({ apiVersion: 'example.com/v1', kind, metadata })),
+      // It is large only once kubectl has escaped it.
+      crd('Large', '<'.repeat(50_000)),
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
+    ];
+    toy.edit({ objects: [...others, crd('Small', 'x'.repeat(260_000))] });
+    await kvorum('apply --yes');
+    expect(await get('-n shop smalls,larges', '.items[*].kind')).toBe('Small Large');
+    expect(await managersOf('crd/smalls.example.com')).toContain('client-side');
+    expect(await managersOf('crd/larges.example.com')).not.toContain('client-side');
+
+    toy.edit({ objects: [...others, crd('Small', 'y'.repeat(270_000))] });
+    await kvorum('apply --yes');
+    expect(await get('crd/smalls.example.com', '.spec..description')).toHaveLength(270_000);
+  });
+
+  it('tries again for a limited time while a webhook does not answer, but not after another error', async () => {
+    const webhook = {
+      name: 'starting.example.com',
+      clientConfig: { service: { namespace: 'default', name: 'missing' } },
+      rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }],
+      namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'default' } },
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+    };
+    const kind = 'ValidatingWebhookConfiguration';
+    await admin('create -f -', {
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind,
+      metadata: { name: 'starting' },
+      webhooks: [webhook],
+    });
+    await create();
+    toy.edit({ secrets: ['word'] });
+    expect(await kvorum('apply --yes --wait 0.1', 1)).toContain('failed calling webhook');
+    expect(Object.keys(recorded().objects)).not.toContain('Secret/default/word');
+
+    const { process: child, ended } = toy.start('apply --yes', { KUBECONFIG: server.kubeconfig });
+    const retried = new Promise((resolve) =>
+      child.stdout!.on('data', (text: string) => text.includes('Trying again') && resolve(text)),
+    );
+    await Promise.race([retried, ended]);
+    await admin(`delete ${kind} starting`);
+    expect(await ended).toMatchObject({ code: 0 });
+
+    toy.edit({ maps: { Invalid: 'a' } });
+    expect(await kvorum('apply --yes', 1)).not.toContain('Trying again');
+  });
+
+  if (AT_LENGTH) {
+    const upstream = (name: string): string => shared('upstream/addons', `${name}.yaml`);
+
+    it('delivers Calico, MetalLB and the CRD of Prometheus in one run', async () => {
+      await create();
+      const prometheus = {
+        apiVersion: 'monitoring.coreos.com/v1',
+        kind: 'Prometheus',
+        metadata: { name: 'main' },
+        spec: {},
+      };
+      toy.edit({ objects: [prometheus], includes: ['calico', 'metallb', 'prometheus-crd'].map(upstream) });
+      await kvorum('apply --yes');
+      await admin(`get -f ${toy.at('dist')}`);
+      expect(await kvorum('apply')).not.toContain('These differ');
+    }, 300_000);
+
+    it('takes over Calico as the Pod network, and updates it', async () => {
+      const network = readFileSync(upstream('calico'), 'utf8');
+      await createWithOldLock({ network });
+      await kvorum('apply');
+      toy.edit({ network: network.replace('veth_mtu: "0"', 'veth_mtu: "1400"') });
+      await kvorum('apply --yes');
+      expect(await get('-n kube-system configmap/calico-config', '.data.veth_mtu')).toBe('1400');
+    }, 300_000);
+  }
+});
