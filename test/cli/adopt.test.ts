@@ -25,10 +25,11 @@ const correct = (...words: readonly string[]): Ended => kvorum('accept', ...word
 
 const path = process.env.PATH;
 afterEach(() => (process.env.PATH = path));
-/** A kubectl that knows one context, and prints an object with these data. */
-function kubectl(data: Readonly<Record<string, string>> | string): void {
+/** A kubectl that knows one context, and prints the nodes, or an object with these data. */
+function kubectl(data: Readonly<Record<string, string>> | string, nodes: readonly string[] = []): void {
+  const list = JSON.stringify({ kind: 'List', items: nodes.map((name) => ({ metadata: { name } })) });
   const text = typeof data === 'string' ? data : JSON.stringify({ data });
-  const script = `#!/bin/sh\n[ "$2" = prod ] || { echo 'error: context "'$2'" does not exist' >&2; exit 1; }\necho "$*" > ${folder()}/asked\ncat << 'END'\n${text}\nEND\n`;
+  const script = `#!/bin/sh\n[ "$2" = prod ] || { echo 'error: context "'$2'" does not exist' >&2; exit 1; }\necho "$*" >> ${folder()}/asked\ncase $* in *nodes) exec echo '${list}' ;; esac\ncat << 'END'\n${text}\nEND\n`;
   writeFileSync(join(folder(), 'kubectl'), script, { mode: 0o755 });
   process.env.PATH = `${folder()}:${path}`;
 }
@@ -84,7 +85,17 @@ describe('kvorum accept --adopt', () => {
     expect(adopt(ofKubeadm(), '--context', 'prod').out).toContain('  network: 10.9.0.0/16\n');
   });
 
+  it('records the version and the nodes that run, if the program is ahead', () => {
+    const masters = ['master01', 'master02', 'master03'];
+    kubectl({ ClusterConfiguration: 'kubernetesVersion: v1.33.5\n' }, [...masters, 'gpu-0']);
+    expect(adopt(ofKubeadm(), '--context', 'prod').out).toContain('are left alone: gpu-0.');
+    const { version, hosts } = JSON.parse(readFileSync(lock(), 'utf8')).clusters.lab;
+    expect([version, Object.keys(hosts)]).toEqual(['1.33.5', masters]);
+    expect(changed(ofKubeadm(), lock()).text).toMatch(/1\.33\.5 -> 1\.34.*upgrade-kubernetes[^]*\+ .*worker/);
+  });
+
   it.each([
+    ['other masters', () => kubectl(secret(configuration), ['master-0']), 'prod', 'has no node master-1, master-2'],
     ['another context', () => kubectl({}), 'test', 'context "test" does not exist'],
     ['an empty object', () => kubectl({}), 'prod', 'has no configuration'],
     ['no JSON', () => kubectl('no'), 'prod', 'it printed no JSON'],

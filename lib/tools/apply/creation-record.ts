@@ -5,6 +5,7 @@ import { describeChange } from '../../changes/change-report';
 import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import type { Delivery } from '../../changes/delivery';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { POD_NETWORK } from '../../changes/rows/pod-network';
 import type { Row } from '../../changes/target';
 import { compareClusters } from '../../plan/compare-clusters';
 import { takeChanges } from '../../plan/delivered-changes';
@@ -52,7 +53,10 @@ export class CreationRecord {
     this.began = [...(await locks.creationRecords()), local].map(unpackRecord).find(Boolean);
     // The step repeats a `kubeadm init` that has failed, with the new settings but the old etcd data.
     const startsAgain = !creator.isManual && withData.length > 0 && withData.every((state) => state.hasFailedInit);
-    const refused = this.edits.filter(({ effect }) => effect === 'refused');
+    // The step would install a second Pod network next to the first.
+    const refused = this.edits.filter(
+      ({ effect, target }) => effect === 'refused' || (target.name === POD_NETWORK && !startsAgain),
+    );
     const early = startsAgain ? [] : await this.editsForLater();
     stopOnProblems([
       ...refused.map(

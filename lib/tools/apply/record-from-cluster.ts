@@ -1,4 +1,4 @@
-import { describeChange } from '../../changes/change-report';
+import { describeChange, formatRows } from '../../changes/change-report';
 import { Lock } from '../../changes/lock/lock';
 import { descendsFrom } from '../../changes/lock/revision';
 import { quoteBashWord } from '../../core/output/bash-word';
@@ -45,10 +45,7 @@ export async function takeRecordFromCluster(run: ApplyRun): Promise<void> {
   run.hasRecorded = true;
   run.log.write(`Took ${describeApplied(applied)} from ${name}.\n`);
   run.log.write(
-    section(
-      'The next apply would make these changes. If they undo work, update the program first:',
-      rows.map(describeChange),
-    ),
+    section('The next apply would make these changes. If they undo work, update the program first:', formatRows(rows)),
   );
   // Without its lock, the program has written output in which nothing is held back.
   await run.synthesize();

@@ -1,8 +1,8 @@
-import { describeChange } from '../../changes/change-report';
+import { formatRows } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { descendsFrom, digestOfCluster } from '../../changes/lock/revision';
 import type { DraftRow } from '../../changes/target';
-import { rowId } from '../../changes/target';
+import { rowId, targetId } from '../../changes/target';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
@@ -21,7 +21,9 @@ export function rejectStaleLock(run: ApplyRun, applied: AppliedRecord | undefine
   if (applied === undefined || isCurrent(deployed!, applied, run.options.adopts)) return;
   const { revision } = deployed!;
   const own = revision === undefined ? 'has no revision' : `has revision ${revision.number}, which does not include it`;
-  const undone = undoneChanges(run, applied).map((row) => `  ${describeChange(row)}`);
+  // Nothing would have held these changes back, so their usual effects are left out.
+  const bare = undoneChanges(run, applied).map(({ note: _note, ...row }): DraftRow => ({ ...row, effect: 'in place' }));
+  const undone = formatRows(bare).map((line) => `  ${line}`);
   throw new CommandError(
     [
       `nothing was changed, because ${lockPath} is stale. ${name} is at ${describeApplied(applied)}, and the lock ${own}.`,
@@ -49,7 +51,13 @@ function isCurrent(deployed: ClusterRecord, { revision, record }: AppliedRecord,
 
 function undoneChanges(run: ApplyRun, { record }: AppliedRecord): readonly DraftRow[] {
   const { deployed, wanted, rows } = run.cluster;
-  if (record === undefined) return unplannedChanges(compareLiveObjects(run), rows);
+  const live = unplannedChanges(compareLiveObjects(run), rows);
+  if (record === undefined) return live;
+  // The live objects have the values, of which a record may only have digests.
+  const shown = new Set(live.map(({ target }) => targetId(target)));
   const missed = new Set(compareClusters(record, deployed!).map(rowId));
-  return compareClusters(record, wanted).filter((row) => missed.has(rowId(row)));
+  const others = compareClusters(record, wanted).filter(
+    (row) => missed.has(rowId(row)) && !shown.has(targetId(row.target)),
+  );
+  return [...live, ...others];
 }

@@ -112,7 +112,7 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
     const padding = randomBytes(1_200_000).toString('base64');
     expect(await apply(toy, { size: padding, maps: { one: 'b', two: 'a' } })).toContain('the record is too large');
     const { code, err } = await stale.kvorum('apply --yes');
-    expect([code, err]).toEqual([1, expect.stringMatching(/default\/one data\.value b -> a\n[^]*apply --adopt toy/)]);
+    expect([code, err]).toEqual([1, expect.stringMatching(/default\/one +data\.value +b -> a\n[^]*apply --adopt toy/)]);
     expect(await stale.kvorum('accept --from-cluster')).toMatchObject({ code: 1, err: saying('too large') });
     expect(await stale.kvorum('accept --forget toy')).toMatchObject(SUCCESS);
     expect(await stale.kvorum('apply --yes --adopt toy')).toMatchObject(SUCCESS);

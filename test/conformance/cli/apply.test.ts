@@ -166,7 +166,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
       stale.edit({ maps: { one: 'b' } });
       const { code, err } = await stale.kvorum('apply --yes');
-      expect(err).toMatch(/is stale.*\n.*undone.*\n {2}terraform toy size 5 -> 1\nPull first/);
+      expect(err).toMatch(/is stale.*\n.*undone.*\n {2}~ terraform toy +size +5 -> 1\nPull first/);
       expect([code, await valueOf('one')]).toEqual([1, 'a']);
       pull(stale, toy);
       expect(await stale.kvorum('apply --yes')).toMatchObject(SUCCESS);

@@ -55,7 +55,7 @@ describeConformance(
       const stale = checkout();
       expect(await apply(toy, { workers: 5 })).toMatchObject({ code: 0 });
       const { code, err } = await apply(stale, { logLevel: 'Debug' });
-      expect([code, err, await countOf('worker')]).toEqual([1, expect.stringMatching(/is stale[^]*count 5 -> 2/), 5]);
+      expect([code, err, await countOf('worker')]).toEqual([1, expect.stringMatching(/is stale[^]*count +5 -> 2/), 5]);
       pull(stale, toy);
       expect(await apply(stale, {})).toMatchObject({ code: 0 });
       pull(toy, stale);
