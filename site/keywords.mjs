@@ -40,6 +40,7 @@ export const KEYWORDS = {
   'how-to/images':
     'linux distro rocky alma centos rhel talos patch qcow2 template · линукс дистрибутив убунту дебиан астра альт редос операционка',
   'how-to/pod-network': 'cidr range overlap plugin service overlay · cidr диапазон адресация плагин подсеть оверлей',
+  'how-to/add-ons': 'addon helm crd operator volume · дополнение аддон helm crd оператор том',
   'how-to/air-gap':
     'disconnected isolated private internal corporate nexus artifactory pull no_proxy · приватный внутренний корпоративный скачивается выкачать nexus',
   'how-to/topology':

@@ -26,7 +26,8 @@ function crd(kind: string, description: string): object {
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
-    metadata: { name: `${plural}.example.com` },
+    // A chart gives its namespace to all its objects.
+    metadata: { name: `${plural}.example.com`, namespace: 'shop' },
     spec: { group: 'example.com', scope: 'Namespaced', names: { kind, plural }, versions },
   };
 }

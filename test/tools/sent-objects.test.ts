@@ -1,0 +1,158 @@
+/** Which objects the commands of `kvorum apply` get. conformance/cli/apply-objects.test.ts runs them on an API server. */
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { ApiObject, Chart, YamlOutputType } from 'cdk8s';
+import { Construct } from 'constructs';
+import fc from 'fast-check';
+import { loadAll } from 'js-yaml';
+import type { MultiMasterCluster } from 'kvorum';
+import { ClusterApp, ExistingHosts, SecretValue } from 'kvorum';
+import { ClusterNetwork, ClusterSecrets } from 'kvorum/kubeadm';
+import type { ClusterRecord } from 'kvorum/operations';
+import { Lock } from 'kvorum/operations';
+
+import { keyOfObject } from '../../lib/changes/lock/object-keys';
+import { isKubernetesObject } from '../../lib/changes/lock/tracked-fields';
+import { startObjectRow } from '../../lib/changes/target';
+import type { ApplyOptions } from '../../lib/tools/apply/apply-run';
+import { ApplyRun, NO_CHOICES } from '../../lib/tools/apply/apply-run';
+import type { ClusterOutput } from '../../lib/tools/apply/cluster-output';
+import { readOutput } from '../../lib/tools/apply/cluster-output';
+import { reviewFirstDeliveries } from '../../lib/tools/apply/first-deliveries';
+import { selectTasks } from '../../lib/tools/apply/select-tasks';
+import type { Task } from '../../lib/tools/apply/tasks';
+import { tasksOf } from '../../lib/tools/apply/tasks';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
+import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
+import type { Program } from '../cluster/changed-programs';
+import { ofKubeadm, onHosts } from '../cluster/deployed-programs';
+import { newFolder, removeFolder } from '../support/folders';
+import { cases, runs } from '../support/seed';
+import { silentStderr } from '../support/stderr';
+
+const folder = newFolder();
+beforeAll(() => initSecrets(join(folder, 'secrets'), 'ECDSA-P256'));
+afterAll(() => removeFolder(folder));
+silentStderr();
+
+const SELECTION = { skipsManifests: false, runsAll: false, unfinished: [] };
+const ALL_STEPS = { ...SELECTION, runsAll: true };
+const PARTS = ['chart', 'construct', 'ConfigMap', 'Secret', 'Namespace', 'CustomResourceDefinition'] as const;
+/** Each part names its scope: the cluster, the chart of its secrets, or an earlier part. */
+type Tree = readonly (readonly [part: (typeof PARTS)[number], scope: number])[];
+
+const kubeadm = (network = ClusterNetwork.flannel()): Program =>
+  ofKubeadm(1, { network, secrets: ClusterSecrets.fromDirectory(join(folder, 'secrets')) }, [], { runbooks: false });
+const deckhouse = (): Program => (app) => {
+  const infrastructure = new ExistingHosts({ masters: [{ name: 'm0', address: '10.0.0.10', bootstrapped: true }] });
+  onHosts({ masters: 1, cluster: { runbooks: false, infrastructure } })(app);
+};
+
+function addTree(cluster: MultiMasterCluster, tree: Tree): void {
+  const scopes: Construct[] = [cluster, cluster.secretsChart()];
+  for (const [i, [kind, index]] of tree.entries()) {
+    const scope = scopes[index % scopes.length]!;
+    const name = `part-${i}`;
+    const apiVersion = kind === 'CustomResourceDefinition' ? 'apiextensions.k8s.io/v1' : 'v1';
+    const data = kind === 'Secret' ? { stringData: { word: SecretValue.unsafePlainText('hunter-2') } } : {};
+    if (kind === 'chart') scopes.push(new Chart(scope, name, { namespace: name }));
+    else if (kind === 'construct') scopes.push(new Construct(scope, name));
+    else new ApiObject(scope, name, { apiVersion, kind, metadata: { name }, ...data });
+  }
+}
+
+function synth(
+  program: Program,
+  tree: Tree = [],
+  deployed?: ClusterRecord,
+  yamlOutputType?: YamlOutputType,
+): ClusterOutput {
+  const project = mkdtempSync(join(folder, 'project-'));
+  const lock = join(project, 'kvorum.lock.json');
+  const output = join(project, 'out');
+  const folders = { manifests: join(project, 'dist'), terraform: join(project, 'stacks') };
+  if (deployed)
+    writeFileSync(lock, Lock.EMPTY.with(deployed.platform === 'kubeadm' ? 'lab' : 'prod', deployed).toString());
+  const app = new ClusterApp({ outdir: folders.manifests, kvorumOutdir: output, lock, yamlOutputType });
+  program(app);
+  addTree(app.node.children.find((child) => Chart.isChart(child)) as MultiMasterCluster, tree);
+  app.synth();
+  return readOutput(clustersBelow(output)[0]!, { folder: output, lock, output, folders, errors: [] });
+}
+
+/** The keys of the objects that `kubectl apply` reads, in the order in which it first gets them. */
+function sentBy(tasks: readonly Task[]): readonly string[] {
+  const commands = tasks.flatMap((task) => task.commands).filter(({ words }) => words[1] === 'apply');
+  const texts = commands.flatMap(
+    ({ words, input }) => input?.text().trim().split('\n') ?? readFileSync(words.at(-1)!, 'utf8'),
+  );
+  return [...new Set(texts.flatMap((text) => loadAll(text)).map(keyOfObject))];
+}
+
+const asReleased = ({ wanted }: ClusterOutput): ClusterRecord => ({ ...wanted, network: undefined, unsent: undefined });
+
+it.each([
+  ['kubeadm', kubeadm, () => kubeadm(ClusterNetwork.flannel({ backend: 'host-gw' }))],
+  ['Deckhouse', deckhouse, deckhouse],
+])('%s sends every recorded object of a random tree, Namespaces and CRDs first', (_, program, edited) => {
+  const trees = fc.array(fc.tuple(fc.constantFrom(...PARTS), fc.nat()), { maxLength: 25, size: 'max' });
+  const layouts = fc.constantFrom(...Object.values(YamlOutputType).filter((type) => typeof type === 'number'));
+  const property = fc.property(trees, trees, layouts, (tree, added, layout) => {
+    const created = synth(program(), tree, undefined, layout);
+    const sent = sentBy(tasksOf(created));
+    const recorded = Object.keys(created.wanted.objects).filter((key) => isKubernetesObject(created.wanted, key));
+    expect([...sent].sort()).toEqual(recorded.sort());
+    const ranks = sent.map((key) => (/^(?:Namespace|CustomResourceDefinition)\//.test(key) ? 0 : 1));
+    expect(ranks).toEqual([...ranks].sort());
+
+    const changed = synth(edited(), [...tree, ...added], created.wanted, layout);
+    const rows = changed.rows.map(({ target }) => target.name);
+    expect(sentBy(selectTasks(changed, SELECTION))).toEqual(expect.arrayContaining(rows));
+  });
+  fc.assert(property, runs(cases(40)));
+});
+
+it('--all-steps sends the Pod network, unless it replaces another one', () => {
+  const none = synth(kubeadm(ClusterNetwork.none({ podSubnet: '10.244.0.0/16' }))).wanted;
+  const replaced = synth(kubeadm(), [], none);
+  expect(sentBy(selectTasks(replaced, ALL_STEPS))).toEqual([]);
+  expect(sentBy(selectTasks(synth(kubeadm(), [], replaced.wanted), ALL_STEPS))).toContain(
+    'DaemonSet/kube-flannel/flannel',
+  );
+});
+
+describe('first deliveries', () => {
+  const tree: Tree = [
+    ['ConfigMap', 0],
+    ['chart', 0],
+    ['ConfigMap', 2],
+  ];
+  const NESTED = 'ConfigMap/part-1/part-2';
+  const withReleasedLock = (program: Program): ClusterOutput => synth(program, tree, asReleased(synth(program, tree)));
+
+  it('are those that a released lock has without a step, and get no rows', () => {
+    expect(withReleasedLock(deckhouse())).toMatchObject({ rows: [], wanted: { unsent: [NESTED] } });
+    const unsent = expect.arrayContaining(['ConfigMap/part-0', NESTED, 'DaemonSet/kube-flannel/flannel']);
+    expect(withReleasedLock(kubeadm())).toMatchObject({ rows: [], wanted: { unsent } });
+    expect(synth(kubeadm(), tree, synth(kubeadm(), tree).wanted).wanted.unsent).toEqual([]);
+  });
+
+  it.each<[string, Partial<ApplyOptions>, boolean]>([
+    ['the answer yes', { ask: () => 'yes' }, true],
+    ['the answer no', { ask: () => 'no' }, false],
+    ['--yes on a terminal', { yes: true, ask: () => 'yes' }, false],
+  ])('of an object that cannot be read, after %s', (_, choices, isSent) => {
+    const cluster = withReleasedLock(deckhouse());
+    const run = new ApplyRun(
+      cluster,
+      { ...NO_CHOICES, ...choices, synthesize: () => Promise.resolve(cluster) },
+      { write: () => undefined },
+    );
+    const unseen = [{ ...startObjectRow(NESTED), reason: 'forbidden' }];
+    const firstDeliveries = reviewFirstDeliveries(run, { changes: [], unseen, secret: new Set(), encrypted: [] });
+    expect(sentBy(selectTasks(cluster, { ...SELECTION, firstDeliveries }))).toEqual(isSent ? [NESTED] : []);
+    const all = sentBy(selectTasks(cluster, { ...ALL_STEPS, firstDeliveries }));
+    expect([all.includes(NESTED), all.includes('ConfigMap/part-0')]).toEqual([isSent, true]);
+  });
+});
