@@ -25,6 +25,7 @@ const SLOW = [
   'terraform/apply-script',
   // Random or exhaustive.
   'existing/kubeadm',
+  'tools/sent-objects',
   'app/(writer/killed|leak|synth/same-as-cdk8s)',
   'audit/earlier-rules',
   'changes/(plan-laws|example-laws)',

@@ -201,6 +201,7 @@ export class ApiServer {
     if (this.etcdFlags === undefined) await this.bootEtcd(etcd, peers);
     this.keep('kube-apiserver', [
       ...(this.etcdFlags ?? [`--etcd-servers=http://${etcd}`]),
+      '--allow-privileged',
       `--cert-dir=${join(this.folder, 'tls')}`,
       ...['--bind-address=127.0.0.1', `--secure-port=${this.ports[2]}`],
       ...['--service-account-issuer=https://kvorum.test', '--service-cluster-ip-range=10.96.0.0/16'],
