@@ -9,6 +9,7 @@ import { AppliedSecret, describeApplied } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import { CreationRecord } from './creation-record';
+import { findUnexplainedMasters } from './existing-masters';
 import { statusTask } from './health';
 import { section } from './live-changes';
 import type { MasterStates } from './master-locks';
@@ -92,6 +93,7 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
   const creator = tasks.findIndex(({ creates }) => creates);
   const hasNoHostsYet = tasks.slice(0, creator + 1).some(providesHosts);
   stopOnProblems([...missing, ...(hasNoHostsYet ? [] : unreachable), ...checks]);
+  if (!isResumed(run, known)) await rejectMachines(run, known);
   const creation = new CreationRecord(run);
   await creation.load(known);
   log.write(section('Edited since the cluster was formed:', formatRows(creation.edits)));
@@ -127,6 +129,14 @@ function isResumed({ cluster, journal }: ApplyRun, states: MasterStates): boolea
   // Hosts that form the cluster by themselves may do so during an earlier step, such as the one that creates them.
   const starters = creator?.isManual === true ? tasks : tasks.filter((task) => task === creator);
   return isMarked || starters.some(({ id }) => journal.has(id));
+}
+
+async function rejectMachines(run: ApplyRun, states: MasterStates): Promise<void> {
+  const masters = await findUnexplainedMasters(run, states);
+  if (masters.length === 0) return;
+  for (const problem of describeUnreachable(states)) run.log.write(`warning: ${problem}\n`);
+  run.log.write('A creation that began elsewhere continues once its masters answer over SSH.\n');
+  throw new ClusterExists(`the state of its infrastructure already has ${masters.join(', ')}`);
 }
 
 function rejectData(states: MasterStates): void {

@@ -51,6 +51,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
         expect.stringContaining(`https://${MASTERS[1]}:6443/readyz was not ready for 1 s: prod-master-1 was applied`),
       ],
     });
+    expect(await apply('--list-masters')).toMatchObject({ code: 0, done: [], stdout: 'master-0\nmaster-1\n' });
     setState('down', MASTERS[1], false);
     expect(await apply()).toMatchObject({ code: 0, done: ['create prod-master-2'], said: [] });
     expect(await apply()).toMatchObject({ code: 0, done: [], said: [] });
