@@ -55,3 +55,17 @@ function dropInLines({ of, name, contents }: SystemdDropIn): readonly string[] {
     `install_file "$work/drop-in" /etc/systemd/system/${of}.d/${name} units`,
   ];
 }
+
+/** The messages of the script, and their wording in kvorum 0.2. */
+const FORMER_WORDING = [
+  [': create it first', ': make it first'],
+  ['haproxy rejects', 'haproxy refuses'],
+  ['keepalived rejects', 'keepalived refuses'],
+  ['ones were restored', 'ones are back'],
+  ['keepalived are running', 'keepalived run'],
+] as const;
+
+/** The script as a lock may have recorded it. Other messages are no reason to run it again. */
+export function withFormerWording(script: string): string {
+  return FORMER_WORDING.reduce((text, [now, formerly]) => text.replace(now, formerly), script);
+}

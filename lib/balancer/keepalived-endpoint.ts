@@ -1,3 +1,4 @@
+import { digestOf } from '../core/digest';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem, throwIfProblems } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
@@ -22,7 +23,7 @@ import { BALANCER, KEEPALIVED } from './codes';
 import type { BalancerOptions, EndpointProps } from './endpoint-props';
 import { ENDPOINT, givenOptions, OPTIONS, validateName } from './endpoint-props';
 import { HaproxyService } from './haproxy-service';
-import { installScript } from './install-script';
+import { installScript, withFormerWording } from './install-script';
 import type { VirtualAddressProps } from './keepalived/virtual-address';
 import { validateAddress, VirtualAddress } from './keepalived/virtual-address';
 import { KeepalivedService } from './keepalived-service';
@@ -261,6 +262,9 @@ export class KeepalivedEndpoint implements IApiEndpoint {
       const caFiles = haproxy._caFiles();
       const script = installScript({ cluster: context.name, host, caFiles });
       const install = write('install.sh', script, 0o755);
+      const former = withFormerWording(script);
+      if (context.deployed?.objects[`file/${install.path}`] === digestOf(JSON.stringify(former), 12))
+        install._recordedContent = former;
       return {
         id,
         title: `Install the balancer on ${host.name}: copy the folder there, and run the script as root`,

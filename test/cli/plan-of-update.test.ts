@@ -3,6 +3,10 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 import { rememberSynth } from '../../lib/app/last-synth';
+import { compareClusters } from '../../lib/plan/compare-clusters';
+import type { ClusterOutput } from '../../lib/tools/apply/cluster-output';
+import { isNewlyTracked } from '../../lib/tools/apply/newly-tracked';
+import { describeOpenRows } from '../../lib/tools/apply/open-rows';
 import { digestOfProgram } from '../../lib/tools/project/program-digest';
 import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';
@@ -201,4 +205,18 @@ describe('the plan with a lock of format 1, which has no digest of the program',
     expect(out).toContain('maxPods');
     expect(out).not.toContain('not by you');
   });
+});
+
+it('apply asks nobody to set a proxy that an older lock did not track', () => {
+  const record = recordOf(onHosts());
+  const proxy = { value: 'http://proxy.example.org', change: 'unknown' } as const;
+  const wanted = { ...record, fields: { ...record.fields, 'ClusterConfiguration proxy.httpProxy': proxy } };
+  const tracked = { ...record.tracked, ClusterConfiguration: ['*'] };
+  const deployed = { ...record, tracked, library: '0.0.1', program: digestOfProgram() };
+  const rows = compareClusters(deployed, wanted);
+  const cluster = { name: 'prod', deployed, wanted, rows, lockPath: LOCK } as unknown as ClusterOutput;
+  expect(rows.map((row) => isNewlyTracked(cluster, row))).toEqual([true]);
+  track({ 'main.ts': 'second' });
+  expect(isNewlyTracked(cluster, rows[0]!)).toBe(false);
+  expect(describeOpenRows('prod', rows)).toMatch(/^The lock does not have these values yet/);
 });

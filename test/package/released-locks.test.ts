@@ -112,6 +112,8 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
       const all = (JSON.parse(json.out) as { changes: Change[] }[]).flatMap(({ changes }) => changes);
       const rows = all.filter(({ effect }) => !(hasOtherInput && effect === 'not compared'));
       expect(rows.filter((row) => !isReal(row))).toEqual([]);
+      // Only the messages of a balancer's script were reworded.
+      expect(rows.filter(({ subject }) => subject.endsWith('/install.sh'))).toEqual([]);
       if (!hasOtherInput) expect(rows.filter(({ madeBy }) => madeBy === undefined)).toEqual([]);
       else if (all.length > 0) expect(plan.out).toContain('may come from the update');
       expect(plan).toMatchObject({ code: all.length === 0 ? 0 : 2, err: '' });

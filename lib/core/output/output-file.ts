@@ -93,7 +93,7 @@ export class OutputFile extends Construct {
   /** The mode that was set; undefined if the content determines it. */
   public readonly mode: number | undefined;
   /**
-   * What the lock records instead of the content, if a part of that exists only while a runbook is pending.
+   * What the lock records instead of the content, if their difference is no change of the cluster.
    *
    * @internal
    */

@@ -7,6 +7,7 @@ import { AppliedSecret } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import { isWithheldIn } from './first-deliveries';
 import { keysOf } from './manifest-objects';
+import { isNewlyTracked } from './newly-tracked';
 import { recordFirstDeliveries, recordIdentity, recordRows, storeInCluster } from './record';
 import { reviewChange } from './review-change';
 import { runTasks } from './run-tasks';
@@ -56,7 +57,8 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
 async function deliver(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
   const delivered = new Set<Delivery>(['none']);
   const isWithheld = isWithheldIn(run);
-  const record = (): Promise<boolean> => recordRows(run, (row) => delivered.has(row.delivery) && !isWithheld(row));
+  const record = (): Promise<boolean> =>
+    recordRows(run, (row) => (delivered.has(row.delivery) && !isWithheld(row)) || isNewlyTracked(run.cluster, row));
   await runTasks(run, tasks, {
     after: async ({ delivers }, remaining) => {
       if (delivers === undefined || remaining.some((task) => task.delivers === delivers)) return;

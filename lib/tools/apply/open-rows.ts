@@ -43,9 +43,14 @@ export function describeOpenRows(name: string, rows: readonly Row[]): string {
   const rest = rows.filter(
     (row) => row.effect !== 'held back' && groups.every(([delivery]) => delivery !== row.delivery),
   );
+  const isCompared = ({ effect }: Row): boolean => effect !== 'not compared';
   const parts = [
     ...groups.map(([delivery, title]) => [title, rows.filter((row) => row.delivery === delivery)] as const),
-    [`No step has made these changes. Make them, then run \`kvorum accept ${name}\``, rest] as const,
+    [`No step has made these changes. Make them, then run \`kvorum accept ${name}\``, rest.filter(isCompared)] as const,
+    [
+      `The lock does not have these values yet. If the cluster has them, run \`kvorum accept ${name}\``,
+      rest.filter((row) => !isCompared(row)),
+    ] as const,
   ];
   return parts.map(([title, list]) => (list.length === 0 ? '' : `${title}:\n${list.map(formatRow).join('')}`)).join('');
 }
