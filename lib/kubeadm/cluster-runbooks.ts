@@ -14,7 +14,7 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { createRejection, isRefusal } from '../runbooks/refusal';
 import { balancerFiles } from './balancers';
-import { installedControlPlane } from './changes/accepted-control-plane';
+import { installedControlPlane, recordedFiles } from './changes/accepted-control-plane';
 import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './changes/anonymous-requests';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
 import { hostsInOtherZones } from './changes/moved-hosts';
@@ -38,6 +38,7 @@ import { hardenCluster } from './runbooks/hardening/harden-cluster';
 import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from './runbooks/reconfigure-control-plane';
+import type { LaterFile } from './runbooks/steps/later-files';
 
 /**
  * The runbooks of a cluster. An external etcd has its own runbooks.
@@ -176,7 +177,29 @@ function settingsPlans(
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
-  return reconfigurePlans(plan, describeCluster(plan), programSettings(plan), deployed, runbooks);
+  return reconfigurePlans(
+    plan,
+    describeCluster(plan),
+    programSettings(plan),
+    deployed,
+    runbooks,
+    newFiles(plan, deployed),
+  );
+}
+
+/** The flags whose files hold no credentials, so that a runbook can contain them. */
+const PUBLIC_FILE_FLAGS = ['authentication-config', 'oidc-ca-file'];
+
+/** The entries of `files` that the masters lack. Undefined if a runbook cannot deliver all of them. */
+function newFiles({ props: { files = [] } }: ClusterPlan, deployed: ClusterRecord): readonly LaterFile[] | undefined {
+  const known = recordedFiles(deployed).map(({ path }) => path);
+  const added = files.filter(({ path }) => !known.includes(path));
+  const deliverable = added.flatMap(({ flag = '', path, content }, i) =>
+    PUBLIC_FILE_FLAGS.includes(flag) && typeof content === 'string'
+      ? [{ path, content, variable: `file_${i + 1}` }]
+      : [],
+  );
+  return deliverable.length === added.length ? deliverable : undefined;
 }
 
 function programSettings(plan: ClusterPlan): ReconfigureControlPlaneProps {
@@ -229,13 +252,19 @@ function reconfigurePlans(
   settings: ReconfigureControlPlaneProps,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
+  files?: readonly LaterFile[],
 ): readonly (Plan | Refusal)[] {
   const changed = changedSettings(description, deployed);
-  if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return [];
+  const canApply = (key: string): boolean =>
+    IN_MANIFESTS.test(key) || (files !== undefined && /^kubeadm files\b/.test(key));
+  if (changed.length === 0 || !changed.every(canApply)) return [];
   // The settings include the external etcd members, whose change has its own order of steps.
   if (etcdPlans(plan, deployed, runbooks).length > 0) return [];
   return [
-    runbooks.reconfigureControlPlane({ ...settings, newCertificates: changed.some((key) => key.endsWith('certSANs')) }),
+    runbooks._reconfigureWithFiles(
+      { ...settings, newCertificates: changed.some((key) => key.endsWith('certSANs')) },
+      files ?? [],
+    ),
   ];
 }
 

@@ -107,7 +107,8 @@ function recordedProp({ fields }: ClusterRecord, name: string): unknown {
   return properties.length > 0 ? Object.fromEntries(properties) : fields[`kubeadm ${name}`]?.value;
 }
 
-function recordedFiles(deployed: ClusterRecord): readonly ApiServerFile[] {
+/** The `files` of a deployed cluster, without their contents. */
+export function recordedFiles(deployed: ClusterRecord): readonly ApiServerFile[] {
   const files: ApiServerFile[] = [];
   for (;;) {
     const file = recordedProp(deployed, `files[${files.length}]`) as Omit<ApiServerFile, 'content'> | undefined;

@@ -61,7 +61,7 @@ check_protected() {
     elif [ "$item" = "$encryption_file" ]; then
       problems+=("$host: $item differs. Use the runbook rotate-encryption-key, or restore the cluster's key in the program")
     elif contains "$item" "${control_plane_files[@]}"; then
-      problems+=("$host: $item differs. Use the runbook reconfigure-control-plane")
+      problems+=("$host: $item differs. Use the runbook reconfigure-control-plane. An edited entry of \`files\` needs a new \`path\`")
     elif contains "$item" "${binaries[@]}"; then
       problems+=("$host: $item differs. Use the runbook upgrade-kubernetes, or repair-host if the file is damaged")
     elif [[ $item = /etc/kvorum/pki/* || $item = /etc/kubernetes/pki/* ]]; then

@@ -40,6 +40,7 @@ import { restoreAdminAccess } from './repairs/restore-admin-access';
 import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
 import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
 import type { InstalledControlPlane } from './steps/accepted-settings';
+import type { LaterFile } from './steps/later-files';
 import { withAcceptedSettings } from './steps/accepted-settings';
 import { withInstaller } from './steps/installer-steps';
 import { withoutMembers } from './steps/masters-alone';
@@ -211,8 +212,20 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Changes the control plane's settings: component flags and the audit policy. */
   public reconfigureControlPlane(props: ReconfigureControlPlaneProps): Plan | Refusal {
+    return this._reconfigureWithFiles(props, []);
+  }
+
+  /**
+   * Like `reconfigureControlPlane`, for settings that mount new files.
+   *
+   * @internal
+   */
+  public _reconfigureWithFiles(props: ReconfigureControlPlaneProps, files: readonly LaterFile[]): Plan | Refusal {
     return this._plan(
-      reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), this._controlPlane?.laterFiles),
+      reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), [
+        ...(this._controlPlane?.laterFiles ?? []),
+        ...files,
+      ]),
     );
   }
 

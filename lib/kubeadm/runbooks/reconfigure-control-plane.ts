@@ -82,13 +82,16 @@ export function reconfigureControlPlane(
   laterFiles: readonly LaterFile[] = [],
 ): Procedure {
   const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props);
+  const contents = laterFiles.flatMap(({ variable, content }) =>
+    variable === undefined ? [] : [[variable, content] as const],
+  );
   return {
     name: 'reconfigure-control-plane',
     purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
     notFor: text('To change the version, use `upgrade-kubernetes`. If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(ONLY_ACCESS),
-    opening,
-    variables,
+    opening: [opening, ...contents.map(([name, content]) => `${name}=${quoteBashWord(content)}`)].join('\n'),
+    variables: [...variables, ...contents.map(([name]) => name)],
     steps: [...checks, ...addLaterFiles(cluster, laterFiles), store, ...restarts],
   };
 }
