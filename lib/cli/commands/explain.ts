@@ -1,5 +1,5 @@
 import type { FindingType } from '../../core/errors/finding-type';
-import { isAcknowledgeable } from '../../core/errors/finding-type';
+import { acceptsAcknowledgement } from '../../core/errors/finding-type';
 import { inRussian, wantsRussian } from '../../core/errors/language';
 import type { RetiredCode } from '../../core/errors/retired-codes';
 import { retiredCode } from '../../core/errors/retired-codes';
@@ -34,12 +34,12 @@ export function explain({ positionals, values }: Args<'explain'>, out: TextSink,
 function toPlainObject(type: FindingType | RetiredCode): object {
   if (!('level' in type)) return { ...type, retired: true };
   const { code, level, title, explanation, fix, source } = type;
-  return { code, level, title, explanation, fix, source, acknowledgeable: isAcknowledgeable(type) };
+  return { code, level, title, explanation, fix, source, acknowledgeable: acceptsAcknowledgement(type) };
 }
 
 function explanationOf(kind: FindingType | RetiredCode): string {
   if (!('level' in kind)) return `${kind.code} (retired): ${kind.title}\n\n${kind.explanation}\n`;
-  const acknowledge = isAcknowledgeable(kind)
+  const acknowledge = acceptsAcknowledgement(kind)
     ? `can be acknowledged: Findings.of(scope).acknowledge('${kind.code}', 'reason')`
     : 'cannot be acknowledged: the program has to change';
   const fix = kind.fix === undefined ? '' : `\n\nHow to fix it: ${kind.fix}.`;
@@ -49,7 +49,7 @@ function explanationOf(kind: FindingType | RetiredCode): string {
 function russianExplanationOf(kind: FindingType | RetiredCode): string {
   if (!('level' in kind)) return explanationOf(kind);
   const { code, level, title, fix, explanation, source } = kind;
-  const acknowledge = isAcknowledgeable(kind)
+  const acknowledge = acceptsAcknowledgement(kind)
     ? `Замечание можно подтвердить: Findings.of(scope).acknowledge('${code}', 'причина')`
     : 'Подтвердить нельзя: нужно изменить программу';
   const head = `${code} (${level === 'error' ? 'ошибка' : 'предупреждение'}): ${title}`;

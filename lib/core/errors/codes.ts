@@ -147,7 +147,9 @@ export const CORE = {
     code: 'KV1201',
     level: 'error',
     title: 'a field is unknown',
-    explanation: 'The platform rejects unknown fields, or silently drops them. Check the spelling.',
+    explanation:
+      'The platform rejects unknown fields, or silently drops them. Check the spelling. Only a field that a JsonPatch adds to a Deckhouse object can be acknowledged.',
+    _isAdviceInPatches: true,
     fix: 'check the spelling, or leave the field out',
     source: 'the schema of the kind',
   }),

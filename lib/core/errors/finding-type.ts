@@ -34,6 +34,12 @@ export interface FindingType {
    */
   readonly advice?: boolean;
   /**
+   * Whether it can be acknowledged if a patch has caused it.
+   *
+   * @internal
+   */
+  readonly _isAdviceInPatches?: boolean;
+  /**
    * Whether it is a rule about platform objects, beyond the type and range of each field.
    *
    * @default false
@@ -123,4 +129,9 @@ export function findingTypes(): readonly FindingType[] {
 /** Whether findings of this type can be acknowledged with a reason. */
 export function isAcknowledgeable(type: FindingType): boolean {
   return type.level === 'warning' || type.advice === true;
+}
+
+/** Whether at least some findings of this type can be acknowledged. */
+export function acceptsAcknowledgement(type: FindingType): boolean {
+  return isAcknowledgeable(type) || type._isAdviceInPatches === true;
 }

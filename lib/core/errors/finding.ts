@@ -20,6 +20,12 @@ export interface Finding {
   // Programs also create findings: they must be able to leave the field out, and to read it without a check.
   // eslint-disable-next-line @typescript-eslint/no-explicit-any
   readonly kind?: any;
+  /**
+   * Whether the object was valid until a patch or a lazy value changed it.
+   *
+   * @internal
+   */
+  readonly _isFromPatch?: boolean;
 }
 
 /**

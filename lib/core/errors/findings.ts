@@ -8,7 +8,7 @@ import { describe, KvorumError, raise } from './error';
 import type { AcknowledgedFinding, Finding, FindingOfKind, FindingSet } from './finding';
 import { problemOf, withKind, withType } from './finding';
 import type { FindingType } from './finding-type';
-import { findingType, isAcknowledgeable, isForgedType } from './finding-type';
+import { acceptsAcknowledgement, findingType, isAcknowledgeable, isForgedType } from './finding-type';
 import { reasonOf, show, typeName } from './format';
 import { retiredCode } from './retired-codes';
 import { printWarning } from './warn';
@@ -66,7 +66,7 @@ export class Findings {
     if (!isKnown && (typeof code !== 'string' || code === '' || /^kv/i.test(code))) {
       raise(new KvorumError(CORE.unknownCode, this.scope, { message: 'the code does not exist', given: show(code) }));
     }
-    if (type !== undefined && !isAcknowledgeable(type)) {
+    if (type !== undefined && !acceptsAcknowledgement(type)) {
       raise(
         new KvorumError(CORE.notAcknowledgeable, this.scope, {
           message: `${code} cannot be acknowledged: ${type.title}`,
@@ -246,7 +246,8 @@ function classifyFindings(constructs: readonly IConstruct[], found: readonly Fin
   const acknowledged: AcknowledgedFinding[] = [];
   const used = new Set<Acknowledgement>();
   for (const finding of found) {
-    const match = isAcknowledgeable(findingType(finding.type.code) ?? finding.type)
+    const canAcknowledge = finding._isFromPatch === true ? acceptsAcknowledgement : isAcknowledgeable;
+    const match = canAcknowledge(findingType(finding.type.code) ?? finding.type)
       ? findAcknowledgement(finding)
       : undefined;
     if (match !== undefined) {

@@ -1,9 +1,10 @@
 import type { IConstruct } from 'constructs';
 
+import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
 import type { Finding } from '../../core/errors/finding';
-import { Findings } from '../../core/errors/findings';
+import { Findings, isAcknowledged } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
 import { isError, isUnresolved } from '../../core/schema/check-schema';
 import { SecretValue } from '../../core/secrets/secret-value';
@@ -72,9 +73,10 @@ function evaluateTree(root: IConstruct): readonly Finding[] {
     const object = renderedOrUndefined(scope);
     if (object === undefined) continue;
     const problems = object.own ? (scope as unknown as Checked)._check(object.manifest) : [];
-    for (const { type, details } of problems) findings.push({ type, scope, details });
-    byCluster.get(clusters.of(scope))?.[problems.some(isError) ? 'faulty' : 'sound'].push(object);
-    if (problems.some(isError) || !object.own) continue;
+    for (const problem of problems) findings.push(findingAfterPatches(problem, scope));
+    const isFaulty = problems.some((one) => isError(one) && !(isUnknownField(one) && isAcknowledged(one.type, scope)));
+    byCluster.get(clusters.of(scope))?.[isFaulty ? 'faulty' : 'sound'].push(object);
+    if (isFaulty || !object.own) continue;
     for (const [type, details] of evaluateObject(object)) findings.push({ type, scope, details });
   }
   const factsOf = existingFacts(clusters, constructs);
@@ -88,6 +90,18 @@ function evaluateTree(root: IConstruct): readonly Finding[] {
     findings.push(...applyTreeRules(new RenderedTree(cluster, sound, factsOf(cluster), others)));
   }
   return findings;
+}
+
+/** A platform may have more fields than the library knows, but all kinds have the same metadata. */
+function isUnknownField({ type, details }: Diagnostic): boolean {
+  return type.code === CORE.unknownField.code && details.property?.startsWith('metadata.') !== true;
+}
+
+function findingAfterPatches(problem: Diagnostic, scope: IConstruct): Finding {
+  const { type, details } = problem;
+  if (!isUnknownField(problem)) return { type, scope, details };
+  const fix = `${details.fix ?? 'check the spelling.'} If the platform has this field, call Findings.of(object).acknowledge('${type.code}', 'reason')`;
+  return { type, scope, details: { ...details, fix }, _isFromPatch: true };
 }
 
 function namesOf(objects: readonly AnyObject[]): ReadonlySet<string> {

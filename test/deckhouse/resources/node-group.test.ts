@@ -1,4 +1,5 @@
 import { Chart, JsonPatch, Lazy, Testing } from 'cdk8s';
+import { Findings } from 'kvorum';
 
 import { SecretValue } from '../../../lib/core';
 import { DeckhouseRelease } from '../../../lib/deckhouse/release';
@@ -519,6 +520,20 @@ describe('lazy values and patches', () => {
     const { app, chart } = program('1.76');
     group(chart, 'g', STATIC).addJsonPatch(patch);
     expect(found(app)).toEqual(expected);
+  });
+
+  it('an unknown field of a patch can be acknowledged, and everything else is still checked', () => {
+    const patched = (...patches: readonly JsonPatch[]) => {
+      const { app, chart } = program('1.76');
+      const object = group(chart, 'g', STATIC);
+      object.addJsonPatch(JsonPatch.add('/spec/future', 'x'), ...patches);
+      Findings.of(object).acknowledge('KV1201', 'our build has it');
+      return app;
+    };
+    expect(patched().synthYaml()).toContain('future: x');
+    expect(found(patched(JsonPatch.add('/metadata/namespace', 'a')))).toEqual(['KV1201 c/g metadata.namespace']);
+    const rolling = JsonPatch.add('/spec/disruptions', { approvalMode: 'RollingUpdate' });
+    expect(found(patched(rolling))).toEqual([expect.stringMatching(/^KV3.* spec.disruptions/)]);
   });
 
   it('a label that is added later is validated, too', () => {
