@@ -75,9 +75,7 @@ export const CLUSTER = {
     explanation:
       'A plain cdk8s.App writes manifests only. The runbooks and the files for hosts and for the installer are ' +
       'missing, and changes are not compared with the lock.',
-    fix:
-      "create the cluster in a ClusterApp, or call OutputFiles.write(app, 'kvorum.out') after app.synth() to write " +
-      'the files',
+    fix: "create the cluster in a ClusterApp; if its files have no secrets, you can instead call OutputFiles.write(app, 'kvorum.out') after app.synth()",
     source: 'kvorum',
   }),
 } as const;

@@ -1,6 +1,6 @@
 import type { IConstruct } from 'constructs';
 
-import { hasWrittenFiles } from '../app/synth/output-files';
+import { hasWrittenFiles, toPendingFiles } from '../app/synth/output-files';
 import { formatWarning, isAcknowledged } from '../core/errors/findings';
 import { printWarning } from '../core/errors/warn';
 import { isInPlainProgram, markFilesHandled } from '../core/output/unwritten-files';
@@ -34,5 +34,7 @@ function warnAboutMissingFiles(code: number): void {
   if (scope === undefined) return;
   const names = left.map(({ node }) => node.path).join(', ');
   const message = `only the manifests of ${names} were written: the runbooks and the files for hosts and the installer are missing, and the lock was not read`;
-  printWarning(formatWarning({ type: CLUSTER.plainApp, scope, details: { message } }));
+  const hasSecrets = toPendingFiles(scope.node.root.node.findAll()).pending.some(({ secrets }) => secrets.length > 0);
+  const fix = 'replace App with ClusterApp: the files have secrets, which only it writes';
+  printWarning(formatWarning({ type: CLUSTER.plainApp, scope, details: { message, ...(hasSecrets && { fix }) } }));
 }

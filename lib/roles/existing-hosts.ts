@@ -112,6 +112,11 @@ const WORKER_FIELDS = [...FIELDS, 'group'];
 // The fields that have a different form in a planned host.
 const OWN_FIELDS = ['address', 'os', 'parts'];
 
+const TOKEN_AS_ADDRESS = {
+  message: 'the address is a Terraform token, whose value is known only after terraform apply',
+  fix: 'apply that stack first and read the address from `terraform output -json`, or give the machine a fixed address',
+};
+
 function readHost(given: unknown, role: HostRole, at: string, all: MachineOfAll, problems: HostProblems): PlannedHost {
   const fields = (isPlain(given) ? given : {}) as Partial<ExistingWorker>;
   const known = role === 'worker' ? WORKER_FIELDS : FIELDS;
@@ -120,7 +125,12 @@ function readHost(given: unknown, role: HostRole, at: string, all: MachineOfAll,
   const isUsable = Ipv4.isValid(address);
   if (!isUsable) {
     const details = { message: 'the host has no usable address', property: `${at}.address`, given: show(address) };
-    problems.add(TOPOLOGY.badHost, { ...details, allowed: 'an IPv4 address such as 10.0.0.10' });
+    const isToken = typeof fields.address === 'string' && fields.address.includes('{TfToken[');
+    problems.add(TOPOLOGY.badHost, {
+      ...details,
+      allowed: 'an IPv4 address such as 10.0.0.10',
+      ...(isToken && TOKEN_AS_ADDRESS),
+    });
   } else checkAddress(address, `${at}.address`, problems);
   checkMachine({ os: fields.os, parts: fields.parts }, at, problems);
   checkAccess(fields.ssh, `${at}.ssh`, problems);

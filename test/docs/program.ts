@@ -54,7 +54,8 @@ function testingApp(props: kvorum.ClusterAppProps = {}): kvorum.ClusterApp {
 }
 testingApp.forTesting = testingApp;
 
-function load(source: string, library: object): void {
+/** Runs a program of a page, and returns its exports. */
+export function load(source: string, library: object = kvorum): object {
   const options = {
     module: { type: 'commonjs' },
     jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
@@ -62,7 +63,9 @@ function load(source: string, library: object): void {
   const { code } = transformSync(source, options);
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- only the program knows what it imports
   const modules = (name: string): unknown => (name === 'kvorum' ? library : require(name));
-  new Function('require', 'exports', code)(modules, {});
+  const exported = {};
+  new Function('require', 'exports', code)(modules, exported);
+  return exported;
 }
 
 function writeSecrets(home: string): void {

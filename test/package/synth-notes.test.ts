@@ -142,6 +142,16 @@ describe('a cluster in a plain cdk8s.App', () => {
     expect([status, stderr]).toEqual([0, expect.not.stringMatching(/KV2508|KV1404/) as string]);
   });
 
+  it('gets only the advice that works if its files have secrets', () => {
+    const end = `const { OutputFile, SecretValue } = require(${library});
+      new OutputFile(app.node.findChild('prod'), 'key', { path: 'key', content: SecretValue.unsafePlainText('k') });
+      app.synth();`;
+    const { stderr } = node(plain(end));
+    expect(stderr).toContain('replace App with ClusterApp');
+    expect(stderr).not.toContain('OutputFiles.write');
+    expect(node(program(end))).toMatchObject({ status: 0, stderr: expect.not.stringContaining('KV2508') as string });
+  });
+
   it('does not hide an unwritten file outside the cluster', () => {
     const file = `new (require(${library}).OutputFile)(app, 'note', { path: 'note.txt', content: '' });`;
     const { stderr } = node(plain(`${file} app.synth();`));
