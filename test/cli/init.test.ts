@@ -33,6 +33,20 @@ it('writes a program into a new folder, and prints the next steps', () => {
   expect(JSON.stringify(manifest)).not.toContain('"*"');
 });
 
+it('names the cluster with --name, in every file', () => {
+  expect(kvorum('init', at('new'), '--yes', '--name', 'eu-1', '--infrastructure', 'libvirt').code).toBe(0);
+  const { [ARCHIVE]: _archive, ...texts } = textsBelow(at('new'));
+  expect(texts['cluster.ts']).toContain("const result = new MultiMasterCluster(app, 'eu-1', {");
+  expect(Object.values(texts).join('\n')).not.toMatch(/\bprod\b/);
+});
+
+it.each(['', "it's", 'a/b', 'Prod', 'a-', 'a'.repeat(21)])('rejects --name %j', (name) => {
+  expect(kvorum('init', at('new'), '--yes', '--name', name)).toMatchObject({
+    code: 64,
+    err: expect.stringContaining('--name'),
+  });
+});
+
 it.each([
   ['gitlab', '.gitlab-ci.yml'],
   ['none', undefined],

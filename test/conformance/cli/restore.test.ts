@@ -29,6 +29,7 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
       `${judge('etcd')} --data-dir ${name}.etcd --initial-advertise-peer-urls ${peer} --initial-cluster default=${peer} &`,
       `until ${etcdctl} put ca < ${ca}; do kill -0 $!; done`,
       `${etcdctl} put secret k8s:enc:secretbox:v1:key${key}:${name}`,
+      `${etcdctl} put namespace < namespace`,
       `${etcdctl} snapshot save ${name}`,
     ];
     await must('unshare', ['--net', '--pid', '--kill-child', 'bash', '-c', lines.join('\n')], { cwd: folder });
@@ -42,12 +43,13 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
 
   beforeAll(async () => {
     initSecrets(at('secrets'), 'ECDSA-P256');
+    server = await ApiServer.start();
+    writeFileSync(at('namespace'), await server.stored('/registry/namespaces/kube-system'));
     await Promise.all([
       saveSnapshot('own', '192.0.2.1', 'secrets/pki/ca.crt', 1),
       saveSnapshot('moved', '192.0.2.77', 'secrets/pki/ca.crt', 1),
       saveSnapshot('other', '192.0.2.77', 'secrets/pki/etcd/ca.crt', 2),
     ]);
-    server = await ApiServer.start();
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'm1' } };
     await kubectl(server.kubeconfig, ['create', '-f', '-'], JSON.stringify(node));
   });
@@ -110,6 +112,22 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
     expect(await toy.kvorum('accept --adopt', env)).toMatchObject({ code: 0 });
     toy.edit({ version: '1.34.4' });
     await expectRejected(restore(), 'the program has 1.34.4 on m1');
+  });
+
+  test("compares the snapshot's identity with the lock, instead of its addresses", async () => {
+    await restore('other');
+    await toy.kvorum('accept --adopt', env);
+    const lock = toy.read('kvorum.lock.json');
+    const record = (identity: string) =>
+      toy.write('kvorum.lock.json', lock.replace('"platform":', `"identity": "${identity}", $&`));
+    record('another');
+    await expectRejected(restore(), 'the snapshot is of another cluster');
+    expect(await restore('own --foreign')).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('accept --forget toy'),
+    });
+    record([...(await readSnapshot(at('moved'))).identities].join());
+    expect(await restore('moved')).toMatchObject({ code: 0, out: expect.not.stringContaining('--forget') });
   });
 
   test('says how to get masters that it cannot install', async () => {

@@ -1,6 +1,15 @@
 /** `dhctl/bootstrap.sh`, with stand-ins for docker, dhctl, ssh and kubectl. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
@@ -17,7 +26,7 @@ import { CLOUDS } from '../clouds';
 import { base64, PEM } from '../keys';
 
 const IMAGE = 'registry.deckhouse.io/deckhouse/ce/install:v1.76.0';
-const TOOLS = 'bash cat cut dirname env grep head id mkdir mktemp mv rm sed sleep sort ssh-keygen tail tee touch';
+const TOOLS = 'bash cat cksum cut dirname env grep head id mkdir mktemp mv rm sed sleep sort ssh-keygen tail tee touch';
 const SSH = `#!/bin/bash
 if [[ " $* " != *' -G '* ]]; then printf 'Welcome\\n--- kvorum ---\\n' && exec cat "$HOME/../master-says"; fi
 if [ "$1" = -l ]; then echo "user $2"; else echo "user $(id -un)"; fi
@@ -257,6 +266,18 @@ describe('in a cloud', () => {
     expect(readFileSync(path('home/.kvorum/addresses/prod'), 'utf8')).toBe(
       'format 1\nprod-master-0 192.0.2.10\nprod-master-1 192.0.2.11\n',
     );
+  });
+
+  it('a cluster with the same name in another region is created too, and has its own files', async () => {
+    await bootstrap(AS_OPS);
+    const sshPublicKey = readFileSync(path('home/.ssh/second.pub'), 'utf8').trim();
+    const provider = { ...(CLOUDS.aws.provider as object), region: 'eu-north-1' };
+    for (const name of ['dist', 'out']) rmSync(path(name), { recursive: true });
+    synth(new DhctlCloud({ configuration: { ...CLOUDS.aws, provider, sshPublicKey } }));
+    expect(await bootstrap(AS_OPS)).toMatchObject(SUCCESS);
+    expect((await bootstrap(AS_OPS)).stdout).toContain('dhctl has already created this cluster');
+    expect(docker.lines('deeds')).toEqual(Array(2).fill('create ops@prod with second'));
+    expect(readdirSync(path('home/.kvorum/addresses'))).toEqual(['prod', expect.stringMatching(/^prod\.\w{8}$/)]);
   });
 
   it('the user and the key are checked before a machine is created', async () => {
