@@ -40,5 +40,6 @@ is_known() {
 # The kubectl of the operator's machine, for a script that only looks.
 kubectl() {
   read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+  # shellcheck disable=SC2317 # not every script calls it
   kube() { "${kubectl[@]}" --request-timeout=15s "$@"; }
 }

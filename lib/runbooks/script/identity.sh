@@ -86,9 +86,11 @@ local_files() {
     [[ -n $cluster_identity && -e ${files[0]} ]] && ! grep -aqF -- "$cluster_identity" "${files[@]}" && is_other_identity "$(identity_in cat "${files[0]}")"
   }
   # Files without an owner are shared, until a kvorum command finds out whose they are.
+  # shellcheck disable=SC2317 # not every script calls it
   claim_if_free() {
     if [ -n "$cluster_identity$cluster_place" ] && ! has_local_files; then claim_local_name; fi
   }
+  # shellcheck disable=SC2317 # not every script calls it
   claim_local_name() {
     local owners=$HOME/.kvorum/owners
     mkdir -p "$owners" && printf 'identity %s\nplace %s\n' "$cluster_identity" "$cluster_place" > "$owners/.$$" && mv "$owners/.$$" "$owners/$local_name"

@@ -104,7 +104,6 @@ unready() {
 # The cluster is asked on its masters, so it can be well while kubectl on this machine gets nothing. That is a hint: it may be meant for another cluster.
 check_kubeconfig() {
   # @has_ended@
-  read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
   "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
   if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
     found kubeconfig-expired 88 0 '' 'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s' \

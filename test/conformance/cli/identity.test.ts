@@ -12,6 +12,7 @@ import { ToyProject } from './toy-project';
 
 const LOCK = 'kvorum.lock.json';
 const DATABASE = 'masters/192.0.2.1/var/lib/etcd/member/snap/db';
+const DELETE_RECORD = '-n kube-system delete secrets --field-selector metadata.name!=d8-provider-cluster-configuration';
 const SUCCESS = { code: 0, err: '' };
 const failure = (text: string) => ({ code: 1, err: expect.stringContaining(text) });
 
@@ -106,8 +107,7 @@ describeConformance("a cluster's identity", { judges: [...apiServerJudges, 'sops
   });
   afterEach(async () => {
     projects.splice(0).forEach((toy) => toy.remove());
-    const line = '-n kube-system delete secrets --field-selector metadata.name!=d8-provider-cluster-configuration';
-    await Promise.all([production, staging].map(({ server }) => admin(server, line)));
+    await Promise.all([production, staging].map(({ server }) => admin(server, DELETE_RECORD)));
   });
 
   test('is in its database', async () => {
@@ -133,9 +133,12 @@ describeConformance("a cluster's identity", { judges: [...apiServerJudges, 'sops
       failure(`its identity is ${production.identity}`),
     );
 
-    // The lock and the home folder, as an earlier release has left them.
+    // The lock, the cluster and the home folder, as an earlier release has left them.
     rmSync(first.at('home/.kvorum/owners'), { recursive: true });
-    second.write(LOCK, second.read(LOCK).replace(/"identity": "[^"]+",/, ''));
+    const withoutIdentity = (key: string, value: unknown) =>
+      ['identity', 'revision'].includes(key) ? undefined : value;
+    second.write(LOCK, JSON.stringify(JSON.parse(second.read(LOCK), withoutIdentity)));
+    await admin(staging.server, DELETE_RECORD);
     expect(await apply()).toMatchObject(failure('its provider.folderID is production instead of staging'));
     expect(await values()).toEqual(['a', 'a']);
 

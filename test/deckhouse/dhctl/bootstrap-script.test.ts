@@ -1,6 +1,7 @@
 /** `dhctl/bootstrap.sh`, with stand-ins for docker, dhctl, ssh and kubectl. */
 import { execFileSync } from 'node:child_process';
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -55,8 +56,8 @@ beforeEach(() => {
 const hosts = (ssh?: SshAccess): IInfrastructure =>
   new ExistingHosts({ masters: [{ name: 'master-0', address: '192.0.2.10' }], ...(ssh && { ssh }) });
 
-function synth(infrastructure = hosts(KEY), props: DeckhouseProps = {}): MultiMasterCluster {
-  const app = new ClusterApp({ outdir: path('dist'), kvorumOutdir: path('out'), lock: false });
+function synth(infrastructure = hosts(KEY), props: DeckhouseProps = {}, project = ''): MultiMasterCluster {
+  const app = new ClusterApp({ outdir: path(`${project}dist`), kvorumOutdir: path(`${project}out`), lock: false });
   const distribution = new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...props });
   const cluster = new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure, runbooks: false });
   app.synth();
@@ -272,8 +273,8 @@ describe('in a cloud', () => {
     await bootstrap(AS_OPS);
     const sshPublicKey = readFileSync(path('home/.ssh/second.pub'), 'utf8').trim();
     const provider = { ...(CLOUDS.aws.provider as object), region: 'eu-north-1' };
-    for (const name of ['dist', 'out']) rmSync(path(name), { recursive: true });
-    synth(new DhctlCloud({ configuration: { ...CLOUDS.aws, provider, sshPublicKey } }));
+    synth(new DhctlCloud({ configuration: { ...CLOUDS.aws, provider, sshPublicKey } }), {}, 'other/');
+    cpSync(path('other/out'), path('out'), { recursive: true });
     expect(await bootstrap(AS_OPS)).toMatchObject(SUCCESS);
     expect((await bootstrap(AS_OPS)).stdout).toContain('dhctl has already created this cluster');
     expect(docker.lines('deeds')).toEqual(Array(2).fill('create ops@prod with second'));
