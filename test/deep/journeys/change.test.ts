@@ -40,7 +40,6 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
   });
 
   step('a second checkout is stopped until it has pulled', async () => {
-    await journey.reader.type("git commit --allow-empty -am 'Add a worker'");
     const output = await journey.reader.type('cd ../colleague\nnpx kvorum apply --yes || echo "exit code $?"');
     expect(output).toMatch(/is stale[^]*would have undone[^]*worker-1[^]*Pull first[^]*exit code 1/);
     const idle = await journey.reader.type('cd ../colleague\ngit pull --quiet\nnpx kvorum apply');
@@ -57,7 +56,9 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
 
   step('changes a kubelet setting, and shows the edits by hand that this overwrites', async () => {
     journey.edit(['hardening: true,', 'hardening: true,\n      kubelet: { maxPods: 50 },']);
-    await lab.host('worker-1').exec("echo '# by hand' >> /etc/haproxy/haproxy.cfg");
+    // status.sh stops a risky change until the edit is accepted on the host.
+    const file = '/etc/haproxy/haproxy.cfg';
+    await lab.host('worker-1').exec(`echo '# by hand' >> ${file} && bash /etc/kvorum/record.sh add ${file}`);
     await journey.apply();
     const log = await journey.reader.type('cat kvorum.out/prod/apply.log');
     expect(log).toMatch(/This run also changes.*\s+~ host worker-1 +\/etc\/haproxy\/haproxy.cfg\s+Steps/);
