@@ -197,6 +197,7 @@ describe('a file that leaves the program', () => {
   ])('has its original if %s', (_, prepare) => {
     addSystemFile();
     prepare();
+    expect(without('diff').stderr).toBe('');
     expect([without('install').stderr, text()]).toEqual(['', 'system']);
   });
 

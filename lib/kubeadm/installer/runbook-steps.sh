@@ -22,7 +22,7 @@ require_members() {
   verify_host_keys "${selected[@]}"
   inspect_hosts "${selected[@]}"
   for host in "${selected[@]}"; do
-    check_reachable "$host" && [ "${state[$host]}" != member ] || continue
+    if ! check_reachable "$host" || [ "${state[$host]}" = member ]; then continue; fi
     reason='it is not a member of the cluster'
     [ -z "$(fact "$host" node)" ] || reason="the host at ${address[$host]} has joined as the node $(fact "$host" node)"
     problems+=("$host: $reason")

@@ -9,7 +9,7 @@ is_in_sudo_group() { [[ ,$(getent group sudo | cut -d : -f 4), = *,"$1",* ]]; }
 
 # record_user NAME [sudo]
 record_user() {
-  [ "$mode" = install ] && is_selected /etc/passwd || return 0
+  if [ "$mode" = diff ] || ! is_selected /etc/passwd; then return; fi
   mkdir -p "$USERS"
   if [ $# = 2 ]; then echo "$2" > "$USERS/$1"; else touch "$USERS/$1"; fi
 }
@@ -51,6 +51,7 @@ retire_user() {
 }
 
 # retire_users_except NAME...
+# shellcheck disable=SC2120 # a program may have no users
 retire_users_except() {
   local name
   is_selected /etc/passwd || return 0

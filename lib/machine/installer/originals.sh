@@ -87,8 +87,9 @@ retire_unit() {
 }
 
 retire_file() {
+  if [ "${origins[$1]}" = replaced ] && ! is_present "$ORIGINALS$1"; then set_origin "$1" unknown; fi
   infer_origin "$1"
-  if [ "${origins[$1]}" = replaced ] && is_present "$ORIGINALS$1"; then
+  if [ "${origins[$1]}" = replaced ]; then
     record_change "$1" || return 0
     cp -aT --remove-destination "$ORIGINALS$1" "$1.kvorum-new"
     [ -L "$1.kvorum-new" ] || sync "$1.kvorum-new"
