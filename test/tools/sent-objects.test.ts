@@ -19,6 +19,7 @@ import type { ApplyOptions } from '../../lib/tools/apply/apply-run';
 import { ApplyRun, NO_CHOICES } from '../../lib/tools/apply/apply-run';
 import type { ClusterOutput } from '../../lib/tools/apply/cluster-output';
 import { readOutput } from '../../lib/tools/apply/cluster-output';
+import { CreationRecord } from '../../lib/tools/apply/creation-record';
 import { reviewFirstDeliveries } from '../../lib/tools/apply/first-deliveries';
 import { selectTasks } from '../../lib/tools/apply/select-tasks';
 import type { Task } from '../../lib/tools/apply/tasks';
@@ -42,8 +43,10 @@ const PARTS = ['chart', 'construct', 'ConfigMap', 'Secret', 'Namespace', 'Custom
 /** Each part names its scope: the cluster, the chart of its secrets, or an earlier part. */
 type Tree = readonly (readonly [part: (typeof PARTS)[number], scope: number])[];
 
-const kubeadm = (network = ClusterNetwork.flannel()): Program =>
-  ofKubeadm(1, { network, secrets: ClusterSecrets.fromDirectory(join(folder, 'secrets')) }, [], { runbooks: false });
+const kubeadm = (network = ClusterNetwork.flannel(), phase: 'bootstrap' | 'steady' = 'steady'): Program =>
+  ofKubeadm(1, { network, phase, secrets: ClusterSecrets.fromDirectory(join(folder, 'secrets')) }, [], {
+    runbooks: false,
+  });
 const deckhouse = (): Program => (app) => {
   const infrastructure = new ExistingHosts({ masters: [{ name: 'm0', address: '10.0.0.10', bootstrapped: true }] });
   onHosts({ masters: 1, cluster: { runbooks: false, infrastructure } })(app);
@@ -120,6 +123,24 @@ it('--all-steps sends the Pod network, unless it replaces another one', () => {
   expect(sentBy(selectTasks(synth(kubeadm(), [], replaced.wanted), ALL_STEPS))).toContain(
     'DaemonSet/kube-flannel/flannel',
   );
+});
+
+it('a creation is continued with other settings of its Pod network, but not with another network', async () => {
+  const output = (network: ClusterNetwork): ClusterOutput => synth(kubeadm(network, 'bootstrap'));
+  const began = output(ClusterNetwork.flannel());
+  const run = new ApplyRun(
+    began,
+    { ...NO_CHOICES, synthesize: () => Promise.resolve(began) },
+    { write: () => undefined },
+  );
+  const creation = new CreationRecord(run);
+  creation.save();
+  run.journal.set('done', 'boot');
+  run.cluster = output(ClusterNetwork.flannel({ backend: 'host-gw' }));
+  await creation.load(new Map());
+  expect(creation.result(tasksOf(run.cluster)).network).toEqual(began.wanted.network);
+  run.cluster = output(ClusterNetwork.manifest('/usr/share/calico.yml', { podSubnet: '10.244.0.0/16' }));
+  await expect(creation.load(new Map())).rejects.toThrow('another Pod network');
 });
 
 describe('first deliveries', () => {
