@@ -140,7 +140,7 @@ it('a creation is continued with other settings of its Pod network, but not with
   await creation.load(new Map());
   expect(creation.result(tasksOf(run.cluster)).network).toEqual(began.wanted.network);
   run.cluster = output(ClusterNetwork.manifest('/usr/share/calico.yml', { podSubnet: '10.244.0.0/16' }));
-  await expect(creation.load(new Map())).rejects.toThrow('another Pod network');
+  await expect(creation.load(new Map())).rejects.toThrow('Pod network kube-flannel/flannel ->');
 });
 
 describe('first deliveries', () => {

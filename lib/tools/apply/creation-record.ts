@@ -6,7 +6,6 @@ import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import type { Delivery } from '../../changes/delivery';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { POD_NETWORK } from '../../changes/rows/pod-network';
-import { isNetworkReplaced } from '../../changes/rows/pod-network';
 import type { Row } from '../../changes/target';
 import { compareClusters } from '../../plan/compare-clusters';
 import { takeChanges } from '../../plan/delivered-changes';
@@ -60,9 +59,6 @@ export class CreationRecord {
     );
     const early = startsAgain ? [] : await this.editsForLater();
     stopOnProblems([
-      ...(!startsAgain && isNetworkReplaced(this.began?.network, cluster.wanted.network)
-        ? ['the cluster was created with another Pod network. Revert this edit until the creation has finished']
-        : []),
       ...refused.map(
         (row) =>
           `${describeChange(row)}: the cluster was created with the first value, which cannot change. ` +
