@@ -35,7 +35,7 @@ it.each([...new Set([...found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g), ...elsewh
 
 const scripts = [
   ...[...Object.values(SHAPES), kubeadmShape(5)].flatMap(scriptsOf),
-  renderRunScript([], []),
+  renderRunScript('prod', [], []),
   renderFetchScript({ cluster: 'prod', tool: 'restic', label: 'etcd-backup', destination: '', secret: 'restic' }),
 ];
 
