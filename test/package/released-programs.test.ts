@@ -109,3 +109,14 @@ it('every intended difference occurs', () => {
   const rows = MEANT.filter((row) => !all.some((difference) => row.difference.test(difference)));
   expect(rows.map(({ difference, why }) => `${String(difference)}: ${why}`)).toEqual([]);
 });
+
+it("an installer's new code does not hide a change of what it delivers", () => {
+  const [name, text] = [...writtenByRelease('4366695', 'pages/kubeadm-1.ts')].find(([path]) =>
+    path.endsWith('/install.sh 600'),
+  )!;
+  const unmeant = (now: string) =>
+    differencesOf(new Map([[name, text]]), new Map([[name, now]])).filter((one) => !isMeant(one));
+  const rewritten = text.replace('\n', '\n# A new line.\n');
+  expect(unmeant(rewritten)).toEqual([]);
+  expect(unmeant(rewritten.replace('ca.key 600', 'ca.key 644'))).toEqual([expect.stringContaining('ca.key 644')]);
+});

@@ -1,6 +1,7 @@
 import { loadAll } from 'js-yaml';
 
 import type { Written } from './written';
+import { withoutInstallerCode } from './written';
 
 /**
  * What differs between two outcomes, a line each: the part, and the place in it. A program that was refused may be written now;
@@ -18,7 +19,7 @@ export function differencesOf(before: Written, now: Written): readonly string[] 
     if (name.endsWith('report.json')) return goneFields(name, old, text);
     const found = /\.(ya?ml|json|bu|ign)( \d+)?$/.test(name)
       ? objectDifferences(old, text)
-      : lineDifferences(old, text);
+      : lineDifferences(withoutInstallerCode(name, old), withoutInstallerCode(name, text));
     return found.map((difference) => `${name}: ${difference}`);
   });
 }

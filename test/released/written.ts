@@ -76,6 +76,23 @@ const OWN_COMMANDS = /^( +)- -c\n\1- \|-?\n((?:\1 .*\n|\n)+)/gm;
 /** A plan may list a file only if it has changed, and the digest tells that. */
 const digestOf = (text: string): string => `own text ${createHash('sha256').update(text).digest('hex').slice(0, 12)}`;
 
+/** An installer's header and functions, which precede its settings and its commands. */
+const INSTALLER_CODE = [
+  /^[^]*?\n(?=export http_proxy=|packages=\()/,
+  /(?<=\ndisabled_units=.*\n)[^]*?(?=set_up_host\(\) \{)/,
+];
+/** The commands and arguments with which an installer tracks what it delivers. */
+const INSTALLER_TRACKING =
+  /^ {2}(?::|record_user .*|retire_users_except.*)\n|(?<=^ {2}put_download .*) \/etc\/kvorum\/installer\/\S+$/gm;
+
+/** Reduces an installer to a digest and what it delivers. Otherwise a new line of code would hide all later differences. */
+export function withoutInstallerCode(name: string, text: string): string {
+  if (name.endsWith('/install.sh.files/functions')) return digestOf(text);
+  if (!text.includes('\nput_files() {')) return text;
+  const delivered = [...INSTALLER_CODE, INSTALLER_TRACKING].reduce((rest, code) => rest.replace(code, ''), text);
+  return `${digestOf(text)}\n${delivered}`;
+}
+
 function comparedText(path: string, text: string): string {
   if (text.trim() === '') return '(empty)\n';
   // No plan lists a runbook. What the lock has of a cluster has tests of its own.

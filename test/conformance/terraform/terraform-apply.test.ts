@@ -141,7 +141,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     };
     expect(await said(['--all'], {})).toEqual([
       1,
-      'apply.sh: there is no option --all; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --is-ready NAME, --erase-configs',
+      'apply.sh: there is no option --all; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --is-ready NAME, --erase-configs, --list-masters',
     ]);
     expect(await said(['--only', 'master-7'], {})).toEqual([1, 'apply.sh: there is no stack and no host master-7']);
     expect(await said([], { TF: 'no-terraform' })).toEqual([1, expect.stringContaining('no-terraform is missing')]);
