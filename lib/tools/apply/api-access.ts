@@ -18,10 +18,7 @@ import type { ClusterNode, LiveCluster } from './live-cluster';
 import { readLiveCluster } from './live-cluster';
 import type { MasterLocks, MasterStates } from './master-locks';
 import { runCommand } from './run-command';
-import { commandLine } from './tasks';
-
-export { WrongClusterError };
-export type { ClusterNode };
+import { commandLine } from './command-line';
 
 /** A kubectl context that leads to the cluster. */
 export interface Connection {

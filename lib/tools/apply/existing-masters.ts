@@ -2,7 +2,8 @@ import { CommandError } from '../system/errors';
 import type { ApplyRun } from './apply-run';
 import type { MasterStates } from './master-locks';
 import { lastLines, runCommand } from './run-command';
-import { formatCommand, tasksOf } from './tasks';
+import { formatCommand } from './command-line';
+import { tasksOf } from './tasks';
 
 /**
  * The masters that the infrastructure has already, and that may run a cluster. An interrupted creation explains those

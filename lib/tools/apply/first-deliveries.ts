@@ -11,7 +11,8 @@ import { section, unplannedChanges } from './live-changes';
 import { keysOf } from './manifest-objects';
 import type { FirstDeliveries } from './select-tasks';
 import { objectTasks } from './select-tasks';
-import { formatCommand, tasksOf } from './tasks';
+import { formatCommand } from './command-line';
+import { tasksOf } from './tasks';
 
 /**
  * Decides about each object that `apply` has never sent. One that exists and differs may have been edited by hand, so it

@@ -9,7 +9,8 @@ import { pause, runCommand } from './run-command';
 import type { StatusFinding } from './status-findings';
 import { formatFinding, parseFindings } from './status-findings';
 import type { Task } from './tasks';
-import { formatCommand, runbookTask } from './tasks';
+import { formatCommand } from './command-line';
+import { runbookTask } from './tasks';
 
 const HARMLESS: readonly ChangeEffect[] = ['in place', 'new machines only', 'not compared'];
 /** How long components may take to come back after a change. */

@@ -2,7 +2,7 @@ import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import { lastLines, runCommand } from './run-command';
 import type { Task } from './tasks';
-import { formatCommand } from './tasks';
+import { formatCommand } from './command-line';
 
 /** What tasks would write or delete on the hosts that have joined. */
 export interface HostChanges {

@@ -3,7 +3,7 @@ import type { ClusterFact, FactSource } from '../accept/cluster-facts';
 import { factsIn, networkSource, providerSource } from '../accept/cluster-facts';
 import { CommandError } from '../system/errors';
 import { lastLines, runCommand } from './run-command';
-import { commandLine } from './tasks';
+import { commandLine } from './command-line';
 
 /** A Node, as the API returns it. */
 export interface ClusterNode {

@@ -5,7 +5,7 @@ import type { ApplyRun } from './apply-run';
 import { problemOf } from './preflight';
 import { recordRows } from './record';
 import { runCommand } from './run-command';
-import { commandLine, formatCommand } from './tasks';
+import { commandLine, formatCommand } from './command-line';
 
 /**
  * Records the removed objects that are gone from the cluster, and the changes that the operator says are made.

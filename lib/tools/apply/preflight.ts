@@ -8,7 +8,7 @@ import { sshCommand } from '../system/ssh';
 import type { ApplyRun } from './apply-run';
 import { lastLines, runCommand } from './run-command';
 import type { Task } from './tasks';
-import { formatCommand } from './tasks';
+import { formatCommand } from './command-line';
 
 /** One line for each program that the tasks call and that is not installed. */
 export function missingPrograms({ cluster }: ApplyRun, tasks: readonly Task[]): readonly string[] {

@@ -33,7 +33,7 @@ export async function recordCluster(run: ApplyRun, record: ClusterRecord): Promi
 /** Adds the cluster's identity to a lock that has none. Connecting has compared the cluster with that lock. */
 export async function recordIdentity(run: ApplyRun): Promise<void> {
   const { name, lockPath, deployed } = run.cluster;
-  if (deployed === undefined || deployed.revision !== undefined) return;
+  if (deployed === undefined || (deployed.identity !== undefined && deployed.revision !== undefined)) return;
   const { identity, revision } = await identify(run, deployed);
   if (identity === undefined) return;
   changeLock(lockPath, (lock = Lock.EMPTY) => {

@@ -2,7 +2,7 @@ import type { Row } from '../../changes/target';
 import { quorumOf } from '../../topology/quorum';
 import { masterAddresses } from '../kubeconfig/api-addresses';
 import { CommandError } from '../system/errors';
-import { WrongClusterError } from './api-access';
+import { WrongClusterError } from '../kubeconfig/identity';
 import { APPLIED_SECRET, AppliedSecret } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import { reviewFirstDeliveries } from './first-deliveries';
@@ -109,8 +109,9 @@ async function reviewWithCluster(
       ...(await riskProblems(run, planned)),
     ]);
   }
-  const { revision } = cluster.deployed!;
-  const isRecordBehind = revision === undefined || revision.number !== secret?.applied?.revision.number;
+  const { identity, revision } = cluster.deployed!;
+  const isRecordBehind =
+    identity === undefined || revision === undefined || revision.number !== secret?.applied?.revision.number;
   return { planned, repeated, isRecordBehind };
 }
 

@@ -3,8 +3,10 @@ import type { ApplyRun } from './apply-run';
 import type { Outcome } from './run-command';
 import { lastLines, pause, runCommand } from './run-command';
 import { elapsedSince } from './run-log';
-import type { CommandLine, Task } from './tasks';
-import { deliversObjects, formatCommand } from './tasks';
+import type { CommandLine } from './command-line';
+import type { Task } from './tasks';
+import { formatCommand } from './command-line';
+import { deliversObjects } from './tasks';
 
 /** Errors of kubectl that end once an add-on has started, and how long a running cluster gets for that. */
 const STARTING = [

@@ -10,9 +10,6 @@ import { commandLine, formatCommand } from './command-line';
 import { manifestCommands } from './manifest-commands';
 import { isEncrypted, objectsIn, selectObjects } from './manifest-objects';
 
-export type { CommandLine } from './command-line';
-export { commandLine, formatCommand } from './command-line';
-
 /** A step or a runbook, with the real paths of its files. */
 export interface Task {
   readonly id: string;

@@ -7,6 +7,7 @@
 #   apply.sh --replace NAME   recreates the machine of one host, when a runbook asks for it; in another zone its disk, too
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
 #   apply.sh --is-ready NAME  only checks that the API server of a master is ready
+#   apply.sh --list-masters   only prints the masters that have a machine in the state
 #   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
 #
 #   TF              the program: terraform (default) or tofu
@@ -61,6 +62,7 @@ fail() {
 while [ $# -gt 0 ]; do
   case $1 in
     --plan) mode=plan ;;
+    --list-masters) mode=masters ;;
     --erase-configs) erase=yes ;;
     --only | --replace | --destroy | --is-ready)
       [ $# -gt 1 ] || fail "$1 needs a name"
@@ -72,7 +74,7 @@ while [ $# -gt 0 ]; do
       esac
       shift
       ;;
-    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --is-ready NAME, --erase-configs" ;;
+    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --is-ready NAME, --erase-configs, --list-masters" ;;
   esac
   shift
 done
@@ -438,6 +440,10 @@ for row in "${stacks[@]}"; do
     *) continue ;;
   esac
   found=yes
+  if [ "$mode" = masters ]; then
+    if [ "$address" != - ] && has_machine "$id"; then echo "$hosts"; fi
+    continue
+  fi
   if [ "$mode" = ready ]; then
     [ "$address" = - ] || is_ready "$address" || fail "the API server of $only is not ready"
     continue

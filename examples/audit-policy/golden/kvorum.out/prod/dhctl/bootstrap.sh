@@ -33,6 +33,7 @@ language=${LC_ALL:-${LC_MESSAGES:-${LANG-}}}
 export LC_ALL=C
 umask 077
 read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+# shellcheck disable=SC2317 # not every script calls it
 kube() { "${kubectl[@]}" --request-timeout=15s "$@"; }
 # --- SSH
 
@@ -192,6 +193,72 @@ ssh_reason() {
     echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
   fi
 }
+# identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
+identity_in() (
+  set +e +o pipefail
+  export LC_ALL=C
+  if "$@" | grep -aqF -- "$cluster_identity"; then printf '%s\n' "$cluster_identity" && return; fi
+  # In protobuf, the name is followed by three empty fields and the UID.
+  "$@" | tr -d '\000' | grep -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}' | sed 's/.*[$]//;q'
+) 2> /dev/null
+is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
+# find_local_name NAME: sets local_name, which the cluster's files in ~/.kvorum have. The first cluster with a name keeps it, and
+# others get a suffix. ~/.kvorum/owners has the owner of each local name.
+find_local_name() {
+  local file owner_identity owner_place at_same_place=''
+  local_name=$1
+  if [ -z "$cluster_identity$cluster_place" ]; then return; fi
+  for file in "$HOME/.kvorum/owners/$1"{,.????????}; do
+    read_owner "$file"
+    if [[ -n $cluster_identity && -n $owner_identity ]]; then
+      if [ "$owner_identity" = "$cluster_identity" ]; then local_name=${file##*/} && return; fi
+    elif [[ -n $cluster_place && $owner_place = "$cluster_place" ]]; then
+      at_same_place=${file##*/}
+    fi
+  done
+  if [ -n "$at_same_place" ]; then
+    local_name=$at_same_place
+  elif has_local_files && { [ -e "$HOME/.kvorum/owners/$1" ] || has_only_other_snapshots; }; then
+    add_suffix
+  fi
+}
+read_owner() {
+  local key value
+  owner_identity='' owner_place=''
+  if [ ! -f "$1" ]; then return; fi
+  while read -r key value; do
+    case $key in identity) owner_identity=${value%$'\r'} ;; place) owner_place=${value%$'\r'} ;; esac
+  done < "$1"
+}
+add_suffix() {
+  local sum
+  sum=$(cksum <<< "${cluster_identity:-$cluster_place}")
+  printf -v local_name '%s.%08x' "$local_name" "${sum%% *}"
+}
+has_local_files() {
+  local file
+  for file in "$HOME"/.kvorum/{"$local_name.conf","addresses/$local_name",{backups,fetched}/"$local_name"/*}; do
+    if [ -e "$file" ]; then return 0; fi
+  done
+  return 1
+}
+has_only_other_snapshots() {
+  local files=("$HOME/.kvorum/backups/$local_name"/*/etcd.db)
+  [[ -n $cluster_identity && -e ${files[0]} ]] && ! grep -aqF -- "$cluster_identity" "${files[@]}" && is_other_identity "$(identity_in cat "${files[0]}")"
+}
+# Files without an owner are shared, until a kvorum command finds out whose they are.
+# shellcheck disable=SC2317 # not every script calls it
+claim_if_free() {
+  if [ -n "$cluster_identity$cluster_place" ] && ! has_local_files; then claim_local_name; fi
+}
+# shellcheck disable=SC2317 # not every script calls it
+claim_local_name() {
+  local owners=$HOME/.kvorum/owners
+  mkdir -p "$owners" && printf 'identity %s\nplace %s\n' "$cluster_identity" "$cluster_place" > "$owners/.$$" && mv "$owners/.$$" "$owners/$local_name"
+}
+read_owner "$(dirname "$0")/../runbooks/identity.txt"
+cluster_identity=${KVORUM_IDENTITY:-$owner_identity} cluster_place=$owner_place
+find_local_name prod
 
 cluster=prod
 image=registry.deckhouse.io/deckhouse/ce/install:v1.76.0
@@ -205,10 +272,14 @@ asks_password=''
 here=$(cd "$(dirname "$0")" && pwd)
 read_logins "$here/.."
 image=${KVORUM_INSTALLER_IMAGE:-$image}
-# Two clusters may have the same name, but not the same first master.
-container=kvorum-dhctl-$cluster-${target//:/-}
+# Two clusters may have the same name, but not the same first master, unless they are in different places in a cloud.
 state=$HOME/.kvorum/dhctl/$cluster-${target//:/-}
-kept=$HOME/.kvorum/addresses/$cluster
+is_state_of_another() {
+  if [ -e "$state/place" ]; then [ "$(< "$state/place")" != "$cluster_place" ]; else [ "$local_name" != "$cluster" ]; fi
+}
+if [ -n "$cluster_place" ] && { [ -e "$state.$cluster_place" ] || is_state_of_another; }; then state+=.$cluster_place; fi
+container=kvorum-dhctl-${state##*/}
+kept=$HOME/.kvorum/addresses/$local_name
 problems=() options=() flags=()
 
 fail() {
@@ -285,14 +356,26 @@ choose_login() {
   choose_key
 }
 
+# Whether kubectl leads to a cluster that this machine knows to be in another place.
+is_kubectl_elsewhere() {
+  local file uid
+  for file in "$HOME"/.kvorum/owners/*; do
+    read_owner "$file"
+    if [[ -z $owner_identity || $owner_place = "$cluster_place" ]]; then continue; fi
+    uid=${uid-$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> /dev/null || true)}
+    if [ "$uid" = "$owner_identity" ]; then return 0; fi
+  done
+  return 1
+}
+
 # Without its state, dhctl would create the machines of a cloud cluster a second time.
 check_not_created() {
   local adopt='If the lock is lost, restore it, or run kvorum accept --adopt'
   if [ -z "$prefix" ] || [ -e "$state" ]; then return; fi
   if grep -qs "^$prefix-master-" "$kept"; then
     problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
-  elif kube get node "$target" > /dev/null 2>&1; then
-    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt")
+  elif kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; then
+    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
   fi
 }
 
@@ -330,6 +413,7 @@ run_dhctl() {
   local name
   pull_image
   mkdir -p "$state/cache"
+  if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
   # Only the names are arguments: a proxy URL may contain a password.
   for name in "${!DHCTL_CLI_@}" {HTTP,HTTPS,NO}_PROXY {http,https,no}_proxy; do
     if [ -n "${!name-}" ]; then options+=(--env "$name"); fi
@@ -344,6 +428,8 @@ run_dhctl() {
 # At its end, dhctl prints a line for each master in a cloud: NAME | ssh [-J JUMP_HOST] USER@ADDRESS
 keep_addresses() {
   local known
+  # An earlier cluster in this place is gone, and its identity with it.
+  if [ -e "$HOME/.kvorum/owners/$local_name" ]; then claim_local_name; else claim_if_free; fi
   known=$("${docker[@]}" logs "$container" 2>&1 |
     sed -nE "s/.*($prefix-master-[0-9]+) \| ssh (-J [^ ]+ )?([^ ]+@)?([0-9]+(\.[0-9]+){3}).*/\1 \4/p" | sort -u)
   if [ -z "$known" ]; then

@@ -49,11 +49,96 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=b9577d8e1c2f4bc8
+plan=5b6232c7df8824f9
 etcd=3.6 tools='etcdctl etcdutl'
+# identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
+identity_in() (
+  set +e +o pipefail
+  export LC_ALL=C
+  if "$@" | grep -aqF -- "$cluster_identity"; then printf '%s\n' "$cluster_identity" && return; fi
+  # In protobuf, the name is followed by three empty fields and the UID.
+  "$@" | tr -d '\000' | grep -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}' | sed 's/.*[$]//;q'
+) 2> /dev/null
+is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
+# find_local_name NAME: sets local_name, which the cluster's files in ~/.kvorum have. The first cluster with a name keeps it, and
+# others get a suffix. ~/.kvorum/owners has the owner of each local name.
+find_local_name() {
+  local file owner_identity owner_place at_same_place=''
+  local_name=$1
+  if [ -z "$cluster_identity$cluster_place" ]; then return; fi
+  for file in "$HOME/.kvorum/owners/$1"{,.????????}; do
+    read_owner "$file"
+    if [[ -n $cluster_identity && -n $owner_identity ]]; then
+      if [ "$owner_identity" = "$cluster_identity" ]; then local_name=${file##*/} && return; fi
+    elif [[ -n $cluster_place && $owner_place = "$cluster_place" ]]; then
+      at_same_place=${file##*/}
+    fi
+  done
+  if [ -n "$at_same_place" ]; then
+    local_name=$at_same_place
+  elif has_local_files && { [ -e "$HOME/.kvorum/owners/$1" ] || has_only_other_snapshots; }; then
+    add_suffix
+  fi
+}
+read_owner() {
+  local key value
+  owner_identity='' owner_place=''
+  if [ ! -f "$1" ]; then return; fi
+  while read -r key value; do
+    case $key in identity) owner_identity=${value%$'\r'} ;; place) owner_place=${value%$'\r'} ;; esac
+  done < "$1"
+}
+add_suffix() {
+  local sum
+  sum=$(cksum <<< "${cluster_identity:-$cluster_place}")
+  printf -v local_name '%s.%08x' "$local_name" "${sum%% *}"
+}
+has_local_files() {
+  local file
+  for file in "$HOME"/.kvorum/{"$local_name.conf","addresses/$local_name",{backups,fetched}/"$local_name"/*}; do
+    if [ -e "$file" ]; then return 0; fi
+  done
+  return 1
+}
+has_only_other_snapshots() {
+  local files=("$HOME/.kvorum/backups/$local_name"/*/etcd.db)
+  [[ -n $cluster_identity && -e ${files[0]} ]] && ! grep -aqF -- "$cluster_identity" "${files[@]}" && is_other_identity "$(identity_in cat "${files[0]}")"
+}
+# Files without an owner are shared, until a kvorum command finds out whose they are.
+# shellcheck disable=SC2317 # not every script calls it
+claim_if_free() {
+  if [ -n "$cluster_identity$cluster_place" ] && ! has_local_files; then claim_local_name; fi
+}
+# shellcheck disable=SC2317 # not every script calls it
+claim_local_name() {
+  local owners=$HOME/.kvorum/owners
+  mkdir -p "$owners" && printf 'identity %s\nplace %s\n' "$cluster_identity" "$cluster_place" > "$owners/.$$" && mv "$owners/.$$" "$owners/$local_name"
+}
+read_owner "$(dirname "$0")/identity.txt"
+cluster_identity=${KVORUM_IDENTITY:-$owner_identity} cluster_place=$owner_place
+find_local_name lab
+# identity_question: prints the code with which a master reports its identity, if there is one to compare it with.
+identity_question() {
+  if [ -z "$cluster_identity" ]; then return; fi
+  printf 'cluster_identity=%q\n' "$cluster_identity"
+  cat << 'IDENTITY'
+# identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
+identity_in() (
+  set +e +o pipefail
+  export LC_ALL=C
+  if "$@" | grep -aqF -- "$cluster_identity"; then printf '%s\n' "$cluster_identity" && return; fi
+  # In protobuf, the name is followed by three empty fields and the UID.
+  "$@" | tr -d '\000' | grep -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}' | sed 's/.*[$]//;q'
+) 2> /dev/null
+is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
+# A failed disk may never answer.
+host_identity() { identity_in timeout 10 cat /var/lib/etcd/member/snap/db; }
+printf '\nidentity %s\n' "$(host_identity)"
+IDENTITY
+}
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
-backups=$HOME/.kvorum/backups/lab
+backups=$HOME/.kvorum/backups/$local_name
 address_of() {
   # A new machine may have another address.
   if [ "$1" = "${dead-}" ] && [ -n "${new_address-}" ]; then echo "$new_address" && return; fi
@@ -545,6 +630,8 @@ in_russian() {
     'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
     'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'kubectl leads to another cluster: its identity is %s, but the lock has %s. Switch the context, or run: %s') printf '%s\n' 'kubectl обращается к другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Переключите контекст или выполните: %s' ;;
+    '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s') printf '%s\n' '%s принадлежит другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Проверьте сеть и адреса в программе. Если кластер пересоздан намеренно, задайте %s' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -609,10 +696,7 @@ meet() {
   for host; do
     {
       status=0
-      on "$host" > "$work/unfit-$host" 2> "$work/met-$host" << 'HOST' || status=$?
-stranger
-newer_state
-HOST
+      on "$host" > "$work/unfit-$host" 2> "$work/met-$host" <<< $'stranger\nnewer_state\n'"$(identity_question)" || status=$?
       case $status/$(reachability_of "$host" "$status" "$work/met-$host") in
         124/* | */unreachable) touch "$work/no-answer-$host" ;;
         */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/met-$host")" >&2 ;;
@@ -953,7 +1037,7 @@ tell '      Continuing with a snapshot that is %s minutes old: %s' "$((($(date +
 is_right_kubectl() {
 about "$1"
 if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
-  newer=$HOME/.kvorum/$cluster.conf
+  newer=$HOME/.kvorum/${local_name:-$cluster}.conf
   echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
   return 1
 fi
@@ -1176,6 +1260,16 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
+# api_identity KUBECTL...: empty if it cannot be read. A raw request skips the discovery, which is slow while the API is down.
+api_identity() {
+  "$@" --request-timeout=5s get --raw /api/v1/namespaces/kube-system 2> /dev/null < /dev/null | sed -n 's/.*"uid": *"\([^"]*\)".*/\1/p' || true
+}
+describe_other_kubectl() {
+  tell 'kubectl leads to another cluster: its identity is %s, but the lock has %s. Switch the context, or run: %s' "$kubectl_identity" "$cluster_identity" "export KUBECONFIG=~/.kvorum/$local_name.conf"
+}
+if [ -n "$cluster_identity" ]; then kubectl_identity=$(api_identity "${kubectl[@]}"); fi
+if ! is_other_identity "${kubectl_identity-}"; then kubectl_identity=''; fi
+if [ -n "$kubectl_identity" ]; then refuse "$(describe_other_kubectl)"; fi
 if [ -z "$dead" ]; then refuse '--dead is missing'; fi
 case " $masters  " in *" $dead "*) ;; *) refuse "--dead: $dead is not one of $masters" ;; esac
 if [ -z "$new_address" ]; then new_address=$(address_of "$dead"); fi
@@ -1191,10 +1285,19 @@ trap 'give_up 30 "The script was interrupted."' INT TERM
 exec 7<&0 < /dev/null
 # The terminal, for steps whose output goes to the log.
 exec 8>&1
+claim_if_free
 mkdir -p "$backups"
 command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
+# describe_other_host HOST IDENTITY
+describe_other_host() {
+  tell '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s' "$1" "$2" "$cluster_identity" "KVORUM_IDENTITY=$2"
+}
+for host in $masters; do
+  one=$(sed -n 's/^identity //p' "$work/unfit-$host")
+  if is_other_identity "$one"; then refuse "$(describe_other_host "$host" "$one")"; fi
+done
 dead_address=$(new_address= && address_of "$dead")
 avoid=$dead others=''
 # After a recovery other masters may be gone, too. Those that work are asked.

@@ -10,6 +10,7 @@
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
 #   --check              only check, and list what would change
+#   --list-changes       only list what differs on the hosts that have joined, for programs: the fields are separated by tabs
 #   --check-hosts        only check each host, whatever the state of the cluster
 #   --check-boot         only check that each host has booted: its sshd answers
 #   --check-host-keys    only check the SSH keys of the hosts, and ask about new ones
@@ -350,6 +351,11 @@ inspect_host() {
     echo "ca $(tr -d '[:space:]' <<< "$found" | sha256sum | cut -d ' ' -f 1)"
     [ -e /var/lib/kvorum/member ] || { echo 'state joining' && return; }
     echo 'state member'
+    # The API knows a node by its certificate. If that is damaged, the configuration with which it joined has the name.
+    found=$(openssl x509 -noout -subject -nameopt multiline -in /var/lib/kubelet/pki/kubelet-client-current.pem 2> /dev/null |
+      sed -n 's/.*= system:node://p')
+    [ -n "$found" ] || found=$(sed -n '/^nodeRegistration:/,/^[^ ]/s/^  name: //p' /etc/kvorum/kubeadm.yaml 2> /dev/null | tr -d "\"'")
+    echo "node $found"
     echo "kubeadm $(kubeadm version --output short 2> /dev/null)"
     echo "kubelet $(kubelet --version 2> /dev/null | cut -d ' ' -f 2)"
     if kubectl version --client &> /dev/null; then echo 'kubectl works'; fi
@@ -429,14 +435,18 @@ fact() { sed -n "s/^$2 //p" "$work/$1.facts"; }
 
 # inspect_hosts HOST...: sets their states, and `control` to the master that runs commands for the cluster.
 inspect_hosts() {
-  local host
+  local host node
   in_parallel inspect "$@"
   for host; do
     state[$host]=$(fact "$host" state)
     succeeded inspect "$host" && [ -n "${state[$host]}" ] || state[$host]=unreachable
+    node=$(fact "$host" node)
     if [ -n "$(fact "$host" ca)" ] && [ "$(fact "$host" ca)" != "$ca" ]; then
       state[$host]=foreign
       problems+=("$host: it belongs to a cluster with another CA. Check its address, and the secrets of the program")
+    elif $has_installer && [ "${node:-$host}" != "$host" ]; then
+      state[$host]=foreign
+      echo "problem the host at ${address[$host]} has joined as the node $node. Correct \`address\`, or remove that node first" >> "$work/$host.facts"
     fi
   done
   control=
@@ -716,10 +726,12 @@ finish_creation() {
 # --- hosts that have joined
 
 readonly HEALTHY_SECONDS=180
+key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
 # The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
-selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}")
+# A host may have got its keys with other line ends.
+selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "${key_files[@]/#/--loose=}")
 # Only runbooks change these items on members.
-protected=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*' '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
+protected=("${key_files[@]}" '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
 compare() { run_installer "$1" diff "${selection[@]}" > "$work/$1.differences"; }
 
@@ -732,6 +744,31 @@ compare_hosts() {
     succeeded compare "$host" || problems+=("$host: cannot compare its files: $(last_line compare "$host")")
     grep -E '^(/|package |unit )' "$work/$host.differences" | sort -u > "$work/$host.items" || true
     if [ -s "$work/$host.items" ]; then changed+=("$host"); fi
+  done
+}
+
+# Neither this script nor a runbook replaces keys.
+list_entries() { run_installer "$1" diff --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries"; }
+
+# Prints the lines of a step's `listChanges`, whatever the state of the cluster.
+list_changes() {
+  local host members=()
+  inspect_hosts "${selected[@]}"
+  for host in "${selected[@]}"; do
+    case ${state[$host]} in
+      member) members+=("$host") ;;
+      unreachable) printf 'unseen\t%s\t%s\n' "$host" "$(last_line inspect "$host")" ;;
+      foreign) printf 'unseen\t%s\t%s\n' "$host" 'it is another node, or belongs to another cluster' ;;
+      *) printf 'unseen\t%s\t%s\n' "$host" 'it has not joined yet, and gets all its files' ;;
+    esac
+  done
+  in_parallel list_entries "${members[@]}"
+  for host in "${members[@]}"; do
+    if succeeded list_entries "$host"; then
+      LC_ALL=C sort -u "$work/$host.entries" | awk -v host="$host" '/^(\/|package |unit )/ { print "changed\t" host "\t" $0 }'
+    else
+      printf 'unseen\t%s\t%s\n' "$host" "$(last_line list_entries "$host")"
+    fi
   done
 }
 
@@ -749,7 +786,7 @@ check_protected() {
     elif [ "$item" = "$encryption_file" ]; then
       problems+=("$host: $item differs. Use the runbook rotate-encryption-key, or restore the cluster's key in the program")
     elif contains "$item" "${control_plane_files[@]}"; then
-      problems+=("$host: $item differs. Use the runbook reconfigure-control-plane")
+      problems+=("$host: $item differs. Use the runbook reconfigure-control-plane. An edited entry of \`files\` needs a new \`path\`")
     elif contains "$item" "${binaries[@]}"; then
       problems+=("$host: $item differs. Use the runbook upgrade-kubernetes, or repair-host if the file is damaged")
     elif [[ $item = /etc/kvorum/pki/* || $item = /etc/kubernetes/pki/* ]]; then
@@ -772,6 +809,7 @@ plan_updates() {
   local host runbook unfinished=() other_workers=() other_masters=()
   compare_hosts "$@"
   for host; do
+    sed -n "s/^warning: /warning: $host: /p" "$work/$host.compare"
     check_protected "$host"
     if [ -n "$(fact "$host" update)" ]; then
       unfinished+=("$host")
@@ -910,11 +948,14 @@ deliver_in_turn() {
 
 # Stops unless the selected hosts are members.
 require_members() {
-  local host
+  local host reason
   verify_host_keys "${selected[@]}"
   inspect_hosts "${selected[@]}"
   for host in "${selected[@]}"; do
-    if check_reachable "$host" && [ "${state[$host]}" != member ]; then problems+=("$host: it is not a member of the cluster"); fi
+    if ! check_reachable "$host" || [ "${state[$host]}" = member ]; then continue; fi
+    reason='it is not a member of the cluster'
+    [ -z "$(fact "$host" node)" ] || reason="the host at ${address[$host]} has joined as the node $(fact "$host" node)"
+    problems+=("$host: $reason")
   done
   stop_on_problems
 }
@@ -1003,6 +1044,10 @@ parse_arguments() {
         may_create=true
         ;;
       --check) only_check=true ;;
+      --list-changes)
+        $has_installer || reject '--list-changes is only for hosts with an installer'
+        action=list_changes
+        ;;
       --check-hosts) action=check_hosts ;;
       --check-host-keys) action=check_host_keys ;;
       --check-boot) action=check_boot ;;

@@ -8,9 +8,10 @@
 #
 # An item is a path, `package NAME` or `unit NAME`. `--only=PATTERN` and `--skip=PATTERN` select items. For files that match
 # `--loose=PATTERN`, differences in quotes, white space and permissions do not count. All options can be repeated.
+# With `--entries`, `diff` adds a tab and the machine config entry that each item belongs to.
 #
 # It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
-# run that the program no longer has.
+# run that the program no longer has. If such a file has replaced one of the system, the original is put back.
 set -euo pipefail
 umask 022
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C DEBIAN_FRONTEND=noninteractive
@@ -21,7 +22,123 @@ readonly PENDING=/var/lib/kvorum/changed-files
 readonly INSTALLED=/var/lib/kvorum/installed-files
 # The previous version of each file that was replaced.
 readonly REPLACED=/var/lib/kvorum/replaced
-only=() skip=() loose=() paths=()
+only=() skip=() loose=() paths=() shows_entries=false entry=
+
+# --- files that leave the program
+
+# Lines `ORIGIN PATH`, of which the last one for a path counts. The origins are:
+#   untouched   the installer has not written the file
+#   created     the system had no such file
+#   replaced    the system's file is in ORIGINALS
+#   unknown     the system may have had one, but there is no copy of it
+readonly ORIGINS=/var/lib/kvorum/file-origins ORIGINALS=/var/lib/kvorum/originals
+declare -A origins=()
+
+# The files that an installer without ORIGINS has delivered are `unrecorded`.
+read_origins() {
+  local line
+  while IFS= read -r line; do origins[$line]=unrecorded; done < <(grep -as '^/' "$INSTALLED")
+  while IFS= read -r line; do origins[${line#* }]=${line%% *}; done < <(grep -as '^[a-z]* /' "$ORIGINS")
+}
+
+# set_origin PATH ORIGIN [ORIGINAL]
+set_origin() {
+  [ "${origins[$1]:-}" != "$2" ] || return 0
+  origins[$1]=$2
+  [ "$mode" = install ] || return 0
+  mkdir -p "${ORIGINS%/*}"
+  if [ "$2" = replaced ]; then
+    (umask 077 && mkdir -p "$ORIGINALS${1%/*}" && cp -aT --remove-destination "$3" "$ORIGINALS$1") || fail "cannot keep a copy of $1"
+    [ -L "$3" ] || sync "$ORIGINALS$1"
+  fi
+  printf '%s %s\n' "$2" "$1" >> "$ORIGINS" || fail "cannot write to $ORIGINS"
+  [ "$2" != replaced ] || sync "$ORIGINS"
+}
+
+is_present() { [[ -f $1 || -L $1 ]]; }
+
+# Runbooks and kubeadm write some of these before the installer does.
+is_own_file() { [[ $1 = /etc/kvorum/* || $1 = /etc/kubernetes/* || ${1##*/} = *kvorum* ]]; }
+
+# The system works without these, and one that stayed would keep its effect.
+is_addition() {
+  matches "$1" '/etc/'{sudoers.d,systemd/system,systemd/\*.conf.d,sysctl.d,modules-load.d,containerd/certs.d}'/*' '/usr/local/share/ca-certificates/*'
+}
+
+# predates_installer PATH: whether it was last modified before the first run. Without birth times, the answer is no.
+predates_installer() {
+  local modified first_run
+  is_present "$1" && modified=$(stat -c %.3Y "$1") && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
+  [[ $modified$first_run != *[^0-9.]* ]] && ((10#${modified/./} < 10#${first_run/./}))
+}
+
+# infer_origin PATH: REPLACED has the previous version of an unrecorded file, which is the original until a second edit.
+infer_origin() {
+  [ "${origins[$1]:-}" = unrecorded ] || return 0
+  if is_own_file "$1" || [[ $1 = /etc/sudoers.d/* ]]; then
+    set_origin "$1" created
+  elif predates_installer "$REPLACED$1"; then
+    set_origin "$1" replaced "$REPLACED$1"
+  elif predates_installer "$1"; then
+    set_origin "$1" replaced "$1"
+  elif ! is_addition "$1" && { is_present "$REPLACED$1" || [ -L "$1" ]; }; then
+    set_origin "$1" unknown
+  else
+    set_origin "$1" created
+  fi
+}
+
+# keep_original PATH [COMMAND...]: records what the system has there before the first delivery. The command prints the new contents.
+keep_original() {
+  infer_origin "$1"
+  [ "${origins[$1]:-untouched}" = untouched ] || return 0
+  if is_own_file "$1"; then
+    set_origin "$1" created
+  elif ! is_selected "$1"; then
+    set_origin "$1" untouched
+  elif ! is_present "$1"; then
+    set_origin "$1" created
+  elif [ $# != 1 ] && is_addition "$1" && "${@:2}" | cmp -s - "$1"; then
+    # cloud-init delivers the program's sudo rules first, and a deleted cluster leaves its units behind.
+    set_origin "$1" created
+  else
+    set_origin "$1" replaced "$1"
+  fi
+}
+
+# A unit stops with its file, unless the system has one of that name. A mount stays until the next boot.
+retire_unit() {
+  [[ $1 =~ ^/etc/systemd/system/([^/]+\.(service|timer|socket|path))$ && ! -L $1 ]] || return 0
+  [ -e "/usr/lib/systemd/system/${BASH_REMATCH[1]}" ] || systemctl disable --quiet --now "${BASH_REMATCH[1]}"
+}
+
+retire_file() {
+  if [ "${origins[$1]}" = replaced ] && ! is_present "$ORIGINALS$1"; then set_origin "$1" unknown; fi
+  infer_origin "$1"
+  if [ "${origins[$1]}" = replaced ]; then
+    record_change "$1" || return 0
+    cp -aT --remove-destination "$ORIGINALS$1" "$1.kvorum-new"
+    [ -L "$1.kvorum-new" ] || sync "$1.kvorum-new"
+    mv -T "$1.kvorum-new" "$1"
+  elif is_present "$1" && [ "${origins[$1]}" = created ]; then
+    record_change "$1" || return 0
+    retire_unit "$1"
+    rm "$1"
+  elif is_present "$1"; then
+    warn "$1 has left the program, but stays: it may have replaced a system file whose original is unknown. Restore or delete it yourself"
+  fi
+  set_origin "$1" untouched
+}
+
+retire_old_files() {
+  local path
+  while IFS= read -r path; do
+    # The system needs these, whoever wrote them last.
+    ! matches "$path" '' /etc/hostname /etc/hosts '/etc/cloud/templates/*' || continue
+    [ "${origins[$path]}" != untouched ] || continue
+    if is_selected "$path"; then retire_file "$path"; else paths+=("$path"); fi
+  done < <(printf '%s\n' "${!origins[@]}" | grep -vxFf <(printf '%s\n' "${paths[@]}") | sort)
+}
 
 packages=(systemd-timesyncd haproxy containerd containernetworking-plugins conntrack curl iptables)
 enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service haproxy.service containerd.service kvorum-join.service)
@@ -94,12 +211,15 @@ put_bind_mount() {
   mount -o "$3" "$1" "$2" || fail "cannot mount $1 at $2"
 }
 
+# A file for each user, with the keys of the last run.
+readonly SSH_KEYS=/var/lib/kvorum/ssh-keys
+
 # begin_change PATH: whether this run may change the path now.
 begin_change() { is_selected "$1" && record_change "$1"; }
 
 # put_group NAME GID OPTION...: GID may be empty. The options are those of groupadd.
 put_group() {
-  local gid
+  local gid entry="group $1"
   gid=$(getent group "$1" | cut -d : -f 3 || true)
   [[ -z $gid || $gid != "${2:-$gid}" ]] || return 0
   begin_change /etc/group || return 0
@@ -109,7 +229,7 @@ put_group() {
 
 # put_user NAME OPTION...: the options are those of useradd. An existing user keeps the groups that are not among them.
 put_user() {
-  local name=$1 uid comment home shell option group changes=()
+  local name=$1 uid comment home shell option group changes=() entry="user $1"
   is_selected /etc/passwd || return 0
   if ! getent passwd "$name" > /dev/null; then
     begin_change /etc/passwd || return 0
@@ -137,6 +257,7 @@ put_user() {
 
 # remove_account passwd|group NAME: the files of the account stay.
 remove_account() {
+  local entry="${1/passwd/user} $2"
   getent "$1" "$2" > /dev/null || return 0
   begin_change "/etc/$1" || return 0
   if [ "$1" = passwd ]; then userdel "$2"; else groupdel "$2"; fi
@@ -144,34 +265,110 @@ remove_account() {
 
 # put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.
 put_password() {
+  local entry="user $1"
   [ "$(getent shadow "$1" | cut -d : -f 2 || true)" != "$2" ] || return 0
   begin_change /etc/shadow || return 0
   printf '%s:%s\n' "$1" "$2" | chpasswd --encrypted
 }
 
+keys_file() { echo "$(getent passwd "$1" | cut -d : -f 6)/.ssh/authorized_keys"; }
+
+# The user owns this path, and could turn it into a link to root's files. So it is read and written as that user.
+authorized_keys() { runuser -u "$1" -- cat "$(keys_file "$1")" < /dev/null 2> /dev/null || true; }
+
 # put_ssh_keys USER KEY...: removes the keys that the program had at the last run and has no more. Other people's keys stay.
 put_ssh_keys() {
-  local record=/var/lib/kvorum/ssh-keys/$1 home keys previous present wanted
+  local record=$SSH_KEYS/$1 keys previous present wanted entry="user $1"
   keys=$(printf '%s\n' "${@:2}") previous=$(cat "$record" 2> /dev/null || true)
   [ -n "$keys$previous" ] || return 0
-  home=$(getent passwd "$1" | cut -d : -f 6 || true)
-  # The user owns these paths, and could turn them into links to root's files. So they are read and written as that user.
-  present=$(runuser -u "$1" -- cat "$home/.ssh/authorized_keys" 2> /dev/null || true)
+  present=$(authorized_keys "$1")
   wanted=$(grep -vxF -f <(printf '%s\n' "$previous" "$keys") <<< "$present" || true)
   wanted=$(printf '%s\n' "$wanted" "$keys" | sed '/^$/d')
   [[ $(sed '/^$/d' <<< "$present" | sort) != "$(sort <<< "$wanted")" || $keys != "$previous" ]] || return 0
   begin_change "$record" || return 0
   # shellcheck disable=SC2016 # the variables are for the inner shell
-  runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
-    sh "$home/.ssh/authorized_keys" <<< "$wanted" || fail "cannot write the SSH keys of $1"
+  [ "$present" = "$wanted" ] || runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
+    sh "$(keys_file "$1")" <<< "$wanted" || fail "cannot write the SSH keys of $1"
   printf '%s\n' "$keys" > "$record"
+}
+
+# --- users who leave the program
+
+# A file for each user of the program. It has the line `sudo` if the program has ever put the user into that group.
+readonly USERS=/var/lib/kvorum/users
+# With a user's name appended: the sudo rules of a login that has left the program while it was in use.
+readonly KEPT_RULES=/etc/sudoers.d/zz-kvorum-login-
+
+is_in_sudo_group() { [[ ,$(getent group sudo | cut -d : -f 4), = *,"$1",* ]]; }
+
+# record_user NAME [sudo]
+record_user() {
+  if [ "$mode" = diff ] || ! is_selected /etc/passwd; then return; fi
+  mkdir -p "$USERS"
+  if [ $# = 2 ]; then echo "$2" > "$USERS/$1"; else touch "$USERS/$1"; fi
+}
+
+# keep_sudo_rules USER: copies the delivered rules that apply to the user, because this run may edit or remove their files.
+keep_sudo_rules() {
+  local path subject rule rules='' subjects
+  subjects=" $1 %$(id -Gn "$1" | sed 's/ / %/g') "
+  if [ -e "$KEPT_RULES$1" ]; then
+    rules=$(< "$KEPT_RULES$1")$'\n'
+  else
+    while IFS= read -r path; do
+      while read -r subject rule; do
+        if [[ $subjects = *" $subject "* ]]; then rules+="$1 $rule"$'\n'; fi
+      done < <(grep -s '[^\\]$' "$path")
+    done < <(grep -s '^/etc/sudoers\.d/[^.]*$' "$INSTALLED" | sort)
+  fi
+  # Like any other file, it is removed by the first run that does not deliver it.
+  [ -z "$rules" ] || put_text "$KEPT_RULES$1" 440 root root "$rules"
+}
+
+# has_other_login USER: whether the user has a password, or SSH keys that are not the program's.
+has_other_login() {
+  [[ $(getent shadow "$1" | cut -d : -f 2) = [^\!*]* ]] ||
+    grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"
+}
+
+# retire_user NAME: the account and its home folder stay.
+retire_user() {
+  local entry="user $1"
+  if is_in_sudo_group "$1"; then
+    if [ ! -e "$USERS/$1" ] && has_other_login "$1"; then
+      warn "the user $1 has left the program, but stays in the group sudo, which may not come from it. To revoke that, run: gpasswd --delete $1 sudo"
+    elif [[ -s $USERS/$1 || ! -e $USERS/$1 ]] && record_change /etc/group; then
+      gpasswd --delete "$1" sudo > /dev/null || fail "cannot remove $1 from the group sudo"
+    fi
+  fi
+  put_ssh_keys "$1"
+}
+
+# retire_users_except NAME...
+# shellcheck disable=SC2120 # a program may have no users
+retire_users_except() {
+  local name
+  is_selected /etc/passwd || return 0
+  while read -r name; do
+    if matches "$name" "$@" || ! is_selected "$SSH_KEYS/$name"; then continue; fi
+    if [ "$name" = "${SUDO_USER:-root}" ]; then
+      warn "the user $name has left the program, but is the login in use, and keeps its SSH keys and sudo rules." \
+        "To revoke them, run \`kvorum apply --all-steps\` with another login"
+      keep_sudo_rules "$name"
+      continue
+    fi
+    if getent passwd "$name" > /dev/null; then retire_user "$name"; fi
+    [ "$mode" = diff ] || rm -f "$SSH_KEYS/$name" "$USERS/$name"
+  done < <(find "$SSH_KEYS" "$USERS" -type f -printf '%f\n' 2> /dev/null | sort -u)
 }
 
 # shellcheck disable=SC2016 # password hashes are quoted text
 set_up_host() {
   if is_selected /etc/systemd/system/var-lib-etcd.mount; then put_disk /dev/disk/by-id/virtio-etcd etcd xfs etcd /var/lib/etcd '' fdisk xfsprogs; fi
+  record_user ops sudo
   put_user ops --groups=sudo --create-home
   put_ssh_keys ops 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'
+  retire_users_except ops
 }
 
 # shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
@@ -182,12 +379,12 @@ put_certificates() {
 # shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
 put_files() {
   put_directory /etc/kvorum/patches 755 root root
-  put_download /usr/local/bin/kubeadm 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm published
-  put_download /usr/local/bin/kubelet 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubelet published
-  put_download /usr/local/bin/kubectl 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubectl published
-  put_download /usr/local/bin/kubeadm 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm published
-  put_download /usr/local/bin/kubelet 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet published
-  put_download /usr/local/bin/kubectl 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubectl published
+  put_download /usr/local/bin/kubeadm 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm published /etc/kvorum/installer/downloads/kubernetes.json
+  put_download /usr/local/bin/kubelet 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubelet published /etc/kvorum/installer/downloads/kubernetes.json
+  put_download /usr/local/bin/kubectl 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubectl published /etc/kvorum/installer/downloads/kubernetes.json
+  put_download /usr/local/bin/kubeadm 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm published /etc/kvorum/installer/downloads/kubernetes.json
+  put_download /usr/local/bin/kubelet 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet published /etc/kvorum/installer/downloads/kubernetes.json
+  put_download /usr/local/bin/kubectl 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubectl published /etc/kvorum/installer/downloads/kubernetes.json
   put_text /etc/systemd/timesyncd.conf.d/10-servers.conf 644 root root '[Time]
 NTP=0.debian.pool.ntp.org 1.debian.pool.ntp.org
 '
@@ -771,6 +968,8 @@ fail() {
   exit 1
 }
 
+warn() { echo "warning: $*" >&2; }
+
 # matches ITEM PATTERN...
 matches() {
   local pattern
@@ -782,15 +981,24 @@ matches() {
 }
 is_selected() { matches "$1" "${only[@]:-*}" && ! matches "$1" "${skip[@]}"; }
 
-# claim PATH: records that the program has this file or link, and tells whether this run handles it.
+# claim PATH [COMMAND...]: records that the program has this file or link, and tells whether this run handles it.
 claim() {
   paths+=("$1")
+  [ "$mode" = diff ] || keep_original "$@"
   is_selected "$1"
+}
+
+# print_item ITEM: a caller sets `entry` if the item's name does not tell its entry.
+print_item() {
+  local owner=${1#unit }
+  $shows_entries || { echo "$1" && return; }
+  if [[ $1 =~ ^/etc/systemd/system/([^/]+)\.d/[^/]+$ || $1 =~ ^/etc/systemd/system/([^/]+)$ ]]; then owner=${BASH_REMATCH[1]}; fi
+  printf '%s\t%s\n' "$1" "${entry:-$owner}"
 }
 
 # record_change PATH: in the mode `diff` it prints the path, and fails so that the caller leaves the path alone.
 record_change() {
-  if [ "$mode" = diff ]; then echo "$1" && return 1; fi
+  if [ "$mode" = diff ]; then print_item "$1" && return 1; fi
   mkdir -p "$(dirname "$1")" "${PENDING%/*}" || fail "cannot create the directory of $1"
   echo "$1" >> "$PENDING" || fail "cannot write to $PENDING"
 }
@@ -815,7 +1023,7 @@ squeeze() { tr -d "[:space:]\"'"; }
 
 # put_bytes PATH MODE USER GROUP COMMAND...: the file gets what the command prints.
 put_bytes() {
-  claim "$1" || return 0
+  claim "$1" "${@:5}" || return 0
   if [ -f "$1" ] && "${@:5}" | cmp -s - "$1" && has_attributes "$@"; then return; fi
   if [ -f "$1" ] && matches "$1" "${loose[@]}" && [ "$("${@:5}" | squeeze)" = "$(squeeze < "$1")" ]; then return; fi
   record_change "$1" || return 0
@@ -852,7 +1060,7 @@ put_link() {
 
 # put_hosts LINES: the other lines of /etc/hosts stay. cloud-init may rewrite that file from its template at every boot.
 put_hosts() {
-  local file others
+  local file others entry=/etc/hosts
   for file in /etc/hosts /etc/cloud/templates/hosts.debian.tmpl; do
     [ -e "$file" ] || continue
     others=$(sed '/ # kvorum$/d' "$file")
@@ -864,14 +1072,14 @@ fetch() { curl --fail --silent --show-error --location --globoff --connect-timeo
 
 has_digest() { [ -f "$1" ] && [ "$("${2%%-*}sum" < "$1")" = "${2#*-}  -" ]; }
 
-# put_download PATH MODE USER GROUP ARCHITECTURE URL DIGEST: DIGEST is like sha256-HEX, or `published` for the one in URL.sha256.
+# put_download PATH MODE USER GROUP ARCHITECTURE URL DIGEST [ENTRY]: DIGEST is like sha256-HEX, or `published` for the one in URL.sha256.
 put_download() {
-  local path=$1 architecture=$5 url=$6 digest=$7
+  local path=$1 architecture=$5 url=$6 digest=$7 entry=${8:-}
   [[ $architecture = any || $architecture = "$(dpkg --print-architecture)" ]] || return 0
   claim "$path" || return 0
   if [ "$digest" = published ]; then
     # The URL is recorded in a file of its own, so `diff` notices another version without the network.
-    if [ "$mode" = diff ]; then [ -f "$path" ] || echo "$path" && return; fi
+    if [ "$mode" = diff ]; then [ -f "$path" ] || print_item "$path" && return; fi
     digest=$(fetch "$url.sha256") || fail "cannot download the checksum $url.sha256"
     [[ $digest =~ ^([0-9a-f]{64})([[:space:]]|$) ]] || fail "$url.sha256 does not contain a SHA-256 checksum"
     digest=sha256-${BASH_REMATCH[1]}
@@ -884,28 +1092,6 @@ put_download() {
     fail "$url does not have the checksum $digest"
   fi
   replace "$@"
-}
-
-# A unit stops with its file, unless the system has one of that name. A mount stays until the next boot.
-retire_unit() {
-  [[ $1 =~ ^/etc/systemd/system/([^/]+\.(service|timer|socket|path))$ && ! -L $1 ]] || return 0
-  [ -e "/usr/lib/systemd/system/${BASH_REMATCH[1]}" ] || systemctl disable --quiet --now "${BASH_REMATCH[1]}"
-}
-
-remove_old_files() {
-  local path
-  [ -e "$INSTALLED" ] || return 0
-  while IFS= read -r path; do
-    # The system needs these, whoever wrote them last.
-    ! matches "$path" /etc/hostname /etc/hosts '/etc/cloud/templates/*' || continue
-    [[ -f $path || -L $path ]] || continue
-    if ! is_selected "$path"; then
-      paths+=("$path")
-    elif record_change "$path"; then
-      retire_unit "$path"
-      rm "$path"
-    fi
-  done < <(printf '%s\n' "${paths[@]}" | grep -vxFf - "$INSTALLED")
 }
 
 record_installed_files() {
@@ -921,7 +1107,10 @@ install_packages() {
     [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null)" = installed ] || missing+=("$name")
   done
   [ ${#missing[@]} != 0 ] || return 0
-  if [ "$mode" = diff ]; then printf 'package %s\n' "${missing[@]}" && return; fi
+  if [ "$mode" = diff ]; then
+    for name in "${missing[@]}"; do entry=/etc/kvorum/installer/packages/$name print_item "package $name"; done
+    return
+  fi
   echo "installing ${missing[*]}"
   # Without --force-confold, dpkg asks about a config file that is already there, and fails.
   local apt=(apt-get --quiet --yes -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold)
@@ -960,13 +1149,13 @@ is_running() {
 list_unfinished() {
   local item unit
   if [ -e "$PENDING" ]; then
-    while IFS= read -r item; do ! is_selected "$item" || echo "$item"; done < "$PENDING"
+    while IFS= read -r item; do ! is_selected "$item" || print_item "$item"; done < "$PENDING"
   fi
   for unit in "${enabled_units[@]}"; do
-    if is_selected "unit $unit" && ! is_running "$unit"; then echo "unit $unit"; fi
+    if is_selected "unit $unit" && ! is_running "$unit"; then print_item "unit $unit"; fi
   done
   for unit in "${disabled_units[@]}"; do
-    if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then echo "unit $unit"; fi
+    if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then print_item "unit $unit"; fi
   done
 }
 
@@ -1004,11 +1193,12 @@ keep_record() {
 }
 
 parse_arguments() {
-  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN]'
+  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN] [--entries]'
   mode=${1:-}
   [[ $mode = diff || $mode = install ]] || fail "$usage"
   for option in "${@:2}"; do
     case $option in
+      --entries) shows_entries=true ;;
       --only=*) only+=("${option#*=}") ;;
       --skip=*) skip+=("${option#*=}") ;;
       --loose=*) loose+=("${option#*=}") ;;
@@ -1025,13 +1215,14 @@ main() {
     flock --timeout 900 9 || fail 'another installer is still running'
     keep_record
   fi
+  read_origins
   # A mirror may need these certificates.
   put_certificates
   if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
   set_up_host
   install_packages
   put_files
-  remove_old_files
+  retire_old_files
   [ "$mode" = install ] || { list_unfinished; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then
