@@ -13,7 +13,7 @@ import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
 import { requireProgram } from '../../tools/project/program';
-import { suggestSimilar, UsageError } from '../../tools/system/errors';
+import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
 import type { Ask } from '../../tools/system/question';
 import { terminalQuestion } from '../../tools/system/question';
 import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
@@ -53,6 +53,7 @@ export async function apply(
     ask,
     synthesize: () => synthesizeAgain(program, seconds, cluster.name, err),
   };
+  if (!options.skipsManifests) rejectSharedFiles(cluster);
   if (values['dry-run'] === true) {
     printableSink(out).write(describeRun(cluster, options));
     return EXIT.ok;
@@ -106,6 +107,13 @@ async function synthesizeAgain(program: Program, seconds: number, name: string, 
     err.write(messages.join(''));
     throw e;
   }
+}
+
+function rejectSharedFiles({ name, sharedFiles }: ClusterOutput): void {
+  if (sharedFiles.length === 0) return;
+  throw new CommandError(
+    `${sharedFiles.join(', ')} would give ${name} the objects of another cluster: choose a \`yamlOutputType\` with separate files, such as FILE_PER_CHART`,
+  );
 }
 
 function knownSteps({ name, steps }: ClusterOutput, given: readonly string[]): readonly string[] {

@@ -3,7 +3,7 @@ import { describeShape } from '../../changes/change-report';
 import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import { isKubernetesObject, RESOURCE } from '../../changes/lock/tracked-fields';
 import { quoteBashWord } from '../../core/output/bash-word';
-import { idOf } from '../../tools/apply/cluster-output';
+import { stepsOf } from '../../tools/apply/cluster-output';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 
 /**
@@ -12,7 +12,7 @@ import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
  * @param steps The steps of all clusters of its app.
  */
 export function describeNewCluster({ name, wanted }: SynthesizedCluster, steps: readonly StepPhase[]): string {
-  const own = steps.filter((step) => step.path === `${name}:${idOf(step)}`);
+  const own = stepsOf(name, steps);
   if (!own.some(({ creates }) => creates)) return '';
   const keys = Object.keys(wanted.objects);
   const objects = [...Object.keys(wanted.network ?? {}), ...keys.filter((key) => isKubernetesObject(wanted, key))];

@@ -60,7 +60,9 @@ export function renderScript(input: ScriptInput): string {
   const { cluster, steps, afterwards = text('Done.') } = input;
   // Steps of one kind have the same commands. See stepsProblem.
   const kinds = new Map(steps.map((step) => [step.kind, step]));
-  const identityMessages = Object.values(identityChecks(cluster, input.options)).flatMap(extractBashMessages);
+  const identityMessages = Object.values(identityChecks(cluster, input.operation, input.options)).flatMap(
+    extractBashMessages,
+  );
   const sections = [
     renderHeader(input),
     HELP,
@@ -184,10 +186,10 @@ function namesOf(shared: readonly string[], steps: readonly Step[]): string {
   return quoteBashWord([...new Set([...shared, ...steps.map(({ kind }) => kind)])].join(' '));
 }
 
-function renderPreamble({ cluster, options, opening, steps }: ScriptInput): string {
+function renderPreamble({ cluster, operation, options, opening, steps }: ScriptInput): string {
   const isAsked = cluster.parts.itself !== undefined;
   const lines = (all: readonly string[]): string => all.join('\n');
-  const { ofKubectl, ofHosts } = identityChecks(cluster, options);
+  const { ofKubectl, ofHosts } = identityChecks(cluster, operation, options);
   return part(optionsPart, {
     check_kubectl: ofKubectl,
     check_hosts: ofHosts,

@@ -56,9 +56,13 @@ stop_at_other_cluster() {
   "print_$format"
   exit "$code"
 }
-if [ -n "${kubectl_identity-}" ]; then
+has_addresses_from_api='@has_addresses_from_api@'
+if [[ -n ${kubectl_identity-} && -n $has_addresses_from_api ]]; then
   found wrong-cluster 1 5 '' '%s' "$(describe_other_kubectl)"
   stop_at_other_cluster
+elif [ -n "${kubectl_identity-}" ]; then
+  # All checks run on the hosts, but some repairs use this kubectl.
+  found wrong-context 87 0 '' '%s' "$(describe_other_kubectl)"
 fi
 for host in $masters; do ask_master "$host" & done
 running=0

@@ -127,6 +127,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
       questions: masterQuestions(cluster),
       workers: workerNames(cluster),
       has_etcd: hasEtcd ? 'yes' : '',
+      has_addresses_from_api: parts.itself === undefined ? '' : 'yes',
       ask_worker: hasKubernetes ? askWorker(cluster) : '',
       early_questions: hasKubernetes ? 'early_questions "$1"' : '',
       ask_cluster: hasKubernetes ? 'ask_cluster' : '',

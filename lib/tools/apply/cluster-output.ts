@@ -37,6 +37,8 @@ export interface ClusterOutput extends SynthesizedCluster {
   /** The plan. Empty if the cluster is not in the lock. */
   readonly rows: readonly Row[];
   readonly steps: readonly StepPhase[];
+  /** Its manifest files that also have objects of another cluster. */
+  readonly sharedFiles: readonly string[];
   /** The path of a file that a step names. */
   pathOf(file: string): string;
   /** The files that a step applies, in order. */
@@ -97,6 +99,13 @@ export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): 
         { path: pathOf(file), isSecret: secrets.has(file), isServerSide: ofNetwork.includes(file) },
       ]),
   );
+  const steps = phases.filter((phase): phase is StepPhase => phase.kind === 'step');
+  const filesOf = ({ applies, delivers, files: own }: StepPhase): readonly string[] =>
+    delivers === 'network'
+      ? own
+      : phases.flatMap((chart) => (chart.kind === 'chart' && applies.includes(chart.path) ? chart.files : []));
+  const ownSteps = stepsOf(name, steps);
+  const ofOthers = new Set(steps.filter((step) => !ownSteps.includes(step)).flatMap(filesOf));
   return {
     name,
     wanted,
@@ -105,17 +114,16 @@ export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): 
     lockPath,
     deployed,
     rows: deployed === undefined ? [] : compareClusters(deployed, wanted),
-    steps: phases.filter(
-      (phase): phase is StepPhase => phase.kind === 'step' && phase.path === `${name}:${idOf(phase)}`,
-    ),
+    steps: ownSteps,
+    sharedFiles: [...new Set(ownSteps.flatMap(filesOf))].filter((file) => ofOthers.has(file)).map(pathOf),
     pathOf,
-    manifestsOf: ({ applies, delivers, files: own }) => {
-      if (delivers === 'network') return own.map((file) => manifests.get(file)!);
-      const charts = phases.filter(({ kind, path }) => kind === 'chart' && applies.includes(path));
-      const names = new Set(charts.flatMap((chart) => chart.files));
-      return [...names].map((file) => manifests.get(file)!);
-    },
+    manifestsOf: (step) => [...new Set(filesOf(step))].map((file) => manifests.get(file)!),
   };
+}
+
+/** The steps of one cluster, among those of its app. */
+export function stepsOf(cluster: string, steps: readonly StepPhase[]): readonly StepPhase[] {
+  return steps.filter((step) => step.path === `${cluster}:${idOf(step)}`);
 }
 
 /** The ID of a step within its cluster. */

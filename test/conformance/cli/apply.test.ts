@@ -145,6 +145,8 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 64, err: saying('name one: other, toy') });
       expect(await toy.kvorum('apply toy --yes')).toMatchObject({ code: 0, err: saying('KV1509') });
       expect(Object.keys(JSON.parse(toy.read(LOCK)).clusters)).toEqual(['toy']);
+      toy.edit({ layout: 'FILE_PER_APP' });
+      expect(await toy.kvorum('apply toy --yes')).toMatchObject({ code: 1, err: saying('objects of another cluster') });
     });
   });
 

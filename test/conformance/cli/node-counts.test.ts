@@ -51,6 +51,22 @@ describeConformance(
       expect(await countOf('worker')).toBe(2);
     });
 
+    step('are not changed with an older lock whose networks are those of another cluster', async () => {
+      const setSubnet = (podSubnetCIDR: string) =>
+        cluster.admin('replace -f -', {
+          apiVersion: 'v1',
+          kind: 'Secret',
+          metadata: { name: 'd8-cluster-configuration', namespace: 'kube-system' },
+          stringData: { 'cluster-configuration.yaml': JSON.stringify({ podSubnetCIDR }) },
+        });
+      const lock = toy.read(LOCK);
+      toy.write(LOCK, lock.replace(/ *"identity".*\n/, ''));
+      await setSubnet('10.50.0.0/16');
+      expect(await apply(toy, {})).toMatchObject({ code: 1, err: saying('its podSubnetCIDR is 10.50.0.0/16') });
+      await setSubnet('10.111.0.0/16');
+      expect([(await apply(toy, {})).code, toy.read(LOCK)]).toEqual([0, lock]);
+    });
+
     step('survive a change of the log level from a stale checkout', async () => {
       const stale = checkout();
       expect(await apply(toy, { workers: 5 })).toMatchObject({ code: 0 });

@@ -1,6 +1,6 @@
 // A program whose steps only note that they ran. `wish.json` has what the tests edit.
 const { readFileSync } = require('node:fs');
-const { ApiObject } = require('cdk8s');
+const { ApiObject, YamlOutputType } = require('cdk8s');
 const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue, SopsEncryption } = require('kvorum');
 
 const wish = JSON.parse(readFileSync('wish.json', 'utf8'));
@@ -42,8 +42,11 @@ const distribution = {
 };
 
 const digestKey = SecretValue.unsafePlainText('k'.repeat(32));
-const { recipients } = wish;
-const app = new ClusterApp(recipients ? { encryption: new SopsEncryption({ recipients, digestKey }) } : {});
+const { recipients, layout } = wish;
+const app = new ClusterApp({
+  yamlOutputType: YamlOutputType[layout],
+  encryption: recipients && new SopsEncryption({ recipients, digestKey }),
+});
 const masters = Array.from({ length: replicas }, (_, i) => ({ name: `m${i}`, address: `192.0.2.${i + 1}` }));
 for (const name of clusters) {
   const own = name === 'toy' ? masters : [{ name: 'other', address: '192.0.2.100' }];

@@ -1,9 +1,13 @@
 /** Everyday changes of a kubeadm cluster on unmodified Debian hosts, from its creation to its deletion. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { textOf } from '../../docs/guides';
+import { blocksOf } from '../../docs/page';
 import { commandsOf } from '../../docs/tutorial';
 import { describeConformance } from '../../judges/shared';
 import { addAddOn, expectAddOnWorking } from '../../lab/add-on';
+import { write } from '../../lab/files';
 import { Journey } from '../../lab/journey';
 import { labJudges } from '../../lab/releases';
 import { checkTraffic } from '../../lab/traffic';
@@ -28,6 +32,12 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
     journey.useMirrors();
     await journey.install();
     await journey.expectWorking(NODES);
+  });
+
+  step('a runbook of another cluster with these addresses stops, even without the API', async () => {
+    const identity = await journey.kubectl("get namespace kube-system -o 'jsonpath={.metadata.uid}'");
+    const backUp = 'KVORUM_IDENTITY=another-cluster KUBECONFIG=/dev/null kvorum.out/prod/runbooks/back-up.sh';
+    expect(await journey.reader.type(`${backUp} || [ $? = 10 ]`)).toContain(`its identity is ${identity}`);
   });
 
   step('adds a worker', async () => {
@@ -64,6 +74,39 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
     expect(log).toMatch(/This run also changes.*\s+~ host worker-1 +\/etc\/haproxy\/haproxy.cfg\s+Steps/);
     await journey.expectWorking(MORE_NODES);
     expect(await journey.ofNodes('status.capacity.pods')).toEqual(['50', '50', '50']);
+  });
+
+  step('takes back a login and a system file when their parts are removed', async () => {
+    const worker = lab.host('worker-1');
+    const state = () => worker.exec('id -Gn leaver; cat ~leaver/.ssh/authorized_keys /etc/issue | grep .');
+    const original = (await worker.exec('grep . /etc/issue')).trim();
+    await journey.reader.type("ssh-keygen -q -t ed25519 -N '' -f ~/leaver");
+    const key = readFileSync(join(lab.home, 'leaver.pub'), 'utf8').trim();
+    const user = `new LoginUser({ name: 'leaver', admin: true, sshAuthorizedKeys: ['${key}'] })`;
+    const banner = "{ name: 'banner', bind: (machine) => machine.addFile({ path: '/etc/issue', contents: 'Hello' }) }";
+    const host = "name: 'worker-1',";
+    const edits = [
+      [host, `${host} parts: [${user}, ${banner}],`],
+      ['{ MachineOs }', '{ LoginUser, MachineOs }'],
+    ] as const;
+    journey.edit(...edits);
+    await journey.apply();
+    expect((await state()).trim()).toBe(`leaver sudo\n${key}\nHello`);
+    journey.edit(...edits.map(([from, to]) => [to, from] as const));
+    await journey.apply();
+    expect((await state()).trim()).toBe(`leaver\n${original}`);
+  });
+
+  step('adds the OIDC file of the manual', async () => {
+    const { text } = blocksOf(textOf('how-to/access.md')).find((block) => block.text.includes('const oidc'))!;
+    write(join(journey.reader.project, 'oidc.ts'), text);
+    journey.edit(
+      [/^/, "import { oidc } from './oidc';\n"],
+      ['hardening: true,', 'hardening: true,\n      files: [oidc],'],
+    );
+    await journey.reader.type("npx kvorum apply\ngit add .\ngit commit -m 'Add OIDC'");
+    expect(await lab.host('master-0').exec('pgrep -a kube-apiserver')).toContain('=/etc/kubernetes/oidc/config.yaml');
+    await journey.expectWorking(MORE_NODES);
   });
 
   step('the traffic check fails while a node drops VXLAN packets', async () => {

@@ -34,11 +34,18 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-test.each([
-  [{ api: OTHER, master: OWN }, 'kubectl leads to another cluster'],
-  [{ api: '', master: OTHER }, 'master-1 belongs to another cluster'],
-])('a runbook and status.sh stop at %j', async (identities, message) => {
-  meet(identities);
+test("another cluster's kube context stops the runbooks that use it, but neither a backup nor status.sh", async () => {
+  meet({ api: OTHER, master: OWN });
+  const renew = planOf(Operation.renewCertificates(), shape).script();
+  expect(await world.run(renew)).toMatchObject({ code: 10, stderr: saying('kubectl leads to another cluster') });
+  expect(await world.run(backUp, ['--check'])).toMatchObject({ code: 0 });
+  const { code, stdout } = await world.look(['--json']);
+  expect([code, JSON.parse(stdout).findings[0]]).toMatchObject([0, { id: 'wrong-context', severity: 'note' }]);
+});
+
+test("another cluster's master stops a runbook and status.sh", async () => {
+  const message = 'master-1 belongs to another cluster';
+  meet({ api: '', master: OTHER });
   expect(await world.run(backUp)).toMatchObject({ code: 10, stderr: saying(message) });
   const { code, stdout } = await world.look(['--json']);
   expect([code, JSON.parse(stdout).findings]).toMatchObject([5, [{ id: 'wrong-cluster', message: saying(message) }]]);
