@@ -29,6 +29,7 @@ it('reports the record of each cluster, and writes nothing into its own folders'
   program().synth();
   expect(pathsBelow(asked())).toEqual(['000001/app.json', '000001/prod/shape.json']);
   expect(aboutOf('000001')).toEqual({
+    steps: [expect.objectContaining({ path: 'prod:apply' })],
     lock: join(folder(), 'kvorum.lock.json'),
     output: join(folder(), 'prod/kvorum.out'),
     folders: { manifests: join(folder(), 'prod/dist'), terraform: join(folder(), 'prod/cdktf.out') },

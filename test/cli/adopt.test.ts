@@ -87,11 +87,11 @@ describe('kvorum accept --adopt', () => {
 
   it('records the version and the nodes that run, if the program is ahead', () => {
     const masters = ['master01', 'master02', 'master03'];
-    kubectl({ ClusterConfiguration: 'kubernetesVersion: v1.33.5\n' }, [...masters, 'gpu-0']);
+    kubectl({ ClusterConfiguration: 'kubernetesVersion: v1.35.5\n' }, [...masters, 'gpu-0']);
     expect(adopt(ofKubeadm(), '--context', 'prod').out).toContain('are left alone: gpu-0.');
     const { version, hosts } = JSON.parse(readFileSync(lock(), 'utf8')).clusters.lab;
-    expect([version, Object.keys(hosts)]).toEqual(['1.33.5', masters]);
-    expect(changed(ofKubeadm(), lock()).text).toMatch(/1\.33\.5 -> 1\.34.*upgrade-kubernetes[^]*\+ .*worker/);
+    expect([version, Object.keys(hosts)]).toEqual(['1.35.5', masters]);
+    expect(changed(ofKubeadm(), lock()).text).toMatch(/1\.35\.5 -> 1\.36.*upgrade-kubernetes[^]*\+ .*worker/);
   });
 
   it.each([

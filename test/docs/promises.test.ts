@@ -63,10 +63,12 @@ it('the library loads no module that opens connections or starts processes', () 
   const startProcesses = [
     'cli/commands/verify.ts',
     'core/secrets/named-command.ts',
+    'tools/apply/manifest-objects.ts',
     'tools/apply/master-session.ts',
     'tools/apply/run-command.ts',
     'tools/kubeconfig/admin-credentials.ts',
     'tools/kubeconfig/kubeconfig-file.ts',
+    'tools/kubeconfig/local-files.ts',
     'tools/package-manifest.ts',
     'tools/project/earlier-program.ts',
     'tools/project/program-digest.ts',

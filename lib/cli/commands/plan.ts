@@ -107,7 +107,7 @@ function showNewClusters(apps: readonly PlannedApp[], names: readonly string[], 
 function noLock(places: ProgramPlaces): CommandError {
   const how = acceptCommand(places, '--adopt');
   return new CommandError(
-    `there is no ${places.lock} to compare with: \`npx kvorum apply\` writes it with a new cluster; for one that is running, run ${how}`,
+    `there is no ${places.lock} to compare with: \`npx kvorum apply\` writes it with a new cluster; for one that is running, run ${how} to create it`,
   );
 }
 
@@ -173,9 +173,11 @@ function show(
   const parts = earlier === undefined ? undefined : dividedClusters(known, earlier);
   const json = known.map((one, i) => asJson(one, parts?.[i]));
   if (values.json === true) out.write(`${JSON.stringify(json, undefined, 2)}\n`);
-  else printableSink(out).write(planPage(known, parts, values));
+  else if (known.length > 0 || unknown.length === 0) printableSink(out).write(planPage(known, parts, values));
   for (const { name, places } of unknown) {
-    err.write(`${name} is not in the lock: once it is running, run ${acceptCommand(places, '--adopt', name)}\n`);
+    err.write(
+      `${name} is not in the lock: create it with \`npx kvorum apply\` or, once it is running, run ${acceptCommand(places, '--adopt', name)}\n`,
+    );
   }
   if (missing.length > 0) {
     err.write(

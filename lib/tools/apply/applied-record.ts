@@ -13,6 +13,8 @@ export interface AppliedRecord {
   readonly time: string;
   /** The git commit that was checked out. Undefined outside a repository. */
   readonly commit: string | undefined;
+  /** The keys of the objects that have had secret values in any apply. A later or a stale program may not know that. */
+  readonly secretObjects: readonly string[];
   /** The cluster's entry in the lock. Undefined if it was too large to store, or cannot be read. */
   readonly record: ClusterRecord | undefined;
 }
@@ -52,10 +54,17 @@ export class AppliedSecret {
    * @returns Whether it was small enough. Otherwise only its revision, time and commit are stored.
    * @throws CommandError if the write fails, for example because somebody has changed the Secret since it was read.
    */
-  public write({ revision, time, commit, record }: AppliedRecord & { readonly record: ClusterRecord }): boolean {
+  public write({
+    revision,
+    time,
+    commit,
+    secretObjects,
+    record,
+  }: AppliedRecord & { readonly record: ClusterRecord }): boolean {
     const encode = (text: string): string => Buffer.from(text).toString('base64');
     const packed = packRecord(record);
-    const fits = packed.length <= MAX_PACKED_LENGTH;
+    const keys = encode(secretObjects.join('\n'));
+    const fits = packed.length + keys.length <= MAX_PACKED_LENGTH;
     const { refusal, reason } = this.kubectl.write(this.secret === undefined ? 'create' : 'replace', {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -69,6 +78,7 @@ export class AppliedSecret {
         ids: encode(revision.ids.join(' ')),
         time: encode(time),
         commit: commit && encode(commit),
+        'secret-objects': keys,
         'lock.json.gz': fits ? packed : undefined,
       },
     });
@@ -86,6 +96,7 @@ function parseSecret(secret: ClusterObject): AppliedRecord | undefined {
     revision: { number: Number(value('revision')), ids: value('ids').split(' ') },
     time: value('time'),
     commit: value('commit') || undefined,
+    secretObjects: value('secret-objects').match(/.+/g) ?? [],
     record: unpackRecord(stringAt(secret, 'data', 'lock.json.gz') ?? ''),
   };
 }

@@ -1,21 +1,20 @@
 import { describeShape, formatRows } from '../../changes/change-report';
 import { compareClusters } from '../../plan/compare-clusters';
 import { withoutManifests } from '../../plan/delivered-changes';
-import { adoptedRecord } from '../accept/adopted-record';
-import { assumedFacts } from '../accept/cluster-facts';
-import { withRunningState } from '../accept/running-state';
 import { CommandError } from '../system/errors';
+import { adopt } from './adopt-cluster';
 import { AppliedSecret, describeApplied } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import { CreationRecord } from './creation-record';
 import { findUnexplainedMasters } from './existing-masters';
 import { statusTask } from './health';
-import { section } from './live-changes';
+import { compareLiveObjects, section, unplannedChanges } from './live-changes';
 import type { MasterStates } from './master-locks';
 import { describeUnreachable } from './master-locks';
+import { validateNodeCounts } from './node-counts';
 import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems } from './preflight';
-import { recordCluster, recordOfProgram, storeInCluster } from './record';
+import { recordCluster, storeInCluster } from './record';
 import { pause } from './run-command';
 import { formatTasks, runTasks } from './run-tasks';
 import type { Task } from './tasks';
@@ -87,8 +86,9 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
   const checks = await failedChecks(run, tasks);
   // A check may have recorded the host keys.
   const known = await run.holdMasters(true);
-  if (isResumed(run, known)) await rejectFinished(run, known);
-  else rejectData(known);
+  if (!isResumed(run, known)) rejectData(known);
+  const hasApi = await answersAlready(run, known);
+  if (hasApi) rejectFinished(run);
   const unreachable = describeUnreachable(known);
   const creator = tasks.findIndex(({ creates }) => creates);
   const hasNoHostsYet = tasks.slice(0, creator + 1).some(providesHosts);
@@ -97,6 +97,7 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
   const creation = new CreationRecord(run);
   await creation.load(known);
   log.write(section('Edited since the cluster was formed:', formatRows(creation.edits)));
+  if (hasApi) reviewLiveObjects(run, creation);
   run.confirm();
   creation.save();
 
@@ -144,10 +145,24 @@ function rejectData(states: MasterStates): void {
   if (used.length > 0) throw new ClusterExists(`there is a control plane on ${used.join(', ')}`);
 }
 
+/** Whether an earlier run has got as far as a working API. */
+async function answersAlready({ api }: ApplyRun, states: MasterStates): Promise<boolean> {
+  const hasData = [...states.values()].some((state) => state.type === 'held' && state.hasData);
+  return hasData && (await problemOf(() => api.connect(true))).length === 0;
+}
+
+/** People may have edited the objects of a cluster whose creation has failed at a late step. */
+function reviewLiveObjects(run: ApplyRun, { began, edits }: CreationRecord): void {
+  const live = compareLiveObjects(run, undefined, run.options.skipsManifests);
+  const edited = unplannedChanges(live, edits).filter(
+    ({ after, property }) => property !== undefined || after !== 'new',
+  );
+  run.log.write(section('This run also changes (cluster -> program):', formatRows(edited)));
+  stopOnProblems(validateNodeCounts({ ...run.cluster, deployed: began }, live.changes));
+}
+
 /** A colleague may have finished the creation that this checkout began, and changed the cluster since. */
-async function rejectFinished({ api, kubectl }: ApplyRun, states: MasterStates): Promise<void> {
-  if (![...states.values()].some((state) => state.type === 'held' && state.hasData)) return;
-  if ((await problemOf(() => api.connect(true))).length > 0) return;
+function rejectFinished({ kubectl }: ApplyRun): void {
   const applied = AppliedSecret.read(kubectl)?.applied;
   if (applied !== undefined)
     throw new ClusterExists(`another run has finished it: it is at ${describeApplied(applied)}`);
@@ -166,35 +181,4 @@ async function waitForMasters(run: ApplyRun): Promise<MasterStates> {
     if (attempt === 0) run.log.write(`Waiting until every master answers. So far: ${problems[0]}\n`);
     await pause(attempt);
   }
-}
-
-async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
-  const { cluster, options, log } = run;
-  const { name, lockPath, wanted } = cluster;
-  log.write(`${name} is not in ${lockPath}, but ${why}. No new cluster is created.\n`);
-  log.write(
-    'If the lock was lost, restore it from version control, or with `kvorum accept --from-cluster`.\n' +
-      'Adopting reads the version, the nodes and the networks, and takes all other settings from the program.\n',
-  );
-  if (!options.adopts && !run.agrees(`Adopt the running cluster as ${name}?`)) {
-    throw new CommandError(`${name} was not adopted. To adopt it, run the same command with --adopt`);
-  }
-  const { context, masters } = await run.api.connect();
-  if (masters.length !== wanted.masters) {
-    throw new CommandError(
-      `the cluster has ${masters.length} masters (${masters.join(', ')}), and the program ${wanted.masters}: ` +
-        'describe the cluster as it is, adopt it, and then change the program',
-    );
-  }
-  const described = recordOfProgram(cluster);
-  const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
-  const record = withRunningState(name, withFacts, run.kubectl, log);
-  // Nothing shows that the manifests or the Pod network were ever applied.
-  await recordCluster(run, { ...(withoutManifests(record) ?? record), network: undefined });
-  run.journal.remove();
-  // The record has the stacks of the program, including the machines of the hosts that are missing.
-  if (Object.keys(record.hosts).length < Object.keys(wanted.hosts).length) {
-    run.journal.set('todo', ...tasksOf(cluster).flatMap(({ id, delivers }) => (delivers === 'stack' ? id : [])));
-  }
-  return 'adopted';
 }

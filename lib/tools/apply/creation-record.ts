@@ -26,9 +26,9 @@ import { tasksOf } from './tasks';
  * masters for a run from another machine.
  */
 export class CreationRecord {
-  private readonly file: string;
   /** Undefined until the cluster has data from an earlier run. */
-  private began: ClusterRecord | undefined;
+  public began: ClusterRecord | undefined;
+  private readonly file: string;
 
   public constructor(private readonly run: ApplyRun) {
     this.file = join(run.cluster.folder, 'apply.creation');

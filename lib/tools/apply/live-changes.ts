@@ -8,6 +8,7 @@ import { groupBy } from '../../core/group-by';
 import type { Differences } from '../drift/cluster-differences';
 import { findDifferences } from '../drift/cluster-differences';
 import { Progress } from '../system/progress';
+import type { AppliedRecord } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import { findHostChanges } from './host-changes';
@@ -28,7 +29,11 @@ export interface LiveChanges extends Pick<Differences, 'changes' | 'unseen'> {
  *
  * @throws CommandError if the cluster is unreachable.
  */
-export function compareLiveObjects({ cluster, kubectl }: ApplyRun, skipsManifests = false): LiveChanges {
+export function compareLiveObjects(
+  { cluster, kubectl }: ApplyRun,
+  applied: AppliedRecord | undefined,
+  skipsManifests = false,
+): LiveChanges {
   const unsent = new Set(cluster.wanted.unsent);
   // Only a first delivery depends on what is encrypted.
   const files = [...new Set(objectTasks(cluster, skipsManifests).flatMap(({ manifests }) => manifests))].map((file) =>
@@ -37,13 +42,20 @@ export function compareLiveObjects({ cluster, kubectl }: ApplyRun, skipsManifest
   const objects = files.filter((file) => !isEncrypted(file)).flatMap((file) => objectsIn(file));
   const progress = new Progress();
   const { changes, unseen } = progress.during(() => findDifferences(objects, { kubectl, asksServer: false, progress }));
-  const withSecrets = files.filter(({ isSecret }) => isSecret).flatMap((file) => objectsIn(file));
+  const secrets = objects.filter(({ kind }) => kind === 'Secret').map(keyOfObject);
   return {
     changes,
     unseen,
-    secret: new Set([...withSecrets, ...objects.filter(({ kind }) => kind === 'Secret')].map(keyOfObject)),
+    secret: new Set([...secrets, ...listSecretObjects(cluster, applied)]),
     encrypted: files.filter(isEncrypted).flatMap((file) => objectsIn(file).map(keyOfObject)),
   };
+}
+
+/** The keys of the objects that have secret values now, or had them in an earlier apply. */
+export function listSecretObjects(cluster: ClusterOutput, applied: AppliedRecord | undefined): readonly string[] {
+  const files = objectTasks(cluster, false).flatMap(({ manifests }) => manifests);
+  const objects = files.filter((file) => file.isSecret || isEncrypted(file)).flatMap((file) => objectsIn(file));
+  return [...new Set([...objects.map(keyOfObject), ...(applied?.secretObjects ?? [])])].sort();
 }
 
 /** The part of a comparison that is about some objects. */

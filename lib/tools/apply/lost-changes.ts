@@ -25,7 +25,7 @@ export async function findLostChanges(
   { applied }: AppliedSecret,
   live: LiveChanges,
 ): Promise<LostChanges> {
-  const { name, deployed } = run.cluster;
+  const { name, deployed, wanted } = run.cluster;
   if (deployed?.revision === undefined || deployed.revision.number === applied?.revision.number) return NOTHING_LOST;
   const older = applied?.record;
   const objects = [...live.changes.map(({ target }) => target.name), ...live.encrypted].filter(
@@ -33,13 +33,15 @@ export async function findLostChanges(
   );
   const others: string[] = [];
   for (const row of older === undefined ? [] : compareClusters(older, deployed)) {
+    // An adopted record lacks the objects that the program is about to send.
+    if (row.delivery === 'deletion' && Object.hasOwn(wanted.objects, row.target.name)) continue;
     const isUnchecked = row.delivery === 'person' || row.effect === 'needs a runbook';
     if (isUnchecked) others.push(describeChange(row));
     else if (row.delivery === 'deletion' && !(await isGone(run, row))) others.push(`the deletion of ${row.subject}`);
   }
   const description =
     (objects.length > 0
-      ? `${name} lacks changes that the lock has, as after a restore. They are delivered again.\n`
+      ? `${name} lacks changes that the lock has, as after a restore or an adoption. This run delivers them.\n`
       : '') + section(`If ${name} was restored, check these changes, which apply does not repeat:`, others);
   return { objects, description };
 }

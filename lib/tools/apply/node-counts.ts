@@ -40,7 +40,7 @@ export function validateNodeCounts(cluster: PlannedCluster, changes: readonly Dr
     .map(
       ({ key, live, sent }) =>
         `the node group ${nameOf(key)} would go from ${live} static nodes to ${sent}, which wipes machines, and the plan has no such row. ` +
-        'Pull, or add the other hosts to the program',
+        'Pull, or add the other hosts to the program. If they should go, as after a restore, remove them in a second apply, so that a runbook chooses the machines',
     );
 }
 

@@ -11,6 +11,7 @@ import { CommandError } from '../system/errors';
 import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
+import { listSecretObjects } from './live-changes';
 import { problemOf } from './preflight';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
@@ -100,7 +101,8 @@ export async function storeInCluster({ api, cluster, kubectl, log }: ApplyRun): 
     }
     if (applied?.revision.number === revision.number) return;
     const time = new Date().toISOString().replace(/\.\d+Z$/, 'Z');
-    if (secret.write({ revision, time, commit: currentCommit(), record })) return;
+    const secretObjects = listSecretObjects(cluster, applied);
+    if (secret.write({ revision, time, commit: currentCommit(), secretObjects, record })) return;
     log.write(`warning: the record is too large for ${APPLIED_SECRET}, which only keeps its revision\n`);
   });
   if (problem !== undefined) log.write(`warning: ${APPLIED_SECRET} was not updated: ${problem}\n`);

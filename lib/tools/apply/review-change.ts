@@ -70,7 +70,7 @@ async function reviewWithCluster(
   rejectStaleLock(run, secret?.applied);
 
   // A runbook changes objects even if GitOps applies the manifests.
-  const live = compareLiveObjects(run, selection.skipsManifests && ofPlan.runbook === undefined);
+  const live = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
   const senders = objectTasks(cluster, selection.skipsManifests);
   const offered = keysOf(senders);
   const unsent = new Set(cluster.wanted.unsent);

@@ -18,7 +18,7 @@ import { compareLiveObjects, unplannedChanges } from './live-changes';
  */
 export function rejectStaleLock(run: ApplyRun, applied: AppliedRecord | undefined): void {
   const { name, lockPath, deployed } = run.cluster;
-  if (applied === undefined || isCurrent(deployed!, applied, run.options.adopts)) return;
+  if (applied === undefined || isCurrent(deployed!, applied)) return;
   const { revision } = deployed!;
   const own = revision === undefined ? 'has no revision' : `has revision ${revision.number}, which does not include it`;
   // Nothing would have held these changes back, so their usual effects are left out.
@@ -30,28 +30,28 @@ export function rejectStaleLock(run: ApplyRun, applied: AppliedRecord | undefine
       ...(undone.length === 0 ? [] : ['This run would have undone (cluster -> your program):', ...undone]),
       'Pull first, and run the same command again.',
       `If the newer lock is lost, or was never committed: ${describeRecovery(name, applied)}`,
-      ...(revision === undefined ? ['If you have recreated this lock on purpose, add --adopt.'] : []),
     ].join('\n'),
   );
 }
 
 /** The commands that give a cluster a new entry in the lock. */
-export function describeRecovery(name: string, { record }: AppliedRecord): string {
+function describeRecovery(name: string, { record }: AppliedRecord): string {
   const cluster = quoteBashWord(name);
   return record === undefined
     ? `kvorum accept --forget ${cluster} && kvorum apply --adopt ${cluster}`
     : `kvorum accept --from-cluster ${cluster}`;
 }
 
-function isCurrent(deployed: ClusterRecord, { revision, record }: AppliedRecord, adopts: boolean): boolean {
+function isCurrent(deployed: ClusterRecord, { revision, record }: AppliedRecord): boolean {
   if (deployed.revision !== undefined) return descendsFrom(deployed.revision, revision);
   // Another checkout of the same older lock may have been applied without a change.
-  return adopts || (record !== undefined && digestOfCluster(record) === digestOfCluster(deployed));
+  return record !== undefined && digestOfCluster(record) === digestOfCluster(deployed);
 }
 
-function undoneChanges(run: ApplyRun, { record }: AppliedRecord): readonly DraftRow[] {
+function undoneChanges(run: ApplyRun, applied: AppliedRecord): readonly DraftRow[] {
+  const { record } = applied;
   const { deployed, wanted, rows } = run.cluster;
-  const live = unplannedChanges(compareLiveObjects(run), rows);
+  const live = unplannedChanges(compareLiveObjects(run, applied), rows);
   if (record === undefined) return live;
   // The live objects have the values, of which a record may only have digests.
   const shown = new Set(live.map(({ target }) => targetId(target)));

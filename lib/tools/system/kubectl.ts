@@ -7,7 +7,7 @@ import { CommandError } from './errors';
 export type ClusterObject = Readonly<Record<string, unknown>>;
 
 /** Why a reachable API server did not return any objects. */
-export type KubectlRefusal = 'forbidden' | 'unknown kind' | 'invalid';
+export type KubectlRefusal = 'forbidden' | 'unknown kind' | 'unreadable kind' | 'invalid';
 
 /** The response of an API server. */
 export interface KubectlAnswer {
@@ -36,6 +36,7 @@ export interface ObjectQuery {
 const REFUSALS: readonly (readonly [KubectlRefusal, RegExp])[] = [
   ['forbidden', /forbidden: User ".*" cannot /],
   ['unknown kind', /doesn't have a resource type|no matches for kind/],
+  ['unreadable kind', /conversion webhook for .* failed/],
   ['invalid', / is invalid|^Error from server \((?:BadRequest|Invalid|Forbidden|NotFound)\)|denied the request/m],
 ];
 

@@ -138,7 +138,7 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
 
     await apply(toy, { size: 2 });
     other.write(LOCK, older);
-    expect(await other.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('has no revision') });
+    expect(await other.kvorum('apply --yes --adopt')).toMatchObject({ code: 1, err: saying('has no revision') });
     pull(other, toy);
     await apply(other);
   });

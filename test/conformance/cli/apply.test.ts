@@ -131,7 +131,10 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect([toy.ran(), toy.read(LOCK)]).toEqual([[], '']);
       toy.edit({ replicas: 1, maps: { one: 'b' } });
       for (const output of ['dist', 'kvorum.out']) rmSync(toy.at(output), { recursive: true });
-      expect(await toy.kvorum('apply --yes --adopt')).toMatchObject(SUCCESS);
+      expect(await toy.kvorum('apply --yes --adopt')).toMatchObject({
+        ...SUCCESS,
+        out: expect.not.stringContaining('deletion'),
+      });
       expect([toy.ran(), await valueOf('one'), await toy.openRows()]).toEqual([['status'], 'b', []]);
     });
 
@@ -188,7 +191,12 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
         '~ ConfigMap default/two  data.value  by-hand -> a',
         '~ Secret default/word',
       ]);
-      expect(idle.out + out).not.toMatch(/hunter|aHVudGVy/);
+      toy.edit({ secretMap: false, maps: { greeting: 'plain' } });
+      expect(await toy.kvorum('apply --dry-run')).toMatchObject(SUCCESS);
+      expect(await toy.kvorum('accept')).toMatchObject(SUCCESS);
+      const later = await toy.kvorum('apply');
+      expect(later.out).toContain('~ ConfigMap default/greeting\n');
+      expect(idle.out + out + later.out).not.toMatch(/hunter|aHVudGVy/);
     });
 
     it('is recorded as far as its steps have succeeded', async () => {

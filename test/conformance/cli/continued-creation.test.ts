@@ -54,6 +54,11 @@ describeConformance('a continued creation', { judges: apiServerJudges }, () => {
     ]);
   });
 
+  it('shows the manual edits that it would overwrite', async () => {
+    await cluster.admin('create configmap one --from-literal=value=by-hand');
+    expect((await toy.kvorum('apply')).out).toMatch(/also changes.*\n.*default\/one +data.value +by-hand -> a/);
+  });
+
   it('takes any edit once the masters are empty again', async () => {
     rmSync(toy.at('masters/192.0.2.1/var/lib/etcd'), { recursive: true });
     expect(await apply(settings({ subnet: 'new' }))).toMatchObject({ code: 0 });

@@ -79,6 +79,7 @@ describe.each([
   test("needs --foreign for another cluster's snapshot", async () => {
     expect(await restore(OTHER)).toMatchObject({ code: 10, stderr: saying('the snapshot is of another cluster') });
     expect(await restore(OTHER, ['--foreign', 'yes'])).toMatchObject({ code: 0 });
+    expect(await restore(`${OTHER} clusterID: ${OWN}`)).toMatchObject({ code: 10 });
     expect(await restore('')).toMatchObject({ code: 0 });
   });
 
