@@ -22,7 +22,7 @@ const STATIC_CHECKS = [
 
 /** Slow tests that need only Node and bash. Guards against data loss and leaks always belong in the gate. */
 const SLOW_TESTS = [
-  'package/(released-programs|released-locks|first-command|start-up|readme|synth-notes)',
+  'package/(released-programs|released-locks|first-command|start-up|readme)',
   // Data loss.
   'runbooks/scripts/(?!walk|status/|tools|objects|typed-blocks).*',
   '(kubeadm/installer|libvirt|terraform)/apply-script',
@@ -30,7 +30,7 @@ const SLOW_TESTS = [
   '(kubeadm/installer|libvirt|cluster)/changes',
   'yandex/(moving-hosts|leaving-workers)',
   'cluster/held-changes',
-  'changes/plan-laws',
+  'tools/sent-objects',
   'cli/adopt',
   'app/writer/killed',
   'package/killed-synth',
@@ -44,7 +44,7 @@ const SLOW_TESTS = [
   'cluster/foreign-strategies',
   'yandex/yandex-cloud',
   // The verdicts of status.sh, and the programs in the manual.
-  'runbooks/scripts/status/status(-lost|-etcd|-output|-threshold)?',
+  'runbooks/scripts/status/status(-lost|-output)?',
   'docs/(snippets|docstrings|advice)',
 ];
 
@@ -53,6 +53,7 @@ const REAL_PROGRAMS = [
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh)',
   'conformance/etcd/etcd-backup',
+  'conformance/cli/(identity|node-counts)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',
   // Leaks.

@@ -7,13 +7,7 @@ import { findingTypes, isAcknowledgeable } from 'kvorum/core';
 import type { DeckhouseProps, DhctlYandexCloudProps } from 'kvorum/deckhouse';
 import { Cni, DeckhouseRelease } from 'kvorum/deckhouse';
 import type { KubeadmProps } from 'kvorum/kubeadm';
-import {
-  ClusterNetwork,
-  ClusterSecrets,
-  ContainerRuntime,
-  KubernetesPrograms,
-  KubernetesVersion,
-} from 'kvorum/kubeadm';
+import { ClusterNetwork, ContainerRuntime, KubernetesPrograms, KubernetesVersion } from 'kvorum/kubeadm';
 import { MachineOs, TimeSync } from 'kvorum/machine';
 import { Lock } from 'kvorum/operations';
 import type { YandexCloudProps } from 'kvorum/yandex';
@@ -70,7 +64,8 @@ function changesBetween(before: Program, after: Program): readonly Change[] | un
 const KUBEADM: Readonly<Record<keyof KubeadmProps, Partial<KubeadmProps>>> = {
   kubernetesVersion: { kubernetesVersion: KubernetesVersion.of('1.36.2') },
   phase: { phase: 'bootstrap' },
-  secrets: { secrets: ClusterSecrets.fromDirectory('secrets/other') },
+  // Only the placeholders show where keys come from. For other keys, see test/kubeadm/known-keys.test.ts.
+  secrets: {},
   programs: {
     programs: KubernetesPrograms.sysext({ url: 'https://mirror.example.org/k8s.raw', sha256: 'a'.repeat(64) }),
   },

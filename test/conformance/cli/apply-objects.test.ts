@@ -145,6 +145,20 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     expect(await get('crd/smalls.example.com', '.spec..description')).toHaveLength(270_000);
   });
 
+  it('repairs a CRD whose objects cannot be read, because its conversion webhook is down', async () => {
+    await create();
+    const definition: any = crd('Thing', 'A thing');
+    definition.spec.versions.push({ ...definition.spec.versions[0], name: 'v2', storage: false });
+    const thing = { apiVersion: 'example.com/v2', kind: 'Thing', metadata: { name: 'one', namespace: 'default' } };
+    toy.edit({ objects: [definition, thing] });
+    await kvorum('apply --yes');
+    const clientConfig = { service: { name: 'missing', namespace: 'default' } };
+    const conversion = { strategy: 'Webhook', webhook: { clientConfig, conversionReviewVersions: ['v1'] } };
+    await admin('apply -f -', { ...definition, spec: { ...definition.spec, conversion } });
+    toy.edit({ maps: { added: 'a' } });
+    expect(await kvorum('apply --yes')).toMatch(/Not compared:\n +Thing default\/one: .*conversion webhook/);
+  });
+
   it('tries again for a limited time while a webhook does not answer, but not after another error', async () => {
     const webhook = {
       name: 'starting.example.com',

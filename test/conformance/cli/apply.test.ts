@@ -7,9 +7,12 @@ import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import { modeOf } from '../../support/folders';
+import { AT_LENGTH } from '../../support/seed';
 import { LOCK, pull, ToyCluster } from './toy-cluster';
 import type { ToyProject } from './toy-project';
 
+/** The gate keeps the tests that guard against data loss and leaks. */
+const itAtLength = (title: string, test: () => Promise<void>) => void (AT_LENGTH && it(title, test));
 const BLOCK = 'touch blocked; while [ -e blocked ]; do sleep 0.1; done';
 const SUCCESS = { code: 0, err: '' };
 const saying = (text: string) => expect.stringContaining(text);
@@ -52,7 +55,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect([toy.ran(), toy.read(LOCK)]).toEqual([['status'], lock]);
     });
 
-    it('runs its scheduled backup, and shows why that fails', async () => {
+    itAtLength('runs its scheduled backup, and shows why that fails', async () => {
       toy.edit({ isScheduled: true });
       toy.on('run-scheduled-backup', 'echo "$2: no such bucket"; exit 1');
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('--new-cluster: no such bucket') });
@@ -69,7 +72,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect([toy.ran(), toy.read(LOCK)]).toEqual([['check'], '']);
     });
 
-    it('is planned, created and compared with --app, in a repository without cdk8s.yaml', async () => {
+    itAtLength('is planned, created and compared with --app, in a repository without cdk8s.yaml', async () => {
       rmSync(toy.at('cdk8s.yaml'));
       toy.write('synth', '#!/bin/sh\nexec node main.cjs\n');
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('--app') });
@@ -91,7 +94,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(toy.ran()).not.toContain('create');
     });
 
-    it('waits for a person, whom --yes does not replace', async () => {
+    itAtLength('waits for a person, whom --yes does not replace', async () => {
       toy.edit({ manual: true });
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('--done cables') });
       expect(toy.ran()).not.toContain('create');
@@ -99,7 +102,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('apply --yes --done cables')).toMatchObject(SUCCESS);
     });
 
-    it('may form itself when its hosts boot', async () => {
+    itAtLength('may form itself when its hosts boot', async () => {
       toy.edit({ boots: true, replicas: 3 });
       toy.on('machines', toy.read('on-create'));
       toy.on('is-up', 'exit 1');
@@ -138,7 +141,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect([toy.ran(), await valueOf('one'), await toy.openRows()]).toEqual([['status'], 'b', []]);
     });
 
-    it('keeps its manifests as open rows with --skip-manifests', async () => {
+    itAtLength('keeps its manifests as open rows with --skip-manifests', async () => {
       expect(await toy.kvorum('apply --yes --skip-manifests')).toMatchObject(SUCCESS);
       expect([await valueOf('one'), await toy.openRows()]).toEqual(['', [saying('one')]]);
     });
@@ -156,7 +159,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
   describe('a change', () => {
     beforeEach(() => toy.create());
 
-    it('runs only the steps that deliver it', async () => {
+    itAtLength('runs only the steps that deliver it', async () => {
       toy.edit({ maps: { one: 'b' }, tidies: true });
       expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
       expect([toy.ran(), await valueOf('one')]).toEqual([['status'], 'b']);
@@ -165,7 +168,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect([toy.ran(), await valueOf('one')]).toEqual([['check', 'status', 'machines', 'tidy', 'status'], 'b']);
     });
 
-    it('is not made from a stale checkout, which is told what it would have undone', async () => {
+    itAtLength('is not made from a stale checkout, which is told what it would have undone', async () => {
       const stale = cluster.checkout();
       toy.edit({ size: 5 });
       expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
@@ -205,7 +208,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.openRows()).toEqual([saying('no name')]);
     });
 
-    it('stops at a failed step, and runs that step again even if the edit is reverted', async () => {
+    itAtLength('stops at a failed step, and runs that step again even if the edit is reverted', async () => {
       toy.edit({ size: 2, maps: { one: 'b' } });
       toy.on('machines', 'exit 1');
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1 });
@@ -226,13 +229,13 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.openRows()).toEqual([]);
     });
 
-    it('leaves the manifests open with --skip-manifests', async () => {
+    itAtLength('leaves the manifests open with --skip-manifests', async () => {
       toy.edit({ size: 2, maps: { one: 'b' } });
       expect(await toy.kvorum('apply --yes --skip-manifests')).toMatchObject(SUCCESS);
       expect([await valueOf('one'), await toy.openRows()]).toEqual(['a', [saying('one')]]);
     });
 
-    it('is preceded by all checks, which are reported together', async () => {
+    itAtLength('is preceded by all checks, which are reported together', async () => {
       toy.edit({ size: 2, needs: ['no-docker|no-podman', 'no-sh|sh'] });
       toy.on('check', 'echo no quota; exit 1');
       rmSync(toy.at('masters/192.0.2.1'), { recursive: true });
@@ -278,7 +281,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(toy.ran()).not.toContain('machines');
     });
 
-    it('is not stopped by a failed scheduled backup, and delivers the Secret that fixes it', async () => {
+    itAtLength('is not stopped by a failed scheduled backup, and delivers the Secret that fixes it', async () => {
       toy.on('status', reporting(FAILED_BACKUP));
       toy.edit({ size: 2, secret: {} });
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying(`! ${FAILED_BACKUP.message}`) });
@@ -337,7 +340,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       ]);
     });
 
-    it('decrypts what sops has encrypted', async () => {
+    itAtLength('decrypts what sops has encrypted', async () => {
       const key = execFileSync(judge('age-keygen'), { encoding: 'utf8', stdio: 'pipe' });
       toy.edit({ secret: {}, recipients: key.match(/age1\w+/) });
       expect(await toy.kvorum('apply --yes', { SOPS_AGE_KEY: key })).toMatchObject(SUCCESS);

@@ -197,9 +197,11 @@ ssh_reason() {
 identity_in() (
   set +e +o pipefail
   export LC_ALL=C
-  if "$@" | grep -aqF -- "$cluster_identity"; then printf '%s\n' "$cluster_identity" && return; fi
   # In protobuf, the name is followed by three empty fields and the UID.
-  "$@" | tr -d '\000' | grep -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}' | sed 's/.*[$]//;q'
+  found=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
+  # Objects may mention the identities of other clusters, so this is only for data in another encoding.
+  if [ -z "$found" ] && "$@" | grep -aqF -- "$cluster_identity"; then found=$cluster_identity; fi
+  printf '%s\n' "${found##*$}"
 ) 2> /dev/null
 is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
 # find_local_name NAME: sets local_name, which the cluster's files in ~/.kvorum have. The first cluster with a name keeps it, and
