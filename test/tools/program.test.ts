@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 import { readProgram } from '../../lib/tools/project/program';
@@ -65,4 +65,16 @@ it('is unknown without cdk8s.yaml, or without a command in it', () => {
 it('reports which file cannot be read', () => {
   write('app: [');
   expect(() => readProgram(folder())).toThrow(/cdk8s\.yaml cannot be read: /);
+});
+
+it.each([
+  [2, 'node main.js'],
+  [0, 'npx --no tsc >&2 && node main.js'],
+])('without a compiler, a source of time 1 that was compiled at time %i is run with %s', (time, command) => {
+  writeFileSync(join(folder(), 'cdk8s.yaml'), 'app: npx --no tsc >&2 && node main.js\n');
+  for (const [name, modified] of Object.entries({ 'main.ts': 1, 'main.js': time })) {
+    writeFileSync(join(folder(), name), '');
+    utimesSync(join(folder(), name), modified, modified);
+  }
+  expect(readProgram(folder())).toMatchObject({ compiler: undefined, command });
 });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 
 import { YamlError } from '../../yaml/error';
@@ -32,8 +32,9 @@ export function readProgram(folder: string, given?: string): Program | undefined
   const commands = commandFolders(folder);
   const hasCompiler = commands.some((at) => existsSync(join(at, 'tsc')));
   // Running the compiler directly saves the start of npx, and a failure names the step that failed.
-  const command = hasCompiler ? app.replace(COMPILE_STEP, '') : app;
-  const isCompiled = command !== app || (hasCompiler && needsCompiler(command, join(folder, 'tsconfig.json')));
+  // Without a compiler, as after `npm ci --omit=dev`, the step can only be left out if it has nothing to do.
+  const command = hasCompiler || (app.startsWith("npx --no tsc >&2 && ") && isUpToDate(folder)) ? app.replace(COMPILE_STEP, '') : app;
+  const isCompiled = hasCompiler && (command !== app || needsCompiler(command, join(folder, 'tsconfig.json')));
   return {
     command,
     compiler: isCompiled ? 'tsc' : undefined,
@@ -63,6 +64,21 @@ function appOf(path: string): string | undefined {
     if (code === undefined && !(e instanceof YamlError)) throw e;
     throw new CommandError(`${path} cannot be read: ${code ?? (e as Error).message}`);
   }
+}
+
+/** Whether there are TypeScript sources, and each has a JavaScript file next to it that is not older. */
+function isUpToDate(folder: string): boolean {
+  const modified = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? NaN;
+  const sources = listSources(folder);
+  return sources.length > 0 && sources.every((source) => modified(source.replace(/ts$/, 'js')) >= modified(source));
+}
+
+function listSources(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return /^(?:\.|node_modules$)/.test(entry.name) ? [] : listSources(path);
+    return /(?<!\.d|\.test)\.[cm]?ts$/.test(entry.name) ? path : [];
+  });
 }
 
 const TYPESCRIPT = /\.[cm]?tsx?(?:\s|$)/;
