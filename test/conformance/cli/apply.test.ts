@@ -87,6 +87,15 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('diff --app ./synth', { KUBECONFIG: cluster.server.kubeconfig })).toMatchObject(SUCCESS);
     });
 
+    it('gets no machines if its infrastructure has a master that may have data', async () => {
+      toy.edit({ listMasters: ['echo', 'm0'] });
+      rmSync(toy.at('masters/192.0.2.1'), { recursive: true });
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('with --adopt') });
+      expect(toy.ran()).toEqual(['check']);
+      toy.boot(1);
+      expect(await toy.kvorum('apply')).toMatchObject({ code: 1, err: saying('add --yes') });
+    });
+
     it('is not created while a master is silent', async () => {
       toy.edit({ replicas: 3 });
       toy.boot(2);

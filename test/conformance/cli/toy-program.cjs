@@ -20,7 +20,12 @@ const distribution = {
     if (wish.secretMap) object('ConfigMap', 'greeting', { data: { value: SecretValue.fromEnv('WORD') } });
     return {
       steps: [
-        step('machines', { delivers: 'stack', needs: wish.needs, check: ['./step', 'check'] }),
+        step('machines', {
+          delivers: 'stack',
+          needs: wish.needs,
+          listMasters: wish.listMasters,
+          check: ['./step', 'check'],
+        }),
         ...(manual ? [step('cables', { run: undefined, once: true })] : []),
         step('create', {
           creates: true,
