@@ -6,7 +6,7 @@ import { CommandError, UsageError } from '../system/errors';
 import { readYamlString } from '../system/yaml-text';
 
 /** The start of the `app` that `kvorum init` writes. */
-const COMPILE_STEP = /^npx --no tsc >&2 && /;
+const COMPILE_STEP = 'npx --no tsc >&2 && ';
 
 /** How a program is run. */
 export interface Program {
@@ -33,7 +33,8 @@ export function readProgram(folder: string, given?: string): Program | undefined
   const hasCompiler = commands.some((at) => existsSync(join(at, 'tsc')));
   // Running the compiler directly saves the start of npx, and a failure names the step that failed.
   // Without a compiler, as after `npm ci --omit=dev`, the step can only be left out if it has nothing to do.
-  const command = hasCompiler || (app.startsWith("npx --no tsc >&2 && ") && isUpToDate(folder)) ? app.replace(COMPILE_STEP, '') : app;
+  const command =
+    app.startsWith(COMPILE_STEP) && (hasCompiler || isUpToDate(folder)) ? app.slice(COMPILE_STEP.length) : app;
   const isCompiled = hasCompiler && (command !== app || needsCompiler(command, join(folder, 'tsconfig.json')));
   return {
     command,
