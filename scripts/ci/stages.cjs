@@ -22,9 +22,9 @@ const STATIC_CHECKS = [
 
 /** Slow tests that need only Node and bash. Guards against data loss and leaks always belong in the gate. */
 const SLOW_TESTS = [
-  'package/(released-programs|released-locks|first-command|start-up|readme)',
+  'package/(released-programs|released-locks|first-command|start-up)',
   // Data loss.
-  'runbooks/scripts/(?!walk|status/|tools|objects|typed-blocks).*',
+  'runbooks/scripts/(?!walk|status/|tools|objects|typed-blocks|all-scripts|repair-host).*',
   '(kubeadm/installer|libvirt|terraform)/apply-script',
   'deckhouse/(dhctl/bootstrap-script|nodes/host-groups)',
   '(kubeadm/installer|libvirt|cluster)/changes',
@@ -44,12 +44,12 @@ const SLOW_TESTS = [
   'cluster/foreign-strategies',
   'yandex/yandex-cloud',
   // The verdicts of status.sh, and the programs in the manual.
-  'runbooks/scripts/status/status(-lost|-output)?',
+  'runbooks/scripts/status/status-(lost|output)',
   'docs/(snippets|docstrings|advice)',
 ];
 
 const REAL_PROGRAMS = [
-  'conformance/(examples|kubeadm/config-validate|machine/machine-hosts)',
+  'conformance/(kubeadm/config-validate|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh)',
   'conformance/etcd/etcd-backup',

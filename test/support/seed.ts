@@ -22,6 +22,11 @@ export function randomNumbers(): (limit: number) => number {
 /** Whether tests are run at their full length, which takes minutes each: the deep tier asks for it. */
 export const AT_LENGTH = process.env.KVORUM_AT_LENGTH === '1';
 
+/** Declares a test that only the deep tier runs. Guards against data loss and leaks use `it`. */
+export function itAtLength(title: string, test: () => unknown): void {
+  if (AT_LENGTH) it(title, async () => void (await test()));
+}
+
 /** How many random cases of a slow test are tried. The seed of a landing is always the same, so that more of them find little. */
 export function cases(count: number): number {
   return AT_LENGTH ? count : Math.ceil(count / 4);

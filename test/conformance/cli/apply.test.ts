@@ -7,12 +7,10 @@ import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import { modeOf } from '../../support/folders';
-import { AT_LENGTH } from '../../support/seed';
+import { itAtLength } from '../../support/seed';
 import { LOCK, pull, ToyCluster } from './toy-cluster';
 import type { ToyProject } from './toy-project';
 
-/** The gate keeps the tests that guard against data loss and leaks. */
-const itAtLength = (title: string, test: () => Promise<void>) => void (AT_LENGTH && it(title, test));
 const BLOCK = 'touch blocked; while [ -e blocked ]; do sleep 0.1; done';
 const SUCCESS = { code: 0, err: '' };
 const saying = (text: string) => expect.stringContaining(text);

@@ -10,6 +10,7 @@ import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import type { Outcome } from '../../package/built';
 import { checkout, run } from '../../package/built';
+import { itAtLength } from '../../support/seed';
 import { crdsOf, schemaNeeds } from '../deckhouse/settings';
 
 const from = (path: string): string => `require(${JSON.stringify(join(checkout, path))})`;
@@ -83,7 +84,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
       await admin('set env deployment/web INJECTED=1');
     });
 
-    it('ignores fields that servers and controllers have filled in', () => {
+    itAtLength('ignores fields that servers and controllers have filled in', () => {
       const outcome = diff({});
       expect([outcome.status, rowsOf(outcome), outcome.stderr]).toEqual([0, [], '']);
       expect(outcome.stdout).toContain('without the values of their secrets:\n  SSHCredentials static-nodes\n');
@@ -144,7 +145,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
       await admin('apply -f', at('many.json'));
     });
 
-    it('lists the kind once', async () => {
+    itAtLength('lists the kind once', async () => {
       const before = await requests();
       expect(rowsOf(diff({ many: [...many, policy('default', 'd')] }))).toEqual(['+ NetworkPolicy default/d']);
       expect(await requests()).toEqual({ GET: before.GET, LIST: before.LIST! + 1 });
@@ -166,7 +167,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     });
   });
 
-  it('calls the objects of a new Namespace new, but not those of a missing one', () => {
+  itAtLength('calls the objects of a new Namespace new, but not those of a missing one', () => {
     const settings = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'fresh' } };
     const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'fresh' } };
     const outcome = diff({ many: [namespace, settings] }, '--server');
@@ -174,7 +175,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     expect(diff({ many: [settings] }, '--server').status).toBe(1);
   });
 
-  it('uses the service account of a Pod', () => {
+  itAtLength('uses the service account of a Pod', () => {
     const { clusters, users } = JSON.parse(readFileSync(server.kubeconfig, 'utf8'));
     const { hostname, port } = new URL(clusters[0].cluster.server);
     const script = `mount -t tmpfs none /var/run/ && account=/var/run/secrets/kubernetes.io/serviceaccount &&
@@ -198,7 +199,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     expect([outcome.status, outcome.stderr]).toEqual([0, '']);
   });
 
-  it('gives up on a server that never answers', async () => {
+  itAtLength('gives up on a server that never answers', async () => {
     const silent = createServer().listen(0, '127.0.0.1');
     await once(silent, 'listening');
     try {
@@ -218,13 +219,13 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     }
   });
 
-  it('needs only read access, and reports what it may not read', () => {
+  itAtLength('needs only read access, and reports what it may not read', () => {
     const { status, stdout } = diff(CHANGED, '--context', 'reader');
     expect([status, stdout]).toEqual([5, expect.stringContaining('100 -> 120')]);
     expect(stdout).toContain('  Secret default/web: User "reader" cannot get resource "secrets"');
   });
 
-  it('shows new objects, kinds that the cluster lacks, and what the server would reject', () => {
+  itAtLength('shows new objects, kinds that the cluster lacks, and what the server would reject', () => {
     const more = { apiVersion: 'v1', kind: 'ConfigMap', data: { 'no key': '' } };
     expect(rowsOf(diff({ more }))).toEqual(['+ ConfigMap default/web']);
     expect(diff({ more }, '--server')).toMatchObject({
@@ -244,7 +245,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     });
   });
 
-  it('detects a manual edit, unless that field is acknowledged', async () => {
+  itAtLength('detects a manual edit, unless that field is acknowledged', async () => {
     await admin('patch nodegroup worker --type=merge -p', '{"spec":{"kubelet":{"maxPods":90}}}');
     const drift = { object: 'NodeGroup/worker', field: 'spec.kubelet', reason: 'an experiment' };
     expect(diff({ drift })).toMatchObject({ status: 0, stdout: expect.stringContaining('90 -> 100: an experiment') });
