@@ -5,8 +5,8 @@ import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { rememberSynth } from '../../lib/app/last-synth';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { ClusterOutput } from '../../lib/tools/apply/cluster-output';
-import { isNewlyTracked } from '../../lib/tools/apply/newly-tracked';
-import { describeOpenRows } from '../../lib/tools/apply/open-rows';
+import { isNewlyTracked } from '../../lib/tools/apply/record/newly-tracked';
+import { describeOpenRows } from '../../lib/tools/apply/record/open-rows';
 import { digestOfProgram } from '../../lib/tools/project/program-digest';
 import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';

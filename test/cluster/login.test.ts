@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { ClusterLogin, ExistingHostsProps } from 'kvorum';
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
 
-import { describeUnreachable, MasterLocks } from '../../lib/tools/apply/master-locks';
+import { describeUnreachable, MasterLocks } from '../../lib/tools/apply/access/master-locks';
 import { sshCommand } from '../../lib/tools/system/ssh';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { errorsOf } from '../support/errors';

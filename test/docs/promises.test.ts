@@ -63,9 +63,9 @@ it('the library loads no module that opens connections or starts processes', () 
   const startProcesses = [
     'cli/commands/verify.ts',
     'core/secrets/named-command.ts',
-    'tools/apply/manifest-objects.ts',
-    'tools/apply/master-session.ts',
-    'tools/apply/run-command.ts',
+    'tools/apply/access/master-session.ts',
+    'tools/apply/tasks/manifest-objects.ts',
+    'tools/apply/tasks/run-command.ts',
     'tools/kubeconfig/admin-credentials.ts',
     'tools/kubeconfig/kubeconfig-file.ts',
     'tools/kubeconfig/local-files.ts',

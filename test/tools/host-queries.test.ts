@@ -2,11 +2,11 @@
 import type { ClusterStep } from 'kvorum';
 
 import type { ClusterOutput } from '../../lib/tools/apply/cluster-output';
-import { findUnexplainedMasters } from '../../lib/tools/apply/existing-masters';
-import { findHostChanges } from '../../lib/tools/apply/host-changes';
+import { findUnexplainedMasters } from '../../lib/tools/apply/creation/existing-masters';
+import { findHostChanges } from '../../lib/tools/apply/review/host-changes';
 import { Journal } from '../../lib/tools/apply/journal';
-import type { MasterStates } from '../../lib/tools/apply/master-locks';
-import { tasksOf } from '../../lib/tools/apply/tasks';
+import type { MasterStates } from '../../lib/tools/apply/access/master-locks';
+import { tasksOf } from '../../lib/tools/apply/tasks/tasks';
 import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();

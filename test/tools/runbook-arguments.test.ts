@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { runbookArguments } from '../../lib/tools/apply/runbook-arguments';
+import { runbookArguments } from '../../lib/tools/apply/tasks/runbook-arguments';
 import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();

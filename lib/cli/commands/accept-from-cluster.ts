@@ -1,7 +1,7 @@
 import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { synthesizeCluster } from '../../tools/apply/cluster-output';
-import { takeRecordFromCluster } from '../../tools/apply/record-from-cluster';
+import { takeRecordFromCluster } from '../../tools/apply/record/record-from-cluster';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import { UsageError } from '../../tools/system/errors';

@@ -21,6 +21,7 @@ import { planProgram } from '../../tools/project/run-program';
 import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
 import { CALL_SECONDS, Kubectl } from '../../tools/system/kubectl';
 import { Progress } from '../../tools/system/progress';
+import { section } from '../../tools/system/section';
 import type { TextSink } from '../../tools/system/text-sink';
 import { printableSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
@@ -127,30 +128,28 @@ function withoutTargets(report: Report): object {
 
 function renderReport(report: Report): string {
   const { objects, changes, addedByHand, acknowledged, unused, unseen, withSecrets } = report;
-  const section = (title: string, lines: readonly string[]): readonly string[] =>
-    lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const differing = new Set(changes.map(({ target }) => target.name)).size;
   return [
-    ...section('An apply would change (cluster -> program):', formatRows(changes)),
-    ...section(
+    section('An apply would change (cluster -> program):', formatRows(changes)),
+    section(
       'Acknowledged; an apply would change these, too:',
       acknowledged.map((change) => `${describeChange(change)}: ${change.reason}`),
     ),
-    ...section(
+    section(
       'Acknowledged, but there is no such difference:',
       unused.map(({ object, field = '' }) => `${object} ${field}`.trim()),
     ),
-    ...section(
+    section(
       'Added by hand; an apply leaves these as they are:',
       addedByHand.map(
         ({ subject, property, value }) => `${subject} ${property}: ${value === undefined ? '(hidden)' : show(value)}`,
       ),
     ),
-    ...section(
+    section(
       'Not compared:',
       unseen.map(({ subject, reason }) => `${subject}: ${reason}`),
     ),
-    ...section('Compared without the values of their secrets:', withSecrets),
+    section('Compared without the values of their secrets:', withSecrets),
     `Objects: ${objects - unseen.length} of ${objects} compared, ${differing} to change. For hosts and installer files, see \`kvorum plan\` and \`kvorum verify\`.\n`,
-  ].join('\n');
+  ].join('');
 }

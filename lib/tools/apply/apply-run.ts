@@ -6,14 +6,14 @@ import { CALL_SECONDS, Kubectl, kubectlCommand } from '../system/kubectl';
 import { takePidFile } from '../system/pid-file';
 import type { Ask } from '../system/question';
 import type { TextSink } from '../system/text-sink';
-import { ApiAccess } from './api-access';
+import { ApiAccess } from './access/api-access';
+import type { MasterStates } from './access/master-locks';
+import { MasterLocks } from './access/master-locks';
 import type { ClusterOutput } from './cluster-output';
 import { Journal } from './journal';
-import type { MasterStates } from './master-locks';
-import { MasterLocks } from './master-locks';
 import { RunLog } from './run-log';
-import type { FirstDeliveries, Selection } from './select-tasks';
-import { NO_FIRST_DELIVERIES } from './select-tasks';
+import type { FirstDeliveries, Selection } from './tasks/select-tasks';
+import { NO_FIRST_DELIVERIES } from './tasks/select-tasks';
 
 /** The choices of the operator. */
 export interface ApplyOptions {

@@ -3,18 +3,18 @@ import { join } from 'node:path';
 import type { Delivery } from '../../changes/delivery';
 import { archiveJournal } from '../accept/accept-changes';
 import { CommandError } from '../system/errors';
-import { AppliedSecret } from './applied-record';
 import type { ApplyRun } from './apply-run';
-import { isWithheldIn } from './first-deliveries';
-import { keysOf } from './manifest-objects';
-import { isNewlyTracked } from './newly-tracked';
-import { recordFirstDeliveries, recordIdentity, recordRows, storeInCluster } from './record';
-import { reviewChange } from './review-change';
-import { runTasks } from './run-tasks';
-import { allTasks } from './schedule';
-import { selectTasks } from './select-tasks';
-import { rejectStaleLock } from './stale-lock';
-import type { Task } from './tasks';
+import { AppliedSecret } from './record/applied-record';
+import { isNewlyTracked } from './record/newly-tracked';
+import { recordFirstDeliveries, recordIdentity, recordRows, storeInCluster } from './record/record-changes';
+import { isWithheldIn } from './review/first-deliveries';
+import { reviewChange } from './review/review-change';
+import { rejectStaleLock } from './review/stale-lock';
+import { keysOf } from './tasks/manifest-objects';
+import { runTasks } from './tasks/run-tasks';
+import { allTasks } from './tasks/schedule';
+import { selectTasks } from './tasks/select-tasks';
+import type { Task } from './tasks/tasks';
 
 /**
  * Delivers the rows of the plan that a step or a runbook can deliver, and records each one.

@@ -4,13 +4,13 @@ import type { Row } from '../../changes/target';
 import { PLATFORMS } from '../../plan/compare-clusters';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
-import type { Outcome } from './run-command';
-import { pause, runCommand } from './run-command';
 import type { StatusFinding } from './status-findings';
 import { formatFinding, parseFindings } from './status-findings';
-import type { Task } from './tasks';
-import { formatCommand } from './command-line';
-import { runbookTask } from './tasks';
+import { formatCommand } from './tasks/command-line';
+import type { Outcome } from './tasks/run-command';
+import { pause, runCommand } from './tasks/run-command';
+import type { Task } from './tasks/tasks';
+import { runbookTask } from './tasks/tasks';
 
 const HARMLESS: readonly ChangeEffect[] = ['in place', 'new machines only', 'not compared'];
 /** How long components may take to come back after a change. */

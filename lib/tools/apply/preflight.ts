@@ -6,9 +6,9 @@ import { CommandError } from '../system/errors';
 import { kubectlCommand } from '../system/kubectl';
 import { sshCommand } from '../system/ssh';
 import type { ApplyRun } from './apply-run';
-import { lastLines, runCommand } from './run-command';
-import type { Task } from './tasks';
-import { formatCommand } from './command-line';
+import { formatCommand } from './tasks/command-line';
+import { lastLines, runCommand } from './tasks/run-command';
+import type { Task } from './tasks/tasks';
 
 /** One line for each program that the tasks call and that is not installed. */
 export function missingPrograms({ cluster }: ApplyRun, tasks: readonly Task[]): readonly string[] {

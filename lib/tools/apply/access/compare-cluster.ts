@@ -1,0 +1,48 @@
+import type { ClusterRecord, RecordedHost } from '../../../changes/lock/cluster-record';
+import { stringAt } from '../../../core/schema/fields-at';
+import { Cidr, Ipv4 } from '../../../core/values/ip';
+import type { ClusterFact } from '../../accept/cluster-facts';
+import { cloudPrefix } from '../../kubeconfig/api-addresses';
+import type { ClusterNode } from './live-cluster';
+
+export function hasAddress({ status }: ClusterNode, wanted: string): boolean {
+  return status?.addresses?.some(({ address }) => address === wanted) === true;
+}
+
+/** Why these are not the nodes of the recorded cluster. Undefined if they may be. */
+export function compareNodes(record: ClusterRecord, nodes: readonly ClusterNode[]): string | undefined {
+  const prefix = cloudPrefix(record);
+  if (prefix !== undefined && !nodes.some(({ metadata }) => metadata.name.startsWith(`${prefix}-master-`))) {
+    return `it has no node ${prefix}-master-N`;
+  }
+  const masters = Object.entries(record.hosts).filter(([, { role }]) => role === 'master');
+  const isNode = ([name, { address }]: readonly [string, RecordedHost]): boolean =>
+    nodes.some((node) =>
+      address === undefined || (node.status?.addresses ?? []).length === 0
+        ? node.metadata.name === name
+        : hasAddress(node, address),
+    );
+  if (masters.length === 0 || masters.some(isNode)) return undefined;
+  return `it has none of the masters ${masters.map(([name, { address }]) => (address === undefined ? name : `${name} at ${address}`)).join(', ')}`;
+}
+
+/** The values in which a cluster differs from its record. Undefined if there are none. */
+export function compareFacts({ fields }: ClusterRecord, facts: readonly ClusterFact[]): string | undefined {
+  const differences = facts.flatMap(({ key, name, value }) => {
+    const [actual, recorded] = [String(value), String(fields[key]!.value)];
+    return actual === recorded ? [] : `its ${name} is ${actual} instead of ${recorded}`;
+  });
+  return differences.length === 0 ? undefined : differences.join(', ');
+}
+
+/** Why the nodes are not in the subnets that dhctl has created in Yandex Cloud. Undefined if they are, or it has created none. */
+export function compareNodeNetwork({ fields }: ClusterRecord, nodes: readonly ClusterNode[]): string | undefined {
+  const network = stringAt(fields, 'YandexClusterConfiguration nodeNetworkCIDR', 'value');
+  if (network === undefined || 'YandexClusterConfiguration existingZoneToSubnetIDMap' in fields) return undefined;
+  const addresses = nodes
+    .flatMap(({ status }) => status?.addresses ?? [])
+    .flatMap(({ address }) => (Ipv4.isValid(address) ? Ipv4.parse(address) : []));
+  if (addresses.length === 0 || addresses.some((address) => Cidr.lenient(network)?.contains(address) !== false))
+    return undefined;
+  return `it has no node in the nodeNetworkCIDR ${network}`;
+}

@@ -1,0 +1,45 @@
+import { withoutManifests } from '../../../plan/delivered-changes';
+import { adoptedRecord } from '../../accept/adopted-record';
+import { assumedFacts } from '../../accept/cluster-facts';
+import { withRunningState } from '../../accept/running-state';
+import { CommandError } from '../../system/errors';
+import type { ApplyRun } from '../apply-run';
+import { recordCluster, recordOfProgram } from '../record/record-changes';
+import { tasksOf } from '../tasks/tasks';
+
+/**
+ * Adds a running cluster to the lock.
+ *
+ * @param why What shows that it exists.
+ * @throws CommandError if the operator declines, or the cluster has other masters than the program.
+ */
+export async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
+  const { cluster, options, log } = run;
+  const { name, lockPath, wanted } = cluster;
+  log.write(`${name} is not in ${lockPath}, but ${why}. No new cluster is created.\n`);
+  log.write(
+    'If the lock was lost, restore it from version control, or with `kvorum accept --from-cluster`.\n' +
+      'Adopting reads the version, the nodes and the networks, and takes all other settings from the program.\n',
+  );
+  if (!options.adopts && !run.agrees(`Adopt the running cluster as ${name}?`)) {
+    throw new CommandError(`${name} was not adopted. To adopt it, run the same command with --adopt`);
+  }
+  const { context, masters } = await run.api.connect();
+  if (masters.length !== wanted.masters) {
+    throw new CommandError(
+      `the cluster has ${masters.length} masters (${masters.join(', ')}), and the program ${wanted.masters}: ` +
+        'describe the cluster as it is, adopt it, and then change the program',
+    );
+  }
+  const described = recordOfProgram(cluster);
+  const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
+  const record = withRunningState(name, withFacts, run.kubectl, log);
+  // Nothing shows that the manifests or the Pod network were ever applied.
+  await recordCluster(run, { ...(withoutManifests(record) ?? record), network: undefined, unsent: undefined });
+  run.journal.remove();
+  // The record has the stacks of the program, including the machines of the hosts that are missing.
+  if (Object.keys(record.hosts).length < Object.keys(wanted.hosts).length) {
+    run.journal.set('todo', ...tasksOf(cluster).flatMap(({ id, delivers }) => (delivers === 'stack' ? id : [])));
+  }
+  return 'adopted';
+}

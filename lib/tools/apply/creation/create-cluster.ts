@@ -1,0 +1,185 @@
+import { describeShape, formatRows } from '../../../changes/change-report';
+import { compareClusters } from '../../../plan/compare-clusters';
+import { withoutManifests } from '../../../plan/delivered-changes';
+import { CommandError } from '../../system/errors';
+import { section } from '../../system/section';
+import type { MasterStates } from '../access/master-locks';
+import { describeUnreachable } from '../access/master-locks';
+import type { ApplyRun } from '../apply-run';
+import type { ClusterOutput } from '../cluster-output';
+import { statusTask } from '../health';
+import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems } from '../preflight';
+import { AppliedSecret, describeApplied } from '../record/applied-record';
+import { recordCluster, storeInCluster } from '../record/record-changes';
+import { compareLiveObjects, unplannedChanges } from '../review/live-changes';
+import { validateNodeCounts } from '../review/node-counts';
+import { pause } from '../tasks/run-command';
+import { formatTasks, runTasks } from '../tasks/run-tasks';
+import type { Task } from '../tasks/tasks';
+import { runbookTask, tasksOf, waitForManifests } from '../tasks/tasks';
+import { adopt } from './adopt-cluster';
+import { CreationRecord } from './creation-record';
+import { findUnexplainedMasters } from './existing-masters';
+
+/** How long a machine that has just been created may take to start its sshd. */
+const BOOT_SECONDS = 300;
+
+/** How a cluster has got into the lock. `edited` is a creation with edits that are still in the plan. */
+export type Arrival = 'created' | 'edited' | 'adopted';
+
+/** A master has data, so the cluster must not be created. */
+class ClusterExists extends Error {}
+
+/** The steps that create a cluster, and its first backups. */
+function creationTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
+  // Objects that make masters or nodes cannot stay open rows, because the cluster is not complete without them.
+  const canStayOpen = skipsManifests && withoutManifests(cluster.wanted) !== undefined;
+  const steps = tasksOf(cluster).flatMap((task) => {
+    if (!skipsManifests || task.isManual || task.delivers !== 'manifest') return task;
+    return canStayOpen ? [] : waitForManifests(cluster, task);
+  });
+  const backup = runbookTask(cluster, 'back-up', 'Take the first backup, and verify it');
+  // With GitOps, the CronJob may not exist yet.
+  const scheduled = skipsManifests
+    ? undefined
+    : runbookTask(cluster, 'run-scheduled-backup', 'Run the scheduled backup once', ['--new-cluster']);
+  return [...steps, backup, scheduled].filter((task) => task !== undefined);
+}
+
+/** What `apply` does with a cluster that is not in the lock. */
+export function describeCreation(cluster: ClusterOutput, skipsManifests: boolean): string {
+  const { name, lockPath, wanted } = cluster;
+  const tasks = creationTasks(cluster, skipsManifests);
+  if (!tasks.some(({ creates }) => creates)) {
+    return `${name} is not in ${lockPath}, and the program has no step that creates it. It can only be adopted.\n`;
+  }
+  const status = statusTask(cluster);
+  return `${name} (${describeShape(wanted)}) is not in ${lockPath}. To create it:\n${formatTasks([...tasks, ...(status ? [status] : [])])}`;
+}
+
+/**
+ * Creates a cluster that is not in the lock, or adopts it if it is running already.
+ *
+ * @throws CommandError if a check or a step fails, or the operator declines.
+ */
+export async function createOrAdopt(run: ApplyRun): Promise<Arrival> {
+  const { cluster, journal, options } = run;
+  const all = creationTasks(cluster, options.skipsManifests);
+  if (!all.some(({ creates }) => creates)) return adopt(run, 'the program describes a cluster that exists');
+  try {
+    return await create(
+      run,
+      all.filter(({ id, once, isManual }) => !(journal.isDone(id) && (once === true || isManual))),
+    );
+  } catch (e) {
+    if (!(e instanceof ClusterExists)) throw e;
+    return adopt(run, e.message);
+  }
+}
+
+async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
+  const { cluster, options, locks, log } = run;
+  const states = await run.holdMasters();
+  if (!isResumed(run, states)) rejectData(states);
+  log.write(describeCreation(cluster, options.skipsManifests));
+  if (isResumed(run, states)) log.write('An earlier run has started this. It is continued.\n');
+  const missing = missingPrograms(run, tasks);
+  const checks = await failedChecks(run, tasks);
+  // A check may have recorded the host keys.
+  const known = await run.holdMasters(true);
+  if (!isResumed(run, known)) rejectData(known);
+  const hasApi = await answersAlready(run, known);
+  if (hasApi) rejectFinished(run);
+  const unreachable = describeUnreachable(known);
+  const creator = tasks.findIndex(({ creates }) => creates);
+  const hasNoHostsYet = tasks.slice(0, creator + 1).some(providesHosts);
+  stopOnProblems([...missing, ...(hasNoHostsYet ? [] : unreachable), ...checks]);
+  if (!isResumed(run, known)) await rejectMachines(run, known);
+  const creation = new CreationRecord(run);
+  await creation.load(known);
+  log.write(section('Edited since the cluster was formed:', formatRows(creation.edits)));
+  if (hasApi) reviewLiveObjects(run, creation);
+  run.confirm();
+  creation.save();
+
+  await runTasks(run, tasks, {
+    before: async ({ creates, isManual }) => {
+      // Hosts that form the cluster when they boot cannot be asked before.
+      if (creates !== true || isManual) return;
+      run.api.disconnect();
+      const now = await waitForMasters(run);
+      if (!isResumed(run, now)) rejectData(now);
+      // A master that was silent before may have data.
+      await creation.load(now);
+      await locks.mark(`creating ${creation.save()}`);
+    },
+  });
+  const record = creation.result(tasks);
+  await recordCluster(run, (options.skipsManifests ? withoutManifests(record) : undefined) ?? record);
+  run.journal.remove();
+  creation.remove();
+  await locks.mark('created');
+  await storeInCluster(run);
+  return creation.edits.length > 0 && compareClusters(record, cluster.wanted).length > 0 ? 'edited' : 'created';
+}
+
+/** Whether the data on the masters comes from a run that was interrupted, here or on another machine. */
+function isResumed({ cluster, journal }: ApplyRun, states: MasterStates): boolean {
+  const isMarked = [...states.values()].some((state) => state.type === 'held' && state.isBeingCreated);
+  const tasks = tasksOf(cluster);
+  const creator = tasks.find(({ creates }) => creates);
+  // Hosts that form the cluster by themselves may do so during an earlier step, such as the one that creates them.
+  const starters = creator?.isManual === true ? tasks : tasks.filter((task) => task === creator);
+  return isMarked || starters.some(({ id }) => journal.has(id));
+}
+
+async function rejectMachines(run: ApplyRun, states: MasterStates): Promise<void> {
+  const masters = await findUnexplainedMasters(run, states);
+  if (masters.length === 0) return;
+  for (const problem of describeUnreachable(states)) run.log.write(`warning: ${problem}\n`);
+  run.log.write('A creation that began elsewhere continues once its masters answer over SSH.\n');
+  throw new ClusterExists(`the state of its infrastructure already has ${masters.join(', ')}`);
+}
+
+function rejectData(states: MasterStates): void {
+  const used = [...states].flatMap(([address, state]) => (state.type === 'held' && state.hasData ? address : []));
+  if (used.length > 0) throw new ClusterExists(`there is a control plane on ${used.join(', ')}`);
+}
+
+/** Whether an earlier run has got as far as a working API. */
+async function answersAlready({ api }: ApplyRun, states: MasterStates): Promise<boolean> {
+  const hasData = [...states.values()].some((state) => state.type === 'held' && state.hasData);
+  return hasData && (await problemOf(() => api.connect(true))).length === 0;
+}
+
+/** People may have edited the objects of a cluster whose creation has failed at a late step. */
+function reviewLiveObjects(run: ApplyRun, { began, edits }: CreationRecord): void {
+  const live = compareLiveObjects(run, undefined, run.options.skipsManifests);
+  const edited = unplannedChanges(live, edits).filter(
+    ({ after, property }) => property !== undefined || after !== 'new',
+  );
+  run.log.write(section('This run also changes (cluster -> program):', formatRows(edited)));
+  stopOnProblems(validateNodeCounts({ ...run.cluster, deployed: began }, live.changes));
+}
+
+/** A colleague may have finished the creation that this checkout began, and changed the cluster since. */
+function rejectFinished({ kubectl }: ApplyRun): void {
+  const applied = AppliedSecret.read(kubectl)?.applied;
+  if (applied !== undefined)
+    throw new ClusterExists(`another run has finished it: it is at ${describeApplied(applied)}`);
+}
+
+/** A master that does not answer may have the data of a cluster. */
+async function waitForMasters(run: ApplyRun): Promise<MasterStates> {
+  const deadline = Date.now() + Math.min(BOOT_SECONDS, run.options.waitSeconds) * 1000;
+  for (let attempt = 0; ; attempt++) {
+    const states = await run.holdMasters(true);
+    const problems = describeUnreachable(states);
+    if (problems.length === 0) return states;
+    if (Date.now() > deadline) {
+      throw new CommandError(['the cluster is created only if every master answers:', ...problems].join('\n- '));
+    }
+    if (attempt === 0) run.log.write(`Waiting until every master answers. So far: ${problems[0]}\n`);
+    await pause(attempt);
+  }
+}

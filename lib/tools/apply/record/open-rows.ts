@@ -1,0 +1,62 @@
+import { describeChange } from '../../../changes/change-report';
+import type { Row } from '../../../changes/target';
+import { rowId } from '../../../changes/target';
+import type { ApplyRun } from '../apply-run';
+import { problemOf } from '../preflight';
+import { commandLine, formatCommand } from '../tasks/command-line';
+import { runCommand } from '../tasks/run-command';
+import { recordRows } from './record-changes';
+
+/**
+ * Records the removed objects that are gone from the cluster, and the changes that the operator says are made.
+ *
+ * @returns Whether there were any.
+ */
+export async function recordWorkOfPeople(run: ApplyRun): Promise<boolean> {
+  const done = new Set<string>();
+  for (const row of run.cluster.rows) {
+    if (row.delivery === 'deletion' ? await isGone(run, row) : isMadeByHand(run, row)) done.add(rowId(row));
+  }
+  return recordRows(run, (row) => done.has(rowId(row)));
+}
+
+/** Whether the object of a deletion row no longer exists. False if that is unknown. */
+export async function isGone({ api }: ApplyRun, { command }: Row): Promise<boolean> {
+  if (command === undefined || (await problemOf(() => api.connect())).length > 0) return false;
+  const get = commandLine(['kubectl', 'get', ...command.slice(2), '--ignore-not-found', '--output', 'name']);
+  const { status, stdout } = await runCommand(get);
+  return status === 0 && stdout.trim() === '';
+}
+
+function isMadeByHand(run: ApplyRun, row: Row): boolean {
+  if (row.delivery !== 'person' || run.options.yes || run.options.ask === undefined) return false;
+  run.log.write(`No step can make this change:\n${formatRow(row)}`);
+  return run.agrees('Have you made it?');
+}
+
+/** Lists the rows that stay in the plan, with what each one needs. */
+export function describeOpenRows(name: string, rows: readonly Row[]): string {
+  const groups = [
+    ['deletion', 'apply deletes nothing. Delete these objects yourself, then run it again'],
+    ['manifest', 'These manifests were not applied. Once they are, run `kvorum accept --ordinary`'],
+  ] as const;
+  const rest = rows.filter(
+    (row) => row.effect !== 'held back' && groups.every(([delivery]) => delivery !== row.delivery),
+  );
+  const isCompared = ({ effect }: Row): boolean => effect !== 'not compared';
+  const parts = [
+    ...groups.map(([delivery, title]) => [title, rows.filter((row) => row.delivery === delivery)] as const),
+    [`No step has made these changes. Make them, then run \`kvorum accept ${name}\``, rest.filter(isCompared)] as const,
+    [
+      `The lock does not have these values yet. If the cluster has them, run \`kvorum accept ${name}\``,
+      rest.filter((row) => !isCompared(row)),
+    ] as const,
+  ];
+  return parts.map(([title, list]) => (list.length === 0 ? '' : `${title}:\n${list.map(formatRow).join('')}`)).join('');
+}
+
+function formatRow(row: Row): string {
+  const { command, fix, note } = row;
+  const details = [...(row.delivery === 'manifest' ? [] : [fix ?? note]), command && formatCommand({ words: command })];
+  return `  ${describeChange(row)}\n${details.map((line) => (line === undefined ? '' : `    ${line}\n`)).join('')}`;
+}

@@ -1,0 +1,145 @@
+import { describeChange } from '../../../changes/change-report';
+import type { Acceptance, ClusterRecord } from '../../../changes/lock/cluster-record';
+import { Lock } from '../../../changes/lock/lock';
+import { descendsFrom, digestOfCluster, nextRevision } from '../../../changes/lock/revision';
+import type { Row } from '../../../changes/target';
+import { takeChanges } from '../../../plan/delivered-changes';
+import { keysIn } from '../../accept/accept-changes';
+import { changeLock } from '../../accept/locked-file';
+import { currentCommit, digestOfProgram } from '../../project/program-digest';
+import { CommandError } from '../../system/errors';
+import type { ApplyRun } from '../apply-run';
+import type { ClusterOutput } from '../cluster-output';
+import { problemOf } from '../preflight';
+import { listSecretObjects } from '../review/live-changes';
+import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
+
+/** The cluster as the program describes it, in the form that the lock stores. */
+export function recordOfProgram({ wanted, folder, output }: ClusterOutput): ClusterRecord {
+  const { moved: _moved, ...record } = wanted;
+  const keys = keysIn(folder);
+  const program = digestOfProgram(output);
+  return { ...record, ...(keys && { keys }), ...(program !== undefined && { program }) };
+}
+
+/** Adds a cluster to the lock, with its identity. */
+export async function recordCluster(run: ApplyRun, record: ClusterRecord): Promise<void> {
+  const { name, lockPath } = run.cluster;
+  const identified = await identify(run, record);
+  changeLock(lockPath, (lock = Lock.EMPTY) => lock.with(name, identified));
+  run.hasRecorded = true;
+  run.log.write(`Recorded ${name}.\n`);
+}
+
+/** Adds the cluster's identity to a lock that has none. Connecting has compared the cluster with that lock. */
+export async function recordIdentity(run: ApplyRun): Promise<void> {
+  const { name, lockPath, deployed } = run.cluster;
+  if (deployed === undefined || (deployed.identity !== undefined && deployed.revision !== undefined)) return;
+  const { identity, revision } = await identify(run, deployed);
+  if (identity === undefined) return;
+  changeLock(lockPath, (lock = Lock.EMPTY) => {
+    const { formerly } = entryIn(lock, run.cluster);
+    return lock.with(formerly, { ...lock.cluster(formerly)!, identity, revision });
+  });
+  run.hasRecorded = true;
+  run.log.write(`Recorded the identity of ${name}.\n`);
+}
+
+/**
+ * Records that objects no longer wait for their first delivery.
+ *
+ * @param delivered The keys of the objects that the cluster now has as the program describes them.
+ */
+export async function recordFirstDeliveries(run: ApplyRun, delivered: ReadonlySet<string>): Promise<void> {
+  const { lockPath, wanted } = run.cluster;
+  const waiting = wanted.unsent ?? [];
+  const unsent = waiting.filter((key) => !delivered.has(key));
+  const count = waiting.length - unsent.length;
+  if (count === 0) return;
+  changeLock(lockPath, (lock = Lock.EMPTY) => {
+    const { formerly } = entryIn(lock, run.cluster);
+    return lock._revised(formerly, { network: wanted.network, ...lock.cluster(formerly)!, unsent });
+  });
+  run.hasRecorded = true;
+  run.log.write(`Recorded the first delivery of ${count} ${count === 1 ? 'object' : 'objects'}.\n`);
+  await storeInCluster(run);
+}
+
+/** Gives a record the identity of the connected cluster, and a revision that continues the cluster's history. */
+async function identify({ api, cluster, kubectl }: ApplyRun, record: ClusterRecord): Promise<ClusterRecord> {
+  const { identity } = await api.connect(cluster.deployed === undefined);
+  if (identity === undefined) return record;
+  const applied = AppliedSecret.read(kubectl)?.applied;
+  const isApplied = applied?.record !== undefined && digestOfCluster(applied.record) === digestOfCluster(record);
+  return { ...record, identity, revision: isApplied ? applied.revision : nextRevision(record, applied?.revision) };
+}
+
+function entryIn(
+  lock: Lock,
+  { name, lockPath, wanted }: ClusterOutput,
+): { readonly formerly: string; readonly deployed: ClusterRecord } {
+  const { name: formerly, record: deployed } = lock._moved(name, wanted.moved ?? {});
+  if (deployed === undefined) throw new CommandError(`${name} has disappeared from ${lockPath}`);
+  return { formerly, deployed };
+}
+
+/**
+ * Copies the cluster's entry from the lock into the cluster, if the lock is ahead. The lock is always written first, so a
+ * failure or a kill here leaves a lock that the next run accepts, and copies.
+ */
+export async function storeInCluster({ api, cluster, kubectl, log }: ApplyRun): Promise<void> {
+  const { deployed: record } = entryIn(Lock.read(cluster.lockPath) ?? Lock.EMPTY, cluster);
+  const { revision } = record;
+  if (revision === undefined) return;
+  const [problem] = await problemOf(async () => {
+    await api.connect();
+    const secret = AppliedSecret.read(kubectl);
+    if (secret === undefined) return;
+    const { applied } = secret;
+    if (applied !== undefined && !descendsFrom(revision, applied.revision)) {
+      throw new CommandError(`another run has stored ${describeApplied(applied)}`);
+    }
+    if (applied?.revision.number === revision.number) return;
+    const time = new Date().toISOString().replace(/\.\d+Z$/, 'Z');
+    const secretObjects = listSecretObjects(cluster, applied);
+    if (secret.write({ revision, time, commit: currentCommit(), secretObjects, record })) return;
+    log.write(`warning: the record is too large for ${APPLIED_SECRET}, which only keeps its revision\n`);
+  });
+  if (problem !== undefined) log.write(`warning: ${APPLIED_SECRET} was not updated: ${problem}\n`);
+}
+
+/**
+ * Records the rows that have been delivered, and no others.
+ *
+ * @param accepted The evidence, if a runbook has delivered them.
+ * @returns Whether there were any.
+ */
+export async function recordRows(
+  run: ApplyRun,
+  isDelivered: (row: Row) => boolean,
+  accepted?: Acceptance,
+): Promise<boolean> {
+  const { name, lockPath, rows } = run.cluster;
+  if (!rows.some(isDelivered)) return false;
+  let recorded: readonly Row[] = [];
+  changeLock(lockPath, (lock = Lock.EMPTY) => {
+    const { formerly, deployed } = entryIn(lock, run.cluster);
+    const { program, ...described } = recordOfProgram(run.cluster);
+    // With a runbook's rows in the lock, the same program writes different output, so its digest would mislead.
+    const digest = accepted === undefined && program !== undefined ? { program } : {};
+    const { record, taken, left } = takeChanges(deployed, { ...described, ...digest }, isDelivered);
+    recorded = taken;
+    if (taken.length === 0) return lock;
+    // Only a runbook changes the keys of a running cluster.
+    const keys = left.some(({ delivery }) => delivery === 'runbook')
+      ? deployed.keys
+      : (described.keys ?? deployed.keys);
+    const evidence = accepted ?? deployed.accepted;
+    return lock._revised(name, { ...record, ...(keys && { keys }), ...(evidence && { accepted: evidence }) }, formerly);
+  });
+  if (recorded.length === 0) return false;
+  run.hasRecorded = true;
+  run.log.write(`Recorded ${recorded.map(describeChange).join('; ')}\n`);
+  await storeInCluster(run);
+  return true;
+}

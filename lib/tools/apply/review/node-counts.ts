@@ -1,0 +1,53 @@
+import { runbooksIn } from '../../../changes/change-report';
+import { nameOf } from '../../../changes/lock/object-keys';
+import type { DraftRow } from '../../../changes/target';
+import type { ShrinkingGroup } from '../../../deckhouse/changes/shrinking-groups';
+import { coversLiveCount, findShrinkingGroups } from '../../../deckhouse/changes/shrinking-groups';
+import type { ClusterOutput } from '../cluster-output';
+
+/** A cluster in the lock, and in the program. */
+type PlannedCluster = Pick<ClusterOutput, 'name' | 'deployed' | 'wanted' | 'rows'>;
+
+/**
+ * A problem if the cluster has more masters than the plan knows. Manifests, stacks and balancers would all drop them.
+ *
+ * @param masters The names of the live masters.
+ */
+export function validateMasterCount(cluster: PlannedCluster, masters: readonly string[]): readonly string[] {
+  const records = [cluster.deployed ?? cluster.wanted, cluster.wanted];
+  // While a master is replaced, both machines are nodes.
+  const names = new Set(
+    records.flatMap(({ hosts }) => Object.keys(hosts).filter((name) => hosts[name]!.role === 'master')),
+  );
+  const planned = Math.max(names.size, ...records.map((record) => record.masters));
+  if (masters.length <= planned) return [];
+  return [
+    `${cluster.name} has ${masters.length} masters (${masters.join(', ')}), but the lock and the program have ${planned}. ` +
+      'Pull, or add the others to the program. If a machine no longer exists, see status.sh',
+  ];
+}
+
+/**
+ * A problem for each group that would lose static nodes without a row in the plan.
+ *
+ * @param changes The differences between live objects and their manifests.
+ */
+export function validateNodeCounts(cluster: PlannedCluster, changes: readonly DraftRow[]): readonly string[] {
+  const isGrownByRunbook = (group: ShrinkingGroup): boolean =>
+    runbooksIn(cluster.rows).length > 0 && coversLiveCount(cluster.wanted, group);
+  return groupsAheadOfLock(cluster, changes)
+    .filter((group) => !isGrownByRunbook(group))
+    .map(
+      ({ key, live, sent }) =>
+        `the node group ${nameOf(key)} would go from ${live} static nodes to ${sent}, which wipes machines, and the plan has no such row. ` +
+        'Pull, or add the other hosts to the program. If they should go, as after a restore, remove them in a second apply, so that a runbook chooses the machines',
+    );
+}
+
+/** The groups that have grown since the lock was written, and that the manifests would shrink again. */
+export function groupsAheadOfLock(
+  { deployed }: PlannedCluster,
+  changes: readonly DraftRow[],
+): readonly ShrinkingGroup[] {
+  return findShrinkingGroups(changes).filter((group) => deployed === undefined || !coversLiveCount(deployed, group));
+}

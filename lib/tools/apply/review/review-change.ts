@@ -1,0 +1,146 @@
+import type { Row } from '../../../changes/target';
+import { quorumOf } from '../../../topology/quorum';
+import { masterAddresses } from '../../kubeconfig/api-addresses';
+import { WrongClusterError } from '../../kubeconfig/identity';
+import { CommandError } from '../../system/errors';
+import { describeUnreachable } from '../access/master-locks';
+import type { ApplyRun } from '../apply-run';
+import { healthProblems, isRisky } from '../health';
+import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from '../preflight';
+import { APPLIED_SECRET, AppliedSecret } from '../record/applied-record';
+import { keysOf } from '../tasks/manifest-objects';
+import type { Schedule } from '../tasks/schedule';
+import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
+import { objectTasks } from '../tasks/select-tasks';
+import { deliversObjects, tasksOf } from '../tasks/tasks';
+import { reviewFirstDeliveries } from './first-deliveries';
+import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
+import { findLostChanges, NOTHING_LOST } from './lost-changes';
+import { groupsAheadOfLock, validateMasterCount, validateNodeCounts } from './node-counts';
+import { rejectStaleLock } from './stale-lock';
+
+/** A change that has passed the checks, and has been shown. */
+export interface ReviewedChange {
+  readonly planned: Schedule;
+  /** The IDs of the steps that bring back what the cluster has lost. */
+  readonly repeated: readonly string[];
+  /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
+  readonly isRecordBehind: boolean;
+}
+
+/**
+ * Compares the lock and the program with the running cluster, and prints what the run would change. It changes nothing.
+ *
+ * @throws CommandError if the lock is stale or belongs to another cluster, or a check fails.
+ */
+export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
+  const { cluster, log } = run;
+  const planned = schedule(cluster, run.selection);
+  const isIdle = allTasks(planned).length === 0;
+  const problems = isIdle ? [] : await accessProblems(run, planned);
+  const silence = await connect(run);
+  if (silence === undefined) return reviewWithCluster(run, planned, problems);
+  log.write(describePlan(cluster) + describeSteps(cluster, planned));
+  if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
+  // With nothing to deliver, status.sh explains an API that is down.
+  log.write(`warning: the cluster's record, objects and secret values were not compared: ${silence}\n`);
+  return { planned, repeated: [], isRecordBehind: false };
+}
+
+/** Returns why the API does not answer, or undefined if it does. */
+async function connect({ api }: ApplyRun): Promise<string | undefined> {
+  try {
+    await api.connect();
+    return undefined;
+  } catch (e) {
+    if (e instanceof WrongClusterError || !(e instanceof CommandError)) throw e;
+    return e.message;
+  }
+}
+
+/** @param ofPlan The schedule that follows from the plan alone. */
+async function reviewWithCluster(
+  run: ApplyRun,
+  ofPlan: Schedule,
+  problems: readonly string[],
+): Promise<ReviewedChange> {
+  const { cluster, log, selection } = run;
+  const secret = AppliedSecret.read(run.kubectl);
+  if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
+  rejectStaleLock(run, secret?.applied);
+
+  // A runbook changes objects even if GitOps applies the manifests.
+  const live = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
+  const senders = objectTasks(cluster, selection.skipsManifests);
+  const offered = keysOf(senders);
+  const unsent = new Set(cluster.wanted.unsent);
+  const sentBefore = narrowChanges(live, (key) => offered.has(key) && !unsent.has(key));
+  const lost = secret ? await findLostChanges(run, secret, sentBefore) : NOTHING_LOST;
+  const repeated = senders.flatMap((task) =>
+    [...keysOf([task])].some((key) => lost.objects.includes(key)) ? task.id : [],
+  );
+  const sendsWithoutRow = repeated.length > 0 || live.changes.some(({ target }) => unsent.has(target.name));
+  log.write((sendsWithoutRow && cluster.rows.length === 0 ? '' : describePlan(cluster)) + lost.description);
+  run.firstDeliveries = reviewFirstDeliveries(run, live);
+  const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
+  const { changes } = allowed;
+  // The held-back manifests would remove the nodes that an interrupted runbook has added.
+  const defersManifests = groupsAheadOfLock(cluster, changes).length > 0;
+  const planned = schedule(
+    cluster,
+    { ...run.selection, unfinished: [...selection.unfinished, ...repeated] },
+    defersManifests,
+  );
+  const tasks = allTasks(planned);
+  const differences = await describeLiveChanges(
+    run,
+    narrowChanges(allowed, (key) => offered.has(key)),
+    tasks,
+  );
+  log.write(differences + describeSteps(cluster, planned));
+
+  if (tasks.length > 0) {
+    const sent = keysOf(tasks);
+    const made = changes.filter(({ target }) => planned.runbook !== undefined || sent.has(target.name));
+    stopOnProblems([
+      ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
+      ...validateMasterCount(cluster, (await run.api.connect()).masters),
+      ...validateNodeCounts(cluster, made),
+      ...(await riskProblems(run, planned)),
+    ]);
+  }
+  const { identity, revision } = cluster.deployed!;
+  const isRecordBehind =
+    identity === undefined || revision === undefined || revision.number !== secret?.applied?.revision.number;
+  return { planned, repeated, isRecordBehind };
+}
+
+async function accessProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {
+  const missing = missingPrograms(run, allTasks(planned));
+  // The steps after a runbook can only be checked once it is done.
+  const checks = await failedChecks(run, planned.runbook === undefined ? planned.last : planned.first);
+  return [...missing, ...(await hostProblems(run)), ...checks];
+}
+
+async function riskProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {
+  const { cluster, journal, options } = run;
+  const tasks = allTasks(planned);
+  const isDelivered = ({ delivery }: Row): boolean =>
+    tasks.some(({ delivers }) => delivers === delivery) || (delivery === 'runbook' && planned.runbook !== undefined);
+  // A half-made change is often the reason for the findings, and its scripts check each host before they go on.
+  const isResumed = tasks.some((task) => !deliversObjects(task) && journal.unfinished.includes(task.id));
+  const needsHealth = !isResumed && (options.runsAll || cluster.rows.filter(isDelivered).some(isRisky));
+  return needsHealth ? healthProblems(run) : [];
+}
+
+/** Most masters must answer, or their locks would exclude nobody. So must new ones, unless a step provides them. */
+async function hostProblems(run: ApplyRun): Promise<readonly string[]> {
+  const { cluster, log } = run;
+  const states = await run.holdMasters(true);
+  const running = masterAddresses(cluster.deployed!, cluster.name);
+  const old = describeUnreachable(new Map([...states].filter(([address]) => running.includes(address))));
+  const added = describeUnreachable(new Map([...states].filter(([address]) => !running.includes(address))));
+  const hasMajority = running.length === 0 || running.length - old.length >= quorumOf(running.length);
+  if (hasMajority) log.write(old.map((problem) => `warning: ${problem}\n`).join(''));
+  return [...(hasMajority ? [] : old), ...(tasksOf(cluster).some(providesHosts) ? [] : added)];
+}

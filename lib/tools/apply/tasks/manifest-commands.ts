@@ -1,0 +1,76 @@
+import { onceFor } from '../../../core/once-for';
+import { fieldAt } from '../../../core/schema/fields-at';
+import type { ClusterObject } from '../../system/kubectl';
+import type { ManifestFile } from '../cluster-output';
+import type { CommandLine } from './command-line';
+import { commandLine, formatCommand } from './command-line';
+import { isEncrypted, objectsIn } from './manifest-objects';
+
+const CLIENT_SIDE = ['kubectl', 'apply'];
+/** The same field manager as on the first master, which applies the Pod network when it creates the cluster. */
+const SERVER_SIDE = [...CLIENT_SIDE, '--server-side', '--force-conflicts'];
+const ESTABLISHED = ['kubectl', 'wait', '--for=condition=Established', '--timeout=2m'];
+/** The API server's limit for all annotations of an object, less room for those that kubectl and controllers add. */
+const MAX_ANNOTATION_BYTES = 262_144 - 512;
+
+/**
+ * The commands that send files: Namespaces and CRDs first, then a wait for the CRDs, then each file in order. Objects
+ * that fit are applied on the client side, because the other side would change who owns their fields.
+ */
+export function manifestCommands(files: readonly ManifestFile[]): readonly CommandLine[] {
+  const readable = files.filter((file) => !isEncrypted(file));
+  const first = readable.flatMap((file) =>
+    applyObjects(file, objectsIn(file).filter(goesFirst), 'Namespaces and CRDs'),
+  );
+  const crds = readable.flatMap((file) => objectsIn(file).filter(isCrd));
+  const names = crds.map(({ apiVersion, kind, metadata }) => ({ apiVersion, kind, metadata }));
+  const wait = names.length === 0 ? [] : [withInput(ESTABLISHED, names, 'these CRDs')];
+  return [...first, ...wait, ...files.flatMap(applyRest)];
+}
+
+function applyRest(file: ManifestFile): readonly CommandLine[] {
+  if (isEncrypted(file)) {
+    const pipe = [{ words: ['sops', 'decrypt', file.path] }, commandLine([...CLIENT_SIDE, '--filename', '-'])];
+    const words = ['bash', '-o', 'pipefail', '-c', pipe.map(formatCommand).join(' | ')];
+    return [{ words, usesApi: true, appliesSecrets: true }];
+  }
+  const all = objectsIn(file);
+  const rest = all.filter((object) => !goesFirst(object));
+  // Sending a Namespace twice does no harm, and an operator can repeat a command that names a file.
+  const canSendAll = rest.length > 0 && (file.isServerSide === true || !all.some((object) => isLarge(object)));
+  return applyObjects(file, canSendAll && file.selected === undefined ? all : rest, 'objects');
+}
+
+function applyObjects(file: ManifestFile, objects: readonly ClusterObject[], noun: string): readonly CommandLine[] {
+  const sideOf = (object: ClusterObject): readonly string[] =>
+    file.isServerSide === true || isLarge(object) ? SERVER_SIDE : CLIENT_SIDE;
+  return [SERVER_SIDE, CLIENT_SIDE].flatMap((words) => {
+    const some = objects.filter((object) => sideOf(object) === words);
+    if (some.length === 0) return [];
+    const command =
+      file.selected === undefined && some.length === objectsIn(file).length
+        ? commandLine([...words, '--filename', file.path])
+        : withInput(words, some, `${some.length} of the ${noun} in ${file.path}`);
+    return [{ ...command, appliesSecrets: file.isSecret }];
+  });
+}
+
+function withInput(words: readonly string[], objects: readonly ClusterObject[], title: string): CommandLine {
+  const text = (): string => objects.map((object) => `${JSON.stringify(object)}\n`).join('');
+  return { ...commandLine([...words, '--filename', '-']), input: { title, text } };
+}
+
+function goesFirst(object: ClusterObject): boolean {
+  return isCrd(object) || (object.kind === 'Namespace' && object.apiVersion === 'v1');
+}
+
+function isCrd({ apiVersion, kind }: ClusterObject): boolean {
+  return kind === 'CustomResourceDefinition' && String(apiVersion).startsWith('apiextensions.k8s.io/');
+}
+
+/** A client-side apply stores the object in an annotation, as JSON in which Go escapes the characters of HTML. */
+const isLarge = onceFor((object: ClusterObject): boolean => {
+  const stored = JSON.stringify(object).replace(/[<>&\u2028\u2029]/g, '\\u0000');
+  const others = JSON.stringify(fieldAt(object, 'metadata', 'annotations') ?? {});
+  return Buffer.byteLength(stored + others) > MAX_ANNOTATION_BYTES;
+});

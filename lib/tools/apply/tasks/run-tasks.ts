@@ -1,0 +1,133 @@
+import { CommandError } from '../../system/errors';
+import type { ApplyRun } from '../apply-run';
+import { elapsedSince } from '../run-log';
+import type { CommandLine } from './command-line';
+import { formatCommand } from './command-line';
+import type { Outcome } from './run-command';
+import { lastLines, pause, runCommand } from './run-command';
+import type { Task } from './tasks';
+import { deliversObjects } from './tasks';
+
+/** Errors of kubectl that end once an add-on has started, and how long a running cluster gets for that. */
+const STARTING = [
+  { error: /failed calling webhook|conversion webhook for .* failed/, seconds: 300, title: 'a webhook answers' },
+  // `kubectl wait` fails on a CRD that has no conditions yet.
+  { error: /no matches for kind|\.status\.conditions accessor error/, seconds: 60, title: 'the cluster serves a kind' },
+];
+
+/** Lists tasks with their commands. */
+export function formatTasks(tasks: readonly Task[], first = 1): string {
+  const lines = tasks.flatMap(({ title, hosts, isManual, commands, hints, until }, i) => [
+    `  ${first + i}. ${title}${isManual && hosts.length > 0 ? ` (${hosts.join(', ')})` : ''}`,
+    ...[...commands.map(formatCommand), ...hints].map((line) => `       ${line}`),
+    ...(until === undefined ? [] : [`       wait until ${until.title}`]),
+  ]);
+  return lines.map((line) => `${line}\n`).join('');
+}
+
+/** Callbacks of `runTasks`. */
+export interface TaskHooks {
+  /** Runs before a task, and may throw to prevent it. */
+  readonly before?: (task: Task) => Promise<void>;
+  readonly after?: (task: Task, remaining: readonly Task[]) => Promise<void> | void;
+}
+
+/**
+ * Runs tasks in order.
+ *
+ * @throws CommandError at the first one that fails.
+ */
+export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: TaskHooks = {}): Promise<void> {
+  const { log, journal } = run;
+  for (const [i, task] of tasks.entries()) {
+    const label = `[${i + 1}/${tasks.length}] ${task.id}`;
+    const start = Date.now();
+    await run.holdMasters();
+    await hooks.before?.(task);
+    log.write(`${label}: ${task.title}\n`);
+    run.hasStarted = true;
+    journal.set('todo', task.id);
+    if (task.isManual) instruct(run, task);
+    await log.during(label, task.hosts, async () => {
+      for (const command of task.commands) await runStep(run, task, command);
+      await waitUntilDone(run, task);
+    });
+    await hooks.after?.(task, tasks.slice(i + 1));
+    journal.set('done', task.id);
+    log.write(`${label}: done in ${elapsedSince(start)}\n`);
+  }
+}
+
+async function runStep(run: ApplyRun, task: Task, command: CommandLine): Promise<void> {
+  const { log, locks, cluster } = run;
+  const isNew = cluster.deployed === undefined;
+  const start = Date.now();
+  if (command.usesApi === true) await run.api.connect(isNew);
+  for (let attempt = 0; ; attempt++) {
+    log.write(`$ ${formatCommand(command)}\n`);
+    const outcome = await runCommand(command, { echo: log, asks: true, keepsOpen: locks.connections });
+    if (outcome.status === 0) return;
+    const cause = deliversObjects(task) ? STARTING.find(({ error }) => error.test(outcome.output)) : undefined;
+    // A new cluster gets its own custom resources and webhooks long after its API answers.
+    const seconds = Math.min(run.options.waitSeconds, isNew ? Infinity : (cause?.seconds ?? 0));
+    if (cause === undefined || Date.now() > start + seconds * 1000) {
+      const how = outcome.status === null ? 'did not finish' : `exited with ${outcome.status}`;
+      throw stepError(run, task, `\`${formatCommand(command)}\` ${how}`, outcome);
+    }
+    log.write(`Trying again until ${cause.title}, for at most ${seconds} s\n`);
+    await pause(attempt);
+  }
+}
+
+/** Says what a person has to do. If no command can tell when that is done, the person has to say so. */
+function instruct(run: ApplyRun, task: Task): void {
+  const { id, hosts, hints, until } = task;
+  const lines = [...(hosts.length === 0 ? [] : [`hosts: ${hosts.join(', ')}`]), ...hints];
+  run.log.write(lines.map((line) => `  ${line}\n`).join(''));
+  if (until?.command !== undefined || run.options.done.includes(id)) return;
+  if (run.agrees(until === undefined ? 'Have you done this?' : `Is it true that ${until.title}?`)) return;
+  throw new CommandError(
+    `the step ${id} needs a person: ${task.title}.\nWhen it is done, run the same command with --done ${id}`,
+  );
+}
+
+async function waitUntilDone(run: ApplyRun, task: Task): Promise<void> {
+  const { title, command } = task.until ?? {};
+  if (command === undefined) return;
+  const deadline = Date.now() + run.options.waitSeconds * 1000;
+  run.log.write(`Waiting until ${title}\n`);
+  for (let attempt = 0; ; attempt++) {
+    const outcome = await tryCondition(run, command);
+    if (outcome.status === 0) return;
+    if (attempt === 0) run.log.write(`Not yet:\n${lastLines(outcome, 3)}\n`);
+    if (Date.now() > deadline) {
+      throw stepError(run, task, `after ${run.options.waitSeconds} s it is still not true that ${title}`, outcome);
+    }
+    await pause(attempt);
+  }
+}
+
+/** While hosts are booting, there is no kubeconfig to fetch yet. */
+async function tryCondition(run: ApplyRun, command: CommandLine): Promise<Pick<Outcome, 'status' | 'output'>> {
+  try {
+    if (command.usesApi === true) await run.api.connect(run.cluster.deployed === undefined);
+  } catch (e) {
+    if (!(e instanceof CommandError)) throw e;
+    return { status: null, output: e.message };
+  }
+  return runCommand(command);
+}
+
+function stepError(
+  { log }: ApplyRun,
+  { id, title }: Task,
+  what: string,
+  outcome: Pick<Outcome, 'output'>,
+): CommandError {
+  const lines = [
+    `the step ${id} (${title}) has failed: ${what}`,
+    lastLines(outcome),
+    `No later step was run. The log is ${log.file}. Fix the cause, and run the same command again to continue.`,
+  ];
+  return new CommandError(lines.filter((line) => line !== '').join('\n'));
+}

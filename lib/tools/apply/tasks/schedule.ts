@@ -1,0 +1,60 @@
+import { formatChanges, runbooksIn } from '../../../changes/change-report';
+import { readPlan } from '../../project/deployed-clusters';
+import { CommandError } from '../../system/errors';
+import type { ClusterOutput } from '../cluster-output';
+import { statusTask } from '../health';
+import { formatTasks } from './run-tasks';
+import { runbookArguments } from './runbook-arguments';
+import type { Selection } from './select-tasks';
+import { selectTasks, tasksAfterRunbook, tasksBeforeRunbook } from './select-tasks';
+import type { Task } from './tasks';
+import { runbookTask } from './tasks';
+
+/** The tasks of a change. With a runbook, `last` is a forecast: the program runs again before them. */
+export interface Schedule {
+  readonly first: readonly Task[];
+  readonly runbook: { readonly task: Task; readonly plan: string } | undefined;
+  readonly last: readonly Task[];
+}
+
+/**
+ * Orders the tasks of a change.
+ *
+ * @param defersManifests Whether no manifest may be sent before the runbook is done.
+ * @throws CommandError if the change needs several runbooks.
+ */
+export function schedule(cluster: ClusterOutput, selection: Selection, defersManifests = false): Schedule {
+  const [name, another] = runbooksIn(cluster.rows);
+  if (name === undefined) return { first: [], runbook: undefined, last: selectTasks(cluster, selection) };
+  if (another !== undefined) {
+    throw new CommandError(`${cluster.name} needs ${name} and ${another}: make these changes one at a time`);
+  }
+  const plan = readPlan(cluster.folder)?.runbooks[name];
+  const task = runbookTask(
+    cluster,
+    name,
+    `Run the runbook ${name}`,
+    runbookArguments(cluster.folder, name, plan ?? ''),
+  );
+  // The hosts get nothing while a change waits that only a person can make.
+  const first = tasksBeforeRunbook(cluster, defersManifests ? { ...selection, skipsManifests: true } : selection);
+  if (typeof plan !== 'string' || task === undefined) return { first: [], runbook: undefined, last: first };
+  return { first, runbook: { task, plan }, last: tasksAfterRunbook(cluster, selection) };
+}
+
+/** The tasks of a schedule, in order. */
+export function allTasks({ first, runbook, last }: Schedule): readonly Task[] {
+  return [...first, ...(runbook === undefined ? [] : [runbook.task]), ...last];
+}
+
+/** The plan of a cluster that is in the lock. */
+export function describePlan({ name, deployed, rows }: ClusterOutput): string {
+  return formatChanges([{ name, deployed: deployed!, changes: rows }]);
+}
+
+/** The commands of a schedule. Empty if it has none. */
+export function describeSteps(cluster: ClusterOutput, planned: Schedule): string {
+  const tasks = allTasks(planned);
+  const status = statusTask(cluster);
+  return tasks.length === 0 ? '' : `\nSteps:\n${formatTasks([...tasks, ...(status ? [status] : [])])}`;
+}

@@ -1,0 +1,98 @@
+import { hostOfTarget } from '../../../changes/compare/platform-rules';
+import type { Delivery } from '../../../changes/delivery';
+import { isNetworkReplaced } from '../../../changes/rows/pod-network';
+import { PLATFORMS } from '../../../plan/compare-clusters';
+import type { ClusterOutput } from '../cluster-output';
+import type { Task } from './tasks';
+import { deliversObjects, narrowTask, tasksOf } from './tasks';
+
+/** What a run does with the objects that `apply` has never sent, by their keys. */
+export interface FirstDeliveries {
+  /** The cluster has them as the program describes them. */
+  readonly matching: ReadonlySet<string>;
+  /** They are sent, even without a row in the plan. */
+  readonly approved: ReadonlySet<string>;
+  /** They are not sent, even with a row. */
+  readonly withheld: ReadonlySet<string>;
+}
+
+export const NO_FIRST_DELIVERIES: FirstDeliveries = { matching: new Set(), approved: new Set(), withheld: new Set() };
+
+/** What decides which steps a change of a running cluster needs, besides its plan. */
+export interface Selection {
+  readonly skipsManifests: boolean;
+  /** Whether to run steps for which the plan has no row, too. */
+  readonly runsAll: boolean;
+  /** The IDs of the steps that an earlier run has left unfinished. */
+  readonly unfinished: readonly string[];
+  readonly firstDeliveries?: FirstDeliveries;
+}
+
+/** The steps that may run on an existing cluster. */
+function availableTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
+  return tasksOf(cluster).filter(({ creates, delivers }) => {
+    if (delivers === 'network') return !isNetworkReplaced(cluster.deployed?.network, cluster.wanted.network);
+    return delivers === 'manifest' ? !skipsManifests : creates !== true || delivers !== undefined;
+  });
+}
+
+/** The steps that may send objects to an existing cluster. */
+export function objectTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
+  return availableTasks(cluster, skipsManifests).filter(({ manifests }) => manifests.length > 0);
+}
+
+/** The steps that deliver the rows of the plan, and those that accompany every change of machines. */
+export function selectTasks(cluster: ClusterOutput, selection: Selection, more: readonly Delivery[] = []): Task[] {
+  const { skipsManifests, runsAll, unfinished } = selection;
+  const deliveries = new Set([...cluster.rows.map(({ delivery }) => delivery), ...more]);
+  const changedHosts = new Set(
+    cluster.rows.flatMap(({ target, delivery }) =>
+      delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),
+    ),
+  );
+  const tasks = availableTasks(cluster, skipsManifests).flatMap((task) =>
+    task.isManual && task.hosts.length > 0 ? forHosts(task, changedHosts, cluster) : [task],
+  );
+  const isNeeded = (task: Task): boolean => {
+    const { id, delivers, once } = task;
+    if (unfinished.includes(id)) return true;
+    return delivers !== undefined && (deliveries.has(delivers) || (runsAll && once !== true && !task.isManual));
+  };
+  // Manifests alone must not need the credentials of a cloud.
+  const changesMachines =
+    deliveries.has('stack') ||
+    deliveries.has('host update') ||
+    tasks.some((task) => isNeeded(task) && !deliversObjects(task));
+  const { approved, withheld } = selection.firstDeliveries ?? NO_FIRST_DELIVERIES;
+  return tasks.flatMap((task) => {
+    if (isNeeded(task)) return narrowTask(task, (key) => !withheld.has(key)) ?? [];
+    if (task.manifests.length > 0) return narrowTask(task, (key) => approved.has(key)) ?? [];
+    return changesMachines && accompanies(task) ? task : [];
+  });
+}
+
+/** The steps that a runbook builds on: new machines, and the objects that are not held back. */
+export function tasksBeforeRunbook(cluster: ClusterOutput, selection: Selection): readonly Task[] {
+  const { deployed, wanted } = cluster;
+  const hasNewHosts = Object.keys(wanted.hosts).some((name) => !Object.hasOwn(deployed?.hosts ?? {}, name));
+  return selectTasks(cluster, { ...selection, runsAll: false }, hasNewHosts ? ['stack'] : []).filter(
+    (task) => (task.delivers === 'stack' || deliversObjects(task)) && !task.isManual,
+  );
+}
+
+/** The steps that complete a runbook: the hosts get their whole configuration, and the released objects are applied. */
+export function tasksAfterRunbook(cluster: ClusterOutput, selection: Selection): readonly Task[] {
+  return selectTasks(cluster, selection, ['host update', 'manifest']).filter((task) => !task.isManual);
+}
+
+function accompanies(task: Task): boolean {
+  return task.delivers === undefined && task.once !== true && !task.isManual;
+}
+
+/** Narrows a person's task to the hosts that change, so that nobody is told to boot a running master. */
+function forHosts(task: Task, changed: ReadonlySet<string>, { wanted }: ClusterOutput): readonly Task[] {
+  const hosts = task.hosts.filter((host) => changed.has(host));
+  const others = Object.keys(wanted.hosts).filter((host) => !hosts.includes(host));
+  const hints = task.hints.filter((hint) => !others.some((host) => hint.includes(`/hosts/${host}/`)));
+  return hosts.length === 0 ? [] : [{ ...task, hosts, hints }];
+}
