@@ -6,6 +6,7 @@ import { BUT_HALFWAY } from './members';
 import source from './works.sh';
 
 const BASH = new BashFile(source);
+const CHECK_LEASES = BASH.lines('check_leases');
 
 /**
  * Checks that a host is a healthy master, before the next master is touched.
@@ -15,7 +16,7 @@ const BASH = new BashFile(source);
 export function checkMasterHealth(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
   const { name } = machine;
   const step: Step = {
-    ...BASH.step('master_works', { but_halfway: mayBeHalfway ? BUT_HALFWAY : '' }),
+    ...BASH.step('master_works', { but_halfway: mayBeHalfway ? BUT_HALFWAY : '', check_leases: CHECK_LEASES }),
     id: name.startsWith('$') ? 'works' : `works-${name}`,
     title: text('The master works: etcd, API server, controllers, node'),
     hosts: [name],
@@ -37,7 +38,7 @@ function withoutMember(step: Step): Step {
   return {
     ...step,
     title: text('The master works: API server, controllers, node'),
-    question: BASH.lines('is_master_without_member_works'),
+    question: BASH.lines('is_master_without_member_works', { check_leases: CHECK_LEASES }),
     expect: text('The master returns `ok`, so it can reach etcd. Its node is Ready.'),
     look: 'curl --insecure "https://$address:6443/readyz" && kubectl get node "$host"',
   };

@@ -360,6 +360,42 @@ describe('masters with an external etcd', () => {
   });
 });
 
+describe.each([
+  ['with etcd', kubeadmShape(3)],
+  ['without etcd', mastersAlone(3)],
+])('a restarted master %s', (_, shape) => {
+  const check = stepOf(Operation.renewCertificates(), shape, 'works-master-1');
+  const EXPIRED = 'echo 2020-01-01T00:00:00.000000Z 15';
+  const answerLeases = (cases: string): void =>
+    world.override(
+      'kubectl',
+      `*'get node '*Ready*) echo True ;;
+       *'get nodes -l '*) ;;
+       ${cases}
+       *'get lease '*) date --utc '+%FT%T.%6NZ 600' ;;`,
+    );
+
+  it.each(['kube-scheduler', 'kube-controller-manager'])('is waited for until %s holds its lease', async (program) => {
+    answerLeases(`*'get lease ${program} '*) ${EXPIRED} ;;`);
+    expectStopped(await check(), `no ${program} is active: its lease has expired`);
+  });
+
+  it.each([
+    ['the leases are valid', ''],
+    ["the holder's clock is behind", `*'get lease '*) date '+2020-01-01T00:00:00.%NZ 15' ;;`],
+    ['there are no leases', `*'get lease '*) ;;`],
+  ])('works if %s', async (_, cases) => {
+    answerLeases(cases);
+    expectPassed(await check());
+  });
+
+  it('works with an old lease if leader election is off', async () => {
+    answerLeases(`*'get lease kube-scheduler '*) ${EXPIRED} ;;`);
+    world.write('10.0.0.1', 'etc/kubernetes/manifests/kube-scheduler.yaml', '    - --leader-elect=false\n');
+    expectPassed(await check());
+  });
+});
+
 describe('a Deckhouse master that leaves', () => {
   const check = stepOf(Operation.scaleMasters({ to: hosts(1) }), deckhouseShape(3), 'remaining-master-3');
   beforeEach(() => {

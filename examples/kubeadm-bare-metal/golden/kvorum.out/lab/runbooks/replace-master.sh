@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=5b6232c7df8824f9
+plan=1d76359681bf4dfd
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -1213,6 +1213,18 @@ for url in "https://$address:6443/readyz" https://127.0.0.1:10257/healthz https:
 done
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
+read_lease() { kubectl -n kube-system get lease "$1" --ignore-not-found -o 'jsonpath={.spec.renewTime} {.spec.leaseDurationSeconds}'; }
+for program in kube-controller-manager kube-scheduler; do
+  lease=$(read_lease "$program")
+  read -r renewed duration <<< "$lease"
+  if [ -z "$duration" ] || grep -qs -e --leader-elect=false -e --leader-elect-resource-name "/etc/kubernetes/manifests/$program.yaml"; then continue; fi
+  age=$(($(date +%s) - $(date -d "$renewed" +%s)))
+  if [ "$age" -le "$duration" ]; then continue; fi
+  # The holder's clock may be behind. An active holder renews its lease every two seconds.
+  sleep 3
+  later=$(read_lease "$program")
+  if [ "$later" = "$lease" ]; then echo "no: no $program is active: its lease has expired" && return; fi
+done
 in_order "${coming-}"
 HOST
 }
