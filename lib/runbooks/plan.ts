@@ -108,6 +108,7 @@ export class Plan {
       variables = [],
       newHosts = [],
       runsEtcd = false,
+      usesKubectl = true,
       steps,
       afterwards,
     } = this.procedure;
@@ -121,6 +122,7 @@ export class Plan {
       variables,
       newHosts,
       runsEtcd,
+      usesKubectl,
       steps,
       hash: this.hash,
       ...(afterwards === undefined ? {} : { afterwards }),

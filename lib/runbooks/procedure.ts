@@ -47,6 +47,12 @@ export interface Procedure {
    */
   readonly runsEtcd?: boolean;
   /**
+   * Whether a step uses the operator's kubectl. If so, the script stops at a context of another cluster.
+   *
+   * @default true
+   */
+  readonly usesKubectl?: boolean;
+  /**
    * Hosts that are not yet part of the cluster.
    *
    * @default - none

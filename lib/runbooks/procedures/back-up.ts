@@ -11,6 +11,8 @@ export function backUpNow(cluster: RunbookCluster): Procedure {
     notFor: text('For scheduled backups, use `EtcdBackup`.'),
     needs: text('Private storage for the snapshot: it contains every Secret.'),
     steps: [findTools(['serving']), backUp(cluster), ...(cluster.hasKubernetes ? [checkBackupKeys(cluster)] : [])],
+    // cron runs it with whatever context is current.
+    usesKubectl: false,
     isForAnyLoss: true,
   };
 }

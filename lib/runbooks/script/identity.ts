@@ -49,15 +49,15 @@ export function identityQuestion({ hasEtcd, places }: RunbookCluster): string {
 /** A runbook's checks: of kubectl before it takes addresses from there, and of the masters once they have answered. */
 export function identityChecks(
   { hasKubernetes, parts }: RunbookCluster,
-  operation: string,
   options: readonly ScriptOption[],
+  usesKubectl: boolean,
 ): { readonly ofKubectl: string; readonly ofHosts: string } {
   const takes = (option: string): boolean => options.some(({ name }) => name === option);
   if (!hasKubernetes) return { ofKubectl: '', ofHosts: '' };
   if (takes('foreign')) return { ofKubectl: ASK_KUBECTL, ofHosts: BASH.lines('check_restore') };
   const ofSnapshot = takes('snapshot') ? [BASH.lines('warn_of_other_snapshot')] : [];
-  // A backup needs kubectl only to find the masters, and cron runs it with whatever context is current.
-  const needsKubectl = operation !== 'back-up' || parts.itself !== undefined;
+  // In a cloud, every script finds the masters with kubectl.
+  const needsKubectl = usesKubectl || parts.itself !== undefined;
   return {
     ofKubectl: needsKubectl ? `${ASK_KUBECTL}\n${BASH.lines('reject_other_kubectl')}` : '',
     ofHosts: [HOST_MESSAGES, BASH.lines('reject_other_hosts'), ...ofSnapshot].join('\n'),

@@ -37,6 +37,8 @@ export interface ScriptInput {
   readonly variables: readonly string[];
   /** Whether hosts need the etcd server binary. */
   readonly runsEtcd: boolean;
+  /** Whether a step uses the operator's kubectl. */
+  readonly usesKubectl: boolean;
   /** Hosts that are not yet part of the cluster. */
   readonly newHosts: readonly RunbookHost[];
   readonly steps: readonly Step[];
@@ -60,7 +62,7 @@ export function renderScript(input: ScriptInput): string {
   const { cluster, steps, afterwards = text('Done.') } = input;
   // Steps of one kind have the same commands. See stepsProblem.
   const kinds = new Map(steps.map((step) => [step.kind, step]));
-  const identityMessages = Object.values(identityChecks(cluster, input.operation, input.options)).flatMap(
+  const identityMessages = Object.values(identityChecks(cluster, input.options, input.usesKubectl)).flatMap(
     extractBashMessages,
   );
   const sections = [
@@ -186,10 +188,10 @@ function namesOf(shared: readonly string[], steps: readonly Step[]): string {
   return quoteBashWord([...new Set([...shared, ...steps.map(({ kind }) => kind)])].join(' '));
 }
 
-function renderPreamble({ cluster, operation, options, opening, steps }: ScriptInput): string {
+function renderPreamble({ cluster, options, opening, steps, usesKubectl }: ScriptInput): string {
   const isAsked = cluster.parts.itself !== undefined;
   const lines = (all: readonly string[]): string => all.join('\n');
-  const { ofKubectl, ofHosts } = identityChecks(cluster, operation, options);
+  const { ofKubectl, ofHosts } = identityChecks(cluster, options, usesKubectl);
   return part(optionsPart, {
     check_kubectl: ofKubectl,
     check_hosts: ofHosts,
