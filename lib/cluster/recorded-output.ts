@@ -1,21 +1,22 @@
 import { join, sep } from 'node:path';
 
-import { ApiObject } from 'cdk8s';
+import type { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
 import { contentsOf, digestsIn } from '../changes/lock/contents';
+import { keyOfObject } from '../changes/lock/object-keys';
 import { FILE, LIBVIRT_SCRIPT, RESOURCE, SECURITY_RULES, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { digestOf } from '../core/digest';
 import { OutputFile } from '../core/output/output-file';
-import { renderedManifest } from '../core/output/rendered';
 import { SecretValue } from '../core/secrets/secret-value';
 import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
-import { constructsOf, membersOf } from '../topology/cluster-mark';
+import { membersOf } from '../topology/cluster-mark';
 import { LOGIN_FILE } from '../topology/login';
+import { writtenObjects } from './written-objects';
 
 /** The digests and the contents of one kind of output. */
 export interface Recorded {
@@ -27,18 +28,19 @@ export interface Recorded {
 export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['held']): Recorded {
   const recorded: Recorded = { objects: {}, contents: {} };
   const known = new Set(Object.values(held).flatMap((values) => Object.keys(values)));
-  for (const object of constructsOf(chart)) {
-    if (!ApiObject.isApiObject(object)) continue;
-    const { kind, name } = object;
-    // Locks have the cluster-scoped Deckhouse objects of the secrets chart without that chart's namespace.
-    const isInSecretsChart = membersOf(chart).includes(object.chart) && object.chart.node.id.endsWith('-secrets');
-    const namespace =
-      isInSecretsChart && PlatformObject.isPlatformObject(object) ? undefined : object.metadata.namespace;
-    const key = [kind, ...(namespace === undefined ? [] : [namespace]), name].join('/');
+  for (const { object, manifest } of writtenObjects(chart)) {
+    const key = object === undefined ? keyOfObject(manifest) : recordedKey(chart, object);
     const read = PlatformObject.isPlatformObject(object) ? contentsOf : digestsIn;
-    add(recorded, key, renderedManifest(object), known.has(key) ? undefined : read);
+    add(recorded, key, manifest, known.has(key) ? undefined : read);
   }
   return recorded;
+}
+
+function recordedKey(cluster: Chart, object: ApiObject): string {
+  // Locks have the cluster-scoped Deckhouse objects of the secrets chart without that chart's namespace.
+  const isInSecretsChart = membersOf(cluster).includes(object.chart) && object.chart.node.id.endsWith('-secrets');
+  const namespace = isInSecretsChart && PlatformObject.isPlatformObject(object) ? undefined : object.metadata.namespace;
+  return [object.kind, ...(namespace === undefined ? [] : [namespace]), object.name].join('/');
 }
 
 /** The kinds of output whose digests are recorded, in addition to objects and machines. */

@@ -1,13 +1,11 @@
-import { ApiObject } from 'cdk8s';
-
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { keyOfObject, kindOf } from '../changes/lock/object-keys';
 import { FILE } from '../changes/lock/tracked-fields';
 import { isNetworkReplaced } from '../changes/rows/pod-network';
-import { renderedManifest } from '../core/output/rendered';
 import type { ClusterContext } from '../roles/cluster-context';
-import { constructsOf, membersOf } from '../topology/cluster-mark';
+import { membersOf } from '../topology/cluster-mark';
 import { stepsOf } from '../topology/cluster-step';
+import { writtenObjects } from './written-objects';
 
 /**
  * The objects that wait for their first delivery. The program's record repeats the lock's list, so that `kvorum accept`
@@ -25,8 +23,7 @@ export function unsentObjects(context: ClusterContext, network: ClusterRecord['n
 function skippedByEarlierReleases({ chart }: ClusterContext): readonly string[] {
   const hadNoStep = stepsOf(chart).some((step) => step._needsObjects === true);
   const sent = hadNoStep ? [] : [chart, ...membersOf(chart)];
-  return constructsOf(chart)
-    .filter((one) => ApiObject.isApiObject(one))
-    .filter((object) => !sent.includes(object.chart))
-    .map((object) => keyOfObject(renderedManifest(object)));
+  return writtenObjects(chart)
+    .filter((written) => !sent.includes(written.chart))
+    .map(({ manifest }) => keyOfObject(manifest));
 }

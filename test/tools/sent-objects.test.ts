@@ -39,7 +39,7 @@ silentStderr();
 
 const SELECTION = { skipsManifests: false, runsAll: false, unfinished: [] };
 const ALL_STEPS = { ...SELECTION, runsAll: true };
-const PARTS = ['chart', 'construct', 'ConfigMap', 'Secret', 'Namespace', 'CustomResourceDefinition'] as const;
+const PARTS = ['chart', 'filter', 'construct', 'ConfigMap', 'Secret', 'Namespace', 'CustomResourceDefinition'] as const;
 /** Each part names its scope: the cluster, the chart of its secrets, or an earlier part. */
 type Tree = readonly (readonly [part: (typeof PARTS)[number], scope: number])[];
 
@@ -52,6 +52,16 @@ const deckhouse = (): Program => (app) => {
   onHosts({ masters: 1, cluster: { runbooks: false, infrastructure } })(app);
 };
 
+/** Drops its first object, renames its second, and adds one. */
+class FilteringChart extends Chart {
+  public override toJson(): unknown[] {
+    const [, second, ...others] = super.toJson();
+    const renamed = second && { ...second, metadata: { ...second.metadata, name: `${second.metadata.name}-renamed` } };
+    const added = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `${this.node.id}-added` } };
+    return [renamed, added, ...others].filter(Boolean);
+  }
+}
+
 function addTree(cluster: MultiMasterCluster, tree: Tree): void {
   const scopes: Construct[] = [cluster, cluster.secretsChart()];
   for (const [i, [kind, index]] of tree.entries()) {
@@ -60,6 +70,7 @@ function addTree(cluster: MultiMasterCluster, tree: Tree): void {
     const apiVersion = kind === 'CustomResourceDefinition' ? 'apiextensions.k8s.io/v1' : 'v1';
     const data = kind === 'Secret' ? { stringData: { word: SecretValue.unsafePlainText('hunter-2') } } : {};
     if (kind === 'chart') scopes.push(new Chart(scope, name, { namespace: name }));
+    else if (kind === 'filter') scopes.push(new FilteringChart(scope, name));
     else if (kind === 'construct') scopes.push(new Construct(scope, name));
     else new ApiObject(scope, name, { apiVersion, kind, metadata: { name }, ...data });
   }

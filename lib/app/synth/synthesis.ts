@@ -75,9 +75,9 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
 
   const markers = new Markers();
   const renderer = new Renderer(options.resolver, markers);
-  const { documents, charts: made } = renderAll(tree, order, chartNumbers, renderer);
+  const { documents, charts: made, overridden } = renderAll(tree, order, chartNumbers, renderer);
 
-  return whileRendered(manifestsOf(tree, documents), () => {
+  return whileRendered(new Map<ApiObject | Chart, unknown>([...manifestsOf(tree, documents), ...overridden]), () => {
     const revisions = made.map(applyRevision);
     const charts = revisions.map(({ rendered }) => rendered);
     const { type, extension, encryptionSecret } = options;
@@ -128,6 +128,8 @@ function checkLateConstructs(app: App, tree: ConstructIndex): KvorumError[] {
 interface RenderedTree {
   readonly documents: ReadonlyMap<ApiObject, RenderedDocument>;
   readonly charts: readonly RenderedChart[];
+  /** The manifests of each chart that overrides `toJson`. */
+  readonly overridden: ReadonlyMap<Chart, readonly unknown[]>;
 }
 
 /** Renders every object once. Secrets are markers only during this step, so rules see placeholders. */
@@ -152,12 +154,19 @@ function renderAll(
       const document = made.get(object);
       if (document !== undefined) documents.set(object, document);
     }
+    const overridden = new Map<Chart, readonly unknown[]>();
     const rendered = charts.map((number): RenderedChart => {
       const chart = tree.at(number) as Chart;
       const own = order.objects(number).map((i) => documents.get(tree.objectAt(i)));
-      return { chart, documents: renderer.chart(chart) ?? own.filter((d) => d !== undefined) };
+      const custom = renderer.chart(chart);
+      if (custom !== undefined)
+        overridden.set(
+          chart,
+          custom.map(({ manifest }) => manifest),
+        );
+      return { chart, documents: custom ?? own.filter((d) => d !== undefined) };
     });
-    return { documents, charts: rendered };
+    return { documents, charts: rendered, overridden };
   });
 }
 

@@ -1,7 +1,10 @@
-import type { ApiObject } from 'cdk8s';
+import type { ApiObject, Chart } from 'cdk8s';
+
+/** The manifest of each object, and the list of manifests of each chart that overrides `toJson`. */
+type Rendered = ReadonlyMap<ApiObject | Chart, unknown>;
 
 // Module state, because cdk8s lazy values and user checks both read manifests, and both are called without arguments.
-let held: ReadonlyMap<ApiObject, unknown> = new Map();
+let held: Rendered = new Map();
 
 // An ApiObject has no field in which to store this flag.
 const readers = new WeakSet<ApiObject>();
@@ -37,7 +40,17 @@ export function renderedManifest(object: ApiObject): unknown {
   return held.has(object) ? held.get(object) : (object.toJson() as unknown);
 }
 
-const results = new WeakMap<ReadonlyMap<ApiObject, unknown>, Map<object, unknown>>();
+/**
+ * The manifests that a chart writes instead of those of its objects, because it overrides `toJson`. Undefined for other
+ * charts, and outside a synth.
+ *
+ * @internal
+ */
+export function overriddenManifests(chart: Chart): readonly unknown[] | undefined {
+  return held.get(chart) as readonly unknown[] | undefined;
+}
+
+const results = new WeakMap<Rendered, Map<object, unknown>>();
 
 /**
  * Calls a function of the program once per synth and caches the result. Outside a synth, it is called every time.
@@ -57,7 +70,7 @@ export function onceInSynth<T>(key: object, make: () => T): T {
  *
  * @internal
  */
-export function whileRendered<T>(manifests: ReadonlyMap<ApiObject, unknown>, action: () => T): T {
+export function whileRendered<T>(manifests: Rendered, action: () => T): T {
   const before = held;
   held = manifests;
   results.set(manifests, new Map());
