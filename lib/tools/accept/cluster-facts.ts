@@ -15,12 +15,14 @@ export interface ClusterFact {
   readonly value: unknown;
 }
 
+type SourceData = Readonly<Record<string, string>>;
+
 /** Where a distribution stores the values that a cluster was created with. */
 export interface FactSource {
   /** The kubectl arguments that select the object. */
   readonly object: readonly string[];
   /** Extracts the YAML from the object's data. */
-  readonly text: (data: Readonly<Record<string, string>>) => string | undefined;
+  readonly text: (data: SourceData) => string | undefined;
   /** The path of each value in the YAML, by its key in a record. */
   readonly places: Readonly<Record<string, readonly string[]>>;
 }
@@ -84,10 +86,26 @@ export function assumedFacts(record: ClusterRecord, source = networkSource(recor
 export function readFacts(record: ClusterRecord, context: string): readonly ClusterFact[] {
   const source = networkSource(record);
   if (source === undefined) throw new CommandError(`--context is not supported for ${record.platform}`);
-  const [kind = '', name = ''] = source.object;
-  const text = source.text(dataOf(context, kind, name));
-  if (text === undefined) throw new CommandError(`the ${kind} ${name} of ${context} has no configuration`);
+  const { data, reason = 'it does not exist' } = readData(new Kubectl(context), source);
+  const where = describeSource(source, context);
+  if (data === undefined) throw new CommandError(`kubectl cannot read ${where}: ${reason}`);
+  const text = source.text(data);
+  if (text === undefined) throw new CommandError(`${where} has no configuration`);
   return factsIn(text, source, record, context);
+}
+
+/**
+ * Reads a setting from the configuration that has a cluster's networks. Undefined if there is no such setting, or the
+ * user may not read it.
+ *
+ * @param path The keys that lead to it.
+ * @throws CommandError if the cluster is unreachable, or its configuration is not YAML.
+ */
+export function readSetting(kubectl: Kubectl, record: ClusterRecord, ...path: readonly string[]): string | undefined {
+  const source = networkSource(record);
+  if (source === undefined) return undefined;
+  const text = source.text(readData(kubectl, source).data ?? {});
+  return text === undefined ? undefined : readFact(text, path, describeSource(source, 'the cluster'));
 }
 
 /**
@@ -102,16 +120,20 @@ export function factsIn(
   context: string,
 ): readonly ClusterFact[] {
   return assumedFacts(record, source).flatMap((fact) => {
-    const value = readFact(text, source.places[fact.key]!, `the ${source.object.join(' ')} of ${context}`);
+    const value = readFact(text, source.places[fact.key]!, describeSource(source, context));
     return value === undefined ? [] : [{ ...fact, value }];
   });
 }
 
-function dataOf(context: string, kind: string, name: string): Readonly<Record<string, string>> {
-  const { objects, reason } = new Kubectl(context).get({ resource: kind, names: [name], namespace: 'kube-system' });
+function readData(kubectl: Kubectl, source: FactSource): { readonly data?: SourceData; readonly reason?: string } {
+  const [resource = '', name = ''] = source.object;
+  const { objects, reason } = kubectl.get({ resource, names: [name], namespace: 'kube-system' });
   const [object] = objects;
-  if (object !== undefined) return (object.data ?? {}) as Readonly<Record<string, string>>;
-  throw new CommandError(`kubectl cannot read the ${kind} ${name} of ${context}: ${reason ?? 'it does not exist'}`);
+  return object === undefined ? { reason } : { data: (object.data ?? {}) as SourceData };
+}
+
+function describeSource({ object }: FactSource, context: string): string {
+  return `the ${object.join(' ')} of ${context}`;
 }
 
 function readFact(text: string, place: readonly string[], where: string): string | undefined {

@@ -4,28 +4,20 @@ import { withoutHosts } from '../../plan/delivered-changes';
 import { CommandError } from '../system/errors';
 import type { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
+import { readSetting } from './cluster-facts';
 import { withFacts } from './corrections';
 
 /** A version in a record, and how to read it from the cluster. */
 interface VersionSource {
   /** The key of its field. */
   readonly key: string;
-  readonly read: (kubectl: Kubectl) => string | undefined;
+  readonly read: (kubectl: Kubectl, record: ClusterRecord) => string | undefined;
 }
 
 const VERSIONS: Readonly<Record<string, VersionSource>> = {
   kubeadm: {
     key: 'kubeadm kubernetesVersion',
-    read: (kubectl) => {
-      const [config] = kubectl.get({
-        resource: 'configmap',
-        names: ['kubeadm-config'],
-        namespace: 'kube-system',
-      }).objects;
-      return /^kubernetesVersion: ["']?v?(\d+\.\d+\.\d+)/m.exec(
-        stringAt(config, 'data', 'ClusterConfiguration') ?? '',
-      )?.[1];
-    },
+    read: (kubectl, record) => /^v?(\d+\.\d+\.\d+)/.exec(readSetting(kubectl, record, 'kubernetesVersion') ?? '')?.[1],
   },
   Deckhouse: {
     key: 'release',
@@ -54,14 +46,18 @@ export function withRunningState(name: string, record: ClusterRecord, kubectl: K
 
 /** Whether a Node is the machine of a host. Its name may differ, as Deckhouse takes it from the machine. */
 export function isNodeOf(name: string, { address }: RecordedHost, node: unknown): boolean {
-  const addresses = itemsAt(node, 'status', 'addresses').map((entry) => stringAt(entry, 'address'));
-  return stringAt(node, 'metadata', 'name') === name || (address !== undefined && addresses.includes(address));
+  return stringAt(node, 'metadata', 'name') === name || (address !== undefined && hasAddress(node, address));
+}
+
+/** Whether a Node reports an address. */
+export function hasAddress(node: unknown, address: string): boolean {
+  return itemsAt(node, 'status', 'addresses').some((entry) => stringAt(entry, 'address') === address);
 }
 
 function withRunningVersion(name: string, record: ClusterRecord, kubectl: Kubectl, out: TextSink): ClusterRecord {
   const source = VERSIONS[record.platform];
   if (source === undefined) return record;
-  const version = source.read(kubectl);
+  const version = source.read(kubectl, record);
   if (version === undefined) out.write(`The version of ${name} cannot be read, and is taken from the program.\n`);
   if (version === undefined || version === record.version) return record;
   out.write(`${name} runs ${version}, and the program has ${record.version}. The lock records ${version}.\n`);

@@ -2,12 +2,9 @@ import type { ClusterRecord, RecordedHost } from '../../../changes/lock/cluster-
 import { stringAt } from '../../../core/schema/fields-at';
 import { Cidr, Ipv4 } from '../../../core/values/ip';
 import type { ClusterFact } from '../../accept/cluster-facts';
+import { hasAddress } from '../../accept/running-state';
 import { cloudPrefix } from '../../kubeconfig/api-addresses';
 import type { ClusterNode } from './live-cluster';
-
-export function hasAddress({ status }: ClusterNode, wanted: string): boolean {
-  return status?.addresses?.some(({ address }) => address === wanted) === true;
-}
 
 /** Why these are not the nodes of the recorded cluster. Undefined if they may be. */
 export function compareNodes(record: ClusterRecord, nodes: readonly ClusterNode[]): string | undefined {
@@ -16,6 +13,7 @@ export function compareNodes(record: ClusterRecord, nodes: readonly ClusterNode[
     return `it has no node ${prefix}-master-N`;
   }
   const masters = Object.entries(record.hosts).filter(([, { role }]) => role === 'master');
+  // A name alone proves too little here, because all programs from `kvorum init` have the same names.
   const isNode = ([name, { address }]: readonly [string, RecordedHost]): boolean =>
     nodes.some((node) =>
       address === undefined || (node.status?.addresses ?? []).length === 0
