@@ -91,7 +91,7 @@ function describeRun(cluster: ClusterOutput, options: ApplyOptions): string {
   const manual = cluster.rows.filter(({ delivery }) => delivery === 'deletion' || delivery === 'person');
   const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
   return (
-    describePlan(cluster) +
+    describePlan(cluster, steps !== '') +
     describeUnsent(cluster, options.skipsManifests) +
     steps +
     describeOpenRows(cluster.name, manual)

@@ -171,7 +171,11 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('apply --yes')).toMatchObject(SUCCESS);
       expect([toy.ran(), await valueOf('one')]).toEqual([['status'], 'b']);
       await admin('delete configmap one');
-      expect(await toy.kvorum('apply --yes --all-steps')).toMatchObject(SUCCESS);
+      const again = await toy.kvorum('apply --yes --all-steps');
+      expect(again).toMatchObject({
+        ...SUCCESS,
+        out: expect.stringMatching(/^toy .*: the program matches the lock\n/),
+      });
       expect([toy.ran(), await valueOf('one')]).toEqual([['check', 'status', 'machines', 'tidy', 'status'], 'b']);
     });
 

@@ -40,7 +40,7 @@ export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
   const problems = isIdle ? [] : await accessProblems(run, planned);
   const silence = await connect(run);
   if (silence === undefined) return reviewWithCluster(run, planned, problems);
-  log.write(describePlan(cluster) + describeSteps(cluster, planned));
+  log.write(describePlan(cluster, !isIdle) + describeSteps(cluster, planned));
   if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
   // With nothing to deliver, status.sh explains an API that is down.
   log.write(`warning: the cluster's record, objects and secret values were not compared: ${silence}\n`);
@@ -79,8 +79,9 @@ async function reviewWithCluster(
   const repeated = senders.flatMap((task) =>
     [...keysOf([task])].some((key) => lost.objects.includes(key)) ? task.id : [],
   );
-  const sendsWithoutRow = repeated.length > 0 || live.changes.some(({ target }) => unsent.has(target.name));
-  log.write((sendsWithoutRow && cluster.rows.length === 0 ? '' : describePlan(cluster)) + lost.description);
+  const hasFirstDeliveries = live.changes.some(({ target }) => unsent.has(target.name));
+  const hasWork = allTasks(ofPlan).length > 0 || repeated.length > 0 || hasFirstDeliveries;
+  log.write(describePlan(cluster, hasWork) + lost.description);
   run.firstDeliveries = reviewFirstDeliveries(run, live);
   const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
   const { changes } = allowed;

@@ -1,4 +1,4 @@
-import { formatChanges, runbooksIn } from '../../../changes/change-report';
+import { describeShape, formatChanges, runbooksIn } from '../../../changes/change-report';
 import { readPlan } from '../../project/deployed-clusters';
 import { CommandError } from '../../system/errors';
 import type { ClusterOutput } from '../cluster-output';
@@ -47,8 +47,13 @@ export function allTasks({ first, runbook, last }: Schedule): readonly Task[] {
   return [...first, ...(runbook === undefined ? [] : [runbook.task]), ...last];
 }
 
-/** The plan of a cluster that is in the lock. */
-export function describePlan({ name, deployed, rows }: ClusterOutput): string {
+/**
+ * The plan of a cluster that is in the lock.
+ *
+ * @param hasWork Whether the run may change the cluster. It can do so without a row, for example with `--all-steps`.
+ */
+export function describePlan({ name, deployed, rows }: ClusterOutput, hasWork: boolean): string {
+  if (hasWork && rows.length === 0) return `${name} (${describeShape(deployed!)}): the program matches the lock\n`;
   return formatChanges([{ name, deployed: deployed!, changes: rows }]);
 }
 
