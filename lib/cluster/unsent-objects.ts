@@ -14,7 +14,8 @@ import { writtenObjects } from './written-objects';
 export function unsentObjects(context: ClusterContext, network: ClusterRecord['network']): readonly string[] {
   const { deployed } = context;
   if (deployed === undefined) return [];
-  const isNewNetwork = deployed.network === undefined || isNetworkReplaced(deployed.network, network);
+  const isNewNetwork =
+    deployed.unsent === undefined || deployed.network === undefined || isNetworkReplaced(deployed.network, network);
   const ofNetwork = isNewNetwork ? Object.keys(network ?? {}).filter((key) => kindOf(key) !== FILE) : [];
   return [...new Set([...(deployed.unsent ?? skippedByEarlierReleases(context)), ...ofNetwork])].sort();
 }

@@ -2,7 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
+import { ClusterNetwork } from 'kvorum/kubeadm';
 
+import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed } from '../cluster/changed-programs';
 import { ofKubeadm, onHosts } from '../cluster/deployed-programs';
@@ -83,6 +85,16 @@ describe('kvorum accept --adopt', () => {
   it('finds the values in a kubeadm cluster', () => {
     kubectl({ ClusterConfiguration: 'networking:\n  podSubnet: 10.9.0.0/16\n' });
     expect(adopt(ofKubeadm(), '--context', 'prod').out).toContain('  network: 10.9.0.0/16\n');
+  });
+
+  it('leaves the Pod network to a first delivery, because it may have been edited by hand', () => {
+    const program = ofKubeadm(3, { network: ClusterNetwork.flannel() });
+    adopt(program);
+    const app = ClusterApp.forTesting({ lock: lock() });
+    program(app);
+    app.synth();
+    expect(clustersBelow(app.kvorumOutdir)[0]!.wanted.unsent).toContain('DaemonSet/kube-flannel/flannel');
+    expect(changed(program, lock()).text).toContain('nothing changes');
   });
 
   it('records the version and the nodes that run, if the program is ahead', () => {

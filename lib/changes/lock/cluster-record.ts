@@ -147,7 +147,7 @@ export interface ClusterRecord {
    * The objects that wait for their first delivery. People may have edited them, so `kvorum apply` overwrites one only
    * with consent.
    *
-   * @default - those that releases up to 0.3.0 did not send
+   * @default - those that releases up to 0.3.0 did not send. An adopted cluster has this default too
    */
   readonly unsent?: readonly string[];
   /**

@@ -92,7 +92,8 @@ export function acceptChanges(
     // writes different output.
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
     if (change === undefined) {
-      const adopted = adoptedRecord(name, record, context, out);
+      // Nothing shows that the nested charts and the Pod network were ever applied.
+      const adopted = adoptedRecord(name, { ...record, unsent: undefined }, context, out);
       return next.with(
         name,
         context === undefined ? adopted : withRunningState(name, adopted, new Kubectl(context), out),
