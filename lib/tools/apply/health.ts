@@ -24,7 +24,7 @@ export function statusTask(cluster: ClusterOutput): Task | undefined {
 }
 
 /** Whether a row can cost an unhealthy cluster more. Joining a new worker cannot. */
-export function isRisky({ effect, delivery }: Row): boolean {
+export function isRisky({ effect, delivery }: Pick<Row, 'effect' | 'delivery'>): boolean {
   return !HARMLESS.includes(effect) && !(effect === 'adds or removes nodes' && delivery === 'host update');
 }
 

@@ -88,6 +88,16 @@ describeConformance(
       expect(await apply(toy, { workers: 8 })).toMatchObject({ code: 0 });
     });
 
+    step('are not added to an unhealthy cluster by a difference that has no row', async () => {
+      toy.on('status', 'echo no quorum; exit 4');
+      expect(await apply(toy, { logLevel: 'Info' })).toMatchObject({ code: 4, out: saying('Recorded') });
+      await setCount('worker', 7);
+      expect(await apply(toy, { logLevel: 'Debug' })).toMatchObject({ code: 1, err: saying('the change is risky') });
+      expect(await countOf('worker')).toBe(7);
+      toy.on('status', 'true');
+      expect([(await apply(toy, {})).code, await countOf('worker')]).toEqual([0, 8]);
+    });
+
     step('are left to the runbook if the plan removes one', async () => {
       toy.on('remove-nodes', 'exit 7');
       expect(await apply(toy, { workers: 7 })).toMatchObject({ code: 1, err: saying('exited with 7') });

@@ -1,4 +1,4 @@
-import type { Row } from '../../../changes/target';
+import type { DraftRow, Row } from '../../../changes/target';
 import { quorumOf } from '../../../topology/quorum';
 import { masterAddresses } from '../../kubeconfig/api-addresses';
 import { WrongClusterError } from '../../kubeconfig/identity';
@@ -107,7 +107,7 @@ async function reviewWithCluster(
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
       ...validateMasterCount(cluster, (await run.api.connect()).masters),
       ...validateNodeCounts(cluster, made),
-      ...(await riskProblems(run, planned)),
+      ...(await riskProblems(run, planned, made)),
     ]);
   }
   const { identity, revision } = cluster.deployed!;
@@ -123,14 +123,25 @@ async function accessProblems(run: ApplyRun, planned: Schedule): Promise<readonl
   return [...missing, ...(await hostProblems(run)), ...checks];
 }
 
-async function riskProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {
+/** @param live The differences of live objects that the tasks would overwrite. They may have no row in the plan. */
+async function riskProblems(
+  run: ApplyRun,
+  planned: Schedule,
+  live: readonly DraftRow[] = [],
+): Promise<readonly string[]> {
   const { cluster, journal, options } = run;
   const tasks = allTasks(planned);
   const isDelivered = ({ delivery }: Row): boolean =>
     tasks.some(({ delivers }) => delivers === delivery) || (delivery === 'runbook' && planned.runbook !== undefined);
   // A half-made change is often the reason for the findings, and its scripts check each host before they go on.
   const isResumed = tasks.some((task) => !deliversObjects(task) && journal.unfinished.includes(task.id));
-  const needsHealth = !isResumed && (options.runsAll || cluster.rows.filter(isDelivered).some(isRisky));
+  const changes = [
+    ...cluster.rows.filter(isDelivered),
+    ...live.flatMap(({ property, effect }) =>
+      property === undefined ? [] : { effect, delivery: 'manifest' as const },
+    ),
+  ];
+  const needsHealth = !isResumed && (options.runsAll || changes.some(isRisky));
   return needsHealth ? healthProblems(run) : [];
 }
 
