@@ -52,6 +52,7 @@ ${choices.distribution === 'kubeadm' ? kubeadmSteps(choices) : deckhouseSteps(ch
 
 \`kvorum apply\` shows its steps, and asks before it runs them. You can interrupt it and run it again. It ends with a verified
 snapshot in \`~/.kvorum/backups/${choices.cluster}/\`, a kubeconfig, and the lock. Commit the lock: without it, changes are not checked.
+If another cluster on this machine has the name \`${choices.cluster}\`, these paths get a suffix: use the line that \`apply\` prints.
 
 ${commands(`export KUBECONFIG=~/.kvorum/${choices.cluster}.conf`, 'kubectl get nodes')}
 
