@@ -31,7 +31,7 @@ function step(id: string, change: Partial<Step>): Step {
 /** A script with these steps. */
 function script(steps: readonly Step[], shape: ClusterShape = THREE): string {
   const purpose = 'Tries something.';
-  const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false };
+  const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false, usesKubectl: true };
   return renderScript({ ...none, cluster: clusterOf(shape), operation: 'runbook', purpose, steps, hash: '0123' });
 }
 

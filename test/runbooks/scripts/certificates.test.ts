@@ -106,7 +106,7 @@ describe('renew-kubelets', () => {
 
 describe("the operator's kubeconfig", () => {
   const renew = planOf(Operation.renewCertificates(), shape);
-  const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false };
+  const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false, usesKubectl: true };
   test('is renewed before the first step at which a lost master ends the run', () => {
     const ids = renew.steps.map(({ id }) => id);
     expect(ids.slice(0, 4)).toEqual(['kubelets', 'ended', 'kubeconfig', 'members']);

@@ -19,6 +19,7 @@ case "\${words[*]}" in
   'get node '*InternalIP*) cat "$node/address" 2> /dev/null || true ;;
   'get node '*Ready*) cat "$node/ready" 2> /dev/null || true ;;
   'get nodes '*control-plane*) grep -l control-plane "$LAB"/nodes/*/labels | sed -E 's#.*/([^/]*)/labels#node/\\1#' ;;
+  '-n kube-system get lease '*) date --utc '+%FT%T.%6NZ 600' ;;
   'get pods '*) node=\${words[3]#*nodeName=}; if [ ! -e "$LAB/nodes/\${node%%,*}/cordoned" ]; then echo ReplicaSet/web; fi ;;
   'get poddisruptionbudgets --all-namespaces -o '*) ;;
   drain*) touch "$LAB/nodes/\${words[1]}/cordoned" && echo "drain \${words[1]}" >> "$LAB/changes" ;;

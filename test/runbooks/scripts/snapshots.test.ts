@@ -22,7 +22,15 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 function run(step: Step) {
-  const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false, purpose: '' };
+  const none = {
+    options: [],
+    opening: '',
+    variables: [],
+    newHosts: [],
+    runsEtcd: false,
+    usesKubectl: true,
+    purpose: '',
+  };
   return world.run(renderScript({ ...none, cluster, operation: 'runbook', steps: [step], hash: '0123' }));
 }
 
