@@ -24,7 +24,7 @@ const STATIC_CHECKS = [
 const SLOW_TESTS = [
   'package/(released-programs|released-locks|first-command|start-up)',
   // Data loss.
-  'runbooks/scripts/(?!walk|status/|tools|objects|typed-blocks|all-scripts|repair-host).*',
+  'runbooks/scripts/(?!walk|status/|tools|objects|typed-blocks).*',
   '(kubeadm/installer|libvirt|terraform)/apply-script',
   'deckhouse/(dhctl/bootstrap-script|nodes/host-groups)',
   '(kubeadm/installer|libvirt|cluster)/changes',
@@ -33,7 +33,6 @@ const SLOW_TESTS = [
   'tools/sent-objects',
   'cli/adopt',
   'app/writer/killed',
-  'package/killed-synth',
   // Leaks.
   'app/(leak|secrets)',
   'existing/(secrets/no-leak|kubeadm)',
