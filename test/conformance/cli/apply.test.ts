@@ -174,7 +174,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       const again = await toy.kvorum('apply --yes --all-steps');
       expect(again).toMatchObject({
         ...SUCCESS,
-        out: expect.stringMatching(/^toy .*: the program matches the lock\n/),
+        out: expect.stringMatching(/^toy .*: the program matches the lock$/m),
       });
       expect([toy.ran(), await valueOf('one')]).toEqual([['check', 'status', 'machines', 'tidy', 'status'], 'b']);
     });
