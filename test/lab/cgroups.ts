@@ -33,6 +33,13 @@ export function inCgroups(folders: readonly string[], command: readonly string[]
   return ['-ec', `${enter}exec "$@"`, 'sh', ...command];
 }
 
+/** Kills the processes that `inCgroups` has started, but not those in the cgroups below. */
+export async function killInCgroups([folder]: readonly string[]): Promise<void> {
+  if (folder === undefined || !existsSync(folder)) return;
+  const pids = readFileSync(join(folder, 'cgroup.procs'), 'utf8').split('\n').filter(Boolean);
+  if (pids.length > 0) await run('kill', ['-KILL', ...pids]);
+}
+
 /** Removes cgroups, as soon as their killed processes have exited. */
 export async function removeCgroups(folders: readonly string[]): Promise<void> {
   for (const folder of folders) {

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readlinkSync, rmSync, statSync } from 'node:f
 import { join } from 'node:path';
 
 import { must, run, until } from '../judges/run';
-import { createCgroups, inCgroups, removeCgroups } from './cgroups';
+import { createCgroups, inCgroups, killInCgroups, removeCgroups } from './cgroups';
 import { startDaemon } from './daemon';
 import { write } from './files';
 import { inNamespace } from './network';
@@ -88,6 +88,9 @@ export class Host {
     if (pid !== undefined) {
       process.kill(pid, 'SIGKILL');
       await until(`${this.name} stops`, () => !existsSync(`/proc/${pid}`));
+    } else {
+      // It may still be booting. Its first process ends with the `unshare` that has started it.
+      await killInCgroups(this.cgroups);
     }
     await removeCgroups(this.cgroups);
     for (const name of ['pid', 'cgroups']) rmSync(join(this.folder, name), { force: true });

@@ -17,21 +17,28 @@ const asSeen = (line: string): string => stripVTControlCharacters(line.trimEnd()
 /**
  * Runs a bash script, and returns what the terminal has shown.
  *
- * @throws if the script or a reaction fails.
+ * @param maxSilence After this many ms without output, the script counts as hung.
+ * @throws if the script fails or hangs, or a reaction fails.
  */
-export async function runOnTerminal(lab: Lab, script: string, reactions: readonly Reaction[]): Promise<string> {
+export async function runOnTerminal(
+  lab: Lab,
+  script: string,
+  reactions: readonly Reaction[],
+  maxSilence = HALF_AN_HOUR,
+): Promise<string> {
   const command = ['script', '--quiet', '--return', '--command', 'bash -c "$SCRIPT"', '/dev/null'];
   const child = spawn('ip', inNamespace(lab.network.namespace, ...command), {
     env: { ...lab.environment, SHELL: '/bin/bash', SCRIPT: script },
     stdio: ['pipe', 'pipe', 'inherit'],
-    timeout: HALF_AN_HOUR,
   });
+  const silence = setTimeout(() => child.kill(), maxSilence);
   tell(script);
 
   let shown = '';
   let unread = '';
   const actions: Promise<void>[] = [];
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    silence.refresh();
     const lines = (shown.slice(shown.lastIndexOf('\n') + 1) + text).split('\n').slice(0, -1);
     for (const line of lines) tell(asSeen(line));
     shown += text;
@@ -48,7 +55,11 @@ export async function runOnTerminal(lab: Lab, script: string, reactions: readonl
     }
   });
   const [code] = await once(child, 'close');
+  clearTimeout(silence);
   await Promise.all(actions);
-  if (code !== 0) throw new Error(`exit code ${code}:\n${shown.split('\n').slice(-15).map(asSeen).join('\n')}`);
+  const lastLines = shown.split('\n').slice(-15).map(asSeen).join('\n');
+  // `script` exits with 0 when it is terminated.
+  if (child.killed) throw new Error(`no output for ${maxSilence / 1000} s:\n${lastLines}`);
+  if (code !== 0) throw new Error(`exit code ${code}:\n${lastLines}`);
   return shown;
 }
