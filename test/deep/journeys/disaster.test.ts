@@ -9,7 +9,7 @@ import { expectShopOpen } from '../../lab/shop';
 import type { Reaction } from '../../lab/terminal';
 import { tell } from '../../support/stderr';
 import { inSequence } from '../../support/steps';
-import { BOTH_RELEASES, createOldCluster, INPUTS, NODES, upgradeCluster } from './upgraded-cluster';
+import { BOTH_RELEASES, createOldCluster, INPUTS, NODES, STEP_LIMIT, upgradeCluster } from './upgraded-cluster';
 
 const PAGE = 'broken/quorum.md';
 const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map((word): Reaction => [
@@ -17,7 +17,7 @@ const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map((word): Reaction => [
   word,
 ]);
 
-jest.setTimeout(2_400_000);
+jest.setTimeout(STEP_LIMIT);
 
 describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEASES), ...STORE_JUDGES] }, () => {
   const journey = new Journey('upgrade');

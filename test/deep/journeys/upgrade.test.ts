@@ -6,9 +6,9 @@ import { labJudges } from '../../lab/releases';
 import { saveDisks } from '../../lab/saved-disks';
 import { deployShop, expectShopOpen } from '../../lab/shop';
 import { inSequence } from '../../support/steps';
-import { BOTH_RELEASES, createOldCluster, FROM, INPUTS, NODES, upgradeCluster } from './upgraded-cluster';
+import { BOTH_RELEASES, createOldCluster, FROM, INPUTS, NODES, STEP_LIMIT, upgradeCluster } from './upgraded-cluster';
 
-jest.setTimeout(1_800_000);
+jest.setTimeout(STEP_LIMIT);
 
 describeConformance('the journey "upgrade"', { judges: labJudges(BOTH_RELEASES) }, () => {
   const journey = new Journey('upgrade');

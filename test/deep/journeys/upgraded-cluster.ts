@@ -9,6 +9,8 @@ export const BOTH_RELEASES = [FROM, CI_RELEASE] as const;
 export const NODES = [...MASTERS, 'worker-0'];
 /** The files that its saved disks depend on. */
 export const INPUTS = [__filename];
+/** After this many ms a step counts as hung. On two slow cores, creating and upgrading it takes about half of that. */
+export const STEP_LIMIT = 5_400_000;
 
 /** Creates a cluster with the older release, and sets the newer one in the program. */
 export async function createOldCluster(journey: Journey): Promise<void> {
