@@ -27,6 +27,15 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
     expect(ended).toMatchObject(SUCCESS);
     return ended.out;
   };
+  /** Deletes `two`, changes `one` and adds `three`. Then puts the objects and the record back, as a restore does. */
+  const loseOneApply = async (): Promise<void> => {
+    const { items: maps } = JSON.parse(await cluster.admin('get configmaps -o json'));
+    const snapshot = [...maps, JSON.parse(await cluster.admin(`get ${SECRET} -o json`))];
+    await cluster.admin('delete configmap two');
+    await apply(toy, { maps: { one: 'b', three: 'c' } });
+    await cluster.admin('delete configmap three');
+    await cluster.admin('replace --force -f -', { apiVersion: 'v1', kind: 'List', items: snapshot });
+  };
 
   beforeAll(async () => void (cluster = await ToyCluster.start()));
   afterAll(() => cluster.stop());
@@ -84,19 +93,21 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
   });
 
   it('shows what a restore has lost, until that is delivered again', async () => {
-    const { items: maps } = JSON.parse(await cluster.admin('get configmaps -o json'));
-    const snapshot = [...maps, JSON.parse(await cluster.admin(`get ${SECRET} -o json`))];
-    await cluster.admin('delete configmap two');
-    await apply(toy, { maps: { one: 'b', three: 'c' } });
-    await cluster.admin('delete configmap three');
-    await cluster.admin('replace --force -f -', { apiVersion: 'v1', kind: 'List', items: snapshot });
-
+    await loseOneApply();
     const { code, out } = await toy.kvorum('apply');
     expect([code, out]).toEqual([1, expect.not.stringContaining('nothing changes')]);
     expect(out).toMatch(/as after a restore[^]*the deletion of ConfigMap default\/two/);
     expect(out).toMatch(/default\/one +data\.value +a -> b\n +\+ ConfigMap default\/three/);
     await apply(toy);
     expect([await cluster.maps(), await storedRevision()]).toEqual([{ one: 'b', two: 'a', three: 'c' }, 3]);
+  });
+
+  it('leaves what a restore has lost to GitOps with --skip-manifests, and sends it later with --all-steps', async () => {
+    await loseOneApply();
+    expect(await toy.kvorum('apply --yes --skip-manifests')).toMatchObject(SUCCESS);
+    expect(await cluster.maps()).toEqual({ one: 'a', two: 'a' });
+    expect(await toy.kvorum('apply --yes --all-steps')).toMatchObject(SUCCESS);
+    expect(await cluster.maps()).toEqual({ one: 'b', two: 'a', three: 'c' });
   });
 
   it('is written by the next run after a kill between the lock and the Secret', async () => {

@@ -4,13 +4,12 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
-import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
-import { kubectl } from '../../judges/kubernetes/kubectl';
+import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { describeConformance, judge, shared } from '../../judges/shared';
 import { AT_LENGTH } from '../../support/seed';
+import { LOCK, ToyCluster } from './toy-cluster';
 import { ToyProject } from './toy-project';
 
-const LOCK = 'kvorum.lock.json';
 const FLANNEL = '-n kube-flannel daemonset/flannel';
 const IMAGE = '.spec.template.spec.containers[0].image';
 const NEEDS = {
@@ -33,19 +32,18 @@ function crd(kind: string, description: string): object {
 }
 
 describeConformance('the objects of kvorum apply', NEEDS, () => {
-  let server: ApiServer;
+  let cluster: ToyCluster;
   let toy: ToyProject;
-  const admin = async (line: string, input?: object): Promise<string> => {
-    const verdict = await kubectl(server.kubeconfig, line.split(' '), JSON.stringify(input));
-    expect(verdict).toMatchObject({ accepted: true });
-    return verdict.stdout;
-  };
+  const admin = (line: string, input?: object) => cluster.admin(line, input);
   const get = (object: string, path: string) => admin(`get ${object} --ignore-not-found -o jsonpath={${path}}`);
   const valueOf = (name: string) => get(`configmap/${name}`, '.data.value');
   const managersOf = (object: string) => get(object, '.metadata.managedFields[*].manager');
   const recorded = () => JSON.parse(toy.read(LOCK)).clusters.toy;
   const kvorum = async (line: string, code = 0): Promise<string> => {
-    const ended = await toy.kvorum(line, { KUBECONFIG: server.kubeconfig, SOPS_AGE_KEY_FILE: toy.at('age.key') });
+    const ended = await toy.kvorum(line, {
+      KUBECONFIG: cluster.server.kubeconfig,
+      SOPS_AGE_KEY_FILE: toy.at('age.key'),
+    });
     if (ended.code !== code) throw new Error(`${line} exited with ${ended.code}:\n${ended.out}${ended.err}`);
     return ended.out + ended.err;
   };
@@ -62,15 +60,10 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     toy.write(LOCK, JSON.stringify({ version: 2, clusters: { toy: record } }));
   };
 
-  beforeAll(async () => {
-    server = await ApiServer.start();
-    const metadata = { name: 'm0', labels: { 'node-role.kubernetes.io/control-plane': '' } };
-    const status = { addresses: [{ type: 'InternalIP', address: '192.0.2.1' }] };
-    await admin('create -f -', { apiVersion: 'v1', kind: 'Node', metadata, status });
-  });
-  afterAll(() => server.stop());
+  beforeAll(async () => void (cluster = await ToyCluster.start()));
+  afterAll(() => cluster.stop());
   beforeEach(async () => {
-    toy = new ToyProject(server.kubeconfig);
+    toy = new ToyProject(cluster.server.kubeconfig);
     copyFileSync(join(__dirname, 'objects-program.cjs'), toy.at('main.cjs'));
     initSecrets(toy.at('secrets'), 'ECDSA-P256');
     await admin('delete configmaps,secrets,daemonsets --all --all-namespaces --wait=false');
@@ -180,7 +173,7 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     expect(await kvorum('apply --yes --wait 0.1', 1)).toContain('failed calling webhook');
     expect(Object.keys(recorded().objects)).not.toContain('Secret/default/word');
 
-    const { process: child, ended } = toy.start('apply --yes', { KUBECONFIG: server.kubeconfig });
+    const { process: child, ended } = toy.start('apply --yes', { KUBECONFIG: cluster.server.kubeconfig });
     const retried = new Promise((resolve) =>
       child.stdout!.on('data', (text: string) => text.includes('Trying again') && resolve(text)),
     );
