@@ -11,6 +11,7 @@ import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import type { SshAccess } from '../../topology/host';
 import type { DeckhouseRelease } from '../release';
 import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
+import { INSTALLER_CONTAINER } from '../runbooks/steps/installer-container';
 import type { DeckhouseRegistry } from '../settings/deckhouse-registry';
 import source from './bootstrap.sh';
 import type { DhctlConfiguration } from './dhctl-configuration';
@@ -68,6 +69,7 @@ function renderScript(cluster: string, installation: Installation, hasLogin: boo
     cluster: Object.entries(variables)
       .map(([name, value]) => `${name}=${quoteBashWord(value)}`)
       .join('\n'),
+    installer_container: INSTALLER_CONTAINER,
     ssh_login: DHCTL_LOGIN.replace(/^/gm, '  '),
     format: FORMAT,
   });

@@ -25,45 +25,13 @@ is_state_of_another() {
 if [ -n "$cluster_place" ] && { [ -e "$state.$cluster_place" ] || is_state_of_another; }; then state+=.$cluster_place; fi
 container=kvorum-dhctl-${state##*/}
 kept=$HOME/.kvorum/addresses/$local_name
-problems=() options=() flags=()
 
 fail() {
   printf 'bootstrap.sh: %s\n' "$@" >&2
   exit 1
 }
-# mount FILE PATH_IN_THE_CONTAINER [ro]
-mount() {
-  if [[ $1 == *:* ]]; then problems+=("$1 cannot be mounted in a container, because its path has a colon"); fi
-  options+=(--volume "$1:$2${3:+:$3}")
-}
 
-find_docker() {
-  read -ra docker <<< "${KVORUM_DOCKER:-$(if command -v docker > /dev/null; then echo docker; else echo podman; fi)}"
-  if ! command -v "${docker[0]}" > /dev/null; then
-    problems+=("${KVORUM_DOCKER:-docker or podman} is not installed. It runs the installer container")
-  elif ! "${docker[@]}" info > /dev/null; then
-    problems+=("${docker[*]} does not answer. Start it, or set another command in KVORUM_DOCKER")
-  fi
-}
-
-# In a cloud, only the key that the machines get will work.
-choose_key() {
-  local key
-  for key in "${keys[@]}"; do
-    if [[ $(ssh-keygen -y -P '' -f "$key" 2> /dev/null) == ?*" $public_key"* ]]; then
-      if [[ $key != /* ]]; then key=$PWD/$key; fi
-      mount "$key" /ssh/key ro
-      flags+=(--ssh-agent-private-keys=/ssh/key)
-      return
-    fi
-  done
-  if key=$(ssh-add -L 2> /dev/null) && [[ $key == *" $public_key"* ]]; then
-    mount "$SSH_AUTH_SOCK" /ssh/agent
-    options+=(--env SSH_AUTH_SOCK=/ssh/agent)
-  else
-    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Set login.keyFile in the program or, if the key has a passphrase, run ssh-add")
-  fi
-}
+# @installer_container@
 
 choose_login() {
   if [ -n "$has_connection" ]; then
@@ -79,7 +47,8 @@ choose_login() {
   fi
   flags+=("${login[@]}")
   if [ -z "$prefix" ]; then flags+=("--ssh-host=$target"); fi
-  choose_key
+  pass_key "$public_key" ||
+    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Set login.keyFile in the program or, if the key has a passphrase, run ssh-add")
 }
 
 # Whether kubectl leads to a cluster that this machine knows to be in another place.
@@ -110,18 +79,6 @@ is_wiped() {
   [ -z "$prefix" ] && [ "$(run_ssh "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null)" = wiped ]
 }
 
-# An existing login of the operator is replaced only if it does not work.
-pull_image() {
-  if "${docker[@]}" image inspect "$image" > /dev/null 2>&1 || "${docker[@]}" pull "$image"; then return; fi
-  if [ -n "$has_login" ] && [ -s "$here/registry-login" ] && [ "${image%%/*}" = "$registry" ]; then
-    echo "Logging in to $registry"
-    tail -n +2 "$here/registry-login" | "${docker[@]}" login --username "$(head -n 1 "$here/registry-login")" --password-stdin "$registry" ||
-      fail "cannot log in to $registry with the credentials of the program"
-    if "${docker[@]}" pull "$image"; then return; fi
-  fi
-  fail "cannot pull $image. If the registry has another patch release, name its image in KVORUM_INSTALLER_IMAGE"
-}
-
 # A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
 has_earlier_run_succeeded() {
   local status
@@ -136,14 +93,11 @@ has_earlier_run_succeeded() {
 }
 
 run_dhctl() {
-  local name
-  pull_image
+  pull_image "$image" "$registry" "${has_login:+$here/registry-login}"
+  if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
   mkdir -p "$state/cache"
   if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
-  # Only the names are arguments: a proxy URL may contain a password.
-  for name in "${!DHCTL_CLI_@}" {HTTP,HTTPS,NO}_PROXY {http,https,no}_proxy; do
-    if [ -n "${!name-}" ]; then options+=(--env "$name"); fi
-  done
+  pass_variables "${!DHCTL_CLI_@}"
   echo "Running dhctl bootstrap in $image. Its state is in $state"
   # SELinux would deny the container access to the mounted files.
   "${docker[@]}" run --name "$container" --security-opt label=disable "${options[@]}" "$image" \

@@ -18,6 +18,16 @@ ssh_login() {
   login=("--ssh-user=$user")
   if [ "$port" != 22 ]; then login+=("--ssh-port=$port"); fi
   if [[ $bastion =~ ^(([^@,]+)@)?([^@:,]+)(:([0-9]+))?$ ]]; then
-    login+=("--ssh-bastion-host=${BASH_REMATCH[3]}" "--ssh-bastion-port=${BASH_REMATCH[5]:-22}" "--ssh-bastion-user=${BASH_REMATCH[2]:-$user}")
+    jump_user=${BASH_REMATCH[2]} jump_address=${BASH_REMATCH[3]} jump_port=${BASH_REMATCH[5]}
+    # The jump host may be an alias in the SSH configuration, which dhctl does not have.
+    while read -r option value; do
+      case $option in
+        hostname) jump_address=$value ;;
+        user) jump_user=${jump_user:-$value} ;;
+        port) jump_port=${jump_port:-$value} ;;
+        identityfile) if [[ -f ${value/#\~/$HOME} && " ${keys[*]} " != *" ${value/#\~/$HOME} "* ]]; then keys+=("${value/#\~/$HOME}"); fi ;;
+      esac
+    done <<< "$("${ssh_words[0]}" -T -G "$jump_address" || true)"
+    login+=("--ssh-bastion-host=$jump_address" "--ssh-bastion-port=${jump_port:-22}" "--ssh-bastion-user=${jump_user:-$user}")
   fi
 }
