@@ -5,12 +5,21 @@ import type { Part } from './program-part';
 import { login, numbers, quoteItems, sshPublicKey } from './program-part';
 
 const NETWORKS = "{ podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' }";
+const WHY_A_WORKER = '// Until it has a worker, Deckhouse makes no nightly backup, and runs one replica of itself.';
+
+/** dhctl creates no security groups, so public addresses would open SSH and the API to everyone. */
+const JUMP_HOST: Part = {
+  imports: {},
+  code: `// The machines have no public addresses: dhctl and the scripts reach them through your jump host. Also: port, keyFile.
+login: { user: 'ubuntu', jumpHost: 'ubuntu@jump.example.org' },
+`,
+};
 
 /** The parts of a Deckhouse program. */
 export function deckhouseParts(choices: Choices): readonly Part[] {
-  const machines =
-    choices.infrastructure === 'hosts' ? [sshHosts(choices)] : [sshPublicKey(choices), dhctlYandex(choices)];
-  return [distribution(choices), ...machines, login('ubuntu')];
+  return choices.infrastructure === 'hosts'
+    ? [distribution(choices), sshHosts(choices), login('ubuntu')]
+    : [distribution(choices), sshPublicKey(choices), dhctlYandex(choices), JUMP_HOST];
 }
 
 function distribution({ release, infrastructure: machines }: Choices): Part {
@@ -23,6 +32,8 @@ function distribution({ release, infrastructure: machines }: Choices): Part {
     imports: { 'kvorum/deckhouse': [...(isStatic ? ['Cni'] : []), 'Deckhouse', 'DeckhouseRelease'] },
     code: `distribution: new Deckhouse({
   release: DeckhouseRelease.of('${release}'),
+  // Patches are installed automatically. A minor release waits until you change \`release\`, and apply that.
+  deckhouse: { releaseChannel: 'Stable', update: { mode: 'AutoPatch' } },
   ${DeckhouseRelease.of(release).isAtLeast('1.78') ? `controlPlaneManager: { network: ${NETWORKS} }` : `install: ${NETWORKS}`},
 ${network}}),
 `,
@@ -37,9 +48,11 @@ function sshHosts({ masters }: Choices): Part {
   return {
     imports: { kvorum: ['ExistingHosts', 'SecretValue'] },
     code: `infrastructure: new ExistingHosts({
-  // dhctl sets up the first master, and the cluster the others.
+  // dhctl sets up the first master, and the cluster the others. Each name must be the host's own host name.
   masters: [
 ${rows.join('')}  ],
+  ${WHY_A_WORKER}
+  workers: [{ name: 'worker-0', address: '10.0.0.20' }],
   // The cluster's own login, with the private key itself: SSH_KEY="$(cat ~/.ssh/id_ed25519)" npm run synth
   ssh: { user: 'ubuntu', privateKey: SecretValue.fromEnv('SSH_KEY') },
 }),
@@ -57,6 +70,8 @@ function dhctlYandex({ release }: Choices): Part {
   serviceAccountJSON: SecretValue.fromEnv('YC_SERVICE_ACCOUNT_KEY'),
   sshPublicKey,
   layout: 'Standard',
+  // The network of your jump host. dhctl adds its own subnets, from a range that the network does not use yet.
+  existingNetworkID: 'enp0example0network0',
   nodeNetworkCIDR: '10.0.0.0/22',
   zones: [${quoteItems(newZones(DeckhouseRelease.of(release)))}],
   masters: {
@@ -70,6 +85,14 @@ function dhctlYandex({ release }: Choices): Part {
       etcdDiskSizeGb: 20,
     },
   },
+  ${WHY_A_WORKER}
+  nodeGroups: [
+    {
+      name: 'worker',
+      replicas: 1,
+      instanceClass: { cores: 4, memory: 8192, imageID: 'fd80example0image000', platform: 'standard-v3' },
+    },
+  ],
 }),
 `,
   };

@@ -123,7 +123,11 @@ function installSteps({ cluster, infrastructure, os }: Choices): readonly string
 }
 
 function deckhouseSteps(choices: Choices): string {
+  const jumpHost =
+    'The machines get no public addresses. Create a network with a jump host first, and log in to that host once. Put them into\n' +
+    '`existingNetworkID` and `login.jumpHost`.';
   return [
+    ...(choices.infrastructure === 'hosts' ? [] : [jumpHost]),
     'You need Docker or Podman, ssh and kubectl. Put your values into `cluster.ts`, then:',
     commands(`export ${deckhouseSecret(choices)}`, APPLY),
     '`node_modules/kvorum/docs/start/deckhouse.md` has the details.',
