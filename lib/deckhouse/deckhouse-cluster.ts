@@ -7,6 +7,7 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import type { Host, SshAccess } from '../topology/host';
 import { groupOf } from '../topology/host';
+import { recordedSelector } from './changes/recorded-selectors';
 import type { DeckhouseProps } from './deckhouse-props';
 import { auditOf, initConfiguration, installOptions, withDefaults } from './defaults';
 import { writeBootstrapScript } from './dhctl/bootstrap-script';
@@ -121,7 +122,7 @@ export class DeckhouseCluster {
           ...known.traitsOf('master'),
           ...props.masters,
           nodeType: provider === undefined ? 'Static' : 'CloudPermanent',
-          ...known.countOf('master', masters),
+          ...(provider === undefined && known.countOf('master', masters)),
           ...(managed.length === 0 ? {} : { bootstrapped: masters.length - managed.length }),
         }),
     );
@@ -178,7 +179,7 @@ export class DeckhouseCluster {
   public addNodeGroup(name: string, options: AddNodeGroupOptions = {}): NodeGroupBase {
     const group = this.groups.get(name);
     if (group === undefined) {
-      const made = makeNodeGroup(this.context.chart, name, options);
+      const made = makeNodeGroup(this.context.chart, name, options, recordedSelector(this.context.deployed, name));
       this.groups.set(name, made);
       return made;
     }

@@ -12,11 +12,14 @@ import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { recordedContents } from '../../lib/changes/lock/contents';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { Program } from '../cluster/changed-programs';
+import { freshFolder } from '../support/folders';
 import { AT_LENGTH, SEED } from '../support/seed';
 import { silentStderr } from '../support/stderr';
 import { changedExamples } from './changed-examples';
 import { deliveryProblems } from './delivery-laws';
+import { updateProblems } from './update-laws';
 
+const scratch = freshFolder();
 silentStderr();
 
 const folder = join(__dirname, '../../examples');
@@ -82,7 +85,7 @@ it('has examples for each platform', () => {
 });
 
 it.each(EXAMPLES)(
-  `%s: no change without a row, and no row that says nothing or that nothing delivers (seed ${SEED})`,
+  `%s: no change without a row, no row that says nothing or that nothing delivers, and no rejected update (seed ${SEED})`,
   (example) => {
     const { original, changed } = changedExamples(example);
     const from = outputOf(original);
@@ -99,7 +102,10 @@ it.each(EXAMPLES)(
         const paths = Object.keys({ ...from.files, ...to.files }).filter((path) => from.files[path] !== to.files[path]);
         const found = changes.flatMap((change) => faultsOf(change, from.record, to.record));
         const silent = changes.length === 0 && paths.length > 0 ? [`no row for ${paths.join(', ')}`] : [];
-        return [...silent, ...found, ...deliveryProblems(from, to)].map((fault) => `${name}: ${fault}`);
+        const rejected = from.record.platform === 'Deckhouse' ? updateProblems(from, program, scratch()) : undefined;
+        return [...silent, ...found, ...deliveryProblems(from, to), ...(rejected ?? [])].map(
+          (fault) => `${name}: ${fault}`,
+        );
       });
     expect(faults).toEqual([]);
     expect(compared).toBeGreaterThan(0);

@@ -24,6 +24,8 @@ export interface OnHosts {
   readonly masters?: number | '2+arbiter';
   /** The address of the arbiter. */
   readonly arbiter?: string;
+  /** Whether the arbiter has joined without a StaticInstance. */
+  readonly isArbiterNode?: boolean;
   /** The number of masters without a StaticInstance. */
   readonly bootstrapped?: number;
   readonly addresses?: Readonly<Record<string, string>>;
@@ -47,7 +49,7 @@ export function onHosts(wish: OnHosts = {}): Program {
   const { release = DeckhouseRelease.V1_76, masters = 3, addresses = {}, workers = WORKERS, group = {} } = wish;
   const count = masters === '2+arbiter' ? 2 : masters;
   const named = Array.from({ length: count }, (_, i) => `master-${i}`);
-  const arbiter = { name: 'arbiter-0', address: wish.arbiter ?? '10.0.0.30' };
+  const arbiter = { name: 'arbiter-0', address: wish.arbiter ?? '10.0.0.30', bootstrapped: wish.isArbiterNode };
   return (app) => {
     const cluster = new MultiMasterCluster(app, wish.id ?? 'prod', {
       replicas: masters as 3,

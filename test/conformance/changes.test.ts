@@ -12,6 +12,7 @@ import { rootShape } from '../../lib/deckhouse/kinds/kind';
 import { kvorum } from '../cli/kvorum';
 import { adopted, changed } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
+import { loadNodeGroupRules } from '../judges/deckhouse/admission';
 import { ApiServer, apiServerJudges } from '../judges/kubernetes/apiserver';
 import { kubectl } from '../judges/kubernetes/kubectl';
 import { describeConformance, shared } from '../judges/shared';
@@ -65,6 +66,7 @@ describeConformance('three masters become one, and GitOps applies every merge', 
   let server: ApiServer;
   beforeAll(async () => {
     server = await ApiServer.start({ crds: crdsOf('v1.76') });
+    await loadNodeGroupRules(server);
   });
   afterAll(() => server.stop());
 
@@ -107,6 +109,6 @@ describeConformance('three masters become one, and GitOps applies every merge', 
     const words = ['--by-hand', 'the test', '--lock', lock, '--output', pending.app.kvorumOutdir];
     expect(kvorum('accept', ...words)).toMatchObject({ code: 0 });
     await apply(changed(program, lock).app.outdir);
-    expect(await state()).toEqual(['', '', 'false', '120']);
+    expect(await state()).toEqual(['', '0', 'false', '120']);
   });
 });

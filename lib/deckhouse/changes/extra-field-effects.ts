@@ -3,15 +3,15 @@ import type { FieldEffects, Verdict } from '../../changes/compare/field-effects'
 import { needsRunbook, upgradeEffect } from '../../changes/compare/field-effects';
 import type { RecordedField } from '../../changes/lock/cluster-record';
 import { itemsAt } from '../../core/schema/fields-at';
+import { isPlain } from '../../core/schema/type-guards';
+import { isEmptySelector } from '../rules/engine/label-selector';
 
 export const UPGRADE_DECKHOUSE = 'upgrade-deckhouse';
 export const REBUILD_MASTERS = 'rebuild-masters';
 
 /** What Deckhouse does when a field changes. */
 export const DECKHOUSE_EFFECTS = {
-  'refused once set': (before, after) => ({
-    effect: (before?.value ?? null) === null || after === undefined ? 'in place' : 'refused',
-  }),
+  'refused once set': selectorEffect,
   'stays on': (before) => ({
     effect: before?.value === true ? 'refused' : 'restarts the control plane',
     note: 'it cannot be switched off again',
@@ -39,6 +39,15 @@ export const DECKHOUSE_EFFECTS = {
   'new clusters only': { effect: 'in place', note: 'read only when a cluster is made' },
   'changes public addresses': publicAddressEffect,
 } satisfies FieldEffects;
+
+/** A node group can get a selector, but Deckhouse rejects an update that changes or removes one. */
+function selectorEffect(before?: RecordedField, after?: RecordedField): Verdict {
+  if (!isPlain(before?.value)) return { effect: 'in place' };
+  if (isPlain(after?.value)) return { effect: 'refused' };
+  return isEmptySelector(before.value)
+    ? { effect: 'in place' }
+    : { effect: 'refused', note: 'keep the selector, with `count: 0`' };
+}
 
 /** Each machine gets the address at its index in the list. */
 function publicAddressEffect(before?: RecordedField, after?: RecordedField): Verdict {

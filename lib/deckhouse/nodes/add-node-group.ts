@@ -7,7 +7,7 @@ import { show } from '../../core/errors/format';
 import { ANYTHING, copyProps } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import { DECKHOUSE } from '../codes';
-import type { CloudInstancesOptions } from '../kinds/node-group-instances';
+import type { CloudInstancesOptions, LabelSelector } from '../kinds/node-group-instances';
 import type { NodeGroupTraits, NodeType } from '../kinds/node-group-spec';
 import type { CloudEphemeralNodeGroupProps, IInstanceClass } from './cloud-node-group';
 import { CloudEphemeralNodeGroup, CloudPermanentNodeGroup, EPHEMERAL } from './cloud-node-group';
@@ -54,20 +54,27 @@ const ADDED = object<AddNodeGroupOptions>({
 /**
  * Creates a node group of any type.
  *
+ * @param recorded The group's selector in the lock. A static group keeps it unless the options have one.
  * @throws KV1204 for an unknown node type, and the errors of the group's class.
  */
-export function makeNodeGroup(scope: Construct, name: string, options: AddNodeGroupOptions): NodeGroupBase {
+export function makeNodeGroup(
+  scope: Construct,
+  name: string,
+  options: AddNodeGroupOptions,
+  recorded?: LabelSelector,
+): NodeGroupBase {
   const given = copyProps(pathOf(scope, name), options, ADDED);
   const { nodeType = given.instanceClass === undefined ? 'Static' : 'CloudEphemeral', ...rest } = given;
+  const kept = recorded && rest.labelSelector === undefined && { count: rest.count ?? 0, labelSelector: recorded };
   switch (nodeType) {
     case 'CloudEphemeral':
       return new CloudEphemeralNodeGroup(scope, name, rest as CloudEphemeralNodeGroupProps);
     case 'CloudPermanent':
       return new CloudPermanentNodeGroup(scope, name, rest);
     case 'CloudStatic':
-      return new CloudStaticNodeGroup(scope, name, rest);
+      return new CloudStaticNodeGroup(scope, name, { ...rest, ...kept });
     case 'Static':
-      return new StaticNodeGroup(scope, name, rest);
+      return new StaticNodeGroup(scope, name, { ...rest, ...kept });
     default:
       return rejectNodeType(scope, nodeType, 'CloudEphemeral, CloudPermanent, CloudStatic, Static');
   }

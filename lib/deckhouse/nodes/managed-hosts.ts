@@ -14,6 +14,7 @@ import { TOPOLOGY } from '../../topology/codes';
 import type { Host, SshAccess } from '../../topology/host';
 import { groupOf } from '../../topology/host';
 import { HostAddress } from '../../topology/host-address';
+import { recordedSelector } from '../changes/recorded-selectors';
 import { DECKHOUSE } from '../codes';
 import type { LabelSelector } from '../kinds/node-group-instances';
 import type { NodeGroupTraits } from '../kinds/node-group-spec';
@@ -109,10 +110,11 @@ export class ManagedHosts {
     return traits;
   }
 
-  /** The selector of a group. */
+  /** The selector of a group: the program's, otherwise the one that the group has in the lock, otherwise the default. */
   public selectorOf(group: string): LabelSelector {
-    const { selectorLabel = GROUP_LABEL } = this.naming;
-    return this.givenSelectorOf(group) ?? { matchLabels: { [selectorLabel]: group } };
+    const { selectorLabel } = this.naming;
+    const recorded = selectorLabel === undefined ? recordedSelector(this.context.deployed, group) : undefined;
+    return this.givenSelectorOf(group) ?? recorded ?? { matchLabels: { [selectorLabel ?? GROUP_LABEL]: group } };
   }
 
   /** The group's `count` and `labelSelector` for those of `hosts` that the cluster sets up itself. */
@@ -121,11 +123,10 @@ export class ManagedHosts {
     hosts: readonly Host[],
   ): { readonly count?: number; readonly labelSelector?: LabelSelector } {
     const count = hosts.filter((host) => this.isManaged(host)).length;
-    // A selector that the program sets is always written: it comes from an existing cluster, where it cannot be
-    // removed.
-    return count === 0 && this.givenSelectorOf(group) === undefined
-      ? {}
-      : { count, labelSelector: this.selectorOf(group) };
+    if (count > 0) return { count, labelSelector: this.selectorOf(group) };
+    // Deckhouse rejects an update that removes a selector. One that the program sets may come from an existing cluster.
+    const labelSelector = this.givenSelectorOf(group) ?? recordedSelector(this.context.deployed, group);
+    return labelSelector === undefined ? {} : { count, labelSelector };
   }
 
   /** Whether the cluster sets up a host: it is not a node yet, and the program defines how to reach it. */

@@ -8,6 +8,7 @@ import { AppliedSecret } from './record/applied-record';
 import { isNewlyTracked } from './record/newly-tracked';
 import { recordFirstDeliveries, recordIdentity, recordRows, storeInCluster } from './record/record-changes';
 import { isWithheldIn } from './review/first-deliveries';
+import { keepLiveCounts } from './review/live-selectors';
 import { reviewChange } from './review/review-change';
 import { rejectStaleLock } from './review/stale-lock';
 import { keysOf } from './tasks/manifest-objects';
@@ -23,7 +24,7 @@ import type { Task } from './tasks/tasks';
  */
 export async function changeCluster(run: ApplyRun): Promise<void> {
   const { options, journal } = run;
-  const { planned, repeated, isRecordBehind } = await reviewChange(run);
+  const { planned, repeated, isRecordBehind, keptGroups } = await reviewChange(run);
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();
@@ -48,6 +49,7 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
     }
     archiveJournal(join(run.cluster.folder, 'runbooks', `${runbook.task.id}.journal`));
     await run.synthesize();
+    run.cluster = keepLiveCounts(run.cluster, keptGroups);
   }
   await deliver(run, runbook === undefined ? planned.last : selectTasks(run.cluster, run.selection));
   if (repeated.length > 0) await storeInCluster(run);

@@ -4,7 +4,9 @@ const { existsSync, writeFileSync } = require('node:fs');
 const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } = require('kvorum');
 const { Cni, Deckhouse, DeckhouseRelease } = require('kvorum/deckhouse');
 
-const { replicas = 1, workers = 2, release = '1.76', logLevel } = require(`${process.cwd()}/wish.json`);
+const { replicas = 1, workers = 2, release = '1.76', logLevel, selectorLabel, joined } = require(
+  `${process.cwd()}/wish.json`,
+);
 
 const hosts = (prefix, length, first) =>
   Array.from({ length }, (_, i) => ({ name: `${prefix}${i}`, address: `192.0.2.${first + i}` }));
@@ -15,10 +17,11 @@ new MultiMasterCluster(app, 'toy', {
     release: DeckhouseRelease.of(release),
     cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
     deckhouse: { logLevel },
+    selectorLabel,
   }),
   infrastructure: new ExistingHosts({
     masters: hosts('m', replicas, 1),
-    workers: hosts('w', workers, 20),
+    workers: hosts('w', workers, 20).map((host) => ({ ...host, bootstrapped: joined })),
     ssh: { user: 'ops', privateKey: SecretValue.fromFile('key') },
   }),
 });

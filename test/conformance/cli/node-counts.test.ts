@@ -3,6 +3,7 @@ import { copyFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { PEM } from '../../deckhouse/keys';
+import { loadNodeGroupRules } from '../../judges/deckhouse/admission';
 import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { describeConformance } from '../../judges/shared';
 import { inSequence } from '../../support/steps';
@@ -36,6 +37,7 @@ describeConformance(
 
     beforeAll(async () => {
       cluster = await ToyCluster.start({ crds: crdsOf('v1.76') });
+      await loadNodeGroupRules(cluster.server);
       toy = checkout();
       toy.write('masters/192.0.2.1/etc/kubernetes/admin.conf', '');
       await cluster.admin(

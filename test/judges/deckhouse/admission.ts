@@ -1,7 +1,8 @@
-/** What Deckhouse's admission rejects: its real policies, and webhooks that fail closed. */
+/** What Deckhouse's admission rejects: its real policies, the rules for NodeGroup updates, and webhooks that fail closed. */
 import type { ApiServer } from '../kubernetes/apiserver';
 import { kubectl } from '../kubernetes/kubectl';
 import { until } from '../run';
+import { NODE_GROUP_UPDATE_POLICIES, REJECTIONS } from './node-group-updates';
 import { upstream } from './release';
 
 /** A policy rejects it. */
@@ -18,6 +19,35 @@ export async function loadPolicies(api: ApiServer, folder: string): Promise<void
     const { stderr } = await kubectl(api.kubeconfigOf('kubernetes-admin'), PROBE);
     return stderr.includes('ValidatingAdmissionPolicy');
   });
+  await loadNodeGroupRules(api);
+}
+
+/** Loads the rules for NodeGroup updates, and waits until they apply. Load the CRDs first. */
+export async function loadNodeGroupRules(api: ApiServer): Promise<void> {
+  const staticInstances = { labelSelector: { matchLabels: { probe: 'yes' } } };
+  const probe = {
+    apiVersion: 'deckhouse.io/v1',
+    kind: 'NodeGroup',
+    metadata: { name: 'probe' },
+    spec: { nodeType: 'Static', staticInstances },
+  };
+  const must = async (verb: string, items: readonly object[]): Promise<void> => {
+    const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+    const { accepted, stderr } = await kubectl(api.kubeconfig, [verb, '--filename=-'], list);
+    if (!accepted) throw new Error(stderr);
+  };
+  await must('create', [...NODE_GROUP_UPDATE_POLICIES, probe]);
+  const patch = ['patch', 'nodegroup', 'probe', '--type=merge', '--dry-run=server', '--patch'];
+  await until('the rules for NodeGroup updates are in force', async () => {
+    const { stderr } = await kubectl(api.kubeconfig, [...patch, '{"spec":{"staticInstances":null}}']);
+    return stderr.includes(REJECTIONS.selector);
+  });
+  // Until a policy has read the nodes, it rejects every update.
+  await until('the rules know the nodes', async () => {
+    const { accepted } = await kubectl(api.kubeconfig, [...patch, '{"spec":{"staticInstances":{"count":1}}}']);
+    return accepted;
+  });
+  await must('delete', [probe]);
 }
 
 /** Deckhouse's webhooks while none of their Pods runs. Nothing listens on the port. */

@@ -3,6 +3,7 @@ import type { Acceptance, ClusterRecord } from '../../../changes/lock/cluster-re
 import { Lock } from '../../../changes/lock/lock';
 import { descendsFrom, digestOfCluster, nextRevision } from '../../../changes/lock/revision';
 import type { Row } from '../../../changes/target';
+import { withStaticInstances } from '../../../deckhouse/changes/recorded-selectors';
 import { takeChanges } from '../../../plan/delivered-changes';
 import { keysIn } from '../../accept/accept-changes';
 import { changeLock } from '../../accept/locked-file';
@@ -12,6 +13,7 @@ import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
 import { problemOf } from '../preflight';
 import { listSecretObjects } from '../review/live-changes';
+import type { LiveSelector } from '../review/live-selectors';
 import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
@@ -43,6 +45,22 @@ export async function recordIdentity(run: ApplyRun): Promise<void> {
   });
   run.hasRecorded = true;
   run.log.write(`Recorded the identity of ${name}.\n`);
+}
+
+/** Adds the selectors of live node groups to the lock, so that the synth writes them. */
+export function recordSelectors(run: ApplyRun, selectors: readonly LiveSelector[]): void {
+  changeLock(run.cluster.lockPath, (lock = Lock.EMPTY) => {
+    const { formerly } = entryIn(lock, run.cluster);
+    const record = selectors.reduce(
+      (revised, { group, staticInstances }) => withStaticInstances(revised, group, staticInstances),
+      lock.cluster(formerly)!,
+    );
+    return lock._revised(formerly, record);
+  });
+  run.hasRecorded = true;
+  for (const { group } of selectors) {
+    run.log.write(`Recorded the selector that the node group ${group} has in the cluster: it cannot be removed.\n`);
+  }
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { DraftRow, Row } from '../../../changes/target';
+import { recordedSelector } from '../../../deckhouse/changes/recorded-selectors';
 import { quorumOf } from '../../../topology/quorum';
 import { masterAddresses } from '../../kubeconfig/api-addresses';
 import { WrongClusterError } from '../../kubeconfig/identity';
@@ -8,6 +9,7 @@ import type { ApplyRun } from '../apply-run';
 import { healthProblems, isRisky } from '../health';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from '../preflight';
 import { APPLIED_SECRET, AppliedSecret } from '../record/applied-record';
+import { recordSelectors } from '../record/record-changes';
 import { keysOf } from '../tasks/manifest-objects';
 import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
@@ -15,6 +17,8 @@ import { objectTasks } from '../tasks/select-tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
 import { reviewFirstDeliveries } from './first-deliveries';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
+import type { LiveSelector } from './live-selectors';
+import { describeLiveCount, findLiveSelectors, keepLiveCounts } from './live-selectors';
 import { findLostChanges, NOTHING_LOST } from './lost-changes';
 import { groupsAheadOfLock, validateMasterCount, validateNodeCounts } from './node-counts';
 import { rejectStaleLock } from './stale-lock';
@@ -26,10 +30,13 @@ export interface ReviewedChange {
   readonly repeated: readonly string[];
   /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
   readonly isRecordBehind: boolean;
+  /** The node groups that are sent with their live selector and count. */
+  readonly keptGroups: readonly LiveSelector[];
 }
 
 /**
- * Compares the lock and the program with the running cluster, and prints what the run would change. It changes nothing.
+ * Compares the lock and the program with the running cluster, and prints what the run would change. It changes nothing
+ * in the cluster. The lock gets the selectors of live node groups that it lacks.
  *
  * @throws CommandError if the lock is stale or belongs to another cluster, or a check fails.
  */
@@ -44,7 +51,7 @@ export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
   if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
   // With nothing to deliver, status.sh explains an API that is down.
   log.write(`warning: the cluster's record, objects and secret values were not compared: ${silence}\n`);
-  return { planned, repeated: [], isRecordBehind: false };
+  return { planned, repeated: [], isRecordBehind: false, keptGroups: [] };
 }
 
 /** Returns why the API does not answer, or undefined if it does. */
@@ -64,10 +71,21 @@ async function reviewWithCluster(
   ofPlan: Schedule,
   problems: readonly string[],
 ): Promise<ReviewedChange> {
-  const { cluster, log, selection } = run;
+  const { log, selection } = run;
   const secret = AppliedSecret.read(run.kubectl);
   if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
   rejectStaleLock(run, secret?.applied);
+
+  const selectors = findLiveSelectors(run);
+  const unused = selectors.filter(({ remaining }) => remaining.length === 0);
+  if (unused.length > 0) {
+    recordSelectors(run, unused);
+    await run.synthesize();
+    return reviewChange(run);
+  }
+  const keptGroups = selectors.filter(({ group }) => recordedSelector(run.cluster.wanted, group) === undefined);
+  log.write(keptGroups.map(describeLiveCount).join(''));
+  const cluster = (run.cluster = keepLiveCounts(run.cluster, keptGroups));
 
   // A runbook changes objects even if GitOps applies the manifests.
   const live = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
@@ -113,7 +131,7 @@ async function reviewWithCluster(
   const { identity, revision } = cluster.deployed!;
   const isRecordBehind =
     identity === undefined || revision === undefined || revision.number !== secret?.applied?.revision.number;
-  return { planned, repeated, isRecordBehind };
+  return { planned, repeated, isRecordBehind, keptGroups };
 }
 
 async function accessProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {

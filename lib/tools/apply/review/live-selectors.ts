@@ -1,0 +1,96 @@
+import { isSame } from '../../../changes/lock/lock-text';
+import { onceFor } from '../../../core/once-for';
+import { fieldAt, fieldsAt } from '../../../core/schema/fields-at';
+import { isPlain } from '../../../core/schema/type-guards';
+import { recordedSelector } from '../../../deckhouse/changes/recorded-selectors';
+import type { LabelSelector } from '../../../deckhouse/kinds/node-group-instances';
+import { isEmptySelector, matches } from '../../../deckhouse/rules/engine/label-selector';
+import { predictAppliedObject } from '../../drift/applied-object';
+import { nameOf, readLiveObjects } from '../../drift/live-objects';
+import type { ClusterObject, Kubectl } from '../../system/kubectl';
+import { Progress } from '../../system/progress';
+import type { ApplyRun } from '../apply-run';
+import type { ClusterOutput, ManifestFile } from '../cluster-output';
+import { isEncrypted, objectsIn } from '../tasks/manifest-objects';
+import { objectTasks } from '../tasks/select-tasks';
+
+/**
+ * A live node group whose selector the lock lacks, and whose manifest Deckhouse therefore rejects. Releases up to 0.3.0
+ * dropped a selector with the group's last StaticInstance.
+ */
+export interface LiveSelector {
+  readonly group: string;
+  readonly staticInstances: { readonly count: number; readonly labelSelector: LabelSelector };
+  /** The StaticInstances that a lower count could wipe. */
+  readonly remaining: readonly string[];
+}
+
+/**
+ * Lists the groups whose selector must come from the cluster. The run must be connected.
+ *
+ * @throws CommandError if the cluster is unreachable.
+ */
+export function findLiveSelectors({ cluster, kubectl }: ApplyRun): readonly LiveSelector[] {
+  const manifests = objectTasks(cluster, false)
+    .flatMap((task) => task.manifests.filter((file) => !isEncrypted(file)))
+    .flatMap((file) => objectsIn(file))
+    .filter((object) => isStaticGroup(object) && recordedSelector(cluster.deployed, nameOf(object)) === undefined)
+    // The lock has no fields of an object that the program has written by hand.
+    .filter((object) => Object.hasOwn(cluster.wanted.fields, `NodeGroup/${nameOf(object)} spec.nodeType`));
+  const progress = new Progress();
+  return [...progress.during(() => readLiveObjects(manifests, kubectl, progress))].flatMap(([manifest, { object }]) => {
+    const labelSelector = selectorOf(object);
+    if (object === undefined || labelSelector === undefined) return [];
+    if (isSame(labelSelector, selectorOf(predictAppliedObject(object, manifest)))) return [];
+    const count = Number(fieldAt(object, 'spec', 'staticInstances', 'count') ?? 0);
+    const remaining = count === 0 ? [] : listInstances(kubectl, labelSelector);
+    return remaining === undefined
+      ? []
+      : { group: nameOf(object), staticInstances: { count, labelSelector }, remaining };
+  });
+}
+
+function isStaticGroup(object: ClusterObject): boolean {
+  const type = fieldAt(object, 'spec', 'nodeType');
+  return object.kind === 'NodeGroup' && (type === 'Static' || type === 'CloudStatic');
+}
+
+function selectorOf(group: ClusterObject | undefined): LabelSelector | undefined {
+  const selector = fieldAt(group, 'spec', 'staticInstances', 'labelSelector');
+  return isPlain(selector) && !isEmptySelector(selector) ? selector : undefined;
+}
+
+/** Undefined if the user may not list them. */
+function listInstances(kubectl: Kubectl, selector: LabelSelector): readonly string[] | undefined {
+  const { objects, refusal } = kubectl.get({ resource: 'staticinstances.deckhouse.io' });
+  const labelsOf = (object: ClusterObject) => fieldsAt(object, 'metadata', 'labels') as Record<string, string>;
+  return refusal === undefined ? objects.filter((one) => matches(selector, labelsOf(one))).map(nameOf) : undefined;
+}
+
+/**
+ * Makes a run send the live selector and count of each group that still has StaticInstances, although the program has
+ * none for it. The selector stays out of the lock: the synth would write it with `count: 0`, and GitOps would apply that.
+ */
+export function keepLiveCounts(cluster: ClusterOutput, selectors: readonly LiveSelector[]): ClusterOutput {
+  const kept = new Map(selectors.map(({ group, staticInstances }) => [group, staticInstances]));
+  const isKept = (object: ClusterObject): boolean => isStaticGroup(object) && kept.has(nameOf(object));
+  const revise = onceFor((file: ManifestFile): ManifestFile => {
+    if (isEncrypted(file) || !objectsIn(file).some(isKept)) return file;
+    const selected = objectsIn(file).map((object) =>
+      isKept(object)
+        ? { ...object, spec: { ...fieldsAt(object, 'spec'), staticInstances: kept.get(nameOf(object)) } }
+        : object,
+    );
+    return { ...file, selected };
+  });
+  return kept.size === 0 ? cluster : { ...cluster, manifestsOf: (step) => cluster.manifestsOf(step).map(revise) };
+}
+
+/** The warning about a group whose live count is kept. */
+export function describeLiveCount({ group, staticInstances, remaining }: LiveSelector): string {
+  return (
+    `warning: the node group ${group} still has the StaticInstances ${remaining.join(', ')}, so apply keeps its selector and ` +
+    `its count of ${staticInstances.count}. Deckhouse rejects the group's manifest from other tools until you add these hosts ` +
+    'to the program without `bootstrapped: true`, or delete the instances that are not in use, and apply again\n'
+  );
+}
