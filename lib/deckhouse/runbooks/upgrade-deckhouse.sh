@@ -1,3 +1,13 @@
+# Without a channel Deckhouse never looks for releases. An operator may still create one by hand, as in an air-gapped cluster.
+require_channel() {
+  if channel=$(kube get moduleconfig deckhouse --ignore-not-found -o 'jsonpath={.spec.settings.releaseChannel}') && [ -z "$channel" ]; then
+    if ! grep -q '/v@release@\.' <<< "$(kube get deckhousereleases -o name 2> /dev/null || true)"; then
+      refuse "$(tell 'the cluster has no release channel, so it never gets Deckhouse %s. Revert release in the program, add %s to its Deckhouse settings, and apply. Then raise release again' \
+        '@release@' "deckhouse: { releaseChannel: 'Stable' }")"
+    fi
+  fi
+}
+
 # Every node has Kubernetes {oldest} or later
 is_known_kubernetes() {
   versions=$(kube get nodes -o 'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}')

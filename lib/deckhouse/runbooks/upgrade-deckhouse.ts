@@ -7,7 +7,7 @@ import { backUp, backUpResult, findTools } from '../../runbooks/steps/backup';
 import { checkMembers } from '../../runbooks/steps/members';
 import { checkKubectlTarget } from '../../runbooks/steps/nodes';
 import { checkUpgradeVersions } from '../../runbooks/steps/upgrade';
-import { text } from '../../runbooks/text';
+import { extractBashMessages, text } from '../../runbooks/text';
 import type { DeckhouseRunbookCluster } from './cluster';
 import { noticeFor } from './cluster';
 import { checkHostHealth, waitForEmptyQueue } from './steps/checks';
@@ -48,6 +48,7 @@ export function upgradeDeckhouse(
         { to, from },
       ),
     ),
+    opening: BASH.lines('require_channel', { release: to }),
     steps: [
       checkMembers(cluster),
       findTools(['serving']),
@@ -115,6 +116,7 @@ function approveRelease(release: string): Step {
     seconds: 7200,
     back: text('not possible: Deckhouse does not go back to an older minor version'),
     confirm: `v${release}`,
+    messages: extractBashMessages(BASH.lines('require_channel', { release })),
     effects: [],
   };
 }

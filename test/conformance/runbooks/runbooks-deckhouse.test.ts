@@ -5,7 +5,7 @@ import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 
 import type { Program } from '../../cluster/changed-programs';
 import { platformNeeds } from '../../judges/deckhouse/release';
-import { bringRelease, installRelease } from '../../judges/deckhouse/release-channel';
+import { bringRelease, installRelease, setChannel } from '../../judges/deckhouse/release-channel';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import { HOSTS } from '../../judges/etcd/etcd-hosts';
 import type { Outcome } from '../../judges/run';
@@ -70,6 +70,8 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     const shape = ClusterShape.deckhouse({ release: '1.76', etcd: EtcdVersion.V3_6, masters: HOSTS.slice(0, 3) });
     const upgrade = Operation.upgradeDeckhouse({ to: '1.77', oldestKubernetes: '1.32' });
     const path = hosts.write(upgrade.name, scriptOf(upgrade, shape));
+    await expectStop(hosts.operate(path), 'the cluster has no release channel');
+    await setChannel(platform, 'Stable');
     for (const name of NAMES) await platform.setKubelet(name, name === 'etcd-3' ? 'v1.31.9' : 'v1.33.1');
     await expectGivesUp(platform, path, 'a node has the old version v1.31.9');
     await platform.setKubelet('etcd-3', 'v1.32.0');

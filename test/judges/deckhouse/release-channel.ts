@@ -29,8 +29,16 @@ const KIND = {
   },
 };
 
-/** A release that the channel has brought waits for an approval. */
+/** Subscribes the cluster to a release channel. */
+export async function setChannel(platform: StaticPlatform, releaseChannel: string): Promise<void> {
+  const config = { apiVersion: 'deckhouse.io/v1alpha1', kind: 'ModuleConfig', metadata: { name: 'deckhouse' } };
+  await platform.kubectl(['apply', '--filename=-'], { ...config, spec: { version: 1, settings: { releaseChannel } } });
+}
+
+/** A release that the channel has brought waits for an approval. Without a channel, Deckhouse does not look for one. */
 export async function bringRelease(platform: StaticPlatform, version: string): Promise<void> {
+  const channel = ['get', 'moduleconfig', 'deckhouse', '--ignore-not-found', '-o', 'jsonpath={..releaseChannel}'];
+  if ((await platform.kubectl(channel)) === '') throw new Error(`no release channel brings ${version}`);
   await platform.kubectl(['apply', '--filename=-'], KIND);
   await platform.kubectl(['wait', '--for=condition=Established', `crd/${KIND.metadata.name}`]);
   const release = { apiVersion: 'deckhouse.io/v1alpha1', kind: 'DeckhouseRelease', metadata: { name: version } };

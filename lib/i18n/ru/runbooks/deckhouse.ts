@@ -85,6 +85,8 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Пока один из master-узлов потерян или узел не получает изменений: сначала устраните это.',
   'A release channel that offers {to}. If objects other than ModuleConfigs use new fields, apply them after the upgrade: Deckhouse {from} may not support them.':
     'Канал обновлений, в котором есть {to}. Если объекты, кроме ModuleConfig, используют новые поля, применяйте их после обновления: Deckhouse {from} может их не поддерживать.',
+  'the cluster has no release channel, so it never gets Deckhouse %s. Revert release in the program, add %s to its Deckhouse settings, and apply. Then raise release again':
+    'у кластера нет канала обновлений, поэтому он не получит Deckhouse %s. Верните в программе прежний release, добавьте %s в настройки Deckhouse и примените. Затем снова повысьте release',
   'Run `kvorum accept`, and apply the manifests of the next synth.':
     'Выполните `kvorum accept` и примените манифесты следующего синтеза.',
   'The node can be adopted': 'Узел можно передать Deckhouse',
