@@ -81,6 +81,12 @@ export interface Change {
    */
   readonly command?: readonly string[];
   /**
+   * The command that has to follow `command`.
+   *
+   * @default - none is needed
+   */
+  readonly nextCommand?: readonly string[];
+  /**
    * The runbook that applies it.
    *
    * @default - none is needed

@@ -1,7 +1,7 @@
 import type { MastersOfCluster } from '../changes/compare/changed-masters';
 import { hasOtherMasters, movedMasters } from '../changes/compare/changed-masters';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
-import { stringAt } from '../core/schema/fields-at';
+import { fieldAt, stringAt, withoutAbsent } from '../core/schema/fields-at';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
@@ -13,7 +13,10 @@ import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import type { Host } from '../topology/host';
 import { groupOf } from '../topology/host';
+import { isResized } from './changes/extra-field-effects';
 import type { DeckhouseCluster } from './deckhouse-cluster';
+import type { DhctlDocument } from './dhctl/dhctl-document';
+import { InstallerRegistry } from './dhctl/installer-registry';
 import { machineZones } from './dhctl/machine-zones';
 import type { ModuleSettings } from './modules/module-settings';
 import { ARBITER } from './nodes/arbiter';
@@ -21,7 +24,7 @@ import { joinsByScript } from './nodes/managed-hosts';
 import type { StaticNode } from './nodes/static-node';
 import { DeckhouseRelease } from './release';
 import type { YandexClusterConfigurationProps } from './resources/dhctl-documents';
-import type { RebuildMastersProps } from './runbooks/cloud/cloud-deckhouse-runbooks';
+import type { CloudScaleMastersProps, RebuildMastersProps } from './runbooks/cloud/cloud-deckhouse-runbooks';
 import { CloudDeckhouseRunbooks } from './runbooks/cloud/cloud-deckhouse-runbooks';
 import type { DeckhouseRunbooksProps } from './runbooks/cluster';
 import type { DeckhouseRunbooks } from './runbooks/deckhouse-runbooks';
@@ -65,7 +68,7 @@ export function changePlans(
   const { runbooks, props } = deployed;
   const plans =
     runbooks instanceof CloudDeckhouseRunbooks
-      ? cloudPlans(runbooks, props, mastersInCloud(cluster, context.masters)!, rebuildOf(cluster, context.deployed))
+      ? cloudPlans(runbooks, props, scalingOf(cluster, context), rebuildOf(cluster, context.deployed))
       : [
           ...staticPlans(runbooks, props, context, input, managedHosts(cluster)),
           ...nodePlans(runbooks, props, input.hosts.hosts, cluster.staticNodes, context.deployed),
@@ -145,14 +148,15 @@ function staticPlans(
 function cloudPlans(
   runbooks: CloudDeckhouseRunbooks,
   deployed: DeckhouseRunbooksProps,
-  to: readonly RunbookHost[],
+  scaling: CloudScaleMastersProps,
   rebuild: RebuildMastersProps | undefined,
 ): readonly (Plan | Refusal)[] {
   const from = deployed.masters.length;
+  const { to } = scaling;
   // No runbook adds or removes an arbiter in a cloud.
   if (deployed.arbiter !== undefined || to.length % 2 === 0) return [];
   return [
-    ...(to.length === from ? [] : [runbooks.scaleMasters({ to })]),
+    ...(to.length === from ? [] : [runbooks.scaleMasters(scaling)]),
     // A single master must be scaled to three before it can be rebuilt.
     ...(from === 1 || rebuild === undefined ? [] : [runbooks.rebuildMasters(rebuild)]),
   ];
@@ -255,6 +259,7 @@ function deployedRunbooks(
         ? plannedHosts(input.hosts.hosts.filter(({ role }) => role === 'worker'))
         : recordedHosts(deployed, 'worker'),
     bootstrapped: members.map(({ name }) => name).filter((name) => !managed.includes(name)),
+    ...(inCloud && installerOf(cluster)),
   };
   const runbooks = inCloud === undefined ? new StaticDeckhouseRunbooks(props) : new CloudDeckhouseRunbooks(props);
   return { runbooks, props };
@@ -289,14 +294,35 @@ function prefixOf({ dhctl }: DeckhouseCluster): string | undefined {
   return cloud?.prefix;
 }
 
+/** What scripts need to run the installer. A program without a registry says nothing about the edition of its cluster. */
+function installerOf({
+  dhctl,
+  _registry,
+}: DeckhouseCluster): Pick<DeckhouseRunbooksProps, 'repository' | 'sshPublicKey'> {
+  const { repository, isDefault } = new InstallerRegistry(dhctl!, _registry);
+  const sshPublicKey = stringAt((dhctl!.yandex ?? dhctl!.cloud)?._document(), 'sshPublicKey');
+  return { ...(!isDefault && { repository }), ...(sshPublicKey !== undefined && { sshPublicKey }) };
+}
+
+function yandexConfigurationOf({ dhctl }: DeckhouseCluster): DhctlDocument | undefined {
+  return [dhctl?.yandex, dhctl?.cloud].find((one) => one?.kind === 'YandexClusterConfiguration');
+}
+
+/** The masters that the program has in a cloud, with their public addresses if that list only follows their number. */
+function scalingOf(cluster: DeckhouseCluster, { masters, deployed }: ClusterContext): CloudScaleMastersProps {
+  const to = mastersInCloud(cluster, masters)!;
+  const property = 'masterNodeGroup.instanceClass.externalIPAddresses';
+  const addresses = fieldAt(yandexConfigurationOf(cluster)?._document(), ...property.split('.'));
+  const before = deployed?.fields[`YandexClusterConfiguration ${property}`]?.value;
+  return isResized(before, addresses) ? { to, externalIPAddresses: addresses as readonly string[] } : { to };
+}
+
 /**
  * What changed in the master machines that dhctl creates: their image, or the zones of some masters. Undefined outside
  * Yandex Cloud, because the library has no schemas for the other clouds' fields.
  */
 function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefined): RebuildMastersProps | undefined {
-  const yandex = [cluster.dhctl?.yandex, cluster.dhctl?.cloud].find(
-    (one) => one?.kind === 'YandexClusterConfiguration',
-  );
+  const yandex = yandexConfigurationOf(cluster);
   if (yandex === undefined) return undefined;
   const document = yandex._document();
   const { masterNodeGroup } = document as unknown as YandexClusterConfigurationProps;
@@ -307,12 +333,15 @@ function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefine
   });
   const zones = Object.fromEntries(moving.map(([key, { value }]) => [/^master\/(\S+)/.exec(key)![1]!, String(value)]));
   const fields = new Map(yandex._guardedFields().map(({ property, value }) => [property, value]));
-  const isSame = ['imageID', 'diskSizeGB', 'diskType'].every((field) => {
+  const changed = (['imageID', 'diskSizeGB', 'diskType'] as const).filter((field) => {
     const property = `masterNodeGroup.instanceClass.${field}`;
-    return deployed?.fields[`YandexClusterConfiguration ${property}`]?.value === fields.get(property);
+    return deployed?.fields[`YandexClusterConfiguration ${property}`]?.value !== fields.get(property);
   });
+  const { instanceClass: wanted } = masterNodeGroup;
+  const values = Object.fromEntries(changed.map((field) => [field, wanted[field]]));
+  const instanceClass = withoutAbsent({ imageID: wanted.imageID, ...values });
   return {
-    ...(moving.length > 0 && isSame ? {} : { image: masterNodeGroup.instanceClass.imageID }),
+    ...(moving.length > 0 && changed.length === 0 ? {} : { image: wanted.imageID, instanceClass }),
     ...(moving.length === 0 ? {} : { zones }),
   };
 }

@@ -35,6 +35,7 @@ import { StaticNodeGroup } from './nodes/static-node-group';
 import type { DeckhouseRelease } from './release';
 import type { SSHConfigProps } from './resources/dhctl-documents';
 import { KNOWN_SIZE } from './rules/nodes/quorum';
+import type { DeckhouseRegistry } from './settings/deckhouse-registry';
 
 /** The objects and files of a Deckhouse cluster. */
 export class DeckhouseCluster {
@@ -60,6 +61,12 @@ export class DeckhouseCluster {
    * @internal
    */
   public readonly _bootstrapScript: OutputFile | undefined;
+  /**
+   * The registry in the settings of the module `deckhouse`.
+   *
+   * @internal
+   */
+  public readonly _registry: DeckhouseRegistry | undefined;
   private readonly groups = new Map<string, NodeGroupBase>();
   /** Host groups that the program has not described yet. */
   private readonly undescribed = new Set<NodeGroupBase>();
@@ -149,6 +156,7 @@ export class DeckhouseCluster {
       const address = host?.address.ifFixed;
       this.dhctl = attempt(() => this.makeDhctl(props, ssh, address, provider));
       const registry = props.deckhouse?.registry;
+      this._registry = registry;
       this._bootstrapScript = attempt(
         () => this.dhctl && writeBootstrapScript(context, { dhctl: this.dhctl, release, registry, address, ssh }),
       );

@@ -166,6 +166,6 @@ function stepsProblem(steps: readonly Step[]): string | undefined {
   return undefined;
 }
 
-function workOf({ commands, question, fallback, toType }: Step): string {
-  return JSON.stringify([commands, question, fallback, toType]);
+function workOf({ commands, question, fallback, toType, interactive }: Step): string {
+  return JSON.stringify([commands, question, fallback, toType, interactive]);
 }

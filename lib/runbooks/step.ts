@@ -97,6 +97,13 @@ export interface Step {
    */
   readonly toType?: string;
   /**
+   * Bash code for the workstation that does a manual step in the operator's terminal, if the script has set
+   * `is_interactive`. It runs once, in place of printing the task. `$1` is the host, and `$2` the task.
+   *
+   * @default - the script prints the task, and waits
+   */
+  readonly interactive?: string;
+  /**
    * A command with which the operator can inspect the result, on the step's first host.
    *
    * @default - nothing to type

@@ -153,7 +153,7 @@ describe('a change that waits for its runbook', () => {
   it.each([
     ['the number of masters', 3, { masters: 1 }, 'run kvorum.out/prod/runbooks/scale-masters.md'],
     ['their image', 3, { cloud: { masters: newImage } }, 'run kvorum.out/prod/runbooks/rebuild-masters.md'],
-    ['the image of a single one', 1, { cloud: { masters: newImage } }, 'dhctl would delete the only master'],
+    ['the image of a single one', 1, { cloud: { masters: newImage } }, 'dhctl would offer to scale to three masters'],
   ])('in a cloud has a runbook for %s, where dhctl applies it', (_, masters, change, fix) => {
     const { app } = changed(inCloud({ masters, ...change }), adopted(inCloud({ masters }), folder()));
     expect(printed()).toContain(fix);
@@ -166,6 +166,36 @@ describe('a change that waits for its runbook', () => {
     const script = outputOf(app, 'prod/runbooks/rebuild-masters.sh');
     expect(script).toContain(newImage.instanceClass.imageID);
     expect(script).toContain(`plan=${runbooks['rebuild-masters']}\n`);
+  });
+
+  it('gives the runbook a new boot disk to set, not only the image', () => {
+    const masters = { instanceClass: { cores: 4, memory: 8192, imageID: 'fd80example0image000', diskSizeGB: 100 } };
+    const { app } = changed(inCloud({ cloud: { masters } }), adopted(inCloud(), folder()));
+    expect(outputOf(app, 'prod/runbooks/rebuild-masters.sh')).toContain(
+      `edit_secret '{"masterNodeGroup":{"instanceClass":{"imageID":"fd80example0image000","diskSizeGB":100}}}'`,
+    );
+  });
+
+  it.each([
+    ['follow their number', ['Auto', 'Auto', 'Auto'], true],
+    ['also change for a running master', ['198.51.100.1', 'Auto', 'Auto'], false],
+  ])('leaves public addresses of masters that %s to the runbook: %j, %s', (_, addresses, isByRunbook) => {
+    const program = (externalIPAddresses: readonly string[]): Program => {
+      const masters = { instanceClass: { ...newImage.instanceClass, externalIPAddresses } };
+      return inCloud({ masters: externalIPAddresses.length, cloud: { masters } });
+    };
+    const { app, text } = changed(program(addresses), adopted(program(['Auto']), folder()));
+    expect(outputOf(app, 'prod/runbooks/scale-masters.sh').includes(JSON.stringify(addresses))).toBe(isByRunbook);
+    expect(text.includes('No apply makes this change')).toBe(!isByRunbook);
+  });
+
+  const registry = { mode: 'Unmanaged', unmanaged: { imagesRepo: 'registry.example.org/d8/ce' } } as const;
+  it.each([
+    [{}, "repository=''"],
+    [{ deckhouse: { registry } }, 'repository=registry.example.org/d8/ce '],
+  ])("runs the installer from the program's registry, if it has one: %j", (deckhouse, line) => {
+    const { app } = changed(inCloud({ masters: 1, deckhouse }), adopted(inCloud({ deckhouse }), folder()));
+    expect(outputOf(app, 'prod/runbooks/scale-masters.sh')).toContain(line);
   });
 
   it('has its new manifests next to the runbook, in apply order', () => {

@@ -36,13 +36,7 @@ export abstract class OperatorMachine {
    * @param typed What the operator types.
    */
   public async operate(path: string, args: readonly string[] = [], typed = 'judged'): Promise<Outcome> {
-    const env = {
-      PATH: process.env.PATH ?? '',
-      HOME: join(this.folder, 'operator'),
-      KVORUM_SSH: join(this.folder, 'ssh'),
-      ...(this.kubectl === undefined ? {} : { KVORUM_KUBECTL: this.kubectl }),
-      ...(this.slowEtcdMs === undefined ? {} : { KVORUM_SLOW_ETCD_MS: String(this.slowEtcdMs) }),
-    };
+    const env = this.environment;
     const child = spawn('nsenter', [...this.inOperator, 'setsid', 'bash', path, ...args], { env, stdio: 'pipe' });
     let [stdout, stderr] = ['', ''];
     this.said = '';
@@ -54,6 +48,22 @@ export abstract class OperatorMachine {
     const [code] = (await once(child, 'close')) as [number | null];
     clearTimeout(timer);
     return { code, stdout, stderr };
+  }
+
+  /** The variables of the operator's shell. */
+  public get environment(): Readonly<Record<string, string>> {
+    return {
+      PATH: process.env.PATH ?? '',
+      HOME: join(this.folder, 'operator'),
+      KVORUM_SSH: join(this.folder, 'ssh'),
+      ...(this.kubectl === undefined ? {} : { KVORUM_KUBECTL: this.kubectl }),
+      ...(this.slowEtcdMs === undefined ? {} : { KVORUM_SLOW_ETCD_MS: String(this.slowEtcdMs) }),
+    };
+  }
+
+  /** The command line that runs a command on this machine. */
+  public enter(...command: readonly string[]): readonly string[] {
+    return ['nsenter', ...this.inOperator, ...command];
   }
 
   /** Kills a script that runs. */

@@ -275,7 +275,9 @@ describe("a change that only reaches dhctl's files", () => {
     ['labels in a cloud', inCloud(), inCloud({ cloud: { labels: { team: 'a' } } }), 'provider-cluster'],
   ])('is not ordinary, and has a command: %s', (_, before, after, document) => {
     const { code, text } = changed(after, adopted(before, folder()));
-    expect([code, text]).toEqual([2, expect.stringContaining(`Use \`dhctl config edit ${document}-configuration\`.`)]);
+    const next = document === 'provider-cluster' ? ', then `dhctl converge`' : '';
+    const advice = `Use \`dhctl config edit ${document}-configuration\`${next}.`;
+    expect([code, text]).toEqual([2, expect.stringContaining(advice)]);
     expect(text).not.toContain('ordinary');
     expect(takeOrdinaryChanges(recordOf(before), recordOf(after)).taken).toEqual([]);
   });

@@ -33,7 +33,7 @@ export interface PlatformRules {
 }
 
 /** What delivers a row. The note is used if the row has none. */
-export type RowDelivery = Pick<Row, 'delivery' | 'command' | 'note'>;
+export type RowDelivery = Pick<Row, 'delivery' | 'command' | 'nextCommand' | 'note'>;
 
 /** A cluster as it is deployed, and as the program describes it. */
 export interface Records {

@@ -42,11 +42,14 @@ export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[]
 function commandSteps({ name, changes }: PlacedCluster): readonly string[] {
   const byCommand = groupBy(
     changes.filter((change) => isForPerson(change) && change.command !== undefined),
-    ({ command }) => command!.map(quoteBashWord).join(' '),
+    ({ command, nextCommand }) =>
+      [command, nextCommand]
+        .flatMap((words) => (words ? `\`${words.map(quoteBashWord).join(' ')}\`` : []))
+        .join(', then '),
   );
   return [...byCommand].map(
     ([command, rows]) =>
-      `No apply makes this change to ${name}: ${rows.map(describeChange).join('; ')}. Use \`${command}\`.`,
+      `No apply makes this change to ${name}: ${rows.map(describeChange).join('; ')}. Use ${command}.`,
   );
 }
 

@@ -2,6 +2,7 @@ import type { Records, RowDelivery } from '../../changes/compare/platform-rules'
 import { kindOf } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
 
+const PROVIDER_DOCUMENT = 'provider-cluster-configuration';
 const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config|connection)\.yml$/;
 
 /** What delivers the changes that are not in the manifests of a Deckhouse cluster. Undefined for all other changes. */
@@ -26,12 +27,14 @@ export function delivery(row: DraftRow, { before, after }: Records): RowDelivery
   // No script upgrades Kubernetes: Deckhouse does that once the document has the new version.
   if (document === undefined || (effect === 'needs a runbook' && change !== 'upgrades Kubernetes')) return undefined;
   if (effect === 'new machines only') return { delivery: 'none' };
-  return { delivery: 'person', command: ['dhctl', 'config', 'edit', document] };
+  const edit: RowDelivery = { delivery: 'person', command: ['dhctl', 'config', 'edit', document] };
+  // The edit changes no machine, and the hourly converge skips what it considers destructive.
+  return document === PROVIDER_DOCUMENT ? { ...edit, nextCommand: ['dhctl', 'converge'] } : edit;
 }
 
 /** The name under which dhctl edits the document that a cluster keeps after its bootstrap. */
 function editedDocument(kind: string): string | undefined {
   if (kind === 'ClusterConfiguration') return 'cluster-configuration';
   if (kind === 'StaticClusterConfiguration') return 'static-cluster-configuration';
-  return kind === 'node' || kind.endsWith('ClusterConfiguration') ? 'provider-cluster-configuration' : undefined;
+  return kind === 'node' || kind.endsWith('ClusterConfiguration') ? PROVIDER_DOCUMENT : undefined;
 }

@@ -49,6 +49,13 @@ function selectorEffect(before?: RecordedField, after?: RecordedField): Verdict 
     : { effect: 'refused', note: 'keep the selector, with `count: 0`' };
 }
 
+/** Whether a list of public addresses only got longer or shorter, so that the machines that stay keep theirs. */
+export function isResized(before: unknown, after: unknown): boolean {
+  const [old, wanted] = [itemsAt(before), itemsAt(after)];
+  const common = Math.min(old.length, wanted.length);
+  return common > 0 && old.length !== wanted.length && old.slice(0, common).every((one, i) => one === wanted[i]);
+}
+
 /** Each machine gets the address at its index in the list. */
 function publicAddressEffect(before?: RecordedField, after?: RecordedField): Verdict {
   const wanted = itemsAt(after?.value);

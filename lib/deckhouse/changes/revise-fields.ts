@@ -7,17 +7,19 @@ import { keysOfBoth, splitFieldKey } from '../../changes/lock/object-keys';
 import { isTracked } from '../../changes/lock/tracked-fields';
 import type { DraftRow } from '../../changes/target';
 import { startRow } from '../../changes/target';
-import { REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './extra-field-effects';
+import { isResized, REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './extra-field-effects';
 
 /** The dhctl documents that define machines. */
 const MACHINE_DOCUMENT = /^\w+ClusterConfiguration$/;
 /** What Deckhouse does to machines without confirmation. */
 const AUTOMATIC_EFFECTS: readonly ChangeEffect[] = ['stops machines', 'adds or removes nodes'];
 
+const MASTER_ADDRESSES = 'masterNodeGroup.instanceClass.externalIPAddresses';
+
 const CONVERGES = 'Deckhouse applies it automatically within an hour after `dhctl config edit`';
 const PAUSES = 'it pauses the hourly converge of Deckhouse first: do not run `dhctl config edit` before it';
 const ONLY_MASTER =
-  'dhctl would delete the only master. Revert this change, scale to three masters, make the change, and scale back';
+  'dhctl would offer to scale to three masters and back, without the checks of a runbook. Revert this change, scale to three masters, make the change, and scale back';
 const ANY_MACHINE = 'Deckhouse chooses which machines to clean up';
 
 /** Adjusts the rows of changed fields to the way dhctl and Deckhouse manage machines and versions. */
@@ -59,6 +61,14 @@ function reviseRow(row: DraftRow, key: string, { before, after }: Records): Draf
   const definesMachines = MACHINE_DOCUMENT.test(row.target.name);
   if (definesMachines && row.runbook === REBUILD_MASTERS && before.masters === 1) {
     return { ...row, note: ONLY_MASTER, fix: ONLY_MASTER };
+  }
+  const isScaled = before.masters !== after.masters;
+  if (isScaled && row.property === MASTER_ADDRESSES && isResized(from?.value, to?.value)) {
+    return {
+      ...row,
+      ...needsRunbook(SCALE_MASTERS),
+      note: 'the runbook sets them together with the number of masters',
+    };
   }
   if (row.note !== undefined) return row;
   if (row.property === 'spec.staticInstances.count' && Number(to?.value ?? 0) < Number(from?.value)) {

@@ -12,6 +12,8 @@ const PUBLIC_REPOSITORY = 'registry.deckhouse.io/deckhouse/ce';
 export class InstallerRegistry {
   /** The address of the images. Its path ends with the edition. */
   public readonly repository: string;
+  /** Whether it is the address that a program gets if it names none. */
+  public readonly isDefault: boolean;
   /** The host of the registry, with its port. */
   public readonly host: string;
   /** The user in one line and the password in the next; undefined if the program has no credentials. */
@@ -25,6 +27,7 @@ export class InstallerRegistry {
     const fieldsWith = (text: (secret: SecretValue) => string): unknown => document.render(text).deckhouse;
     const shown = fieldsWith(({ placeholder }) => placeholder);
     this.repository = (stringAt(shown, 'imagesRepo') ?? PUBLIC_REPOSITORY).replace(/\/$/, '');
+    this.isDefault = this.repository === PUBLIC_REPOSITORY;
     this.host = this.repository.split('/')[0]!;
     if (['license', 'password', 'registryDockerCfg'].every((name) => stringAt(shown, name) === undefined)) return;
     const { secrets } = document;

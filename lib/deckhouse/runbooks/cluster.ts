@@ -49,6 +49,19 @@ export interface DeckhouseRunbooksProps {
    * @default - the first one
    */
   readonly bootstrapped?: readonly string[];
+  /**
+   * The address of the Deckhouse images, for example `registry.example.org/deckhouse/ee`. In a cloud, scripts run the
+   * installer from there.
+   *
+   * @default - the public registry, with the edition that the cluster runs
+   */
+  readonly repository?: string;
+  /**
+   * The SSH public key of the machines in a cloud. Scripts give dhctl the matching private key, from a file or the agent.
+   *
+   * @default - dhctl gets the key files that ssh would try, or else the agent
+   */
+  readonly sshPublicKey?: string;
 }
 
 const PROPS = object<DeckhouseRunbooksProps>({
@@ -59,6 +72,8 @@ const PROPS = object<DeckhouseRunbooksProps>({
   arbiter: optional(HOST),
   workers: optional(HOSTS),
   bootstrapped: optional(list(text(SUBDOMAIN_PATTERN))),
+  repository: optional(text()),
+  sshPublicKey: optional(text()),
 });
 
 /** The notice for a release that is newer than the runbooks were written for. */
@@ -82,6 +97,10 @@ export class DeckhouseRunbookCluster extends RunbookCluster {
   public readonly release: string;
   /** The masters and the arbiter that have no StaticInstance. */
   public readonly bootstrapped: readonly string[];
+  /** The address of the Deckhouse images; undefined for the public registry. */
+  public readonly repository: string | undefined;
+  /** The SSH public key of the machines in a cloud, if it is known. */
+  public readonly sshPublicKey: string | undefined;
 
   /**
    * @param machines Where the machines come from. `cloud`: dhctl creates them.
@@ -104,6 +123,8 @@ export class DeckhouseRunbookCluster extends RunbookCluster {
     const parts = buildScriptParts(machines, release, arbiter?.name, workers);
     super({ name, etcd, masters, workers, places: STATIC_POD, arbiter: arbiter?.name, parts });
     this.release = release;
+    this.repository = given.repository;
+    this.sshPublicKey = given.sshPublicKey;
     this.bootstrapped = given.bootstrapped ?? given.masters.slice(0, 1).map((host) => host.name);
   }
 

@@ -2,7 +2,7 @@
 
 # @give_address@
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
-again='' announced='' passed='' powered_off='' skipped=''
+again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
 harmless=@harmless@ in_turn=@in_turn@
 # @unset@
 # What an operator types again to go on with this run.

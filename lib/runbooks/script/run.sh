@@ -162,14 +162,21 @@ show_failure() {
   say "        ${1//$'\n'/$'\n'        }"
   next_report=$((SECONDS + 30))
 }
+show_hint() { say "      ${1//$'\n'/$'\n'      }"; }
+# show_task KIND HINT: tells the operator what to do, and what to type.
+show_task() {
+  if [ -n "$2" ]; then show_hint "$2"; fi
+  if declare -F "type_$1" > /dev/null; then "type_$1" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
+}
 # step ID KIND SECONDS HOSTS TITLE WAY_BACK [PHRASE [HINT]]
 step() {
   local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' told='' shown='' failures=0 is_harmless title
-  local repeats=0 next_report=0 log_size output
+  local repeats=0 next_report=0 log_size output interacts=''
   if [ -n "$again" ] || [[ " $skipped " = *" $id "* ]]; then return; fi
   read -ra hosts <<< "$4"
   title=$(in_language "$5")
   current="$id, $title" way_back=$(in_language "$6")
+  if [ -n "$is_interactive" ] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
   while :; do
     look "$kind" "${hosts[@]}"
     if [ -z "$undone$unclear" ]; then break; fi
@@ -182,13 +189,15 @@ step() {
         *" $id "*) ;;
         *)
           say "      $id: $title"
-          if [ -n "${8-}" ]; then say "      $(in_language "$8")"; fi
-          if declare -F "type_$kind" > /dev/null; then "type_$kind" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
+          if [ -z "$interacts" ]; then show_task "$kind" "$(in_language "${8-}")"; fi
           ;;
       esac
       told=yes announced="$announced $id"
     fi
-    if [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
+    if [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
+      "interact_$kind" "${hosts[0]}" "$(in_language "${8-}")"
+      acted=yes begin=$SECONDS
+    elif [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
       if [ -n "${7-}" ] && [ "$confirmed" != "$id" ]; then
         # A reason of several lines lists what would be lost.
         case $reason in *$'\n'*) say "      $reason" ;; esac

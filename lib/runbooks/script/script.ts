@@ -153,7 +153,7 @@ function renderDefinitions(input: ScriptInput): string {
 
 /** The functions for a kind of step: its check and its action. */
 function functionsOf(step: Step, { parts }: RunbookCluster): readonly string[] {
-  const { kind, title, question, commands, fallback, toType } = step;
+  const { kind, title, question, commands, fallback, toType, interactive } = step;
   const body = commands.map(commandLines).join('\n');
   const about = parts.itself === undefined ? 'about "$1"' : 'find_masters\nabout "$1"';
   return [
@@ -162,6 +162,7 @@ function functionsOf(step: Step, { parts }: RunbookCluster): readonly string[] {
     ...(body === '' ? [] : [`do_${kind}() {\n${about}\n${body}\n}`]),
     ...(fallback === undefined ? [] : [`fallback_${kind}() {\n${fallback}\n}`]),
     ...(toType === undefined ? [] : [`type_${kind}() {\n${toType}\n}`]),
+    ...(interactive === undefined ? [] : [`interact_${kind}() {\n${interactive}\n}`]),
     '',
   ];
 }

@@ -45,13 +45,19 @@ test('each leaving master gets a converge, after the remaining ones are checked'
     ...ofHost('master-3'),
     ...ofHost('master-2'),
     'ha-off',
+    'converged',
     'converger-on',
     'queue-after',
   ]);
   const leave = plan.steps.find(({ id }) => id === 'leave-master-3')!;
-  expect(leave.expect.en).toMatch(
-    /yes to prompts about master-3 [^]* Next: master-2\. Do not answer the prompt for a machine until this script/,
-  );
+  expect(leave.expect.en).toMatch(/^- DELETE objects, for master-3: `y`.*\n- DELETE objects, for master-2: `n`/m);
+});
+
+test("the answers to a converge keep dhctl's safeguards on", () => {
+  const { steps } = planOf(Operation.rebuildMasters(), 3);
+  const { en } = steps.find(({ id }) => id === 'leave-master-3')!.expect;
+  expect(en).toMatch(/^- master names and their addresses.*: `y`\. If a pair is wrong, press Ctrl-C/m);
+  expect(en).toMatch(/^- wait for another master to be ready: `y`$/m);
 });
 
 test("masters are rebuilt in dhctl's order, and only outdated ones are touched", () => {

@@ -1,7 +1,6 @@
 /**
- * As much of dhctl as a runbook meets in a cloud: it makes the masters that its configuration names and those whose machines are gone, and
- * takes others away, with the last one first and a question before each. Machines, members and nodes are real; it never asks whether the
- * other masters are well. It knows the machines by its state, which is in Secrets.
+ * The cloud and the cluster that dhctl works on. Machines, members and nodes are real. Like dhctl, it knows the machines by its state,
+ * which is in Secrets.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,17 +8,15 @@ import { join } from 'node:path';
 import { load } from 'js-yaml';
 
 import { until } from '../run';
+import type { Cloud, KnownMaster, MasterSettings } from './dhctl-commands';
 import type { StaticPlatform } from './static-platform';
 
 const SECRET = ['-n', 'kube-system', 'get', 'secret', 'd8-provider-cluster-configuration'];
+const LEASE = ['lease', 'd8-converge-lock', '-n', 'd8-system'];
 const KEY = 'cloud-provider-cluster-configuration.yaml';
 const ROLES = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master', 'node.deckhouse.io/group'];
 const STATE = 'node.deckhouse.io/terraform-state';
 const NAME = 'node.deckhouse.io/node-name';
-
-interface Configuration {
-  readonly masterNodeGroup: { readonly replicas: number; readonly instanceClass: { readonly imageID: string } };
-}
 
 interface Secret {
   readonly metadata: { readonly labels: Readonly<Record<string, string>> };
@@ -32,8 +29,8 @@ interface MasterState {
   readonly image: string;
 }
 
-/** dhctl, and the operator who types its commands and answers its questions. */
-export class Dhctl {
+/** The cloud for `DhctlCommands`, and shortcuts for an operator who runs dhctl in a second terminal. */
+export class Dhctl implements Cloud {
   /** @param equip Gives a machine more than its platform does, before it becomes a master. */
   public constructor(
     private readonly platform: StaticPlatform,
@@ -51,33 +48,82 @@ export class Dhctl {
       `  replicas: ${replicas}`,
       `  instanceClass: {cores: 4, imageID: ${imageID}}`,
     ].join('\n');
-    await this.write('kube-system', 'd8-provider-cluster-configuration', { [KEY]: text });
+    await this.writeConfiguration(text);
     if ((await this.states()).size > 0) return;
     await this.platform.kubectl(['create', 'namespace', 'd8-system']);
     await this.write('d8-system', 'd8-cluster-terraform-state', { state: 'network' });
     await this.remember('etcd-1', imageID);
   }
 
-  /**
-   * `dhctl converge`.
-   *
-   * @param mayGo Ends when the operator says yes to the question about a master.
-   */
-  public async converge(mayGo: (name: string) => Promise<void> = () => Promise.resolve()): Promise<void> {
-    const { replicas, instanceClass } = (await this.configuration()).masterNodeGroup;
-    const before = await this.states();
-    for (let number = 1; number <= replicas; number++) {
-      if (!before.has(`etcd-${number}`)) await this.make(`etcd-${number}`, instanceClass.imageID);
-    }
-    for (const name of [...before.keys()].sort().reverse()) {
-      const isExtra = Number(name.slice('etcd-'.length)) > replicas;
-      const { machine, image } = before.get(name)!;
-      const isThere = machine === this.machineOf(name);
-      if (isThere && !isExtra && image === instanceClass.imageID) continue;
-      await mayGo(name);
-      if (isThere) await this.destroy(name);
-      if (!isExtra) await this.make(name, instanceClass.imageID);
-    }
+  /** A `dhctl converge` that creates the masters that are new, and then those whose machines are gone, the last one first. */
+  public async converge(): Promise<void> {
+    const { replicas, instanceClass } = await this.settings();
+    const known = await this.masters();
+    const names = Array.from({ length: replicas }, (_, i) => this.nameOf(i));
+    const gone = names.filter((name) => known.get(name)?.exists === false).reverse();
+    for (const name of [...names.filter((one) => !known.has(one)), ...gone])
+      await this.create(name, instanceClass.imageID);
+  }
+
+  public nameOf(index: number): string {
+    return `etcd-${index + 1}`;
+  }
+
+  public async readConfiguration(): Promise<string> {
+    const { data } = JSON.parse(await this.platform.kubectl([...SECRET, '-o', 'json'])) as Secret;
+    return Buffer.from(data[KEY]!, 'base64').toString();
+  }
+
+  public writeConfiguration(text: string): Promise<void> {
+    return this.write('kube-system', 'd8-provider-cluster-configuration', { [KEY]: text });
+  }
+
+  public async settings(): Promise<MasterSettings> {
+    return (load(await this.readConfiguration()) as { masterNodeGroup: MasterSettings }).masterNodeGroup;
+  }
+
+  public async masters(): Promise<ReadonlyMap<string, KnownMaster>> {
+    const states = [...(await this.states())];
+    return new Map(
+      states.map(([name, { machine, image }]) => [name, { image, exists: machine === this.machineOf(name) }]),
+    );
+  }
+
+  public async create(name: string, image: string): Promise<void> {
+    if (this.machineOf(name) !== undefined) throw new Error(`the cloud has a machine ${name} already`);
+    this.platform.deeds.push(`make ${name}`);
+    await this.platform.newMachine(name);
+    this.equip(name);
+    await this.platform.makeMaster(name);
+    await this.remember(name, image);
+  }
+
+  public async destroy(name: string): Promise<void> {
+    const { hosts, deeds } = this.platform;
+    if (this.platform.voice === name) this.platform.voice = name === 'etcd-1' ? 'etcd-2' : 'etcd-1';
+    await this.platform.kubectl(['label', 'node', name, ...ROLES.map((role) => `${role}-`)]);
+    const members = (): Promise<string> => hosts.etcdctl(this.platform.voice, 'member', 'list');
+    await until(`${name} has left etcd`, async () => !(await members()).includes(`, ${name}, `));
+    await this.platform.kubectl(['delete', 'node', name]);
+    await hosts.powerOff(name, true);
+    deeds.push(`destroy ${name}`);
+  }
+
+  public async forget(name: string): Promise<void> {
+    await this.platform.kubectl(['-n', 'd8-system', 'delete', 'secret', `d8-node-terraform-state-${name}`]);
+  }
+
+  public async isLocked(): Promise<boolean> {
+    return (await this.platform.kubectl(['get', ...LEASE, '--ignore-not-found', '-o', 'name'])) !== '';
+  }
+
+  public async setLock(isHeld: boolean): Promise<void> {
+    const spec = { leaseDurationSeconds: 300, renewTime: new Date().toISOString().replace('Z', '000Z') };
+    const metadata = { name: 'd8-converge-lock', namespace: 'd8-system' };
+    const lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec };
+    await (isHeld
+      ? this.platform.kubectl(['create', '--filename=-'], lease)
+      : this.platform.kubectl(['delete', ...LEASE]));
   }
 
   /** Writes the state of a master: with the machine that it has, or with another one. */
@@ -99,31 +145,6 @@ export class Dhctl {
   private machineOf(name: string): string | undefined {
     const file = join(this.platform.hosts.folder, name, 'etc/machine-id');
     return existsSync(file) ? readFileSync(file, 'utf8').trim() : undefined;
-  }
-
-  private async configuration(): Promise<Configuration> {
-    const { data } = JSON.parse(await this.platform.kubectl([...SECRET, '-o', 'json'])) as Secret;
-    return load(Buffer.from(data[KEY]!, 'base64').toString()) as Configuration;
-  }
-
-  private async make(name: string, image: string): Promise<void> {
-    if (this.machineOf(name) !== undefined) throw new Error(`the cloud has a machine ${name} already`);
-    this.platform.deeds.push(`make ${name}`);
-    await this.platform.newMachine(name);
-    this.equip(name);
-    await this.platform.makeMaster(name);
-    await this.remember(name, image);
-  }
-
-  private async destroy(name: string): Promise<void> {
-    const { hosts, deeds, voice } = this.platform;
-    await this.platform.kubectl(['label', 'node', name, ...ROLES.map((role) => `${role}-`)]);
-    const members = (): Promise<string> => hosts.etcdctl(voice, 'member', 'list');
-    await until(`${name} has left etcd`, async () => !(await members()).includes(`, ${name}, `));
-    await this.platform.kubectl(['delete', 'node', name]);
-    await hosts.powerOff(name, true);
-    await this.platform.kubectl(['-n', 'd8-system', 'delete', 'secret', `d8-node-terraform-state-${name}`]);
-    deeds.push(`destroy ${name}`);
   }
 
   private async write(

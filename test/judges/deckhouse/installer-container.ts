@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -42,4 +43,18 @@ export class InstallerContainer {
     const file = join(this.folder, name);
     return existsSync(file) ? readFileSync(file, 'utf8').trimEnd().split('\n') : [];
   }
+}
+
+/**
+ * Gives an operator a key, and an ssh that names it as its login.
+ *
+ * @param ssh The program that reaches the hosts, with an address and a command.
+ * @returns The value of KVORUM_SSH.
+ */
+export function addSshLogin(container: InstallerContainer, ssh: string): string {
+  const key = join(container.folder, 'key');
+  execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key]);
+  const settings = `if [[ $* = *'-T -G '* ]]; then printf 'user ubuntu\\nidentityfile %s\\n' '${key}' && exit; fi`;
+  container.write('programs/ssh', `#!/bin/bash\n${settings}\nexec '${ssh}' "\${@: -2}"\n`);
+  return 'ssh';
 }

@@ -35,9 +35,9 @@ afterEach(() => world.end());
 
 const toThree = (): Plan => planOf(Operation.scaleMasters({ to: ['master-1', 'master-2', 'master-3'] }), SHAPE);
 
-/** Types the last block of the document that prints commands. */
+/** Types the block of the document that prints the commands for the last master. Only the final check follows it. */
 async function printed(plan: Plan, ssh: string): Promise<readonly string[]> {
-  const [, block = ''] = [...plan.markdown().matchAll(/commands to type:\n\n```sh\n([^]*?)\n```/g)].at(-1) ?? [];
+  const [, block = ''] = [...plan.markdown().matchAll(/commands to type:\n\n```sh\n([^]*?)\n```/g)].at(-2) ?? [];
   const { code, stdout, stderr } = await world.run(block, [], undefined, { KVORUM_SSH: ssh });
   expect([code, stderr]).toEqual([0, '']);
   return stdout.replace(world.path('home'), '~').trim().split('\n');

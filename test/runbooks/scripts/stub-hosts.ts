@@ -35,7 +35,7 @@ export class StubHosts {
   public constructor(private readonly members: readonly ShapeHost[]) {
     const { folder } = this;
     const programs = join(folder, 'programs');
-    for (const path of ['power', 'home/.kube']) mkdirSync(join(folder, path), { recursive: true });
+    for (const path of ['power', 'home/.kube', 'tmp']) mkdirSync(join(folder, path), { recursive: true });
     cpSync(STUBS, programs, { recursive: true });
     for (const { address } of members) {
       this.write(address, 'etcd');
@@ -142,6 +142,16 @@ export class StubHosts {
     return this.find('calls') !== undefined;
   }
 
+  /** The variables of the operator's shell. */
+  public get environment(): Readonly<Record<string, string>> {
+    const { folder } = this;
+    const programs = this.path('programs');
+    return {
+      ...{ PATH: `${programs}:${process.env.PATH ?? ''}`, HOME: this.path('home'), TMPDIR: this.path('tmp') },
+      ...{ LAB: folder, KVORUM_SSH: join(programs, 'ssh'), STUBS, ...stubShellEnv(folder) },
+    };
+  }
+
   /** Runs a script as the operator, with a fake clock. Throws if it uses a command that the stubs do not know. */
   public async run(
     script: string,
@@ -152,14 +162,8 @@ export class StubHosts {
     const { folder } = this;
     const path = join(folder, 'runbook.sh');
     writeFileSync(path, script);
-    const programs = join(folder, 'programs');
-    const tmp = join(folder, 'tmp');
-    mkdirSync(tmp, { recursive: true });
     const child = spawn('bash', [path, ...args], {
-      env: {
-        ...{ PATH: `${programs}:${process.env.PATH ?? ''}`, HOME: join(folder, 'home'), TMPDIR: tmp, LAB: folder },
-        ...{ KVORUM_SSH: join(programs, 'ssh'), STUBS, ...stubShellEnv(folder), ...env },
-      },
+      env: { ...this.environment, ...env },
       stdio: 'pipe',
       detached: true,
     });

@@ -1,6 +1,6 @@
 import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
 import { checkProps } from '../../../core/schema/props';
-import { list, map, object, optional, required, text as textField } from '../../../core/schema/schema';
+import { jsonObject, list, map, object, optional, required, text as textField } from '../../../core/schema/schema';
 import type { RunbookHost } from '../../../runbooks/host';
 import { HOST_OR_NAME, resolveHosts } from '../../../runbooks/masters-to';
 import type { Observed } from '../../../runbooks/observed';
@@ -22,17 +22,28 @@ import { scaleCloudMasters } from './scale-cloud-masters';
 export interface CloudScaleMastersProps {
   /** The final masters: names of existing hosts, and names with addresses of new ones. */
   readonly to: readonly (string | RunbookHost)[];
+  /**
+   * The public addresses of the final masters in Yandex Cloud, one address or `Auto` for each. The script sets them
+   * together with the number.
+   *
+   * @default - the addresses are not changed
+   */
+  readonly externalIPAddresses?: readonly string[];
 }
 
 export type { RebuildMastersProps };
 
-const SCALE = object<CloudScaleMastersProps>({ to: required(list(HOST_OR_NAME)) });
+const SCALE = object<CloudScaleMastersProps>({
+  to: required(list(HOST_OR_NAME)),
+  externalIPAddresses: optional(list(textField({ pattern: /^(?:Auto|[\d.]+)$/, form: 'an IPv4 address, or Auto' }))),
+});
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
 export const REBUILD = object<RebuildMastersProps>({
   image: optional(
     textField({ pattern: /^[\w./:@ -]+$/, form: 'the name of an image, for example fd80example0image000' }),
   ),
+  instanceClass: optional(jsonObject()),
   zones: optional(map(textField(SUBDOMAIN_PATTERN))),
 });
 
@@ -53,10 +64,10 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
 
   /** Changes the number of masters. dhctl makes the change, and the runbook checks when it is safe. */
   public scaleMasters(props: CloudScaleMastersProps): Plan | Refusal {
-    const { to } = checkProps('', SCALE, props);
+    const { to, externalIPAddresses } = checkProps('', SCALE, props);
     return this.byDhctl('scale-masters', () => {
       const masters = resolveHosts(this._cluster, to);
-      return isRefusal(masters) ? masters : scaleCloudMasters(this._cluster, masters);
+      return isRefusal(masters) ? masters : scaleCloudMasters(this._cluster, masters, externalIPAddresses);
     });
   }
 

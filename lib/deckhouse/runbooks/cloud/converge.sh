@@ -24,9 +24,17 @@ migrated_image() {
   # @find_class@
   if [ "$class" != / ]; then
     spec=$(kube get "$class" -o 'jsonpath={.spec}')
-    case $spec in *'"@image@"'*) echo yes ;; *) echo "no: $class has a different image" ;; esac
+    # @has_fields@
     return
   fi
+}
+
+# Answers whether the JSON in spec has all of some values.
+has_fields() {
+  for field in @fields@; do
+    if [[ $spec != *"$field"[,\}]* ]]; then echo "no: the instance class does not have $field" && return; fi
+  done
+  echo yes
 }
 
 migrated_zones() {
@@ -42,15 +50,101 @@ is_set_replicas() {
   # @migrated@
   replicas=$(@configured@)
   if [ -z "$replicas" ]; then return 1; fi
-  if [ "$replicas" = @count@ ]; then echo yes; else echo "no: replicas is $replicas"; fi
+  if [ "$replicas" != @count@ ]; then echo "no: replicas is $replicas" && return; fi
+  # @has_instance_class@
+}
+# An earlier run may have made half of the edit, so the planned masters may already differ.
+interact_set_replicas() {
+  edit_replicas() {
+    # @migrated@
+    edit_secret @patch@
+  }
+  edit_settings "$planned_masters" edit_replicas
+}
+edit_migrated_replicas() {
+  # @find_class@
+  if [ "$class" != / ]; then
+    # @patches@
+    old=$(kube -n kube-system get secret d8-provider-cluster-configuration --ignore-not-found -o name)
+    if [ -z "$old" ]; then return; fi
+  fi
+}
+patch_object() {
+  kube patch @object@ --type=merge --patch=@patch@
+}
+
+has_instance_class() {
+  spec=$(@configured@)
+  if [ -z "$spec" ]; then return 1; fi
+  # @has_fields@
 }
 
 # The new image is set
 is_set_image() {
   # @migrated@
-  class=$(@configured@)
-  if [ -z "$class" ]; then return 1; fi
-  case $class in *'"@image@"'*) echo yes ;; *) echo "no: a different image is set" ;; esac
+  # @has_instance_class@
+  return
+}
+interact_set_image() {
+  edit_image() {
+    # @migrated@
+    edit_secret @patch@
+  }
+  edit_settings '' edit_image
+}
+edit_migrated_image() {
+  # @find_class@
+  if [ "$class" != / ]; then
+    # @patches@
+    return
+  fi
+}
+
+# One converge creates all new masters without a prompt. If it was interrupted, the next step must not start it again.
+converge_planned() {
+  read -ra names <<< "$planned_masters"
+  converge_masters "$2" "${names[@]}"
+}
+converge_host() {
+  converge_masters "$2" "$1"
+}
+converge_old_machine() {
+  allow_differences "$planned_masters"
+  if ! differs "$1"; then
+    stop_change 20 "$(tell 'dhctl would not replace %s. Set the new image first, or pass an earlier --since.' "$1")"
+  fi
+  converge_masters "$2" "$1"
+}
+# A repair must not wait until dhctl can check every machine, or until unrelated differences are resolved.
+converge_lost_master() {
+  has_node() { [ -n "$(kube get node "$1" --ignore-not-found -o name)" ]; }
+  if has_node "$1"; then return; fi
+  wait_while other_dhctl
+  show_hint "$2"
+  tell '      Press Enter once the machine and its disk are deleted:'
+  read -r _ <&7 || give_up 30 "$(tell 'It was not confirmed.')"
+  start_converge
+  has_node "$1" || stop_change 30 "$(tell 'dhctl has ended without finishing %s: it was declined, interrupted, or has failed.' "$1")"
+}
+
+# dhctl has nothing left to change
+is_converged() {
+  if [ -z "$is_interactive" ]; then echo 'yes: not checked. Run dhctl terraform check yourself' && return; fi
+  answer test -z "${differences-unknown}"
+}
+
+# The new machine is a master. Another master answers first, because an interrupted converge may have left no machine to log in to.
+is_come_back_by_converge() {
+  joined=$(@is_master@
+)
+  if [ "$joined" != yes ]; then echo "$joined" && return; fi
+  # @unless_old@
+  echo yes
+}
+
+# Skips a check that was only needed before a master got its new machine. A later master may be missing by now.
+unless_rebuilt() {
+  if [ "$(ask come_back_by_converge @name@)" = yes ]; then echo yes && return; fi
 }
 
 # Another member is the etcd leader

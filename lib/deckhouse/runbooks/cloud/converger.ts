@@ -41,10 +41,12 @@ export function resumeConverger(): Step {
 /**
  * Pauses the automatic converge around some steps. A rerun does not pause it again once dhctl has finished its work in
  * those steps.
+ *
+ * @param last The check that has to pass before it is resumed.
  */
-export function withoutConverger(steps: readonly Step[]): readonly Step[] {
+export function withoutConverger(steps: readonly Step[], last: Step): readonly Step[] {
   const pause = pauseConverger();
   const tasks = steps.filter(({ isByHand }) => isByHand === true).map(({ kind, hosts }) => `${kind}:${hosts[0]}`);
   const question = `${BASH.lines('unless_converged', { tasks: tasks.join(' ') })}\n${pause.question}`;
-  return [{ ...pause, question }, ...steps, resumeConverger()];
+  return [{ ...pause, question }, ...steps, last, resumeConverger()];
 }

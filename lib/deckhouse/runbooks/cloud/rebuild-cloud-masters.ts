@@ -1,3 +1,4 @@
+import { without } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
 import { withQuota } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
@@ -8,7 +9,14 @@ import { joinNames, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { checkHostHealth, checkRemainingMasters, waitForEmptyQueue } from '../steps/checks';
 import { INSTALLER, Installer } from '../steps/installer';
-import { giveUpByConverge, moveLeadership, setImage, waitForRebuiltMaster } from './converge';
+import {
+  checkConverged,
+  giveUpByConverge,
+  moveLeadership,
+  setImage,
+  untilRebuilt,
+  waitForRebuiltMaster,
+} from './converge';
 import { withoutConverger } from './converger';
 import { setZones } from './set-zones';
 
@@ -21,6 +29,13 @@ export interface RebuildMastersProps {
    */
   readonly image?: string;
   /**
+   * The fields of `masterNodeGroup.instanceClass` that the script sets for the new `image`, for example
+   * `{ imageID: 'fd80example0image000' }`.
+   *
+   * @default - the operator edits the configuration
+   */
+  readonly instanceClass?: Readonly<Record<string, unknown>>;
+  /**
    * The masters that move, each with its new zone. Without an `image`, only these get new machines.
    *
    * @default - none moves
@@ -29,21 +44,23 @@ export interface RebuildMastersProps {
 }
 
 /**
- * Recreates the master machines of a Deckhouse cloud cluster in one converge, the last master first.
+ * Recreates the master machines of a Deckhouse cloud cluster with dhctl, the last master first.
  *
  * @param change The new image, as set for dhctl, and the masters that move to another zone. Without either, the
  * operator is responsible for the change.
  */
 export function rebuildCloudMasters(
   cluster: DeckhouseRunbookCluster,
-  { image, zones = {} }: RebuildMastersProps,
+  { image, instanceClass, zones = {} }: RebuildMastersProps,
 ): Procedure | Refusal {
   const { masters } = cluster;
   if (masters.length === 1) return onlyMasterRejection(cluster);
   const moving = masters.filter(({ name }) => Object.hasOwn(zones, name));
   const isMove = image === undefined && moving.length > 0;
   const inTurn = [...(isMove ? moving : masters)].reverse();
-  const installer = new Installer(masters);
+  const installer = new Installer(cluster, masters);
+  // New zones also change subnets and may move workers, so no check can tell whether exactly the planned machines differ.
+  const driver = moving.length === 0 ? [installer.opening(masters)] : [];
   return {
     name: 'rebuild-masters',
     purpose: isMove
@@ -57,37 +74,39 @@ export function rebuildCloudMasters(
     needs: withQuota(
       isMove
         ? text(
-            '{installer} In that container, set the new `zones` with `dhctl config edit provider-cluster-configuration`. Workers in the zones that you remove are moved separately, through their own node groups.',
-            { installer: INSTALLER },
+            'A second terminal for the installer container: the script prints the commands. Workers in the zones that you remove are moved separately, through their own node groups.',
           )
-        : text(
-            '{installer} In that container, set the new image in `masterNodeGroup.instanceClass` with `dhctl config edit provider-cluster-configuration`.',
-            { installer: INSTALLER },
-          ),
+        : image === undefined
+          ? text(
+              '{installer} First set the new image in `masterNodeGroup.instanceClass` with `dhctl config edit provider-cluster-configuration`.',
+              { installer: INSTALLER },
+            )
+          : INSTALLER,
     ),
     options: [SINCE_NEW_IMAGE],
-    opening: `avoid=''\n${SINCE_IS_PAST}`,
+    opening: ["avoid=''", SINCE_IS_PAST, ...driver].join('\n'),
     steps: [
       checkMembersExceptOne(cluster),
       findTools(['serving']),
       backUp(cluster),
-      ...withoutConverger([
-        ...(image === undefined ? [] : [installer.edits(setImage(cluster, image))]),
-        ...(moving.length === 0 ? [] : [installer.edits(setZones(cluster, [...new Set(Object.values(zones))].sort()))]),
-        ...inTurn.flatMap((host, i) => [
-          waitForEmptyQueue(`queue-${host.name}`),
-          checkRemainingMasters(
-            cluster,
-            masters.filter((other) => other !== host),
-            host,
-          ),
-          whileOld(moveLeadership(cluster, host)),
-          installer.converges(giveUpByConverge(host, inTurn.slice(i + 1))),
-          checkMembersBeforeJoin(cluster, host),
-          waitForRebuiltMaster(host),
-          checkHostHealth(cluster, host),
-        ]),
-      ]),
+      ...withoutConverger(
+        [
+          ...(image === undefined ? [] : [installer.edits(setImage(cluster, image, instanceClass))]),
+          ...(moving.length === 0
+            ? []
+            : [installer.edits(setZones(cluster, [...new Set(Object.values(zones))].sort()))]),
+          ...inTurn.flatMap((host) => [
+            waitForEmptyQueue(`queue-${host.name}`),
+            untilRebuilt(checkRemainingMasters(cluster, without(masters, [host]), host), host),
+            whileOld(moveLeadership(cluster, host)),
+            installer.converges(giveUpByConverge(host, inTurn)),
+            checkMembersBeforeJoin(cluster, host),
+            installer.converges(waitForRebuiltMaster(host, inTurn)),
+            checkHostHealth(cluster, host),
+          ]),
+        ],
+        installer.checks(checkConverged('replace', inTurn)),
+      ),
     ],
   };
 }

@@ -33,6 +33,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
   const refused = checkLostMaster(cluster, dead);
   if (refused !== undefined) return refused;
   const machine: Machine = { name: '$dead', address: '$dead_address' };
+  const installer = new Installer(cluster, cluster.masters);
   return {
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
@@ -41,7 +42,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
     ),
     needs: text('The lost machine is powered off or deleted. {installer}', { installer: INSTALLER }),
     options: [deadMaster(dead), ...otherLostMasters(cluster)],
-    opening: [findOthers(cluster), END_IF_IT_WORKS, BASH.lines('find_lost')].join('\n'),
+    opening: [findOthers(cluster), END_IF_IT_WORKS, BASH.lines('find_lost'), installer.opening([])].join('\n'),
     variables: ['dead_address', 'new_address', 'lost_addresses'],
     steps: [
       checkOtherMembers(cluster, machine),
@@ -55,7 +56,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
       requireSilentKubelet(forgetNode(machine)),
       waitForEmptyQueue(),
       checkMembersBeforeJoin(cluster, machine),
-      new Installer(cluster.masters).converges(askForNewMachine(machine)),
+      installer.converges(askForNewMachine(machine)),
       checkHostHealth(cluster, machine),
       resumeConverger(),
       waitForEmptyQueue('queue-after'),

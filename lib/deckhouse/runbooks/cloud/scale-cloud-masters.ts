@@ -19,7 +19,7 @@ import {
 } from '../steps/checks';
 import { INSTALLER, Installer } from '../steps/installer';
 import { ACCEPT } from '../steps/static-instances';
-import { leaveByConverge, moveLeadership, setReplicas, waitForNewMaster } from './converge';
+import { checkConverged, leaveByConverge, moveLeadership, setReplicas, waitForNewMaster } from './converge';
 import { withoutConverger } from './converger';
 
 /**
@@ -28,15 +28,21 @@ import { withoutConverger } from './converger';
  * of this.
  *
  * @param to The final masters.
+ * @param addresses Their public addresses, if they have any.
  */
-export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly RunbookHost[]): Procedure | Refusal {
+export function scaleCloudMasters(
+  cluster: DeckhouseRunbookCluster,
+  to: readonly RunbookHost[],
+  addresses?: readonly string[],
+): Procedure | Refusal {
   const { masters } = cluster;
   const coming = without(to, masters);
   const leaving = without(masters, to).reverse();
   const refused = checkMasterChange(cluster, to, coming, leaving) ?? checkDhctlScaling(masters, coming, leaving);
   if (refused !== undefined) return refused;
   const names = leaving.map(({ name }) => name).join(' ');
-  const installer = new Installer(without(masters, leaving));
+  const installer = new Installer(cluster, [...without(masters, leaving), ...coming]);
+  const planned = [...coming, ...leaving];
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
@@ -50,29 +56,32 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
       ),
     ),
     newHosts: coming,
-    opening: `avoid='${names}' leaving=(${names})`,
+    opening: `avoid='${names}' leaving=(${names})\n${installer.opening(planned)}`,
     variables: ['coming'],
     steps: [
       checkPresentMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
       waitForEmptyQueue(),
-      ...withoutConverger([
-        enableHighAvailability(),
-        installer.edits(setReplicas(cluster, to.length)),
-        ...coming.flatMap((host) => [
-          installer.converges(waitForNewMaster(host, coming)),
-          checkHostHealth(cluster, host),
-        ]),
-        ...leaving.flatMap((host, i) => [
-          waitForEmptyQueue(`queue-${host.name}`),
-          checkRemainingMasters(cluster, [...to, ...leaving.slice(i + 1)], host),
-          whileMember(moveLeadership(cluster, host)),
-          installer.converges(leaveByConverge(host, leaving.slice(i + 1))),
-          checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
-        ]),
-        ...(to.length === 1 ? [disableHighAvailability()] : []),
-      ]),
+      ...withoutConverger(
+        [
+          enableHighAvailability(),
+          installer.edits(setReplicas(cluster, to.length, addresses)),
+          ...coming.flatMap((host) => [
+            installer.converges(waitForNewMaster(host, coming)),
+            checkHostHealth(cluster, host),
+          ]),
+          ...leaving.flatMap((host, i) => [
+            waitForEmptyQueue(`queue-${host.name}`),
+            checkRemainingMasters(cluster, [...to, ...leaving.slice(i + 1)], host),
+            whileMember(moveLeadership(cluster, host)),
+            installer.converges(leaveByConverge(host, leaving)),
+            checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+          ]),
+          ...(to.length === 1 ? [disableHighAvailability()] : []),
+        ],
+        installer.checks(checkConverged(leaving.length === 0 ? 'create' : 'delete', planned)),
+      ),
       waitForEmptyQueue('queue-after'),
     ],
     result: to.map(({ name }) => name),

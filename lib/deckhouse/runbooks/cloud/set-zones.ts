@@ -2,7 +2,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { joinNames, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { ifMigrated, inBothForms, printSettingCommand, setReplicas } from './converge';
+import { ifMigrated, inBothForms, printSettingCommand, SETTING } from './converge';
 import source from './set-zones.sh';
 
 const BASH = new BashFile(source);
@@ -12,7 +12,7 @@ export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly strin
   const ofMasters = '.masterNodeGroup.zones';
   const ofCluster = '.zones';
   return {
-    ...setReplicas(cluster, 0),
+    ...SETTING,
     ...BASH.step('set_zones', {
       of_masters: printSettingCommand(ofMasters, 'kube'),
       of_cluster: printSettingCommand(ofCluster, 'kube'),
@@ -24,7 +24,7 @@ export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly strin
     expect: inBothForms(
       cluster,
       text(
-        'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set `zones` to the list that the program has, including {zones}.',
+        'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set `zones` to the list that the program has, including {zones}. If the next converge asks to change the subnets of these zones, answer `y`.',
         { zones: joinNames(zones) },
       ),
       text('set its `cloudInstances.zones` instead.'),

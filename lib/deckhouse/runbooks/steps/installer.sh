@@ -1,7 +1,17 @@
-# Prints the commands for the second terminal. dhctl pairs the addresses with the masters by their order, and loses its connection to one that leaves.
-installer() {
+# Sets version to the running Deckhouse version, and image to its installer.
+find_image() {
   of_deckhouse() { kube -n d8-system get deployment deckhouse -o "jsonpath={.metadata.annotations.core\.deckhouse\.io/$1}" || true; }
-  edition=$(of_deckhouse edition | tr '[:upper:]' '[:lower:]') version=$(of_deckhouse version) ssh_hosts=()
+  repository=@repository@ version=$(of_deckhouse version)
+  if [ -z "$repository" ]; then
+    edition=$(of_deckhouse edition | tr '[:upper:]' '[:lower:]')
+    repository=registry.deckhouse.io/deckhouse/${edition:-EDITION}
+  fi
+  image=${KVORUM_INSTALLER_IMAGE:-$repository/install:${version:-VERSION}}
+}
+
+# Sets ssh_hosts to the addresses of the Ready masters. dhctl pairs them with the masters by their order, and loses its connection to one that leaves.
+find_ssh_hosts() {
+  ssh_hosts=()
   for name in @staying@; do
     node=$(kube get node "$name" --ignore-not-found \
       -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status} {.status.addresses[?(@.type=="InternalIP")].address}' || true)
@@ -9,11 +19,16 @@ installer() {
     if [ "$ready" = True ]; then ssh_hosts+=("$ip"); fi
   done
   target=${ssh_hosts[0]-}
+}
+
+# Prints the commands for a second terminal.
+installer() {
+  # @find_image@
+  # @find_ssh_hosts@
   # @ssh_login@
   login=(--ssh-agent-private-keys=/tmp/key "${login[@]}")
   for ip in "${ssh_hosts[@]:-ADDRESS}"; do login+=("--ssh-host=$ip"); done
-  printf 'docker run --pull=always -it -v %q registry.deckhouse.io/deckhouse/%q/install:%q bash\n' \
-    "${keys[0]:-KEY_FILE}:/tmp/key:ro" "${edition:-EDITION}" "${version:-VERSION}"
+  printf 'docker run --pull=always -it -v %q %q bash\n' "${keys[0]:-KEY_FILE}:/tmp/key:ro" "$image"
   # @commands@
 }
 

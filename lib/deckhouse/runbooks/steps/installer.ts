@@ -1,21 +1,44 @@
+import { withValues } from '../../../core/output/bash-source';
+import { quoteBashWord } from '../../../core/output/bash-word';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
 import type { Step } from '../../../runbooks/step';
-import { text } from '../../../runbooks/text';
+import { extractBashMessages, text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
 import { DHCTL_LOGIN } from './dhctl-login';
 import source from './installer.sh';
+import { INSTALLER_CONTAINER } from './installer-container';
+import driver from './installer-driver.sh';
 
 const BASH = new BashFile(source);
 
-/** Instructions for running dhctl, shared by every change of masters in a cloud. */
+/** What every change of masters in a cloud needs in order to run dhctl. */
 export const INSTALLER = text(
-  'A second terminal for the installer container, which must be of the same Deckhouse release as the cluster. The script prints the commands: fill in the uppercase placeholders, and your registry address if you have your own. Without an interactive terminal, `dhctl` answers no to every prompt.',
+  'A terminal and docker or podman, with which the script starts dhctl. Without them, or with `KVORUM_DHCTL=manual`, it prints the commands for a second terminal: fill in the uppercase placeholders.',
 );
 
-/** The dhctl commands for the steps that the operator runs in the installer container. */
+/** Runs dhctl for the steps of a runbook: in the operator's terminal if possible, and otherwise by printing its commands. */
 export class Installer {
   /** @param staying The masters that dhctl may connect to, in numeric order. Those that are not Ready are left out. */
-  public constructor(private readonly staying: readonly RunbookHost[]) {}
+  public constructor(
+    private readonly cluster: DeckhouseRunbookCluster,
+    private readonly staying: readonly RunbookHost[],
+  ) {}
+
+  /**
+   * The opening lines of a script that starts dhctl itself. Without them, it only prints the commands.
+   *
+   * @param planned The masters that dhctl may create, replace or delete.
+   */
+  public opening(planned: readonly RunbookHost[]): string {
+    const values = {
+      ...this.lookups(),
+      installer_container: INSTALLER_CONTAINER,
+      planned: quoteBashWord(planned.map(({ name }) => name).join(' ')),
+      public_key: quoteBashWord(/\bAAAA[\w+/=]+/.exec(this.cluster.sshPublicKey ?? '')?.[0] ?? ''),
+    };
+    return `${withValues(driver.trimEnd(), values)}\nprepare_dhctl`;
+  }
 
   /** Adds the commands for editing the configuration to a step. */
   public edits(step: Step): Step {
@@ -27,14 +50,27 @@ export class Installer {
     return this.with(step, ['converge']);
   }
 
+  /** Adds the commands for finding and removing differences to a step. */
+  public checks(step: Step): Step {
+    return this.with(step, ['terraform check', 'converge']);
+  }
+
   private with(step: Step, commands: readonly string[]): Step {
     return {
       ...step,
       toType: BASH.lines('installer', {
-        staying: this.staying.map(({ name }) => name).join(' '),
-        ssh_login: DHCTL_LOGIN,
+        ...this.lookups(),
         commands: commands.map((command) => BASH.lines('dhctl', { command })).join('\n'),
       }),
+      messages: extractBashMessages(`${driver}\n${step.interactive ?? ''}`),
+    };
+  }
+
+  private lookups(): Readonly<Record<string, string>> {
+    return {
+      find_image: BASH.lines('find_image', { repository: quoteBashWord(this.cluster.repository ?? '') }),
+      find_ssh_hosts: BASH.lines('find_ssh_hosts', { staying: this.staying.map(({ name }) => name).join(' ') }),
+      ssh_login: DHCTL_LOGIN,
     };
   }
 }

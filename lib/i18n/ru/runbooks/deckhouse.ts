@@ -74,8 +74,61 @@ export const DECKHOUSE: RunbookCatalogue = {
   'If a master is lost, bring it back first.': 'Если master-узел потерян, сначала верните его.',
   'If a master or the arbiter is lost, run `replace-master` or `replace-arbiter` first. Do not remove a member while another is unreachable.':
     'Если потерян master-узел или арбитр, сначала выполните `replace-master` или `replace-arbiter`. Нельзя удалять участника, пока недоступен другой.',
-  'A second terminal for the installer container, which must be of the same Deckhouse release as the cluster. The script prints the commands: fill in the uppercase placeholders, and your registry address if you have your own. Without an interactive terminal, `dhctl` answers no to every prompt.':
-    'Второй терминал для контейнера установщика того же релиза, что и кластер. Команды выведет скрипт: замените слова, набранные заглавными буквами, и укажите свой registry, если он есть. Без интерактивного терминала `dhctl` считает ответом «нет».',
+  'A terminal and docker or podman, with which the script starts dhctl. Without them, or with `KVORUM_DHCTL=manual`, it prints the commands for a second terminal: fill in the uppercase placeholders.':
+    'Терминал и docker или podman, с помощью которых скрипт запускает dhctl. Без них или с `KVORUM_DHCTL=manual` он выводит команды для второго терминала: замените в них слова, набранные заглавными буквами.',
+  'A second terminal for the installer container: the script prints the commands. Workers in the zones that you remove are moved separately, through their own node groups.':
+    'Второй терминал для контейнера установщика: команды выведет скрипт. Worker-узлы из зон, которые вы покидаете, переносятся отдельно, через свои группы узлов.',
+  '{installer} First set the new image in `masterNodeGroup.instanceClass` with `dhctl config edit provider-cluster-configuration`.':
+    '{installer} Сначала задайте новый образ в `masterNodeGroup.instanceClass` командой `dhctl config edit provider-cluster-configuration`.',
+  '{task} The instance class needs these fields: `{fields}`.':
+    '{task} В классе машин должны быть такие поля: `{fields}`.',
+  '`dhctl converge` creates {names}.': '`dhctl converge` создаст {names}.',
+  '`dhctl converge` removes {name}.': '`dhctl converge` удалит {name}.',
+  '`dhctl converge` replaces the machine of {name}.': '`dhctl converge` заменит машину узла {name}.',
+  'If ssh rejects the new host key of {name}, run `ssh-keygen -R` with its address. If `dhctl converge` was stopped, it has to run again.':
+    'Если ssh не принимает новый ключ хоста {name}, выполните `ssh-keygen -R` с его адресом. Если `dhctl converge` был остановлен, его нужно запустить снова.',
+  'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`, where N is the number at the end of its name. Then `dhctl converge` creates a new one.':
+    'В облаке удалите машину {name} и её диск `kubernetes-data-N`, где N — номер в конце её имени. Затем `dhctl converge` создаст новую.',
+  'each master whose machine and disk you have deleted': 'каждого master-узла, машину и диск которого вы удалили',
+  '`dhctl terraform check` must find no changes. Only if it still lists {names}, `dhctl converge` has to run again.':
+    '`dhctl terraform check` не должен находить изменений. Запускать `dhctl converge` снова нужно, только если в списке остаётся {names}.',
+  'dhctl has nothing left to change': 'У dhctl не осталось изменений',
+  '{task} Answer its prompts:': '{task} Отвечайте на его вопросы так:',
+  'master names and their addresses, or a warning about SSH hosts: `y`. If a pair is wrong, press Ctrl-C: after `n`, dhctl continues without its checks':
+    'имена master-узлов и их адреса или предупреждение о хостах SSH: `y`. Если пара неверна, нажмите Ctrl-C: после `n` dhctl продолжит без своих проверок',
+  'the number of masters can break the cluster: `y`':
+    'число master-узлов может сломать кластер (can break cluster): `y`',
+  '{verb} objects, for {names}: `y`. The prompt names no machine: read the heading above its plan':
+    '{verb} objects для {names}: `y`. Машина в вопросе не названа: смотрите заголовок над планом',
+  '{verb} objects, for {names}: `n`, even if dhctl then reports an error. Each gets its own converge, after the checks of this runbook':
+    '{verb} objects для {names}: `n`, даже если dhctl затем сообщит об ошибке. Для каждого узла будет свой converge, после проверок этого ранбука',
+  'wait for another master to be ready: `y`': 'ждать ли готовности другого master-узла (wait for node): `y`',
+  'continue without a full drain: `n`, and find out which Pod blocks it':
+    'продолжить ли без полного drain: `n`, и выясните, какой под ему мешает',
+  'any other machine, a node template, or taking a single master through three: `n`':
+    'любая другая машина, шаблон узлов или временный переход с одного master-узла на три: `n`',
+  'anything else: press Ctrl-C': 'любой другой вопрос: нажмите Ctrl-C',
+  'This script cannot start dhctl, and will print its commands for a second terminal: %s':
+    'Скрипт не может запустить dhctl и выведет его команды для второго терминала: %s',
+  'The hourly converge stays off until this runbook has finished. To run dhctl yourself, set KVORUM_DHCTL=manual.':
+    'Ежечасный converge остаётся выключенным, пока этот ранбук не завершится. Чтобы запускать dhctl самостоятельно, задайте KVORUM_DHCTL=manual.',
+  'dhctl of an earlier run is still running. If the output of %s ends with a prompt, run: %s':
+    'dhctl из прошлого запуска ещё работает. Если вывод %s заканчивается вопросом, выполните: %s',
+  'another dhctl holds the Lease d8-converge-lock. If it was killed, the Lease expires within five minutes':
+    'другой dhctl удерживает Lease d8-converge-lock. Если он был убит, Lease истечёт в течение пяти минут',
+  'Deckhouse has not stopped the hourly converge yet': 'Deckhouse ещё не остановил ежечасный converge',
+  'dhctl terraform check has no result. Its output ends with:':
+    'dhctl terraform check не дал результата. Конец его вывода:',
+  'dhctl would also change this, which is not part of the plan. Resolve it first:':
+    'dhctl изменил бы и то, чего нет в плане. Сначала устраните эти расхождения:',
+  'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
+  '      Starting dhctl converge:': '      Запускается dhctl converge:',
+  'dhctl has ended without finishing %s: it was declined, interrupted, or has failed.':
+    'dhctl завершился, не закончив работу с %s: изменение отклонено, прервано или не удалось.',
+  'dhctl would not replace %s. Set the new image first, or pass an earlier --since.':
+    'dhctl не собирается заменять %s. Сначала задайте новый образ или укажите более раннее --since.',
+  '      Press Enter once the machine and its disk are deleted:':
+    '      Нажмите Enter, когда машина и её диск будут удалены:',
   'If a master is lost or broken, fix it first. Otherwise `dhctl converge` would remove the healthy masters.':
     'Если master-узел потерян или неисправен, сначала почините его. Иначе `dhctl converge` удалит исправные master-узлы.',
   'If a master is lost, bring it back first. Do not remove a master while another is unreachable.':
@@ -142,13 +195,11 @@ export const DECKHOUSE: RunbookCatalogue = {
     '`true` или пусто. Если вы выключили его раньше сами, остаётся `false`.',
   'disable automatic converge again until `dhctl terraform check` finds no changes':
     'снова отключите автоматический converge, пока `dhctl terraform check` находит изменения',
-  'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set `zones` to the list that the program has, including {zones}.':
-    'В контейнере установщика: `dhctl terraform check` не находит изменений. Затем `dhctl config edit provider-cluster-configuration`: задайте `zones` как в программе, среди них {zones}.',
+  'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set `zones` to the list that the program has, including {zones}. If the next converge asks to change the subnets of these zones, answer `y`.':
+    'В контейнере установщика: `dhctl terraform check` не находит изменений. Затем `dhctl config edit provider-cluster-configuration`: задайте `zones` как в программе, среди них {zones}. Если следующий converge предложит изменить подсети этих зон, ответьте `y`.',
   'set the old zones again': 'верните прежние зоны',
   'Moves masters to other zones: {names}. Each gets a new machine and a new disk, one by one.':
     'Переносит master-узлы в другие зоны: {names}. Каждый по очереди получает новую машину и новый диск.',
-  '{installer} In that container, set the new `zones` with `dhctl config edit provider-cluster-configuration`. Workers in the zones that you remove are moved separately, through their own node groups.':
-    '{installer} В нём задайте новые `zones` командой `dhctl config edit provider-cluster-configuration`. Worker-узлы из зон, которые вы покидаете, переезжают вместе со своими группами.',
   'In the installer container, check that `dhctl terraform check` finds no changes. Then run `dhctl config edit provider-cluster-configuration` and set the image in `masterNodeGroup.instanceClass` to {image}.':
     'В установщике: `dhctl terraform check` не находит изменений. Затем `dhctl config edit provider-cluster-configuration`: задайте в `masterNodeGroup.instanceClass` образ {image}.',
   'set the old image again': 'верните прежний образ',
@@ -163,8 +214,6 @@ export const DECKHOUSE: RunbookCatalogue = {
   'let `dhctl converge` finish: it creates the new machine':
     'дайте `dhctl converge` закончить: он создаст новую машину',
   'The new machine is a master': 'Новая машина стала master-узлом',
-  '`dhctl converge` continues automatically. If ssh rejects the new host key, run `ssh-keygen -R` with the address of the host.':
-    '`dhctl converge` продолжит сам. Если ssh не принимает новый ключ хоста, выполните `ssh-keygen -R` с его адресом.',
   'run `dhctl converge` again: it resumes where it stopped':
     'запустите `dhctl converge` снова: он продолжит с того же места',
   'The Deckhouse queue is empty': 'Очередь Deckhouse пуста',
@@ -209,8 +258,6 @@ export const DECKHOUSE: RunbookCatalogue = {
   'The node is Ready, and its group is {group}. Deckhouse assigns the role shortly afterwards.':
     'Узел Ready, его группа — {group}. Роль Deckhouse назначит чуть позже.',
   'give the node the label of another group': 'поставьте узлу метку другой группы',
-  'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`, where N is the number at the end of its name. Then run `dhctl converge` in the installer container. Answer yes to prompts about hosts and deleted machines. Answer no to changes of those that still work.':
-    'В облаке удалите машину {name} и её диск `kubernetes-data-N`, где N — номер в конце её имени. Затем в установщике: `dhctl converge`. На вопросы о хостах и об исчезнувших машинах отвечайте «да», об изменении работающих — «нет».',
   'Deckhouse releases the other machines': 'Deckhouse освобождает остальные машины',
   'The label is set. Deckhouse wipes the machine as soon as it is reachable. A machine without a StaticInstance is left alone.':
     'Метка есть. Deckhouse очистит машину, как только она ответит. Машины без StaticInstance он не трогает.',
@@ -273,8 +320,6 @@ export const DECKHOUSE: RunbookCatalogue = {
     'увеличьте число снова: Deckhouse возьмёт машину из резерва',
   'The machine is no longer registered in Deckhouse': 'Машина больше не зарегистрирована в Deckhouse',
   'Its StaticInstance is not listed.': 'Его StaticInstance нет в списке.',
-  '{installer} In that container, set the new image in `masterNodeGroup.instanceClass` with `dhctl config edit provider-cluster-configuration`.':
-    '{installer} В нём задайте новый образ в `masterNodeGroup.instanceClass` командой `dhctl config edit provider-cluster-configuration`.',
   'Removes {names} from the cluster and wipes the machine.': 'Выводит {names} из кластера и очищает машину.',
   'Removes {names} from the cluster and wipes the machines.': 'Выводит {names} из кластера и очищает машины.',
   'The lost machine is powered off or deleted. {installer}': 'Потерянная машина обесточена или удалена. {installer}',
@@ -289,12 +334,6 @@ export const DECKHOUSE: RunbookCatalogue = {
   'Machines for {names}. {more}': 'Машины для {names}. {more}',
   'Apply the other manifests of the change first. Pause any GitOps controller that applies them: it would revert these steps.':
     'Остальные манифесты изменения применены. GitOps-контроллер, если он их применяет, приостановлен: иначе он отменит эти шаги.',
-  'In the installer container, run `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.':
-    'В установщике: `dhctl converge`. Будут созданы {names}. На вопрос о любой другой машине отвечайте «нет».',
-  'In the installer container, run `dhctl converge`, unless it is already running. Answer yes to prompts about {name} and the number of masters, and no to those about other machines.':
-    'В установщике: `dhctl converge`, если он ещё не запущен. На вопросы о {name} и о числе master-узлов отвечайте «да», о других машинах — «нет».',
-  '{answers} Next: {next}. Do not answer the prompt for a machine until this script names it.':
-    '{answers} Далее: {next}, каждый — когда его назовёт этот скрипт. До тех пор не отвечайте на вопрос о нём.',
   '{expected} A host without a StaticInstance is wiped in the next step.':
     '{expected} Хост без StaticInstance очистит следующий шаг.',
   '2 masters and an arbiter': '2 master-узла и арбитр',

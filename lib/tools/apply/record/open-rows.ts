@@ -56,7 +56,8 @@ export function describeOpenRows(name: string, rows: readonly Row[]): string {
 }
 
 function formatRow(row: Row): string {
-  const { command, fix, note } = row;
-  const details = [...(row.delivery === 'manifest' ? [] : [fix ?? note]), command && formatCommand({ words: command })];
+  const { command, nextCommand, fix, note } = row;
+  const commands = [command, nextCommand].map((words) => words && formatCommand({ words }));
+  const details = [...(row.delivery === 'manifest' ? [] : [fix ?? note]), ...commands];
   return `  ${describeChange(row)}\n${details.map((line) => (line === undefined ? '' : `    ${line}\n`)).join('')}`;
 }

@@ -1,0 +1,186 @@
+# @installer_container@
+
+# --- dhctl in the operator's terminal
+
+# The exit code of dhctl proves nothing: it is 0 after a signal and after a declined change. Only its check counts.
+planned_masters=@planned@
+dhctl_container=kvorum-converge-${local_name//[^A-Za-z0-9_.-]/-}
+
+find_ssh_hosts() {
+  local name node ready ip
+  # @find_ssh_hosts@
+}
+
+# Sets is_interactive if this machine can run dhctl. Otherwise the steps print its commands, and wait.
+prepare_dhctl() {
+  if [ "$mode" = check ] || [ "${KVORUM_DHCTL-}" = manual ]; then return; fi
+  if [ -t 7 ] && { : > /dev/tty; } 2> /dev/null; then find_docker; else problems+=('there is no terminal'); fi
+  if [ ${#problems[@]} = 0 ]; then prepare_login; fi
+  if [ ${#problems[@]} = 0 ]; then prepare_image; fi
+  if [ ${#problems[@]} = 0 ]; then
+    is_interactive=yes
+  else
+    tell 'This script cannot start dhctl, and will print its commands for a second terminal: %s' "${problems[0]}"
+  fi
+}
+
+prepare_login() {
+  find_ssh_hosts
+  # @ssh_login@
+  if [ "$user" = USER ]; then problems+=('the SSH user of the masters is unknown') && return; fi
+  flags+=("${login[@]}")
+  pass_key @public_key@ || pass_key '' || problems+=('no SSH key was found. Set login.keyFile in the program, or run ssh-add')
+  # Other variables of dhctl could answer its prompts.
+  pass_variables "${!DHCTL_CLI_SSH_@}"
+}
+
+prepare_image() {
+  # @find_image@
+  if [[ ! $version =~ ^v1\.([0-9]+)\. ]]; then problems+=('the running Deckhouse version is unknown') && return; fi
+  if [ "${BASH_REMATCH[1]}" -ge 77 ]; then flags+=(--verbose); fi
+  pull_image "$image" "${repository%%/*}" "$(dirname "$0")/../dhctl/registry-login"
+}
+
+# run_dhctl CONTAINER_OPTION... -- DHCTL_ARGUMENT...
+run_dhctl() {
+  local own=()
+  while [ "$1" != -- ]; do own+=("$1") && shift; done
+  # A new machine may have another address.
+  find_ssh_hosts
+  "${docker[@]}" run --rm --name "$dhctl_container" --security-opt label=disable "${options[@]}" "${own[@]}" "$image" \
+    dhctl "${@:2}" "${flags[@]}" "${ssh_hosts[@]/#/--ssh-host=}"
+}
+
+# stop_change EXIT_CODE REASON
+stop_change() {
+  give_up "$1" "$2"$'\n'"$(tell 'The hourly converge stays off until this runbook has finished. To run dhctl yourself, set KVORUM_DHCTL=manual.')"
+}
+
+# wait_while FUNCTION: waits for as long as it prints a reason. The lock of a killed dhctl expires after 300 seconds.
+wait_while() {
+  local why last='' deadline=$((SECONDS + 420))
+  while why=$("$1") || why='kubectl has failed'; [ -n "$why" ]; do
+    if [ "$why" != "$last" ]; then tell '      waiting: %s' "$why" && last=$why; fi
+    if [ "$SECONDS" -ge "$deadline" ]; then stop_change 20 "$(tell 'Timed out after %s seconds%s' 420 ": $why")"; fi
+    sleep 15
+  done
+}
+
+# Prints why no dhctl may start now. A container outlives a script that is killed.
+other_dhctl() {
+  local state renewed seconds
+  if state=$("${docker[@]}" container inspect --format '{{.State.Status}}' "$dhctl_container" 2> /dev/null); then
+    if [ "$state" = running ] || ! "${docker[@]}" rm "$dhctl_container" > /dev/null 2>&1; then
+      tell 'dhctl of an earlier run is still running. If the output of %s ends with a prompt, run: %s' \
+        "${docker[*]} logs $dhctl_container" "${docker[*]} stop $dhctl_container"
+      return
+    fi
+  fi
+  state=$(kube -n d8-system get lease d8-converge-lock --ignore-not-found -o 'jsonpath={.spec.renewTime} {.spec.leaseDurationSeconds}') || return 1
+  read -r renewed seconds <<< "$state"
+  if [ -n "$seconds" ] && [ $(($(parse_time "${renewed%.*}Z") + seconds)) -gt "$(date +%s)" ]; then
+    tell 'another dhctl holds the Lease d8-converge-lock. If it was killed, the Lease expires within five minutes'
+  fi
+}
+
+# Deckhouse needs some time to act on the setting that disables the hourly converge.
+running_converger() {
+  local deployment
+  deployment=$(kube -n d8-system get deployment terraform-auto-converger --ignore-not-found -o name) || return 1
+  if [ -n "$deployment" ]; then tell 'Deckhouse has not stopped the hourly converge yet'; fi
+}
+
+# Sets differences to a line `NAME STATUS` for everything that a converge would change. It stays set until dhctl changes something.
+find_differences() {
+  local output=$work/dhctl-check status=0 item='"name":"[^"]*","status":"[a-z_]*"'
+  local result='\{"nodes":\[(.+)\],"node_templates":\[(.*)\],"cluster":\{"status":"([a-z_]+)"'
+  if [ -n "${differences+set}" ]; then return; fi
+  wait_while other_dhctl
+  say '      dhctl terraform check'
+  run_dhctl -- terraform check --output=json > "$output" 2>&1 || status=$?
+  cat "$output" >> "$log"
+  # Log lines share the output, and may follow the result on its line.
+  if [[ $status != 0 || ! $(grep -a '{"nodes":' "$output" || true) =~ $result ]]; then
+    stop_change 20 "$(tell 'dhctl terraform check has no result. Its output ends with:')"$'\n'"$(tail -n 8 "$output")"
+  fi
+  local nodes=${BASH_REMATCH[1]} templates=${BASH_REMATCH[2]} base=${BASH_REMATCH[3]}
+  differences=$(
+    {
+      grep -o "$item" <<< "$nodes" | awk -F '"' '{ print $4, $8 }' || echo 'nodes unreadable'
+      grep -o "$item" <<< "$templates" | awk -F '"' '{ print "node-template/" $4, $8 }' || true
+      echo "base-infrastructure $base"
+    } | awk '$2 != "ok"'
+  )
+}
+differs() { [[ $'\n'$differences = *$'\n'"$1 "* ]]; }
+
+# allow_differences MASTERS: stops if a converge would change anything else.
+allow_differences() {
+  local others
+  find_differences
+  others=$(awk -v names=" $1 " 'NF && !index(names, " " $1 " ") { print "  " $1 ": " $2 }' <<< "$differences")
+  if [ -n "$others" ]; then stop_change 20 "$(tell 'dhctl would also change this, which is not part of the plan. Resolve it first:')"$'\n'"$others"; fi
+}
+
+begin_change() {
+  changed=yes
+  note "$(date -u +%FT%TZ) begins ${current%%,*}"
+  unset differences
+}
+
+# edit_settings MASTERS FUNCTION: runs the function, which edits the settings. Before it, only these masters may differ. After it, exactly
+# the planned ones do.
+edit_settings() {
+  local name status
+  wait_while running_converger
+  allow_differences "$1"
+  begin_change
+  # Not as a condition: bash would continue after the first command that fails.
+  set +e
+  (set -e; "$2") >> "$log" 2>&1
+  status=$?
+  set -e
+  if [ "$status" != 0 ]; then stop_change 20 "$(tell 'It failed: %s' "$(tail -n 8 "$log")")"; fi
+  allow_differences "$planned_masters"
+  for name in $planned_masters; do
+    differs "$name" || stop_change 20 "$(tell 'The settings were edited, but dhctl would not change %s.' "$name")"
+  done
+}
+
+# edit_secret PATCH: lets dhctl validate and store the patched provider configuration. That has the cloud keys, so it is only piped.
+edit_secret() {
+  local editor=$HOME/.kvorum/dhctl/editor document
+  document=$(kube -n kube-system get secret d8-provider-cluster-configuration -o 'jsonpath={.data.cloud-provider-cluster-configuration\.yaml}' |
+    base64 -d | kube patch --local --filename=- --type=merge "--patch=$1" -o yaml)
+  mkdir -p "${editor%/*}"
+  # shellcheck disable=SC2016 # this is for the shell in the container
+  printf '%s\n' '#!/bin/bash' 'cat > "$1"' > "$editor"
+  chmod 755 "$editor"
+  printf '%s\n' "$document" |
+    run_dhctl --interactive --volume "$editor:/kvorum/editor:ro" -- config edit provider-cluster-configuration --editor=/kvorum/editor
+}
+
+# start_converge: hands the terminal to dhctl. Only the operator answers its prompts.
+start_converge() {
+  begin_change
+  # After a line that ends with a colon, `kvorum apply` draws no progress line, which would overwrite the prompts.
+  tell '      Starting dhctl converge:'
+  run_dhctl --interactive --tty -- converge <&7 > /dev/tty 2>&1 || true
+}
+
+# converge_masters ANSWERS MASTER...: runs a converge, unless dhctl has nothing to do for these masters. Stops if one still differs afterwards.
+converge_masters() {
+  local name is_needed=''
+  allow_differences "$planned_masters"
+  for name in "${@:2}"; do
+    if differs "$name"; then is_needed=yes; fi
+  done
+  if [ -z "$is_needed" ]; then return; fi
+  wait_while other_dhctl
+  show_hint "$1"
+  start_converge
+  find_differences
+  for name in "${@:2}"; do
+    if differs "$name"; then stop_change 30 "$(tell 'dhctl has ended without finishing %s: it was declined, interrupted, or has failed.' "$name")"; fi
+  done
+}
