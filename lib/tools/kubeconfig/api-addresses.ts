@@ -14,7 +14,8 @@ export interface ApiAddress {
   readonly isSingleMaster: boolean;
 }
 
-const API_SERVER_PORT = 6443;
+/** The port of the API server on each master. */
+export const API_SERVER_PORT = 6443;
 
 /**
  * The addresses of a cluster's masters: from the program or, if dhctl creates the machines, the last known ones.

@@ -38,14 +38,16 @@ export function renderKubeconfig(
   server: string,
   endpoint: string | undefined,
   credentials: AdminCredentials,
+  proxy?: string,
 ): string {
   // Every API server certificate includes the name `kubernetes`, so tunnels and public addresses work too.
   const serverName = server === `https://${endpoint}` ? {} : { 'tls-server-name': 'kubernetes' };
+  const route = { server, ...serverName, ...(proxy !== undefined && { 'proxy-url': proxy }) };
   const user = `${name}-admin`;
   return toYaml({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: [{ name, cluster: { server, ...serverName, 'certificate-authority-data': credentials.ca } }],
+    clusters: [{ name, cluster: { ...route, 'certificate-authority-data': credentials.ca } }],
     users: [
       { name: user, user: { 'client-certificate-data': credentials.certificate, 'client-key-data': credentials.key } },
     ],

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
@@ -16,6 +16,12 @@ export interface KubeconfigOptions {
   readonly server?: string | undefined;
   /** @default - the first master that answers */
   readonly host?: string | undefined;
+  /**
+   * The URL of a proxy through which the addresses are tried. It is not saved.
+   *
+   * @default - none
+   */
+  readonly proxy?: string | undefined;
 }
 
 const SERVER = /^https:\/\/[A-Za-z0-9.:[\]-]+\/?$/;
@@ -46,7 +52,7 @@ export interface FetchedKubeconfig {
  */
 export function fetchKubeconfig(
   cluster: SynthesizedCluster,
-  { server, host }: KubeconfigOptions,
+  { server, host, proxy }: KubeconfigOptions,
   err: TextSink,
 ): FetchedKubeconfig {
   const name = runbookName(cluster.name);
@@ -66,14 +72,16 @@ export function fetchKubeconfig(
   const drafts = mkdtempSync(join(tmpdir(), 'kvorum-kubeconfig-'));
   try {
     const draft = join(drafts, 'config');
-    const write = (url: string): void =>
-      writeFileSync(draft, renderKubeconfig(name, url, cluster.wanted.route?.endpoint, credentials), { mode: 0o600 });
+    const render = (url: string, through?: string): string =>
+      renderKubeconfig(name, url, cluster.wanted.route?.endpoint, credentials, through);
+    const write = (url: string): void => writeFileSync(draft, render(url, proxy), { mode: 0o600 });
     const address = chooseAddress(addresses, write, draft, err);
     if (address.isSingleMaster && cluster.wanted.masters > 1) {
       err.write(`warning: ${address.server} is a single master. For an address that survives its loss, use --server\n`);
     }
     const ca = Buffer.from(credentials.ca, 'base64').toString();
-    return { content: readFileSync(draft), server: address.server, expiry, ca, identity: readIdentity(draft) };
+    const content = Buffer.from(render(address.server));
+    return { content, server: address.server, expiry, ca, identity: readIdentity(draft) };
   } finally {
     rmSync(drafts, { recursive: true, force: true });
   }

@@ -5,6 +5,10 @@ print_command() {
   build_ssh "$address"
   printf '%s\0' "${ssh_words[@]}"
 }
+print_jump_command() {
+  build_ssh "$address"
+  if [ -n "$jump_host" ]; then printf '%s\0' "${jump_words[@]}" "ssh://$jump_host"; fi
+}
 print_reason() { ssh_reason 255 "$1" "$address"; }
 
 read_logins "$1"

@@ -1,6 +1,9 @@
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
+import { LOGIN_FILE } from '../../topology/login';
 import { CommandError } from './errors';
 import source from './ssh.sh';
 
@@ -26,6 +29,13 @@ export function sshCommand(target: SshTarget, { isBatch }: { readonly isBatch: b
   return callTransport(target, 'print_command', isBatch ? 'yes' : '')
     .split('\0')
     .slice(0, -1);
+}
+
+/** The command that logs in to the jump host that the program's `login` names for a host. Undefined if it names none. */
+export function jumpHostCommand(target: SshTarget): readonly string[] | undefined {
+  if (!existsSync(join(target.folder, LOGIN_FILE))) return undefined;
+  const words = callTransport(target, 'print_jump_command').split('\0').slice(0, -1);
+  return words.length === 0 ? undefined : words;
 }
 
 /** Why ssh failed, in one line, given its error output. For a host key, the line ends with the fix. */

@@ -55,6 +55,7 @@ const app = new ClusterApp({
 const masters = Array.from({ length: replicas }, (_, i) => ({ name: `m${i}`, address: `192.0.2.${i + 1}` }));
 for (const name of clusters) {
   const own = name === 'toy' ? masters : [{ name: 'other', address: '192.0.2.100' }];
-  new MultiMasterCluster(app, name, { replicas, distribution, infrastructure: new ExistingHosts({ masters: own }) });
+  const infrastructure = new ExistingHosts({ masters: own });
+  new MultiMasterCluster(app, name, { replicas, distribution, infrastructure, login: wish.login });
 }
 app.synth();

@@ -16,6 +16,7 @@ import type { TextSink } from '../../system/text-sink';
 import type { ClusterOutput } from '../cluster-output';
 import { commandLine } from '../tasks/command-line';
 import { runCommand } from '../tasks/run-command';
+import { ApiTunnel } from './api-tunnel';
 import { compareFacts, compareNodeNetwork, compareNodes } from './compare-cluster';
 import type { ClusterNode, LiveCluster } from './live-cluster';
 import { readLiveCluster } from './live-cluster';
@@ -50,6 +51,9 @@ export class ApiAccess {
   private files: LocalFiles;
   private target: Target = 'existing';
   private connection: Connection | undefined;
+  private tunnel: ApiTunnel | undefined;
+  /** The kubeconfig's entry of the cluster, with the tunnel as its proxy. */
+  private tunnelledCluster: object | undefined;
 
   /**
    * @param context The context that the operator has named.
@@ -89,7 +93,7 @@ export class ApiAccess {
   /** Connects like `connect`, after a step that has replaced the cluster's data. */
   public async reconnect(target: Target): Promise<Connection> {
     this.target = target;
-    const { context, nodes, identity } = await this.open();
+    const { context, nodes, identity } = await this.openThroughJumpHost();
     if (identity === undefined) {
       this.out.write(UNCHECKED_IDENTITY);
     } else if (target !== 'empty') {
@@ -128,11 +132,13 @@ export class ApiAccess {
   /** The end of a message that says how to use the cluster's kubeconfig. Empty if there is none. */
   public describeKubeconfig(): string {
     const { kubeconfig } = this.files;
-    return existsSync(kubeconfig) ? ` To use it:\n  export KUBECONFIG=${quoteBashWord(kubeconfig)}` : '';
+    const how = this.tunnel === undefined ? '' : " from the jump host's network";
+    return existsSync(kubeconfig) ? ` To use it${how}:\n  export KUBECONFIG=${quoteBashWord(kubeconfig)}` : '';
   }
 
   public close(): void {
     rmSync(this.pinFile, { force: true });
+    this.closeTunnel();
     this.disconnect();
   }
 
@@ -146,6 +152,29 @@ export class ApiAccess {
     const { provider, nodes } = await this.read(kubeconfig, undefined);
     const problem = provider.length > 0 ? compareFacts(record, provider) : compareNodeNetwork(record, nodes);
     return (problem ?? compareNodes(record, nodes)) !== undefined;
+  }
+
+  /** Masters behind a jump host may still have an endpoint that answers only without it. */
+  private async openThroughJumpHost(): Promise<LiveCluster> {
+    this.closeTunnel();
+    if (this.server !== undefined) return this.open();
+    try {
+      this.tunnel = await ApiTunnel.openIfNeeded(this.cluster);
+      if (this.tunnel !== undefined) return await this.open();
+    } catch (e) {
+      if (!(e instanceof CommandError) || e instanceof WrongClusterError) throw e;
+      this.closeTunnel();
+      return this.open().catch((direct: unknown) => {
+        if (!(direct instanceof CommandError) || direct instanceof WrongClusterError) throw direct;
+        throw new CommandError(`${direct.message}\nThrough the jump host: ${e.message}`);
+      });
+    }
+    return this.open();
+  }
+
+  private closeTunnel(): void {
+    this.tunnel?.close();
+    this.tunnel = this.tunnelledCluster = undefined;
   }
 
   private async open(): Promise<LiveCluster> {
@@ -171,7 +200,7 @@ export class ApiAccess {
 
   /** @param hasOtherFile Whether the existing kubeconfig leads to another cluster. */
   private async fetch(hasOtherFile: boolean): Promise<LiveCluster> {
-    const { content } = fetchKubeconfig(this.cluster, { server: this.server }, this.out);
+    const { content } = fetchKubeconfig(this.cluster, { server: this.server, proxy: this.tunnel?.url }, this.out);
     const drafts = mkdtempSync(join(tmpdir(), 'kvorum-kubeconfig-'));
     try {
       writeKubeconfig(join(drafts, 'config'), content);
@@ -202,7 +231,9 @@ export class ApiAccess {
   }
 
   private async read(kubeconfig: string, named: string | undefined): Promise<LiveCluster> {
+    this.tunnelledCluster = undefined;
     this.use(kubeconfig, named);
+    if (this.tunnel !== undefined) this.tunnelledCluster = await readClusterEntry(this.tunnel.url);
     const current = await runCommand(commandLine(['kubectl', 'config', 'current-context']));
     const context = current.status === 0 ? current.stdout.trim() : undefined;
     // A context that somebody chooses in another terminal must not redirect this run.
@@ -272,15 +303,24 @@ export class ApiAccess {
     return addresses.length > 0 && !addresses.some((address) => nodes.some((node) => hasAddress(node, address)));
   }
 
-  /** The first file of KUBECONFIG decides the current context, so a file with nothing else pins it. */
+  /** The first file of KUBECONFIG decides the current context, so a file with nothing else pins it. It also adds the tunnel. */
   private use(files: string, context?: string): void {
     if (context === undefined) {
       process.env.KUBECONFIG = files;
       return;
     }
-    writeFileSync(this.pinFile, JSON.stringify({ apiVersion: 'v1', kind: 'Config', 'current-context': context }), {
-      mode: 0o600,
-    });
+    const clusters = this.tunnelledCluster && [this.tunnelledCluster];
+    const pin = { apiVersion: 'v1', kind: 'Config', 'current-context': context, clusters };
+    writeFileSync(this.pinFile, JSON.stringify(pin), { mode: 0o600 });
     process.env.KUBECONFIG = [this.pinFile, files === '' ? join(homedir(), '.kube/config') : files].join(delimiter);
   }
+}
+
+/** The cluster entry of the current context, with a proxy unless it has its own. Undefined if there is no such entry. */
+async function readClusterEntry(proxy: string): Promise<object | undefined> {
+  const view = ['kubectl', 'config', 'view', '--minify', '--flatten', '--output', 'jsonpath={.clusters[0]}'];
+  const { status, stdout } = await runCommand(commandLine(view));
+  if (status !== 0) return undefined;
+  const { name, cluster } = JSON.parse(stdout) as { readonly name: string; readonly cluster: object };
+  return { name, cluster: { 'proxy-url': proxy, ...cluster } };
 }

@@ -1,0 +1,95 @@
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { connect, createServer } from 'node:net';
+
+import { API_SERVER_PORT, masterAddresses, sshTarget } from '../../kubeconfig/api-addresses';
+import type { SynthesizedCluster } from '../../project/deployed-clusters';
+import { CommandError } from '../../system/errors';
+import { jumpHostCommand } from '../../system/ssh';
+import { lastLines, pause } from '../tasks/run-command';
+import source from './api-tunnel.sh';
+
+const LOOPBACK = '127.0.0.1';
+const CONNECT_MS = 3000;
+
+/** A SOCKS proxy through the jump host of the program's `login`, for an API that this machine cannot reach. */
+export class ApiTunnel {
+  /**
+   * Opens a tunnel to the jump host, and not to a master, so that it outlasts changes of the masters.
+   *
+   * @returns Undefined if the login has no jump host, or if a master's API port answers without one.
+   * @throws CommandError if ssh fails.
+   */
+  public static async openIfNeeded(cluster: SynthesizedCluster): Promise<ApiTunnel | undefined> {
+    const masters = masterAddresses(cluster.wanted, cluster.name);
+    const command = masters[0] === undefined ? undefined : jumpHostCommand(sshTarget(cluster, masters[0]));
+    if (command === undefined) return undefined;
+    const answers = await Promise.all(masters.map((address) => isListening(address, API_SERVER_PORT)));
+    if (answers.includes(true)) return undefined;
+    const tunnel = new ApiTunnel(command, await freePort());
+    await tunnel.waitUntilOpen();
+    return tunnel;
+  }
+
+  private readonly child: ChildProcessWithoutNullStreams;
+  private output = '';
+  private hasEnded = false;
+
+  private constructor(
+    [program = '', ...options]: readonly string[],
+    private readonly port: number,
+  ) {
+    const forward = ['-N', '-D', `${LOOPBACK}:${port}`, '-o', 'ExitOnForwardFailure=yes', '-o', 'ControlPath=none'];
+    // In a group of its own, Ctrl-C does not close the tunnel before the running step has exited.
+    this.child = spawn('bash', ['-c', source, 'kvorum', program, ...forward, ...options], {
+      env: process.env,
+      detached: true,
+    });
+    this.child.stderr.setEncoding('utf8').on('data', (text: string) => (this.output += text));
+    this.child.stdin.on('error', () => undefined);
+    this.child.on('close', () => (this.hasEnded = true));
+  }
+
+  /** The URL for `proxy-url` of a kubeconfig. */
+  public get url(): string {
+    return `socks5://${LOOPBACK}:${this.port}`;
+  }
+
+  public close(): void {
+    this.child.stdin.end();
+  }
+
+  /** ssh listens once it has logged in, and has its own time limit for that. */
+  private async waitUntilOpen(): Promise<void> {
+    for (let attempt = 0; !(await isListening(LOOPBACK, this.port)); attempt++) {
+      if (this.hasEnded) {
+        throw new CommandError(
+          `cannot open a tunnel through the jump host: ${lastLines({ output: this.output }, 1).trim()}`,
+        );
+      }
+      await pause(Math.min(attempt, 2));
+    }
+  }
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, LOOPBACK);
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return port;
+}
+
+async function isListening(host: string, port: number): Promise<boolean> {
+  const socket = connect({ host, port });
+  try {
+    await once(socket, 'connect', { signal: AbortSignal.timeout(CONNECT_MS) });
+    return true;
+  } catch {
+    return false;
+  } finally {
+    socket.destroy();
+  }
+}
