@@ -119,7 +119,9 @@ export function digestsOfFiles(
     'topology.svg',
     'encryption-key',
     'dhctl/bootstrap.sh',
+    'dhctl/check-nodes.sh',
     'dhctl/registry-login',
+    'dhctl/ssh-key-',
     ...machines.map(({ host }) => `hosts/${host.name}/`),
   ];
   const files = chart.node.findAll().filter((construct) => OutputFile.isOutputFile(construct));

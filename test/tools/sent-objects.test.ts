@@ -28,6 +28,7 @@ import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
 import type { Program } from '../cluster/changed-programs';
 import { ofKubeadm, onHosts } from '../cluster/deployed-programs';
+import { PEM } from '../deckhouse/keys';
 import { newFolder, removeFolder } from '../support/folders';
 import { cases, runs } from '../support/seed';
 import { silentStderr } from '../support/stderr';
@@ -125,6 +126,28 @@ it.each([
     expect(sentBy(selectTasks(changed, SELECTION))).toEqual(expect.arrayContaining(rows));
   });
   fc.assert(property, runs(cases(40)));
+});
+
+describe('a new Deckhouse worker', () => {
+  const workers = [0, 1].map((i) => ({ name: `worker-${i}`, address: `10.0.0.2${i}` }));
+  const ssh = { user: 'ubuntu', privateKey: SecretValue.unsafePlainText(PEM) };
+  const masters = [{ name: 'm0', address: '10.0.0.10' }];
+  function withWorkers(count: number): Program {
+    const infrastructure = new ExistingHosts({ masters, workers: workers.slice(0, count), ssh });
+    return onHosts({ masters: 1, group: false, cluster: { runbooks: false, infrastructure } });
+  }
+  const steps = (cluster: ClusterOutput, selection: object = {}): readonly string[] =>
+    selectTasks(cluster, { ...SELECTION, ...selection }).map(({ id }) => id);
+
+  it('is waited for, unless GitOps sends its objects', () => {
+    const added = synth(withWorkers(2), [], synth(withWorkers(1)).wanted);
+    expect([steps(added), steps(added, { skipsManifests: true })]).toEqual([['apply', 'nodes'], []]);
+  });
+
+  it('once recorded, is waited for only if that step is unfinished', () => {
+    const recorded = synth(withWorkers(2), [['ConfigMap', 0]], synth(withWorkers(2)).wanted);
+    expect([steps(recorded), steps(recorded, { unfinished: ['nodes'] })]).toEqual([['apply'], ['apply', 'nodes']]);
+  });
 });
 
 it('--all-steps sends the Pod network, unless it replaces another one', () => {

@@ -7,3 +7,8 @@ export function singleQuote(text: string): string {
 export function quoteBashWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : singleQuote(text);
 }
+
+/** Formats the assignment of a bash array. */
+export function bashArray(name: string, words: readonly string[]): string {
+  return `${name}=(${words.map(quoteBashWord).join(' ')})`;
+}

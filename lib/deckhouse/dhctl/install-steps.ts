@@ -1,10 +1,13 @@
 import type { OutputFile } from '../../core/output/output-file';
+import { stringAt } from '../../core/schema/fields-at';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan } from '../../roles/plans';
 import type { ClusterStep, StepFile } from '../../topology/cluster-step';
 import type { Host } from '../../topology/host';
 import type { DeckhouseCluster } from '../deckhouse-cluster';
+import { hostsAfterDhctl } from '../nodes/cluster-hosts';
 import { joinsByScript } from '../nodes/managed-hosts';
+import { writeCheckNodesScript } from './check-nodes-script';
 import type { DhctlConfiguration } from './dhctl-configuration';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
@@ -15,9 +18,10 @@ const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
  */
 export function installSteps(
   context: ClusterContext,
-  { dhctl, staticNodes, _bootstrapScript: script }: DeckhouseCluster,
+  cluster: DeckhouseCluster,
   plan: HostPlan,
 ): readonly ClusterStep[] {
+  const { dhctl, _bootstrapScript: script } = cluster;
   // A host that has joined needs no step, and may not be reachable from here.
   const isNew = ({ name, bootstrapped }: Host): boolean =>
     bootstrapped !== true && context.deployed?.hosts[name]?.role !== 'worker';
@@ -31,7 +35,7 @@ export function installSteps(
       applies: [context.chart.node.path],
       delivers: 'manifest',
     },
-    ...(staticNodes.length === 0 ? [] : [joinHosts(staticNodes.map(({ node }) => node.id))]),
+    ...(dhctl === undefined ? [] : waitForNodes(context, cluster, dhctl, plan)),
     ...byScript.map((host, i) => joinByScript(context, host, i)),
   ];
 }
@@ -64,19 +68,41 @@ function bootstrap(
   };
 }
 
-function joinHosts(hosts: readonly string[]): ClusterStep {
-  const phase = '--for=jsonpath={.status.currentStatus.phase}=Running';
-  return {
+/** The steps in which Deckhouse sets up the other hosts, and then the control plane of each master. */
+function waitForNodes(
+  context: ClusterContext,
+  { release, staticNodes }: DeckhouseCluster,
+  dhctl: DhctlConfiguration,
+  plan: HostPlan,
+): readonly ClusterStep[] {
+  const prefix = stringAt(dhctl.cluster._document(), 'cloud', 'prefix');
+  const masters =
+    prefix === undefined
+      ? plan.hosts.flatMap(({ name, role }) => (role === 'master' ? name : []))
+      : Array.from({ length: context.masters }, (_, i) => `${prefix}-master-${i}`);
+  const hosts = hostsAfterDhctl(plan.hosts, context.firstMaster).filter(
+    (host) => host.bootstrapped !== true && !joinsByScript(plan, host),
+  );
+  const instances = new Set(staticNodes.map(({ node }) => node.id));
+  const check = fileOf(writeCheckNodesScript(dhctl, context.folder, { release, masters, hosts, instances }).path);
+  const join: ClusterStep = {
     id: 'nodes',
     title: 'The cluster sets up its other hosts over SSH',
     where: 'host',
-    hosts,
+    hosts: hosts.map(({ name }) => name),
     delivers: 'host update',
-    until: {
-      title: 'every host runs as a node',
-      run: ['kubectl', 'wait', phase, '--timeout=60m', ...hosts.map((host) => `staticinstance/${host}`)],
-    },
+    needs: ['kubectl'],
+    until: { title: 'every host runs as a node', run: [check] },
   };
+  const controlPlane: ClusterStep = {
+    id: 'masters',
+    title: 'The cluster sets up the control plane of each master',
+    where: 'workstation',
+    once: true,
+    needs: ['kubectl'],
+    until: { title: 'every master works', run: [check, '--masters'] },
+  };
+  return hosts.length === 0 ? [controlPlane] : [join, controlPlane];
 }
 
 /** The ID has a number and not the host name, which may be too long for it. */

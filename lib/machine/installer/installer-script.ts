@@ -1,4 +1,4 @@
-import { quoteBashWord, singleQuote } from '../../core/output/bash-word';
+import { bashArray, quoteBashWord, singleQuote } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
 import { renderAccountCommands } from './accounts';
@@ -34,9 +34,9 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
     units.filter((unit) => unit.enabled === enabled && unit.mask !== true).map(({ name }) => name);
   const lines = [
     ...(proxy === undefined ? [] : [renderProxy(proxy)]),
-    renderArray('packages', packages),
-    renderArray('enabled_units', unitNames(true)),
-    renderArray('disabled_units', unitNames(false)),
+    bashArray('packages', packages),
+    bashArray('enabled_units', unitNames(true)),
+    bashArray('disabled_units', unitNames(false)),
     renderHostSetup(config),
     renderFunction('put_certificates', files.filter(isCertificate).map(renderFile)),
     renderFunction('put_files', [
@@ -60,10 +60,6 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
 
 function renderProxy({ url, noProxy }: InstallerProxy): string {
   return `export http_proxy=${quoteBashWord(url)} https_proxy=${quoteBashWord(url)} no_proxy=${singleQuote(noProxy)}`;
-}
-
-function renderArray(name: string, words: readonly string[]): string {
-  return `${name}=(${words.map(quoteBashWord).join(' ')})`;
 }
 
 function renderFunction(name: string, commands: readonly string[]): string {

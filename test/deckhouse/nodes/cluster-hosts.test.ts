@@ -66,12 +66,13 @@ it('a StaticInstance needs a fixed address', () => {
 describe('the steps', () => {
   const summary = (steps: readonly ClusterStep[]) => steps.map(({ id, hosts, until }) => [id, hosts, until?.title]);
 
-  it('are dhctl on the first master, the objects, the other hosts', () => {
+  it('are dhctl on the first master, the objects, the other hosts, the control planes', () => {
     const { steps } = cluster();
     expect(summary(steps)).toEqual([
       ['bootstrap', ['master-0'], 'master-0 is Ready'],
       ['apply', undefined, undefined],
       ['nodes', ['master-1', 'master-2'], 'every host runs as a node'],
+      ['masters', undefined, 'every master works'],
     ]);
     const script = { file: 'files/prod/dhctl/bootstrap.sh' };
     expect(steps[0]).toMatchObject({ creates: true, run: [script], check: [script, '--check'] });
@@ -81,7 +82,7 @@ describe('the steps', () => {
 
   it('run dhctl also if it has no connection file', () => {
     const { steps } = cluster({ infrastructure: new ExistingHosts({ masters }) });
-    expect(summary(steps).map(([id]) => id)).toEqual(['bootstrap', 'apply']);
+    expect(summary(steps).map(([id]) => id)).toEqual(['bootstrap', 'apply', 'nodes', 'masters']);
     expect([steps[0]?.run, steps[0]?.files]).toEqual([
       [{ file: 'files/prod/dhctl/bootstrap.sh' }],
       [{ file: 'files/prod/dhctl/config.yml' }],
@@ -101,6 +102,7 @@ describe('the steps', () => {
     expect(summary(cluster({ infrastructure }).steps)).toEqual([
       ['bootstrap', undefined, 'all masters are Ready'],
       ['apply', undefined, undefined],
+      ['masters', undefined, 'every master works'],
     ]);
   });
 

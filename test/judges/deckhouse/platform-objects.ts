@@ -71,10 +71,14 @@ export class PlatformObjects {
   }
 
   /** Makes a node that is Ready. */
-  protected async putNode(name: string, labels: Readonly<Record<string, string>>): Promise<void> {
+  protected async putNode(
+    name: string,
+    labels: Readonly<Record<string, string>>,
+    address = hostNamed(name).address,
+  ): Promise<void> {
     const taints = MASTER in labels ? [{ key: MASTER, effect: 'NoSchedule' }] : [];
     await this.apply({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels }, spec: { taints } });
-    const addresses = [{ type: 'InternalIP', address: hostNamed(name).address }];
+    const addresses = [{ type: 'InternalIP', address }];
     await this.setStatus(['node', name], { addresses, conditions: [{ type: 'Ready', status: 'True' }] });
   }
 
@@ -91,8 +95,8 @@ export class PlatformObjects {
   }
 
   /** Makes the node of a master, with a manager of its control plane. */
-  protected async addNode(name: string): Promise<void> {
-    await this.putNode(name, { [MASTER]: '', 'node-role.kubernetes.io/master': '', [GROUP]: 'master' });
+  public async addNode(name: string, address?: string): Promise<void> {
+    await this.putNode(name, { [MASTER]: '', 'node-role.kubernetes.io/master': '', [GROUP]: 'master' }, address);
     const pod = `manager-${name}`;
     const uid = await this.valueOf(['daemonset', MANAGER, '-n', 'kube-system'], '.metadata.uid');
     const owner = { apiVersion: 'apps/v1', kind: 'DaemonSet', name: MANAGER, uid, controller: true };

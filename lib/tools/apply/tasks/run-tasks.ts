@@ -15,6 +15,9 @@ const STARTING = [
   { error: /no matches for kind|\.status\.conditions accessor error/, seconds: 60, title: 'the cluster serves a kind' },
 ];
 
+/** How often a wait may report a new reason. Errors of kubectl differ in their time stamps. */
+const NEWS_MS = 30_000;
+
 /** Lists tasks with their commands. */
 export function formatTasks(tasks: readonly Task[], first = 1): string {
   const lines = tasks.flatMap(({ title, hosts, isManual, commands, hints, until }, i) => [
@@ -96,10 +99,15 @@ async function waitUntilDone(run: ApplyRun, task: Task): Promise<void> {
   if (command === undefined) return;
   const deadline = Date.now() + run.options.waitSeconds * 1000;
   run.log.write(`Waiting until ${title}\n`);
+  let shown = { reason: '', time: -Infinity };
   for (let attempt = 0; ; attempt++) {
     const outcome = await tryCondition(run, command);
     if (outcome.status === 0) return;
-    if (attempt === 0) run.log.write(`Not yet:\n${lastLines(outcome, 3)}\n`);
+    const reason = `Not yet:\n${lastLines(outcome, 3)}\n`;
+    if (reason !== shown.reason && Date.now() - shown.time > NEWS_MS) {
+      run.log.write(reason);
+      shown = { reason, time: Date.now() };
+    }
     if (Date.now() > deadline) {
       throw stepError(run, task, `after ${run.options.waitSeconds} s it is still not true that ${title}`, outcome);
     }

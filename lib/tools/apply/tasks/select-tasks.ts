@@ -50,12 +50,17 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
       delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),
     ),
   );
-  const tasks = availableTasks(cluster, skipsManifests).flatMap((task) =>
-    task.isManual && task.hosts.length > 0 ? forHosts(task, changedHosts, cluster) : [task],
-  );
+  const tasks = availableTasks(cluster, skipsManifests).flatMap((task) => {
+    if (!task.isManual || task.hosts.length === 0) return task;
+    const narrowed = forHosts(task, changedHosts, cluster);
+    // Hosts are recorded with their objects, so the plan no longer names one that has failed to join.
+    return narrowed.length === 0 && waitsForJoin(task) && unfinished.includes(task.id) ? task : narrowed;
+  });
+  const joinsByManifest = skipsManifests ? [] : newHostsOfManifests(cluster);
   const isNeeded = (task: Task): boolean => {
     const { id, delivers, once } = task;
     if (unfinished.includes(id)) return true;
+    if (waitsForJoin(task) && task.hosts.some((host) => joinsByManifest.includes(host))) return true;
     return delivers !== undefined && (deliveries.has(delivers) || (runsAll && once !== true && !task.isManual));
   };
   // Manifests alone must not need the credentials of a cloud.
@@ -83,6 +88,18 @@ export function tasksBeforeRunbook(cluster: ClusterOutput, selection: Selection)
 /** The steps that complete a runbook: the hosts get their whole configuration, and the released objects are applied. */
 export function tasksAfterRunbook(cluster: ClusterOutput, selection: Selection): readonly Task[] {
   return selectTasks(cluster, selection, ['host update', 'manifest']).filter((task) => !task.isManual);
+}
+
+/** Whether hosts join without a command or a person, so that the task only waits for them. */
+function waitsForJoin({ isManual, delivers, hints, until }: Task): boolean {
+  return isManual && delivers === 'host update' && hints.length === 0 && until?.command !== undefined;
+}
+
+/** The hosts that the cluster sets up once it gets their objects. */
+function newHostsOfManifests({ rows, deployed }: ClusterOutput): readonly string[] {
+  return rows
+    .flatMap(({ target, delivery }) => (delivery === 'manifest' ? (hostOfTarget(target, PLATFORMS) ?? []) : []))
+    .filter((host) => !Object.hasOwn(deployed?.hosts ?? {}, host));
 }
 
 function accompanies(task: Task): boolean {

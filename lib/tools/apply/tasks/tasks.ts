@@ -42,7 +42,11 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
   const resolve = (words: readonly StepWord[]): CommandLine =>
     commandLine(words.map((word) => (typeof word === 'string' ? word : cluster.pathOf(word.file))));
   const manifests = run === undefined ? cluster.manifestsOf(step) : [];
-  const own = run === undefined ? [] : [{ ...resolve(run), ...(needs.includes('kubectl') && { usesApi: true }) }];
+  const withApi = (words: readonly StepWord[]): CommandLine => ({
+    ...resolve(words),
+    ...(needs.includes('kubectl') && { usesApi: true }),
+  });
+  const own = run === undefined ? [] : [withApi(run)];
   const commands = where === 'host' ? [] : [...own, ...manifestCommands(manifests)];
   return {
     id: idOf(step),
@@ -59,7 +63,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     check: check && resolve(check),
     listChanges: step.listChanges && resolve(step.listChanges),
     listMasters: step.listMasters && resolve(step.listMasters),
-    until: until && { title: until.title, command: until.run && resolve(until.run) },
+    until: until && { title: until.title, command: until.run && withApi(until.run) },
     delivers: manifests.length > 0 && step.delivers !== 'network' ? 'manifest' : step.delivers,
     once,
     creates,
