@@ -14,6 +14,7 @@ import { writeBootstrapScript } from './dhctl/bootstrap-script';
 import { DhctlConfiguration } from './dhctl/dhctl-configuration';
 import type { DhctlProviderPlan } from './dhctl/dhctl-infrastructure';
 import { isDhctlInfrastructure } from './dhctl/dhctl-infrastructure';
+import type { InstalledHost } from './dhctl/host-checks';
 import { ExistingObjects } from './existing-objects';
 import type { ModuleSettings } from './modules/module-settings';
 import { ControlPlaneManager, GlobalSettings, NodeManager } from './modules/module-settings';
@@ -153,12 +154,17 @@ export class DeckhouseCluster {
     if (provider !== undefined || hosts.length > 0) {
       const host = dhctlHost(hosts, context.firstMaster);
       const ssh = known.installerAccessTo(host);
-      const address = host?.address.ifFixed;
-      this.dhctl = attempt(() => this.makeDhctl(props, ssh, address, provider));
-      const registry = props.deckhouse?.registry;
-      this._registry = registry;
+      this.dhctl = attempt(() => this.makeDhctl(props, ssh, host?.address.ifFixed, provider));
+      this._registry = props.deckhouse?.registry;
+      const installation = {
+        release,
+        registry: this._registry,
+        first: host && this.installedHost(host, ssh)[0],
+        others: hosts.flatMap((one) => (one.bootstrapped === true ? [] : this.installedHost(one, known.sshOf(one)))),
+        hasInstallerSsh: input.hosts.installerSsh !== undefined,
+      };
       this._bootstrapScript = attempt(
-        () => this.dhctl && writeBootstrapScript(context, { dhctl: this.dhctl, release, registry, address, ssh }),
+        () => this.dhctl && writeBootstrapScript(context, { ...installation, dhctl: this.dhctl }),
       );
     }
     rejectHostSettings(context, hosts, errors);
@@ -236,6 +242,13 @@ export class DeckhouseCluster {
     const address = this.context.fixedAddressOf(host, 'a StaticInstance');
     const labels = known.selectorOf(groupOf(host)).matchLabels ?? {};
     this.nodes.push(new StaticNode(this.hostScope(), host.name, { address, labels, credentials }));
+  }
+
+  /** Empty if the host's address is not known. */
+  private installedHost(host: Host, ssh: SshAccess | undefined): readonly InstalledHost[] {
+    const { name, role, address } = host;
+    const group = this.groups.get(role === 'arbiter' ? ARBITER : groupOf(host));
+    return address.ifFixed === undefined ? [] : [{ name, address: address.ifFixed, role, ssh, group }];
   }
 
   private makeDhctl(

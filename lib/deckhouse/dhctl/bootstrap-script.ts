@@ -1,5 +1,5 @@
 import { withValues } from '../../core/output/bash-source';
-import { quoteBashWord } from '../../core/output/bash-word';
+import { bashArray, quoteBashWord } from '../../core/output/bash-word';
 import { FileContent, OutputFile } from '../../core/output/output-file';
 import { stringAt } from '../../core/schema/fields-at';
 import type { ClusterContext } from '../../roles/cluster-context';
@@ -8,13 +8,14 @@ import { HELP, KUBECTL, requirements } from '../../runbooks/script/beginning';
 import { FORMAT } from '../../runbooks/script/format';
 import { loadIdentity } from '../../runbooks/script/identity';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
-import type { SshAccess } from '../../topology/host';
 import type { DeckhouseRelease } from '../release';
 import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
 import { INSTALLER_CONTAINER } from '../runbooks/steps/installer-container';
 import type { DeckhouseRegistry } from '../settings/deckhouse-registry';
 import source from './bootstrap.sh';
 import type { DhctlConfiguration } from './dhctl-configuration';
+import type { InstalledHost } from './host-checks';
+import { CheckedHosts, HOST_CHECKS } from './host-checks';
 import { InstallerRegistry } from './installer-registry';
 
 /** What dhctl installs, and where. */
@@ -23,31 +24,36 @@ interface Installation {
   readonly release: DeckhouseRelease;
   /** The registry in the settings of the module `deckhouse`. */
   readonly registry: DeckhouseRegistry | undefined;
-  /** The address of the first master; undefined in a cloud. */
-  readonly address: string | undefined;
-  readonly ssh: SshAccess | undefined;
+  /** The master that dhctl installs; undefined in a cloud. */
+  readonly first: InstalledHost | undefined;
+  /** The static hosts that become nodes after it. */
+  readonly others: readonly InstalledHost[];
+  /** Whether the program has a login that is only for dhctl. */
+  readonly hasInstallerSsh: boolean;
 }
 
 /**
- * Writes `bootstrap.sh`, which runs dhctl in the installer container, and the registry credentials that it reads.
+ * Writes `bootstrap.sh`, which runs dhctl in the installer container, and the credentials that it reads.
  *
  * @returns Undefined if dhctl needs something that the program does not have: the address of the first master, or the
  * provider configuration.
  */
 export function writeBootstrapScript({ folder }: ClusterContext, installation: Installation): OutputFile | undefined {
-  const { dhctl, registry, address } = installation;
-  if ((address ?? dhctl.yandex ?? dhctl.cloud) === undefined) return undefined;
+  const { dhctl, registry, first, others } = installation;
+  if ((first ?? dhctl.yandex ?? dhctl.cloud) === undefined) return undefined;
   const hasLogin = new InstallerRegistry(dhctl, registry).login !== undefined;
   if (hasLogin) {
     const content = FileContent.lazy(() => new InstallerRegistry(dhctl, registry).login ?? '');
     new OutputFile(dhctl, 'RegistryLogin', { path: `${folder}/dhctl/registry-login`, mode: 0o600, content });
   }
-  const content = FileContent.lazy(() => renderScript(runbookName(folder), installation, hasLogin));
+  const hosts = new CheckedHosts(dhctl, `${folder}/dhctl`, first === undefined ? [] : [first, ...others]);
+  const content = FileContent.lazy(() => renderScript(runbookName(folder), installation, hosts, hasLogin));
   return new OutputFile(dhctl, 'Bootstrap', { path: `${folder}/dhctl/bootstrap.sh`, mode: 0o755, content });
 }
 
-function renderScript(cluster: string, installation: Installation, hasLogin: boolean): string {
-  const { dhctl, release, registry, address, ssh } = installation;
+function renderScript(cluster: string, installation: Installation, hosts: CheckedHosts, hasLogin: boolean): string {
+  const { dhctl, release, registry, first, hasInstallerSsh } = installation;
+  const hasSudoPassword = first?.ssh?.sudoPassword !== undefined;
   const { repository, host } = new InstallerRegistry(dhctl, registry);
   const prefix = stringAt(dhctl.cluster._document(), 'cloud', 'prefix') ?? '';
   const publicKey = stringAt((dhctl.yandex ?? dhctl.cloud)?._document(), 'sshPublicKey') ?? '';
@@ -59,16 +65,21 @@ function renderScript(cluster: string, installation: Installation, hasLogin: boo
     registry: host,
     has_login: flag(hasLogin),
     prefix,
-    target: address ?? `${prefix}-master-0`,
+    target: first?.address ?? `${prefix}-master-0`,
     public_key: /\bAAAA[\w+/=]+/.exec(publicKey)?.[0] ?? '',
     has_connection: flag(dhctl.connectionFile !== undefined),
-    asks_password: flag(ssh?.sudoPassword !== undefined && !release.isAtLeast('1.76')),
+    has_installer_login: flag(hasInstallerSsh || hasSudoPassword),
+    asks_password: flag(hasSudoPassword && !release.isAtLeast('1.76')),
+    // From 1.77, dhctl without a terminal may write only to its log file.
+    needs_verbose: flag(release.isAtLeast('1.77')),
   };
   return withValues(source, {
     beginning: [HELP, requirements(1), KUBECTL, SSH_FUNCTIONS, loadIdentity(cluster, '../runbooks/')].join('\n'),
-    cluster: Object.entries(variables)
-      .map(([name, value]) => `${name}=${quoteBashWord(value)}`)
-      .join('\n'),
+    cluster: [
+      ...Object.entries(variables).map(([name, value]) => `${name}=${quoteBashWord(value)}`),
+      bashArray('hosts', hosts.lines(stringAt(dhctl.cluster._document(), 'defaultCRI'))),
+    ].join('\n'),
+    host_checks: HOST_CHECKS,
     installer_container: INSTALLER_CONTAINER,
     ssh_login: DHCTL_LOGIN.replace(/^/gm, '  '),
     format: FORMAT,

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Creates the cluster: runs dhctl bootstrap in the installer container. After an interruption, run it again: it continues.
 #
-#   bootstrap.sh           create the cluster
+#   bootstrap.sh           check the hosts, and create the cluster
 #   bootstrap.sh --check   check what it needs, and change nothing
+#   bootstrap.sh --abort   delete what an unfinished installation has created: dhctl bootstrap-phase abort, on a terminal
 #
 #   KVORUM_DOCKER            the container command (default: docker, or else podman)
 #   KVORUM_INSTALLER_IMAGE   another installer image, for example with the tag of a patch release
-#   KVORUM_SSH               without connection.yml, replaces the program's `login`: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
+#   KVORUM_SSH               replaces the program's `login`: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
 #   DHCTL_CLI_*, *_PROXY     are passed to dhctl
 #
 # The state of dhctl is kept in ~/.kvorum/dhctl/. Do not remove it before the cluster is complete: nothing else knows its machines.
@@ -30,26 +31,52 @@ fail() {
   printf 'bootstrap.sh: %s\n' "$@" >&2
   exit 1
 }
+warn() { echo "warning: $1" >&2; }
+stop_on_problems() {
+  if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
+}
 
 # @installer_container@
 
+# @host_checks@
+
+# --- The login of dhctl
+
+# The program's `ssh` is for dhctl only if nothing else is known to work: its connection.yml cannot name a jump host.
+prefers_connection_file() {
+  [[ -n $has_connection && -z $bastion ]] && [[ -n $has_installer_login || -z $logins${KVORUM_SSH-} || -z $is_openssh ]]
+}
+
+pass_connection_file() {
+  mount "$here/connection.yml" /config/connection.yml ro
+  flags+=(--connection-config=/config/connection.yml)
+  uses_connection_file=yes
+}
+
 choose_login() {
-  if [ -n "$has_connection" ]; then
-    mount "$here/connection.yml" /config/connection.yml ro
-    flags+=(--connection-config=/config/connection.yml)
-    return
-  fi
+  uses_connection_file=''
   # @ssh_login@
+  if prefers_connection_file; then pass_connection_file && return; fi
   # The local user name is the default of ssh, and a cloud image does not have that user.
   if [ "$user" = USER ] || { [ -n "$prefix" ] && [[ -z ${KVORUM_SSH-} && ${ssh_words[1]-} != -l ]] && [ "$user" = "$(id -un)" ]; }; then
     problems+=("the SSH user of the masters is unknown. Set it in the program, for example login: { user: 'ubuntu' }")
-    return
-  fi
-  flags+=("${login[@]}")
-  if [ -z "$prefix" ]; then flags+=("--ssh-host=$target"); fi
-  pass_key "$public_key" ||
+  elif [[ -n $bastion && ${login[*]} != *--ssh-bastion-host* ]]; then
+    problems+=("dhctl can use only one jump host, but the way to $target is $bastion. Set login.jumpHost to one that reaches it")
+  elif pass_key "${public_key:-$(accepted_key 0 operator)}"; then
+    flags+=("${login[@]}")
+    if [ -z "$prefix" ]; then flags+=("--ssh-host=$target"); fi
+  elif [[ -n $has_connection && -z $bastion ]]; then
+    pass_connection_file
+  else
     problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Set login.keyFile in the program or, if the key has a passphrase, run ssh-add")
+  fi
 }
+
+# --- What earlier runs have done
+
+# dhctl exits with 0 after a signal, too. It writes its tombstone only when the cluster is complete.
+has_tombstone() { compgen -G "$state/cache/*/.tombstone" > /dev/null; }
+has_begun() { compgen -G "$state/cache/*/uuid" > /dev/null; }
 
 # Whether kubectl leads to a cluster that this machine knows to be in another place.
 is_kubectl_elsewhere() {
@@ -62,16 +89,37 @@ is_kubectl_elsewhere() {
   done
   return 1
 }
+does_kubectl_find_master() { kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; }
 
-# Without its state, dhctl would create the machines of a cloud cluster a second time.
-check_not_created() {
-  local adopt='If the lock is lost, restore it, or run kvorum accept --adopt'
-  if [ -z "$prefix" ] || [ -e "$state" ]; then return; fi
-  if grep -qs "^$prefix-master-" "$kept"; then
-    problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
-  elif kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; then
-    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
+# Starting Deckhouse is the last step of dhctl that the cluster depends on.
+is_deckhouse_running() {
+  local address addresses=$target query=(-n d8-system get deployment deckhouse -o 'jsonpath={.status.readyReplicas}')
+  if [ -n "$prefix" ]; then
+    if does_kubectl_find_master && [[ $(kube "${query[@]}" 2> /dev/null) = [1-9]* ]]; then return; fi
+    addresses=$(sed -n "s/^$prefix-master-[0-9]* //p" "$kept" 2> /dev/null || true)
   fi
+  for address in $addresses; do
+    if [[ $(quote_words "PATH=$host_path" kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=15s "${query[@]}" |
+      run_ssh "$address" 'if [ "$(id -u)" = 0 ]; then exec sh -s; else exec sudo -n sh -s; fi' 2> /dev/null) = [1-9]* ]]; then return; fi
+  done
+  return 1
+}
+
+# An empty file `finished` only says that dhctl has exited with 0. Version 0.3.0 wrote it after an interruption, too.
+verify_finished() {
+  local cleanup="On $target, run \`sudo bash /var/lib/bashible/cleanup_static_node.sh --yes-i-am-sane-and-i-understand-what-i-am-doing\` if that file exists, or reinstall the host"
+  if [ -s "$state/finished" ] || has_tombstone; then return; fi
+  if is_deckhouse_running; then
+    if [ "$mode" != --check ]; then echo 'Deckhouse was running' > "$state/finished"; fi
+    return
+  fi
+  if [ -n "$prefix" ]; then
+    cleanup="In the console of the cloud, delete the machines, disks, addresses and networks whose names start with $prefix"
+  fi
+  fail 'an earlier run has marked the installation as finished, but dhctl has left no proof of that, and Deckhouse does not answer.' \
+    'If the cluster works, make it reachable (login in the program, or KUBECONFIG in a cloud), and run this again.' \
+    "Otherwise dhctl was interrupted and has deleted its state, so it can neither continue nor abort. $cleanup." \
+    "To install again after that, remove $state"
 }
 
 # Whether the first master of a finished installation has been reinstalled since.
@@ -79,30 +127,60 @@ is_wiped() {
   [ -z "$prefix" ] && [ "$(run_ssh "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null)" = wiped ]
 }
 
-# A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
-has_earlier_run_succeeded() {
-  local status
-  status=$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null) || return 1
-  if [ "$status" = running ]; then echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"; fi
-  if [[ $status =~ ^(running|exited|stopped)$ ]]; then
-    status=$("${docker[@]}" wait "$container") || fail "cannot wait for the container $container"
-    if [ "$status" = 0 ]; then return; fi
+# Without its state, dhctl would create the machines of a cloud cluster a second time.
+check_not_created() {
+  local adopt='If the lock is lost, restore it, or run kvorum accept --adopt'
+  if [ -z "$prefix" ] || [ -e "$state" ]; then return; fi
+  if grep -qs "^$prefix-master-" "$kept"; then
+    problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
+  elif does_kubectl_find_master; then
+    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
   fi
-  "${docker[@]}" rm "$container" > /dev/null || fail "cannot remove the container $container of an earlier run"
-  return 1
 }
 
+# A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
+wait_for_container() {
+  if [ "$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null)" != running ]; then return; fi
+  echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"
+  "${docker[@]}" wait "$container" > /dev/null || fail "cannot wait for the container $container"
+}
+remove_container() { "${docker[@]}" rm "$container" > /dev/null 2>&1 || true; }
+
+# The files of dhctl may belong to root, so they are moved and not removed.
+archive_state() { mv "$state" "$(mktemp -d "$state.old.XXXXXX")"; }
+
+# --- dhctl
+
+# run_dhctl COMMAND...
 run_dhctl() {
+  remove_container
   pull_image "$image" "$registry" "${has_login:+$here/registry-login}"
-  if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
+  stop_on_problems
   mkdir -p "$state/cache"
+  # Version 0.3.0 used the cache as the temporary directory, where a killed dhctl leaves its lock.
+  rm -f "$state/cache/.dhctl-tmp-dir.lock"
   if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
   pass_variables "${!DHCTL_CLI_@}"
-  echo "Running dhctl bootstrap in $image. Its state is in $state"
+  echo "Running dhctl $* in $image. Its state is in $state"
   # SELinux would deny the container access to the mounted files.
   "${docker[@]}" run --name "$container" --security-opt label=disable "${options[@]}" "$image" \
-    dhctl bootstrap --config=/config/config.yml --use-cache=yes "${flags[@]}" ||
-    fail 'dhctl has failed. Fix the problem that it reports, and run this again: it continues'
+    dhctl "$@" --config=/config/config.yml --cache-dir=/state --use-cache=yes "${flags[@]}"
+}
+
+install() {
+  local outcome='dhctl was interrupted. Run this again: it continues.'
+  run_dhctl bootstrap || outcome='dhctl has failed. Fix the problem that it reports, and run this again: it continues.'
+  if has_tombstone; then return; fi
+  fail "$outcome" "To start over, run \`$(quote_words "$0" --abort)\` (dhctl bootstrap-phase abort). That is also needed after an edit of config.yml, once the API server runs: dhctl then repeats its check for free ports."
+}
+
+abort() {
+  if has_tombstone; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if has_begun; then run_dhctl bootstrap-phase abort || true; fi
+  if has_begun; then fail 'dhctl has not finished deleting. Run this again with --abort'; fi
+  remove_container
+  archive_state
+  echo 'The installation is aborted. The next run starts over.'
 }
 
 # At its end, dhctl prints a line for each master in a cloud: NAME | ssh [-J JUMP_HOST] USER@ADDRESS
@@ -110,7 +188,7 @@ keep_addresses() {
   local known
   # An earlier cluster in this place is gone, and its identity with it.
   if [ -e "$HOME/.kvorum/owners/$local_name" ]; then claim_local_name; else claim_if_free; fi
-  known=$("${docker[@]}" logs "$container" 2>&1 |
+  known=$({ "${docker[@]}" logs "$container" 2>&1 || true; } |
     sed -nE "s/.*($prefix-master-[0-9]+) \| ssh (-J [^ ]+ )?([^ ]+@)?([0-9]+(\.[0-9]+){3}).*/\1 \4/p" | sort -u)
   if [ -z "$known" ]; then
     echo "dhctl has printed no addresses. Write a line for each master into $kept: NAME ADDRESS"
@@ -119,39 +197,63 @@ keep_addresses() {
   mkdir -p "${kept%/*}"
   printf 'format @format@\n%s\n' "$known" > "$kept.$$"
   mv "$kept.$$" "$kept"
+  if [ -n "$bastion" ]; then return; fi
   echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them, set in the program:"
-  echo "  login: { user: '$user', jumpHost: '${bastion:-$user@${known##* }}' }"
+  echo "  login: { user: '$user', jumpHost: '$user@${known##* }' }"
 }
 
-case $* in
+# --- Main
+
+mode=$*
+case $mode in
   '' | --check) ;;
-  *) fail "$* is not an option. --help lists them" ;;
+  --abort) [ -e "$state" ] || fail "there is nothing to abort: dhctl has no state in $state" ;;
+  *) fail "$mode is not an option. --help lists them" ;;
 esac
-if [ -e "$state/finished" ] && ! is_wiped; then
-  echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
-  exit
+if [ -e "$state/finished" ]; then
+  verify_finished
+  if [ "$mode" = --abort ]; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if ! is_wiped; then
+    echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
+    exit
+  fi
 fi
 
 # The brackets keep this line from looking like a placeholder to the tests of a program.
 if grep -qs '<[s]ecret:' "$here"/{config,connection}.yml; then problems+=('this is a preview, with placeholders for secrets. Use the output of a real synth'); fi
 find_docker
 mount "$here/config.yml" /config/config.yml ro
-mount "$state/cache" /tmp/dhctl
+# dhctl empties its temporary directory when it gets a signal, so the state has a mount of its own.
+mount "$state/cache" /state
+if [ -n "$needs_verbose" ]; then flags+=(--verbose); fi
+probe_hosts
 choose_login
 if [ -n "$asks_password" ]; then
   if [ ! -t 0 ]; then problems+=('dhctl before 1.76 asks for the sudo password. Run this on a terminal'); fi
-  options+=(--interactive --tty) flags+=(--ask-become-pass)
+  flags+=(--ask-become-pass)
 fi
-check_not_created
-if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
-if [ "$*" = --check ]; then exit; fi
+if [ -n "$asks_password" ] || [ "$mode" = --abort ]; then options+=(--interactive --tty); fi
 
-# The files of dhctl may belong to root, so they are moved and not removed.
-if [ -e "$state/finished" ]; then mv "$state" "$(mktemp -d "$state.old.XXXXXX")"; fi
-if [ ! -e "$state" ] || ! has_earlier_run_succeeded; then
-  "${docker[@]}" rm "$container" > /dev/null 2>&1 || true
-  run_dhctl
+if [ "$mode" = --abort ]; then
+  if [ ! -t 0 ]; then problems+=('--abort needs a terminal: without one, dhctl takes its first prompt as a yes'); fi
+  stop_on_problems
+  wait_for_container
+  abort
+  exit
 fi
+# `kvorum apply` marks the masters, so that another machine can continue its creation.
+if [ ! -e "$state" ] && has_fact 0 marked && has_fact 0 remains && is_deckhouse_running; then
+  echo 'dhctl has already created this cluster, on another machine.'
+  exit
+fi
+if [ -d "$state/cache" ] && [ ! -e "$state/finished" ] || has_fact 0 marked; then check_hosts continues; else check_hosts starts; fi
+check_not_created
+stop_on_problems
+if [ "$mode" = --check ]; then exit; fi
+
+if [ -e "$state/finished" ]; then archive_state; fi
+wait_for_container
+has_tombstone || install
 if [ -n "$prefix" ]; then keep_addresses; fi
-touch "$state/finished"
-"${docker[@]}" rm "$container" > /dev/null
+echo 'dhctl has written its tombstone' > "$state/finished"
+remove_container

@@ -179,6 +179,11 @@ export class ManagedHosts {
     Findings.of(this.context.chart).report(DECKHOUSE.unreachedHosts, { message, property: 'infrastructure.ssh' });
   }
 
+  /** How Deckhouse logs in to a host. Undefined if it does not, or uses credentials that the program does not have. */
+  public sshOf(host: Host): SshAccess | undefined {
+    return this.isManaged(host) ? this.accessTo(host)?.ssh : undefined;
+  }
+
   /** How the installer reaches a host. */
   public installerAccessTo(host: Host | undefined): SshAccess | undefined {
     return this.plan.installerSsh ?? (host && this.accessTo(host)?.ssh) ?? this.plan.ssh;

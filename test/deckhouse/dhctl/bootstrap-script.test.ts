@@ -29,11 +29,26 @@ import { base64, PEM } from '../keys';
 const IMAGE = 'registry.deckhouse.io/deckhouse/ce/install:v1.76.0';
 const TOOLS = 'bash cat cksum cut dirname env grep head id mkdir mktemp mv rm sed sleep sort ssh-keygen tail tee touch';
 const SSH = `#!/bin/bash
-if [[ " $* " != *' -G '* ]]; then printf 'Welcome\\n--- kvorum ---\\n' && exec cat "$HOME/../master-says"; fi
+if [[ " $* " != *' -G '* ]]; then
+  printf 'Welcome\\n--- kvorum ---\\n'
+  case $* in
+    *'bash -s') cat > /dev/null && printf 'hostname master-0\\nroot\\n' && cat "$HOME/../facts" ;;
+    *'sh -s; fi') grep -q 'get deployment deckhouse' && cat "$HOME/../ready-replicas" ;;
+    *) cat "$HOME/../master-says" ;;
+  esac
+  exit
+fi
+if [ "\${*: -1}" = gate ]; then printf 'hostname 198.51.100.7\\nuser guard\\nport 2200\\n' && exit; fi
 if [ "$1" = -l ]; then echo "user $2"; else echo "user $(id -un)"; fi
 if [ "$3" = -J ]; then echo "proxyjump $4"; fi
 printf 'port 22\\nidentityfile ~/.ssh/missing\\nidentityfile ~/.ssh/first\\nidentityfile ~/.ssh/second\\n'
 `;
+const KUBECTL = `#!/bin/bash
+if [[ $* = *'get deployment deckhouse'* ]]; then cat "$HOME/../ready-replicas"; else grep -qx "$4" "$HOME/../nodes"; fi
+`;
+/** Programs that make the stand-in for dhctl end in another way. */
+const INTERRUPT = '#!/bin/bash\nkill -TERM $PPID';
+const KILL = '#!/bin/bash\nkill -KILL $PPID';
 const KEY: SshAccess = { user: 'ubuntu', privateKey: SecretValue.unsafePlainText(PEM) };
 const AS_OPS = { KVORUM_SSH: 'ssh -l ops' };
 
@@ -49,7 +64,7 @@ beforeEach(() => {
   }
   docker.write('programs/ssh', SSH);
   docker.write('programs/ssh-add', '#!/bin/bash\ncat "$SSH_AUTH_SOCK"');
-  docker.write('programs/kubectl', '#!/bin/bash\ngrep -qx "$4" "$HOME/../nodes"');
+  docker.write('programs/kubectl', KUBECTL);
   mkdirSync(path('home/.ssh'), { recursive: true });
 });
 
@@ -205,15 +220,140 @@ describe('without connection.yml', () => {
     );
     expect(await bootstrap()).toMatchObject(SUCCESS);
     expect(docker.lines('deeds')).toEqual(['create ops@192.0.2.10 with first']);
-    expect(docker.lines('calls').join()).toContain('-host=gate --ssh-bastion-port=22 --ssh-bastion-user=me');
+    // `gate` is an alias in the SSH configuration.
+    expect(docker.lines('calls').join()).toContain('-host=198.51.100.7 --ssh-bastion-port=2200 --ssh-bastion-user=me');
   });
 
-  it('a key with a passphrase has to be in the agent', async () => {
-    docker.write('agent', createKey('first', 'passphrase'));
+  it('several jump hosts are rejected', async () => {
+    createKey('first');
     synth(hosts());
+    expect(await bootstrap({ KVORUM_SSH: 'ssh -l ops -J one,two' })).toMatchObject(failure('only one jump host'));
+  });
+
+  it.each(['1.76', '1.77'])('a key with a passphrase has to be in the agent, on %s', async (release) => {
+    docker.write('agent', createKey('first', 'passphrase'));
+    docker.write('image', IMAGE.replace('1.76', release));
+    synth(hosts(), { release: DeckhouseRelease.of(release) });
     expect(await bootstrap(AS_OPS)).toMatchObject(failure('run ssh-add'));
     expect(await bootstrap({ ...AS_OPS, SSH_AUTH_SOCK: path('agent') })).toMatchObject(SUCCESS);
     expect(docker.lines('deeds')).toEqual(['create ops@192.0.2.10 with agent']);
+  });
+});
+
+describe('with connection.yml', () => {
+  const PASSWORD = { ...KEY, sudoPassword: SecretValue.unsafePlainText('word') };
+  const masters = [{ name: 'master-0', address: '192.0.2.10' }];
+
+  it.each<[string, () => IInfrastructure, string, string]>([
+    ['no other login is named', () => hosts(KEY), '', 'ubuntu@192.0.2.10 with connection.yml'],
+    ['the scripts have a login', () => hosts(KEY), 'ssh -l ops', 'ops@192.0.2.10 with first'],
+    ['sudo needs a password', () => hosts(PASSWORD), 'ssh -l ops', 'ubuntu@192.0.2.10 with connection.yml'],
+    [
+      'the installer has its own login',
+      () => new ExistingHosts({ masters, installerSsh: KEY }),
+      'ssh -l ops',
+      'ubuntu@192.0.2.10 with connection.yml',
+    ],
+    ['there is a jump host', () => hosts(PASSWORD), 'ssh -l ops -J gate', 'ops@192.0.2.10 with first'],
+  ])('dhctl gets the right login if %s', async (_, infrastructure, KVORUM_SSH, login) => {
+    createKey('first');
+    synth(infrastructure());
+    expect(await bootstrap({ KVORUM_SSH })).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds')).toEqual([`create ${login}`]);
+  });
+
+  it('dhctl gets that file if it cannot use the key of the scripts', async () => {
+    synth();
+    expect(await bootstrap(AS_OPS)).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds')).toEqual(['create ubuntu@192.0.2.10 with connection.yml']);
+  });
+});
+
+it('shows the errors of dhctl 1.77, and names the way to abort', async () => {
+  docker.write('image', IMAGE.replace('1.76', '1.77'));
+  docker.write('install', '#!/bin/bash\nexit 1');
+  synth(hosts(KEY), { release: DeckhouseRelease.V1_77 });
+  const { stdout, stderr } = await bootstrap();
+  expect(stdout).toContain('dhctl: the installation has failed');
+  expect(stderr).toContain('bootstrap.sh --abort` (dhctl bootstrap-phase abort)');
+});
+
+describe('--abort', () => {
+  const abortOnTerminal = (answer: string): Promise<Outcome> =>
+    run(
+      'sh',
+      ['-c', `echo ${answer} | script -qec 'PATH=${docker.programs} out/prod/dhctl/bootstrap.sh --abort' /dev/null`],
+      {
+        env: { HOME: path('home'), SHELL: '/bin/sh' },
+        cwd: folder(),
+      },
+    );
+  beforeEach(() => void synth());
+
+  it("deletes an unfinished installation if the operator agrees to dhctl's prompt", async () => {
+    docker.write('install', INTERRUPT);
+    await bootstrap();
+    expect(await bootstrap({}, '--abort')).toMatchObject(failure('--abort needs a terminal'));
+    expect((await abortOnTerminal('n')).stdout).toContain('dhctl has not finished deleting');
+    expect((await abortOnTerminal('y')).stdout).toContain('The installation is aborted');
+    rmSync(path('install'));
+    expect(await bootstrap()).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds').map((deed) => deed.split(' ')[0])).toEqual(['create', 'abort', 'create']);
+  });
+
+  it('leaves a finished cluster alone', async () => {
+    expect(await bootstrap({}, '--abort')).toMatchObject(failure('there is nothing to abort'));
+    await bootstrap();
+    expect((await abortOnTerminal('y')).stdout).toContain('only `dhctl destroy` can delete the cluster');
+    expect(docker.lines('deeds')).toHaveLength(1);
+  });
+});
+
+describe('the state of version 0.3.0', () => {
+  function keepState(name: string, ...files: readonly string[]): void {
+    mkdirSync(path(`home/.kvorum/dhctl/${name}/cache/3f9a1c77`), { recursive: true });
+    for (const file of files) docker.write(`home/.kvorum/dhctl/${name}/${file}`, '');
+  }
+  const CREATED = { code: 0, stdout: expect.stringContaining('has already created this cluster') as unknown };
+
+  it('is continued, although a killed dhctl has left its lock', async () => {
+    synth();
+    keepState('prod-192.0.2.10', 'cache/3f9a1c77/uuid', 'cache/.dhctl-tmp-dir.lock');
+    expect(await bootstrap()).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds')).toEqual(['continue']);
+  });
+
+  it("is finished if it has dhctl's tombstone", async () => {
+    synth();
+    keepState('prod-192.0.2.10', 'finished', 'cache/3f9a1c77/.tombstone');
+    docker.write('master-says', '');
+    expect(await bootstrap()).toMatchObject(CREATED);
+  });
+
+  it('without the tombstone is finished only if Deckhouse runs, and dhctl is not started again', async () => {
+    synth();
+    keepState('prod-192.0.2.10', 'finished');
+    docker.write('master-says', 'wiped\n');
+    for (const args of [['--check'], []]) {
+      expect((await bootstrap({}, ...args)).stderr).toMatch(/no proof[^]*cleanup_static_node[^]*remove \S+prod-192/);
+    }
+    docker.write('master-says', '');
+    docker.write('ready-replicas', '1');
+    expect(await bootstrap()).toMatchObject(CREATED);
+    rmSync(path('ready-replicas'));
+    expect(await bootstrap()).toMatchObject(CREATED);
+    expect(docker.lines('deeds')).toEqual([]);
+  });
+
+  it('in a cloud, is checked with kubectl, and the cleanup names the machines', async () => {
+    synthInCloud();
+    keepState('prod-prod-master-0', 'finished');
+    // The context leads to another Deckhouse cluster.
+    docker.write('ready-replicas', '3');
+    expect(await bootstrap(AS_OPS)).toMatchObject(failure('networks whose names start with prod'));
+    docker.write('nodes', 'prod-master-0\n');
+    expect(await bootstrap(AS_OPS)).toMatchObject(CREATED);
+    expect(docker.lines('deeds')).toEqual([]);
   });
 });
 
@@ -228,6 +368,30 @@ describe('a second run', () => {
     docker.write('master-says', 'Welcome\n');
     expect((await bootstrap()).stdout).toContain('dhctl has already created this cluster');
     expect(docker.lines('deeds').slice(1)).toEqual(['continue']);
+  });
+
+  it.each([
+    ['a signal, on which dhctl exits with 0', INTERRUPT, 'dhctl was interrupted'],
+    ['a kill, which leaves the lock of dhctl', KILL, 'dhctl has failed'],
+  ])('continues after %s', async (_, install, message) => {
+    docker.write('install', install);
+    expect(await bootstrap()).toMatchObject(failure(message));
+    rmSync(path('install'));
+    docker.write('facts', 'remains /var/lib/bashible\n');
+    expect(await bootstrap()).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds').slice(1)).toEqual(['continue']);
+  });
+
+  it('on another machine does not run dhctl on a master that apply has installed', async () => {
+    docker.write('facts', 'remains /var/lib/bashible\n');
+    docker.write('ready-replicas', '1');
+    expect(await bootstrap()).toMatchObject(failure('from an earlier installation'));
+    docker.write('facts', 'remains /var/lib/bashible\nmarked\n');
+    expect(await bootstrap()).toMatchObject({
+      ...SUCCESS,
+      stdout: expect.stringContaining('another machine') as unknown,
+    });
+    expect(docker.lines('deeds')).toEqual([]);
   });
 
   it('starts over if the first master was reinstalled', async () => {

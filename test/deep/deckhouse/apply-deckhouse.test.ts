@@ -41,7 +41,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
     const ca = await TestCa.make(certificates);
     platform = await StaticPlatform.start(DECKHOUSE, ca.certificate);
     for (const name of ['etcd-2', 'etcd-3', 'etcd-9']) await platform.newMachine(name);
-    await platform.hosts.shell('etcd-9', 'rm /etc/kubernetes/admin.conf');
+    await platform.hosts.shell('etcd-9', 'hostname etcd-1 && rm /etc/kubernetes/admin.conf');
     adminKey = await provideAdminConf(platform, ca);
     await platform.hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     // The only kubeconfig is the one that apply fetches.
@@ -113,7 +113,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
     rmSync(join(docker.folder, 'fails'));
     await startComponents(platform, NAMES);
     const output = await expectOutcome('apply --yes --wait 60', 0, 'prod is running');
-    expect(stepsIn(output)).toEqual(['bootstrap', 'apply', 'back-up']);
+    expect(stepsIn(output)).toEqual(['bootstrap', 'apply', 'masters', 'back-up']);
     expect(docker.lines('deeds')).toEqual(['create ubuntu@10.77.0.11 with connection.yml', 'continue']);
     expect(await platform.valueOf(['nodegroups'], '.items[*].metadata.name')).toBe('master');
     expect(Object.keys(textsBelow(home('.kvorum/backups/prod'))).join()).toContain('/etcd.db');
@@ -146,7 +146,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
       ),
     );
     expect(files).toEqual([
-      ...['config.yml', 'connection.yml', 'registry-login'].map((name) => `prod/dhctl/${name} 0600`),
+      ...['config.yml', 'connection.yml', 'registry-login', 'ssh-key-1'].map((name) => `prod/dhctl/${name} 0600`),
       'prod-secrets.k8s.yaml 0600',
     ]);
     expect(project.read('kvorum.out/prod/apply.log')).toContain('Logging in to registry.example.com');
@@ -181,6 +181,8 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
       kind: 'Node',
       metadata: { name: 'cloud-master-0' },
     });
+    await expectOutcome('apply --yes --wait 1', 1, 'cloud-master-0 does not work yet: the node is not Ready');
+    await platform.addNode('cloud-master-0', '10.77.0.11');
 
     await expectOutcome('apply --yes --wait 60', 0, 'cloud is running');
     expect(readFileSync(home('.kvorum/cloud.conf'), 'utf8')).toContain('server: https://192.0.2.10:6443');

@@ -108,7 +108,10 @@ export function describeUnreachable(states: MasterStates): readonly string[] {
     if (state.hostKey === 'changed') return `${problem}: ${state.reason}`;
     if (state.hostKey === 'new')
       return `${problem}: its SSH host key is not known yet. Run this on a terminal, or with --accept-host-keys`;
-    return `${problem}: ${state.reason.replace(/\.$/, '')}. For another user or a jump host, set \`login\` in the program`;
+    const fix = /\bsudo\b/.test(state.reason)
+      ? 'kvorum needs root, or sudo without a password. Allow that, or set another user with `login` in the program'
+      : 'For another user, port, key or a jump host, set `login` in the program';
+    return `${problem}: ${state.reason.replace(/\.$/, '')}. ${fix}`;
   });
 }
 
