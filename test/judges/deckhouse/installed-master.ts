@@ -43,7 +43,11 @@ export async function provideAdminConf(platform: StaticPlatform, ca: TestCa): Pr
 }
 
 /** Serves the API and its proxy on each host, starts processes with the names of the Kubernetes components, and renews their leases. */
-export async function startComponents(platform: StaticPlatform, names: readonly string[]): Promise<void> {
+export async function startComponents(
+  platform: StaticPlatform,
+  names: readonly string[],
+  programs = PROGRAMS,
+): Promise<void> {
   const { hosts } = platform;
   platform.holdLeases();
   const relay = [process.execPath, join(__dirname, '../etcd-hosts/relay.cjs'), join(hosts.folder, 'api')];
@@ -53,7 +57,7 @@ export async function startComponents(platform: StaticPlatform, names: readonly 
     hosts.startProgram(`proxy-of-${name}`, 'nsenter', ['-t', host, '-n', ...relay, '127.0.0.1', '6445']);
     await hosts.shell(
       name,
-      `for name in ${PROGRAMS}; do setsid bash -c "exec -a $name sleep infinity" > /dev/null 2>&1 & done`,
+      `for name in ${programs}; do setsid bash -c "exec -a $name sleep infinity" > /dev/null 2>&1 & done`,
     );
   }
 }

@@ -55,12 +55,15 @@ export class StaticGroups extends StaticPlatform {
     if (phase === 'Pending' && free.includes(name) && used.length < count) {
       return this.takeIn(name, SKIP in annotations);
     }
+    if (phase === 'Bootstrapping') return this.takeIn(name, false);
     if (phase !== 'Running') return undefined;
     if (labels[WAITS] === 'false') return this.letGo(name);
     return used.length > count ? this.letGo(used[0]!) : undefined;
   }
 
   private async takeIn(name: string, isNode: boolean): Promise<void> {
+    // It keeps trying to log in.
+    if (!isNode && (await this.hosts.shell(name, 'true')).code !== 0) return this.setPhase(name, 'Bootstrapping');
     this.deeds.push(`${isNode ? 'adopt' : 'set up'} ${name}`);
     if (!isNode) await this.addWorker(name);
     const uid = await this.valueOf(['node', name], '.metadata.uid');
