@@ -78,6 +78,11 @@ describe('masters that move to other zones', () => {
   const zones = { 'master-2': 'ru-central1-d', 'master-3': 'ru-central1-e' };
   const plan = planOf(Operation.rebuildMasters({ zones }), 3);
 
+  test('are moved by the operator, because subnets and workers may change with them', () => {
+    expect(plan.script()).not.toContain('run_dhctl');
+    expect(plan.steps.filter(({ interactive }) => interactive !== undefined)).toEqual([]);
+  });
+
   test('are the only ones that get new machines, the last one first', () => {
     expect(idsOf(plan).filter((id) => id.startsWith('leave-'))).toEqual(['leave-master-3', 'leave-master-2']);
     const both = planOf(Operation.rebuildMasters({ zones, image: 'fd81' }), 3);

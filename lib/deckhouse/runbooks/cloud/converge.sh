@@ -55,6 +55,7 @@ is_set_replicas() {
 }
 # An earlier run may have made half of the edit, so the planned masters may already differ.
 interact_set_replicas() {
+  # shellcheck disable=SC2317 # edit_settings calls it
   edit_replicas() {
     # @migrated@
     edit_secret @patch@
@@ -86,6 +87,7 @@ is_set_image() {
   return
 }
 interact_set_image() {
+  # shellcheck disable=SC2317 # edit_settings calls it
   edit_image() {
     # @migrated@
     edit_secret @patch@

@@ -58,9 +58,8 @@ export function rebuildCloudMasters(
   const moving = masters.filter(({ name }) => Object.hasOwn(zones, name));
   const isMove = image === undefined && moving.length > 0;
   const inTurn = [...(isMove ? moving : masters)].reverse();
-  const installer = new Installer(cluster, masters);
   // New zones also change subnets and may move workers, so no check can tell whether exactly the planned machines differ.
-  const driver = moving.length === 0 ? [installer.opening(masters)] : [];
+  const installer = new Installer(cluster, masters, moving.length === 0 ? masters : undefined);
   return {
     name: 'rebuild-masters',
     purpose: isMove
@@ -72,7 +71,7 @@ export function rebuildCloudMasters(
       'If a master is lost or broken, fix it first. To boot a new kernel of the same OS, use `restart-masters`.',
     ),
     needs: withQuota(
-      isMove
+      moving.length > 0
         ? text(
             'A second terminal for the installer container: the script prints the commands. Workers in the zones that you remove are moved separately, through their own node groups.',
           )
@@ -84,7 +83,7 @@ export function rebuildCloudMasters(
           : INSTALLER,
     ),
     options: [SINCE_NEW_IMAGE],
-    opening: ["avoid=''", SINCE_IS_PAST, ...driver].join('\n'),
+    opening: `avoid=''\n${SINCE_IS_PAST}\n${installer.opening}`,
     steps: [
       checkMembersExceptOne(cluster),
       findTools(['serving']),

@@ -33,7 +33,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
   const refused = checkLostMaster(cluster, dead);
   if (refused !== undefined) return refused;
   const machine: Machine = { name: '$dead', address: '$dead_address' };
-  const installer = new Installer(cluster, cluster.masters);
+  const installer = new Installer(cluster, cluster.masters, []);
   return {
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
@@ -42,7 +42,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
     ),
     needs: text('The lost machine is powered off or deleted. {installer}', { installer: INSTALLER }),
     options: [deadMaster(dead), ...otherLostMasters(cluster)],
-    opening: [findOthers(cluster), END_IF_IT_WORKS, BASH.lines('find_lost'), installer.opening([])].join('\n'),
+    opening: [findOthers(cluster), END_IF_IT_WORKS, BASH.lines('find_lost'), installer.opening].join('\n'),
     variables: ['dead_address', 'new_address', 'lost_addresses'],
     steps: [
       checkOtherMembers(cluster, machine),

@@ -41,8 +41,8 @@ export function scaleCloudMasters(
   const refused = checkMasterChange(cluster, to, coming, leaving) ?? checkDhctlScaling(masters, coming, leaving);
   if (refused !== undefined) return refused;
   const names = leaving.map(({ name }) => name).join(' ');
-  const installer = new Installer(cluster, [...without(masters, leaving), ...coming]);
   const planned = [...coming, ...leaving];
+  const installer = new Installer(cluster, [...without(masters, leaving), ...coming], planned);
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
@@ -56,7 +56,7 @@ export function scaleCloudMasters(
       ),
     ),
     newHosts: coming,
-    opening: `avoid='${names}' leaving=(${names})\n${installer.opening(planned)}`,
+    opening: `avoid='${names}' leaving=(${names})\n${installer.opening}`,
     variables: ['coming'],
     steps: [
       checkPresentMembers(cluster),

@@ -47,7 +47,7 @@ run_dhctl() {
   while [ "$1" != -- ]; do own+=("$1") && shift; done
   # A new machine may have another address.
   find_ssh_hosts
-  "${docker[@]}" run --rm --name "$dhctl_container" --security-opt label=disable "${options[@]}" "${own[@]}" "$image" \
+  "${docker[@]}" run --name "$dhctl_container" --security-opt label=disable --rm "${options[@]}" "${own[@]}" "$image" \
     dhctl "${@:2}" "${flags[@]}" "${ssh_hosts[@]/#/--ssh-host=}"
 }
 

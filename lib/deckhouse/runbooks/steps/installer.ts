@@ -19,18 +19,20 @@ export const INSTALLER = text(
 
 /** Runs dhctl for the steps of a runbook: in the operator's terminal if possible, and otherwise by printing its commands. */
 export class Installer {
-  /** @param staying The masters that dhctl may connect to, in numeric order. Those that are not Ready are left out. */
+  /**
+   * @param staying The masters that dhctl may connect to, in numeric order. Those that are not Ready are left out.
+   * @param planned The masters that may differ in a check of dhctl. If undefined, the script only prints the commands.
+   */
   public constructor(
     private readonly cluster: DeckhouseRunbookCluster,
     private readonly staying: readonly RunbookHost[],
+    private readonly planned: readonly RunbookHost[] | undefined,
   ) {}
 
-  /**
-   * The opening lines of a script that starts dhctl itself. Without them, it only prints the commands.
-   *
-   * @param planned The masters that dhctl may create, replace or delete.
-   */
-  public opening(planned: readonly RunbookHost[]): string {
+  /** The last opening lines of the script: they find out whether it can start dhctl itself. */
+  public get opening(): string {
+    const { planned } = this;
+    if (planned === undefined) return '';
     const values = {
       ...this.lookups(),
       installer_container: INSTALLER_CONTAINER,
@@ -55,14 +57,14 @@ export class Installer {
     return this.with(step, ['terraform check', 'converge']);
   }
 
-  private with(step: Step, commands: readonly string[]): Step {
+  private with({ interactive, ...step }: Step, commands: readonly string[]): Step {
     return {
       ...step,
       toType: BASH.lines('installer', {
         ...this.lookups(),
         commands: commands.map((command) => BASH.lines('dhctl', { command })).join('\n'),
       }),
-      messages: extractBashMessages(`${driver}\n${step.interactive ?? ''}`),
+      ...(this.planned && interactive && { interactive, messages: extractBashMessages(`${driver}\n${interactive}`) }),
     };
   }
 
