@@ -211,6 +211,16 @@ describe('ExternalEtcd', () => {
     expect(printed(1)).toContain('warning KV4547 [lab]: etcd-0 is the only member');
     expect(printed(3)).toBe('');
   });
+
+  it('warns about etcd 3.5 without a patch version', () => {
+    const printed = (version: string): string => {
+      const app = ClusterApp.forTesting();
+      new ExternalEtcd({ ...PROPS, version: EtcdVersion.of(version) }).addFiles(new Chart(app, 'lab'), 'lab/etcd');
+      return stderrOf(() => app.synth());
+    };
+    expect(printed('3.5')).toMatch(/warning KV4506 .*: the patch version of etcd 3\.5 is not set/);
+    expect(printed('3.5.26')).toBe('');
+  });
 });
 
 describe("a member's unit", () => {

@@ -92,7 +92,7 @@ export class ExternalEtcd {
     const { name, patch } = warnOfPatch(scope, this.version, image);
     if (patch === undefined && !this.version.isAtLeast('3.6')) {
       Findings.of(scope).report(ETCD.unknownPatch, {
-        message: `the patch version of etcd ${name} is not set, so it cannot be checked for known bugs`,
+        message: `the patch version of ${name} is not set, so it cannot be checked for known bugs`,
         property: 'version',
       });
     }
