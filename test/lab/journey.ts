@@ -6,6 +6,7 @@ import { edit, Reader } from '../docs/tutorial';
 import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { checkout } from '../package/built';
 import { EmptyRepo } from '../package/empty-repo';
+import type { TimeLimits } from '../support/time-limits';
 import { write } from './files';
 import { Lab } from './lab';
 import { expectFewFailedRequests } from './probe';
@@ -28,6 +29,7 @@ export class Journey {
   public reader!: Reader;
   private repo: EmptyRepo | undefined;
   private reactions: readonly Reaction[] = [];
+  private limits: Partial<TimeLimits> = {};
 
   public constructor(name: string) {
     // The lab takes the subnet of the program's example addresses, so not even those have to change.
@@ -109,6 +111,16 @@ export class Journey {
     }
   }
 
+  /** Runs an action whose commands may each take this many ms. */
+  public async allowing<T>(total: number, action: () => Promise<T>): Promise<T> {
+    this.limits = { total };
+    try {
+      return await action();
+    } finally {
+      this.limits = {};
+    }
+  }
+
   /** Runs an action while a client on the first worker uses the virtual IP. */
   public async keepingTheApiUp(action: () => Promise<unknown>): Promise<void> {
     const kubeconfig = join(this.lab.host('master-0').disk, 'etc/kubernetes/admin.conf');
@@ -159,7 +171,7 @@ export class Journey {
       this.repo = new EmptyRepo(['cdk8s', 'constructs', ...Object.keys(dependencies)]);
       this.repo.recordOrigin();
     }
-    const type = (script: string) => runOnTerminal(this.lab, script, [CONSENT, ...this.reactions]);
+    const type = (script: string) => runOnTerminal(this.lab, script, [CONSENT, ...this.reactions], this.limits);
     this.reader = new Reader(this.lab.home, type, join(this.repo.folder, 'node_modules/kvorum'));
   }
 }

@@ -4,6 +4,8 @@ import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
 
 import { tell } from '../support/stderr';
+import type { TimeLimits } from '../support/time-limits';
+import { Watchdog } from '../support/time-limits';
 import { HALF_AN_HOUR } from './lab';
 import type { Lab } from './lab';
 import { inNamespace } from './network';
@@ -17,28 +19,28 @@ const asSeen = (line: string): string => stripVTControlCharacters(line.trimEnd()
 /**
  * Runs a bash script, and returns what the terminal has shown.
  *
- * @param maxSilence After this many ms without output, the script counts as hung.
+ * @param limits When the script counts as hung. Default: after half an hour, with or without output.
  * @throws if the script fails or hangs, or a reaction fails.
  */
 export async function runOnTerminal(
   lab: Lab,
   script: string,
   reactions: readonly Reaction[],
-  maxSilence = HALF_AN_HOUR,
+  limits: Partial<TimeLimits> = {},
 ): Promise<string> {
   const command = ['script', '--quiet', '--return', '--command', 'bash -c "$SCRIPT"', '/dev/null'];
   const child = spawn('ip', inNamespace(lab.network.namespace, ...command), {
     env: { ...lab.environment, SHELL: '/bin/bash', SCRIPT: script },
     stdio: ['pipe', 'pipe', 'inherit'],
   });
-  const silence = setTimeout(() => child.kill(), maxSilence);
+  const watchdog = new Watchdog({ silence: HALF_AN_HOUR, total: HALF_AN_HOUR, ...limits }, () => child.kill());
   tell(script);
 
   let shown = '';
   let unread = '';
   const actions: Promise<void>[] = [];
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    silence.refresh();
+    watchdog.noteOutput();
     const lines = (shown.slice(shown.lastIndexOf('\n') + 1) + text).split('\n').slice(0, -1);
     for (const line of lines) tell(asSeen(line));
     shown += text;
@@ -55,11 +57,11 @@ export async function runOnTerminal(
     }
   });
   const [code] = await once(child, 'close');
-  clearTimeout(silence);
+  watchdog.stop();
   await Promise.all(actions);
   const lastLines = shown.split('\n').slice(-15).map(asSeen).join('\n');
   // `script` exits with 0 when it is terminated.
-  if (child.killed) throw new Error(`no output for ${maxSilence / 1000} s:\n${lastLines}`);
+  if (watchdog.reason !== undefined) throw new Error(`${watchdog.reason}:\n${lastLines}`);
   if (code !== 0) throw new Error(`exit code ${code}:\n${lastLines}`);
   return shown;
 }

@@ -18,7 +18,7 @@ describeConformance('the lab', { judges: labJudges() }, () => {
   });
 
   it('fails a command that hangs on the terminal', async () => {
-    await expect(runOnTerminal(lab, 'sleep 600', [], 1000)).rejects.toThrow('no output for 1 s');
+    await expect(runOnTerminal(lab, 'sleep 600', [], { silence: 1000 })).rejects.toThrow('no output for 1 s');
   });
 
   it('cuts the power of a host that is still booting', async () => {

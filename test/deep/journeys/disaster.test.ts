@@ -17,7 +17,7 @@ const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map((word): Reaction => [
   word,
 ]);
 
-jest.setTimeout(STEP_LIMIT);
+jest.setTimeout(2_400_000);
 
 describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEASES), ...STORE_JUDGES] }, () => {
   const journey = new Journey('upgrade');
@@ -42,14 +42,18 @@ describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEA
 
   afterAll(() => journey.stop());
 
-  step('begins with an upgraded cluster', async () => {
-    await formOrRestore(lab, INPUTS, async () => {
-      await journey.start(BOTH_RELEASES);
-      await createOldCluster(journey);
-      await upgradeCluster(journey);
-    });
-    await journey.resume(NODES);
-  });
+  step(
+    'begins with an upgraded cluster',
+    async () => {
+      await formOrRestore(lab, INPUTS, async () => {
+        await journey.start(BOTH_RELEASES);
+        await createOldCluster(journey);
+        await upgradeCluster(journey);
+      });
+      await journey.resume(NODES);
+    },
+    STEP_LIMIT,
+  );
 
   step('recovers the quorum on the master that joined last, with every acknowledged write', async () => {
     // An API server acknowledges only what its own etcd member has, so the survivor is up to date.

@@ -8,7 +8,7 @@ import { deployShop, expectShopOpen } from '../../lab/shop';
 import { inSequence } from '../../support/steps';
 import { BOTH_RELEASES, createOldCluster, FROM, INPUTS, NODES, STEP_LIMIT, upgradeCluster } from './upgraded-cluster';
 
-jest.setTimeout(STEP_LIMIT);
+jest.setTimeout(1_800_000);
 
 describeConformance('the journey "upgrade"', { judges: labJudges(BOTH_RELEASES) }, () => {
   const journey = new Journey('upgrade');
@@ -35,24 +35,28 @@ describeConformance('the journey "upgrade"', { judges: labJudges(BOTH_RELEASES) 
     await expectVersions(FROM, '3.5.21');
   });
 
-  step(`upgrades it to ${CI_RELEASE}`, async () => {
-    await upgradeCluster(journey);
-    await journey.expectWorking(NODES);
-    await expectShopOpen(journey);
-    await expectVersions(CI_RELEASE, '3.6.5');
-    await journey.expectNoAnonymousAccess();
-    expect(
-      journey
-        .snapshots()
-        .map((data) => data.includes('/registry/secrets/default/shop'))
-        .slice(-2),
-    ).toEqual([true, true]);
-    expect(
-      journey
-        .snapshots()
-        .map((data) => data.includes(`kube-apiserver:v${CI_RELEASE}`))
-        .slice(-2),
-    ).toEqual([false, true]);
-    await saveDisks(journey.lab, INPUTS);
-  });
+  step(
+    `upgrades it to ${CI_RELEASE}`,
+    async () => {
+      await upgradeCluster(journey);
+      await journey.expectWorking(NODES);
+      await expectShopOpen(journey);
+      await expectVersions(CI_RELEASE, '3.6.5');
+      await journey.expectNoAnonymousAccess();
+      expect(
+        journey
+          .snapshots()
+          .map((data) => data.includes('/registry/secrets/default/shop'))
+          .slice(-2),
+      ).toEqual([true, true]);
+      expect(
+        journey
+          .snapshots()
+          .map((data) => data.includes(`kube-apiserver:v${CI_RELEASE}`))
+          .slice(-2),
+      ).toEqual([false, true]);
+      await saveDisks(journey.lab, INPUTS);
+    },
+    STEP_LIMIT,
+  );
 });

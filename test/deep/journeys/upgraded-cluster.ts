@@ -9,8 +9,10 @@ export const BOTH_RELEASES = [FROM, CI_RELEASE] as const;
 export const NODES = [...MASTERS, 'worker-0'];
 /** The files that its saved disks depend on. */
 export const INPUTS = [__filename];
-/** After this many ms a step counts as hung. On two slow cores, creating and upgrading it takes about half of that. */
+/** After this many ms, a step that upgrades the cluster counts as hung. */
 export const STEP_LIMIT = 5_400_000;
+/** The limit of the command that upgrades it. It is lower, so that a failure shows the command's last lines. */
+const COMMAND_LIMIT = 4_200_000;
 
 /** Creates a cluster with the older release, and sets the newer one in the program. */
 export async function createOldCluster(journey: Journey): Promise<void> {
@@ -26,5 +28,5 @@ export async function createOldCluster(journey: Journey): Promise<void> {
 /** Upgrades it while an app with a disruption budget runs. */
 export async function upgradeCluster(journey: Journey): Promise<void> {
   await deployShop(journey, 'all nodes');
-  await journey.apply();
+  await journey.allowing(COMMAND_LIMIT, () => journey.apply());
 }
