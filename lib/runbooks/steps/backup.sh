@@ -118,7 +118,7 @@ umask 077
 rm -rf /var/lib/kvorum/backup
 mkdir -p /var/lib/kvorum/backup
 cd /var/lib/kvorum/backup
-etcdctl snapshot save etcd.db
+ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save etcd.db
 # Only a restore proves that a snapshot is whole.
 @tool@ snapshot restore etcd.db --data-dir=proof
 rm -rf proof
@@ -170,7 +170,7 @@ umask 077
 rm -rf /var/lib/kvorum/backup
 mkdir -p /var/lib/kvorum/backup
 cd /var/lib/kvorum/backup
-etcdctl snapshot save etcd.db
+ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save etcd.db
 # Only a restore proves that a snapshot is whole.
 @tool@ snapshot restore etcd.db --data-dir=proof
 rm -rf proof

@@ -46,7 +46,7 @@ else
     --trusted-ca-file="$ETCDCTL_CACERT" --cert-file=@pki@/server.crt --key-file=@pki@/server.key > "$folder/log" 2>&1 &
   pid=$! deadline=$((SECONDS + 600))
   export ETCDCTL_ENDPOINTS=https://127.0.0.1:23790
-  until error=$({ etcdctl get kvorum && etcdctl snapshot save "$folder/etcd.db"; } 2>&1); do
+  until error=$({ etcdctl get kvorum && ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save "$folder/etcd.db"; } 2>&1); do
     if ! kill -0 "$pid" 2> /dev/null; then pid='' && fail_with_etcd_error 'has exited'; fi
     fail_if_full "$error"
     if [ "$SECONDS" -gt "$deadline" ]; then fail_with_etcd_error 'has not answered for 10 minutes'; fi

@@ -34,6 +34,12 @@ function run(step: Step) {
   return world.run(renderScript({ ...none, cluster, operation: 'runbook', steps: [step], hash: '0123' }));
 }
 
+test('a snapshot may take longer than other requests to etcd', async () => {
+  const takesMinutes = `[ "\${ETCDCTL_COMMAND_TIMEOUT%s}" -ge 300 ] && exec "$STUBS/etcdctl" "$@"`;
+  world.override('etcdctl', `'snapshot save '*) ${takesMinutes} ;;`);
+  expect(await run(backUp(cluster))).toMatchObject({ code: 0 });
+});
+
 test.each([
   ['has changed something', 'runbook 0123', ['begins join'], 1],
   ['has changed something, and was resumed before', 'runbook 0123', ['begins join', 'runbook 0123'], 1],
