@@ -5,10 +5,17 @@ is_clients_gone() {
 open=$(ss -Htn state established '( sport = :@port@ )')
 # etcd is a client of itself.
 client=$(awk '{ sub(/:[0-9]+$/, "", $3); sub(/:[0-9]+$/, "", $4) } $3 != $4 { print $4; exit }' <<< "$open")
-if [ -z "$client" ]; then echo yes; else echo "no: $client still uses it"; fi
+if [ -n "$client" ]; then echo "no: $client still uses it" && return; fi
+# @warning@
+echo yes
 HOST
 }
 
 unless_restored() {
   if [ -e "$restored" ]; then echo yes && return; fi
+}
+
+# A member that is not running has no connections, even while API servers run.
+warn_if_stopped() {
+  if ! runs_etcd; then echo "yes: warning: etcd is not running on $host, so this cannot be checked there. Make sure that every API server is stopped" && return; fi
 }

@@ -49,7 +49,7 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
 /** Checks that no API server uses a leaving member. An API server stays connected to every member in its list. */
 function checkNoClients({ places }: EtcdRunbookCluster, machine: Machine): Step {
   return whileMember({
-    ...BASH.step('clients_gone', { port: places.clientPort, unless_done: '' }),
+    ...BASH.step('clients_gone', { port: places.clientPort, unless_done: '', warning: '' }),
     id: stepId('clients', machine),
     title: text('No client uses the member that is being removed'),
     hosts: [machine.name],
@@ -70,7 +70,11 @@ function checkNoClients({ places }: EtcdRunbookCluster, machine: Machine): Step 
  */
 export function checkApiServersStopped({ places, masterNames }: EtcdRunbookCluster): Step {
   return {
-    ...BASH.step('clients_gone', { port: places.clientPort, unless_done: BASH.lines('unless_restored') }),
+    ...BASH.step('clients_gone', {
+      port: places.clientPort,
+      unless_done: BASH.lines('unless_restored'),
+      warning: BASH.lines('warn_if_stopped'),
+    }),
     id: 'clients',
     title: text('No API server uses this etcd'),
     hosts: masterNames,

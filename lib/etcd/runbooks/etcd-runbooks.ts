@@ -121,7 +121,9 @@ export class EtcdRunbooks extends Runbooks {
     const cluster = this._cluster;
     const beforeStop = cluster.etcd.bumpsRevision ? [] : [checkApiServersStopped(cluster)];
     const procedure = restoreCluster(cluster, (host) => checkMemberHealth(cluster, host), { beforeStop });
-    const afterwards = text('Start the API servers again. {more}', { more: procedure.afterwards! });
+    const afterwards = text('Start the API servers again. Restart any that kept running: its cache is stale. {more}', {
+      more: procedure.afterwards!,
+    });
     return this._plan(beforeStop.length === 0 ? procedure : { ...procedure, afterwards });
   }
 

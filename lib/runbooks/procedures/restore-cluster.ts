@@ -17,7 +17,7 @@ import {
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
-/** Advice for the API servers that use an external etcd. This runbook has no information about them. */
+/** Advice for the API servers that use an external etcd. If they must be stopped, a step in `beforeStop` checks that. */
 function clientsOf({ etcd }: RunbookCluster): RunbookText {
   return etcd.bumpsRevision
     ? text(' API servers may run on without a restart: etcd closes their watches, and they reload everything.')

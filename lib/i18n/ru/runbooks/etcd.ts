@@ -38,5 +38,6 @@ export const ETCD: RunbookCatalogue = {
   'Stop every API server that uses this etcd. This runbook continues when no client is connected.':
     'Остановите все API-серверы, использующие этот etcd. Ранбук продолжит работу, когда не останется подключённых клиентов.',
   'start the API servers again': 'снова запустите API-серверы',
-  'Start the API servers again. {more}': 'Снова запустите API-серверы. {more}',
+  'Start the API servers again. Restart any that kept running: its cache is stale. {more}':
+    'Снова запустите API-серверы. Те, что не были остановлены, перезапустите: их кеш устарел. {more}',
 };
