@@ -72,6 +72,8 @@ export interface StatusParts {
 export interface ScriptParts {
   /** Additional binary folders on a host, in `PATH` format. Undefined for none. */
   readonly programs: string | undefined;
+  /** The platform's own curl. Hosts that have it use it, because the system's curl may be too old. */
+  readonly curl?: string;
   /**
    * Commands that print a host's own name and address, if only the API has the addresses. Undefined if the program
    * specifies them.

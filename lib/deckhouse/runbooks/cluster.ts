@@ -168,6 +168,7 @@ function buildScriptParts(
   return {
     notice: noticeFor(release),
     programs: '/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin',
+    curl: 'd8-curl',
     itself: isStatic
       ? undefined
       : {
@@ -190,6 +191,7 @@ function buildScriptParts(
         BASH.lines(isStatic ? 'lost_static_worker' : 'lost_cloud_worker'),
         NODES.lines('unready'),
         NODES.lines('check_nodes', { workers: workers.map(({ name }) => name).join(' '), of_each: '' }),
+        BASH.lines('check_missing_nodes'),
         BASH.lines('check_groups'),
         BASH.lines('check_keys'),
         ...(isStatic ? [BASH.lines('check_reserve')] : []),

@@ -11,8 +11,23 @@ questions() {
     unwell="$unwell kube-apiserver"
   fi
   look_for etcd kubelet kube-apiserver kube-controller-manager kube-scheduler
-  queue=$(kubectl --request-timeout=15s -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
-  case $queue in *'no tasks to handle'*) echo 'queue empty' ;; '') echo 'queue unknown' ;; *) echo 'queue busy' ;; esac
+  # A healthy Deckhouse runs hooks every minute, so only a task that is in the queue for ten seconds counts. One that fails stays there.
+  watch_queue() {
+    local attempt queue tasks staying failing
+    for attempt in 1 2 3; do
+      if [ "$attempt" != 1 ]; then sleep 5; fi
+      queue=$(kubectl --request-timeout=15s -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
+      case $queue in *'no tasks to handle'*) echo 'queue empty' && return ;; '') echo 'queue unknown' && return ;; esac
+      tasks=$(sed -n -e 's/:failures [0-9].*//' -e 's/^ *[0-9][0-9]*\. //p' <<< "$queue")
+      # A list in an unknown format counts as one task.
+      : "${tasks:=unknown}"
+      staying=$(grep -xF -e "${staying:-$tasks}" <<< "$tasks") || { echo 'queue busy' && return; }
+    done
+    failing=$(sed -n 's/^ *[0-9][0-9]*\. \(.*\):failures [0-9].*/\1/p' <<< "$queue" | grep -m 1 -xF -e "$staying")
+    printf '%s\n' 'queue busy' 'tasks-stay yes'
+    if [ -n "$failing" ]; then echo "failing-task $failing"; fi
+  }
+  in_background watch_queue
 }
 
 renewal() {
@@ -71,6 +86,43 @@ lost_cloud_worker() {
   }
 }
 
+# Planned hosts that have no Node. The StaticInstances are read only if there is such a host.
+check_missing_nodes() {
+  ask_for_instances() {
+    ask_host "$answers" << 'HOST'
+kubectl --server="https://$address:6443" --request-timeout=8s get staticinstances \
+  -o 'jsonpath={range .items[*]}instance {.metadata.name} {.status.currentStatus.phase}|{.status.nodeRef.name}{"\n"}{end}'
+echo 'listed-instances ok'
+HOST
+  }
+  report_missing_node() {
+    local instance phase node rank=72 logs
+    instance=$(lines_of "$answers" "instance $host") logs=$(at "$host" 'journalctl -u bashible -u kubelet -n 20')
+    IFS='|' read -r phase node <<< "$instance"
+    if [[ -n $node && -n ${nodes[$node]-} ]]; then return; fi
+    # A master that Deckhouse is still setting up needs no replacement.
+    if [[ $phase = Bootstrapping && -n ${state[$host]-} ]]; then rank=59; fi
+    if [ -n "$instance" ]; then
+      found node-not-registered "$rank" 4 "$host" 'it is not a node, and its StaticInstance is in the phase %s. See why: %s' "${phase:-<none>}" "$own_kubectl describe staticinstance $host"
+    elif ! grep -q '^listed-instances ok' "$work/$answers"; then
+      found node-not-registered 72 4 "$host" 'it is not a node, and its StaticInstance could not be read. Try %s' "$own_kubectl describe staticinstance $host"
+    elif [[ -z ${state[$host]-} && -e $folder/add-nodes.sh ]]; then
+      found node-not-registered 72 4 "$host" 'it is not a node, and has no StaticInstance. If it joins with the bootstrap script: %s' "$(runbook_command add-nodes "--node $host")"
+    else
+      found node-not-registered 72 4 "$host" 'it is not a node, and has no StaticInstance. If the manifests have one, apply them. Otherwise check the host: %s' "$logs"
+    fi
+  }
+  missing=()
+  if [[ ${#nodes[@]} != 0 && -n $answers && ${KVORUM_NAMES-} != differ ]]; then
+    for host in $masters $workers; do
+      # A node has its host name, with or without the domain.
+      if [[ -z ${nodes[$host]-}${nodes[${host%%.*}]-} && " ${!nodes[*]}" != *" $host."* ]]; then missing+=("$host"); fi
+    done
+  fi
+  if [ "${#missing[@]}" != 0 ]; then ask_for_instances; fi
+  for host in "${missing[@]}"; do report_missing_node; done
+}
+
 # The machines that a runbook has left waiting.
 ask_for_reserve() {
   reserve=$(kubectl --request-timeout=5s get staticinstances -l kvorum/in-reserve -o name || true)
@@ -85,7 +137,13 @@ check_queue() {
     queue='-n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list'
     case ${said[$host api]-}/${said[$host queue]-} in
       ready/empty | silent/* | /*) ;;
-      ready/busy) found deckhouse-queue-busy 75 4 '' 'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s' ./status.sh "kubectl $queue" ;;
+      ready/busy)
+        if [ -n "${said[$host failing-task]-}" ]; then
+          found deckhouse-queue-busy 75 4 '' 'the Deckhouse task %s keeps failing, and blocks its queue. See its error: %s' "${said[$host failing-task]}" "kubectl $queue"
+        elif [ -n "${said[$host tasks-stay]-}" ]; then
+          found deckhouse-queue-busy 75 4 '' 'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s' ./status.sh "kubectl $queue"
+        fi
+        ;;
       *) found deckhouse-queue-unchecked 10 5 '' 'cannot read the Deckhouse queue. See why: %s' "kubectl $queue" ;;
     esac
 }

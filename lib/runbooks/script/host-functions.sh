@@ -18,6 +18,10 @@ opening() {
   }
 }
 
+use_own_curl() {
+  if hash @curl@ 2> /dev/null; then curl() { @curl@ "$@"; }; fi
+}
+
 etcd() {
   # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
   members() {

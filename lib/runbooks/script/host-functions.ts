@@ -19,6 +19,7 @@ export function environment({ places, parts, hasKubernetes, hasEtcd }: RunbookCl
     '# A host may have the etcd binaries only inside the etcd container.',
     'export PATH=$PATH:/proc/$(pgrep -o -x etcd)/root/usr/local/bin',
     ...(parts.programs === undefined ? [] : [`export PATH=$PATH:${parts.programs}`]),
+    ...(parts.curl === undefined ? [] : [BASH.lines('use_own_curl', { curl: parts.curl })]),
     `export ETCDCTL_ENDPOINTS=https://$address:${places.clientPort} ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s`,
     `export ETCDCTL_CACERT=${places.ca}`,
     `export ETCDCTL_CERT=${places.certificate}`,

@@ -1,6 +1,7 @@
 # --- the plan
 
 # @all_steps@
+# @warning@
 again=yes
 while [ -n "$again" ]; do
   again=''

@@ -20,6 +20,7 @@ import planPart from './plan.sh';
 import { quoteExpanding, toComment } from './quote';
 import run from './run.sh';
 import transport from './transport.sh';
+import { unusedSpaceWarning } from './unused-space';
 
 /** Everything that a script is made of. */
 export interface ScriptInput {
@@ -65,6 +66,7 @@ export function renderScript(input: ScriptInput): string {
   const identityMessages = Object.values(identityChecks(cluster, input.options, input.usesKubectl)).flatMap(
     extractBashMessages,
   );
+  const warning = unusedSpaceWarning(cluster, steps);
   const sections = [
     renderHeader(input),
     HELP,
@@ -75,7 +77,7 @@ export function renderScript(input: ScriptInput): string {
       part(hosts, { arbiter: cluster.arbiter === undefined ? '' : `${cluster.arbiter} ` }),
     ].join('\n'),
     ...(cluster.hasKubernetes ? [part(kubectl)] : []),
-    languageOf([...steps.flatMap(wordsOf), ...identityMessages, afterwards]),
+    languageOf([...steps.flatMap(wordsOf), ...identityMessages, ...extractBashMessages(warning), afterwards]),
     part(run),
     ['# --- what is asked and done', '', ...[...kinds.values()].flatMap((step) => functionsOf(step, cluster))].join(
       '\n',
@@ -83,6 +85,7 @@ export function renderScript(input: ScriptInput): string {
     renderPreamble(input),
     part(planPart, {
       all_steps: `all_steps() {\n${steps.map(stepCall).join('\n')}\n}`,
+      warning,
       last: formatMessage(afterwards.en),
     }),
   ];

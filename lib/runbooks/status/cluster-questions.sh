@@ -36,7 +36,7 @@ cluster() {
 flannel-node yes
 {{- end}}{{end}}
 {{- else if eq $kind "DaemonSet"}}
-daemon-set {{$namespace}} {{$name}} {{.status.desiredNumberScheduled}} {{.status.numberReady}}
+daemon-set {{$namespace}} {{$name}} {{.status.desiredNumberScheduled}} {{.status.numberReady}} {{range $key, $value := .spec.selector.matchLabels}},{{$key}}={{$value}}{{end}}
 {{- else if eq $kind "Deployment"}}{{if ne (print .metadata.generation) (print .status.observedGeneration)}}
 waiting-deployment {{$namespace}}/{{$name}} {{.status.observedGeneration}}
 {{- end}}
@@ -48,6 +48,9 @@ lease {{$name}} {{or .spec.holderIdentity "-"}} {{.spec.renewTime}}
 {{- else if eq $kind "Pod"}}
 {{- if and (eq $namespace "kube-system") .metadata.labels}}{{if and (eq (print (index .metadata.labels "k8s-app")) "kube-dns") (not .metadata.deletionTimestamp)}}
 dns-pod {{$name}} {{or .spec.nodeName "-"}} {{or .status.podIP "-"}} {{range .status.conditions}}{{if eq .type "Ready"}}{{.status}}{{end}}{{end}}
+{{- range .spec.containers}}{{range .ports}}{{if eq .protocol "UDP"}}
+dns-port {{$name}} {{.containerPort}}
+{{- end}}{{end}}{{end}}
 {{- end}}{{end}}
 {{- if eq .status.phase "Pending"}}
 pending {{$namespace}}/{{$name}}

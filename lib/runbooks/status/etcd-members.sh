@@ -2,7 +2,7 @@
 
 # Each master says the same.
 check_members() {
-  local alarms=${said[$host alarms]-} size quota other
+  local alarms=${said[$host alarms]-} size quota unused other
   if [ -z "${said[$host end]-}" ] || [ "${said[$host etcd]-}" = silent ] || [ -n "${said[$host empty]-}" ]; then return; fi
   check_member_list
   case $alarms in
@@ -18,6 +18,10 @@ check_members() {
   read -r size quota <<< "${said[$host size]-}" || true
   if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
     found etcd-quota-low 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
+  elif [[ -n ${said[$host unused-space]-} && -z ${said[$host full]-} && $alarms != *NOSPACE* ]]; then
+    read -r size unused <<< "${said[$host unused-space]}"
+    found etcd-mostly-unused 89 0 "$host" 'the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. Shrink it: %s' "$size" "$unused" \
+      "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
   fi
 }
 is_alarm_of_a_master() {

@@ -98,7 +98,11 @@ etcd() {
     # Before 3.6 only the metrics tell.
     if [ -z "$quota" ]; then quota=$(metrics | awk '$1 == "etcd_server_quota_backend_bytes" { printf "%.0f", $2 }'); fi
     if [ -n "$size" ] && [ -n "$quota" ]; then echo "size $((size / 1048576)) $((quota / 1048576))"; fi
-    if [ -n "$used" ] && [ "$size" -gt 10000000 ] && [ $((used * 2)) -le "$size" ]; then echo 'unused yes'; fi
+    if [ "${size:-0}" -gt 10000000 ]; then
+      # @unused_space@
+      if [ -z "$used" ]; then used=$(metrics | awk '$1 == "etcd_mvcc_db_total_size_in_use_in_bytes" { printf "%.0f", $2 }'); fi
+      if [ -n "$used" ] && [ $((used * 2)) -le "$size" ]; then printf '%s\n' 'unused yes' "unused-space $(unused_space "$size" "$used")"; fi
+    fi
     echo "members $(sed -n 's#.*//\([^ ]*\):@port@ is .*#\1#p' <<< "$health" | tr '\n' ' ')"
     # So many questions would take minutes.
     if [ "$took" -ge "$slow_etcd_ms" ]; then

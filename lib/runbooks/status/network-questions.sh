@@ -2,7 +2,7 @@
 
 # Asks the cluster's DNS from the host, as a Pod with the host's network would. Bash can send UDP, and dig may be missing.
 dns() {
-  # resolve SERVER: `ok` and the IPv4 address of the Service kubernetes, `timeout`, or the DNS response code.
+  # resolve SERVER [PORT]: `ok` and the IPv4 address of the Service kubernetes, `timeout`, or the DNS response code.
   resolve() {
     local label name='' type='\x01' bytes
     if [[ $1 = *:* ]]; then type='\x1c'; fi
@@ -11,7 +11,7 @@ dns() {
     read -ra bytes < <({
       printf '%b' "kv\\x01\\0\\0\\x01\\0\\0\\0\\0\\0\\0$name\\0\\0$type\\0\\x01" | dd bs=512 iflag=fullblock status=none >&3
       timeout 3 dd bs=512 count=1 status=none <&3 | od -An -v -tu1 -w512
-    } 3<> "/dev/udp/$1/53")
+    } 3<> "/dev/udp/$1/${2:-53}")
     case ${bytes[3]:+$((bytes[3] % 16))/${bytes[7]}} in
       '') echo timeout ;;
       0/0) echo 'no record' ;;

@@ -2,18 +2,31 @@
 
 has_object() { grep -qx "object $1" "$work/$usable"; }
 
-network=''
-check_pod_network() {
-  local namespace name desired ready unready all planned=0 wanted proxy=''
-  all=$(grep -c '^node ' "$work/$usable" || true) unready=$(lines_of "$usable" node | grep -vc '^[^|]*|True|' || true)
-  planned=$(lines_of "$usable" node | cut -d '|' -f 1 | grep -cxFf <(tr ' ' '\n' <<< "$masters $workers") || true)
-  while read -r namespace name desired ready; do
+# The DaemonSets of kube-proxy and the Pod network: role, namespace, name, desired and ready Pods, and their labels, each after a comma.
+network_daemon_sets() {
+  local namespace name rest role
+  while read -r namespace name rest; do
     case $namespace/$name in
       *windows*) continue ;;
-      */kube-proxy | */d8-kube-proxy) proxy=yes ;;
-      */*flannel*) network=${network:-flannel} ;;
-      d8-cni-*/agent | d8-cni-*/simple-bridge | */cilium | */calico-node | */canal | */weave-net | */kube-router | */antrea-agent | */kube-ovn-cni) network=other ;;
+      */kube-proxy | */d8-kube-proxy) role=proxy ;;
+      */*flannel*) role=flannel ;;
+      d8-cni-*/agent | d8-cni-*/simple-bridge | */cilium | */calico-node | */canal | */weave-net | */kube-router | */antrea-agent | */kube-ovn-cni) role=other ;;
       *) continue ;;
+    esac
+    echo "$role $namespace $name $rest"
+  done < <(if [ -n "$usable" ]; then lines_of "$usable" daemon-set | sort -s -k 3,3nr; fi)
+}
+
+network=''
+check_pod_network() {
+  local role namespace name desired ready unready all planned=0 wanted proxy=''
+  all=$(grep -c '^node ' "$work/$usable" || true) unready=$(lines_of "$usable" node | grep -vc '^[^|]*|True|' || true)
+  planned=$(lines_of "$usable" node | cut -d '|' -f 1 | grep -cxFf <(tr ' ' '\n' <<< "$masters $workers") || true)
+  while read -r role namespace name desired ready _; do
+    case $role in
+      proxy) proxy=yes ;;
+      flannel) network=${network:-flannel} ;;
+      other) network=other ;;
     esac
     # Another Pod network may have replaced it, and a DaemonSet for another architecture has no nodes.
     if [ "$desired" = 0 ] && [[ $network = other || $network$name = flannel*flannel-ds-* ]]; then continue; fi
@@ -24,7 +37,7 @@ check_pod_network() {
       found daemon-set-not-ready 73 4 '' 'the DaemonSet %s has ready Pods on %s of %s nodes. See why: %s. If it was changed: %s' "$namespace/$name" "$ready" "$all" \
         "$own_kubectl -n $namespace get pods -o wide" "$(restore_addon "$name" "$own_kubectl -n $namespace rollout undo daemonset $name")"
     fi
-  done < <(lines_of "$usable" daemon-set | sort -s -k 3,3nr)
+  done < <(network_daemon_sets)
   # Other Pod networks can replace kube-proxy.
   if [[ -z $proxy && $network != other ]] && { has_object ConfigMap/kube-proxy || [ -n "${said[$usable has-kube-proxy]-}" ]; }; then
     found kube-proxy-missing 73 4 '' 'the DaemonSet kube-proxy is missing, so changes of Services have no effect. Create it again: %s' "$(restore_addon kube-proxy "$(by_hand)")"
@@ -71,7 +84,11 @@ check_dns() {
 # Asking each DNS Pod directly tells the Service, the Pod network and CoreDNS apart.
 report_dns() {
   local shared="$shared dns_pods" dns_pods node result silent
-  dns_pods=$(lines_of "$usable" dns-pod | awk '$4 == "True" { print $2 "=" $3 }')
+  # The port is the Pod's own, because the Service may be what is broken.
+  dns_pods=$(awk '
+    $1 == "dns-pod" && $5 == "True" { names[++count] = $2; places[$2] = $3 "," $4 }
+    $1 == "dns-port" && !ports[$2] { ports[$2] = $3 }
+    END { for (i = 1; i <= count; i++) print places[names[i]] "," ports[names[i]] }' "$work/$usable")
   for host in "${failing[@]}"; do ask_dns_pods "$host" & done
   wait
   for host in "${failing[@]}"; do
@@ -103,9 +120,10 @@ set +e
 exec 2> /dev/null
 # @dns@
 for pod in $dns_pods; do
-  result=$(resolve "${pod#*=}")
-  if [[ $result != ok* ]]; then result=$(resolve "${pod#*=}"); fi
-  echo "direct ${pod%=*} $result"
+  IFS=, read -r node pod_address port <<< "$pod"
+  result=$(resolve "$pod_address" "$port")
+  if [[ $result != ok* ]]; then result=$(resolve "$pod_address" "$port"); fi
+  echo "direct $node $result"
 done
 HOST
 }
@@ -164,11 +182,14 @@ repair_mtu() {
   unblock_or "$(tell 'The MTU must be the same on all nodes, and leave 50 bytes for a tunnel. Compare: %s' \
     "$(for one in "${involved[@]}"; do printf '%s; ' "$(at "$one" 'grep . /sys/class/net/*/mtu')"; done)./status.sh")" "${involved[@]}"
 }
-# restart_network NODE...: the command that deletes the Pods of kube-proxy and of the Pod network on these nodes.
+# restart_network NODE...: the command that deletes the Pods of kube-proxy and of the Pod network on these nodes. If none is known, it lists the Pods.
 restart_network() {
-  local node commands=''
+  local node namespace desired labels commands=''
   for node in $(printf '%s\n' "$@" | uniq); do
-    commands+="; $own_kubectl delete pods -A --field-selector=spec.nodeName=$node -l 'k8s-app in (kube-proxy,flannel,cilium,calico-node)'"
+    while read -r _ namespace _ desired _ labels; do
+      if [[ $desired != 0 && -n $labels ]]; then commands+="; $own_kubectl delete pods -n $namespace --field-selector=spec.nodeName=$node -l ${labels#,}"; fi
+    done < <(network_daemon_sets)
   done
+  : "${commands:=$own_kubectl get pods -A --field-selector=spec.nodeName=$1}"
   echo "${commands#; }"
 }

@@ -3,6 +3,7 @@ import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
 import jobFailure from '../scheduled-backup/job-failure.sh';
+import { UNUSED_SPACE } from '../script/unused-space';
 import { COPIES } from '../steps/processes';
 import backupSource from './backup-questions.sh';
 import clientQuestions from './client-questions.sh';
@@ -90,7 +91,7 @@ export function masterQuestions(cluster: RunbookCluster): string {
     ...(hasKubernetes ? [CLUSTER.lines('early')] : []),
     HOST.lines('programs', { unit }),
     HOST.lines('connections', { ports, credentials }),
-    hasEtcd ? HOST.lines('etcd', { credentials, port: clientPort }) : HOST.lines('servers'),
+    hasEtcd ? HOST.lines('etcd', { credentials, port: clientPort, unused_space: UNUSED_SPACE }) : HOST.lines('servers'),
     ...(hasEtcd && hasKubernetes ? [hashQuestions(cluster), HOST.lines('early_hashes')] : []),
     HOST.lines('disks', {
       places: `${hasEtcd ? `${dataDir} ` : ''}${hasKubernetes ? KUBERNETES_PLACES : '/var/lib/ /var/log/'}`,

@@ -309,6 +309,79 @@ describe('an etcd member that leaves', () => {
   });
 });
 
+describe('the restore of an external etcd that cannot raise its revision', () => {
+  const restore = stepOf(Operation.restoreCluster(), etcdShape(3, EtcdVersion.V3_4), 'clients');
+  const check = (): Promise<Result> => restore(['--snapshot', world.path('etcd.db')]);
+  const connect = (connections: string): void =>
+    world.override('ss', `'-Htn state established ( sport = :2379 )') echo '${connections}' ;;`);
+  beforeEach(() => world.keep('etcd.db', 'a snapshot'));
+
+  it('asks to stop the API servers, and waits while one is connected', async () => {
+    connect('0 0 10.0.0.2:2379 10.0.5.1:40000');
+    const result = await check();
+    expectStopped(result, '10.0.5.1 still uses it');
+    expect(result.output).toContain('Stop every API server that uses this etcd');
+  });
+
+  it('continues when none is connected', async () => {
+    connect('');
+    const result = await check();
+    expectPassed(result);
+    expect(result.output).not.toContain('warning');
+  });
+
+  it('warns that it cannot see them while etcd is not running', async () => {
+    connect('');
+    stopEtcd(...world.addresses);
+    const result = await check();
+    expectPassed(result);
+    expect(result.output).toContain('Make sure that every API server is stopped');
+  });
+
+  it.each([
+    ['3.4.26', true],
+    ['3.4.27', false],
+    ['3.5.9', true],
+    ['3.5.10', false],
+  ])('etcd %s has this step before it is stopped: %s', (version, isChecked) => {
+    const ids = planOf(Operation.restoreCluster(), etcdShape(3, EtcdVersion.of(version))).steps.map(({ id }) => id);
+    expect(ids.slice(0, ids.indexOf('stop-etcd')).includes('clients')).toBe(isChecked);
+  });
+});
+
+describe('a large etcd database that is mostly unused', () => {
+  const MB = 1024 * 1024;
+  const WARNING = /warning: the etcd database has 6000 MB, and 85 percent of it is unused.* \.\/free-space\.sh/;
+  const use = (size: number, used: number): void => world.keep('database-bytes', `${size * MB} ${used * MB}\n`);
+  const grow = stepOf(Operation.scaleMasters({ to: hosts(5) }), kubeadmShape(3));
+
+  it('is a warning before a member joins', async () => {
+    use(6000, 900);
+    expect(await grow()).toEqual({ code: 0, output: expect.stringMatching(WARNING) });
+  });
+
+  it.each([
+    ['small', 500, 50],
+    ['mostly used', 6000, 3000],
+  ])('is no warning if it is %s instead', async (_, size, used) => {
+    use(size, used);
+    expect(await grow()).toEqual({ code: 0, output: expect.not.stringContaining('free-space') });
+  });
+
+  const cloud = (masters: number): ClusterShape => deckhouseShape(masters, { machines: 'cloud' });
+  it.each<readonly [name: string, operation: Operation, shape: ClusterShape, isChecked: boolean]>([
+    ['more static masters', Operation.scaleMasters({ to: hosts(3) }), deckhouseShape(1), true],
+    ['more cloud masters', Operation.scaleMasters({ to: hosts(3) }), cloud(1), true],
+    ['a lost cloud master', Operation.replaceMaster(), cloud(3), true],
+    ['a lost arbiter', Operation.replaceArbiter(), arbiterShape(), true],
+    ['new machines for an external etcd', Operation.rebuildMasters(), etcdShape(3), true],
+    ['fewer masters', Operation.scaleMasters({ to: hosts(1) }), kubeadmShape(3), false],
+    ['more masters without etcd', Operation.scaleMasters({ to: hosts(3) }), mastersAlone(1), false],
+  ])('the runbook for %s', (_, operation, shape, isChecked) => {
+    expect(planOf(operation, shape).script().includes('A new member copies all of it')).toBe(isChecked);
+  });
+});
+
 describe('the upgrade of etcd 3.5 to 3.6', () => {
   const check = stepOf(Operation.upgradeEtcd({ to: EtcdVersion.V3_6 }), etcdShape(3), 'ready');
   const setVersions = (server: string, cluster: string): void => {

@@ -299,4 +299,18 @@ export const STATUS: RunbookCatalogue = {
     'его API-сервер не может прочитать сохранённые объекты: %s. Если был удалён ключ шифрования, верните его. Иначе сохраните объект из etcd и удалите его там, затем %s',
   'the requests of clients could not be tried there. They need curl 7.63 or newer. Check with %s':
     'там не удалось выполнить запросы клиентов. Для них нужен curl 7.63 или новее. Проверьте командой %s',
+  'the Deckhouse task %s keeps failing, and blocks its queue. See its error: %s':
+    'задача Deckhouse %s раз за разом завершается ошибкой и блокирует свою очередь. Ошибку покажет %s',
+  'it is not a node, and its StaticInstance is in the phase %s. See why: %s':
+    'его нет среди узлов, а его StaticInstance находится в фазе %s. Причину покажет %s',
+  'it is not a node, and its StaticInstance could not be read. Try %s':
+    'его нет среди узлов, а его StaticInstance прочитать не удалось. Попробуйте %s',
+  'it is not a node, and has no StaticInstance. If it joins with the bootstrap script: %s':
+    'его нет среди узлов, и у него нет StaticInstance. Если он добавляется bootstrap-скриптом: %s',
+  'it is not a node, and has no StaticInstance. If the manifests have one, apply them. Otherwise check the host: %s':
+    'его нет среди узлов, и у него нет StaticInstance. Если StaticInstance есть в манифестах, примените их. Иначе проверьте хост: %s',
+  'the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. Shrink it: %s':
+    'база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Уменьшите её: %s',
+  'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.':
+    'предупреждение: база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Чтобы сначала уменьшить её, остановите этот скрипт и запустите %s. Пока один из master-узлов потерян, вместо этого выполните «etcdctl defrag» на участниках по очереди: на это время участник перестаёт отвечать.',
 };

@@ -50,7 +50,7 @@ check_missing() {
     if [ -n "${said[$name joined]-}" ]; then
       found node-deleted 72 4 '' '%s has joined, but its Node is gone. Register it again, with its labels and taints: %s' "$name" "$(runbook repair-host "--node $name" "$(by_hand)")"
     else
-      found node-not-registered 72 4 '' '%s is not registered as a node. %s' "$name" "$(@joins@)"
+      found node-not-registered 72 4 "$name" 'it is not registered as a node. %s' "$(@joins@)"
     fi
   done
 }

@@ -346,7 +346,7 @@ describe('requests that only a log shows', () => {
 
 describe('a node that is Ready', () => {
   const NETWORK_PODS =
-    "--field-selector=spec.nodeName=master-1 -l 'k8s-app in (kube-proxy,flannel,cilium,calico-node)'";
+    '-n kube-system --field-selector=spec.nodeName=master-1 -l k8s-app=kube-proxy; kubectl delete pods -n kube-flannel --field-selector=spec.nodeName=master-1 -l app=flannel';
   const answer = (line: string) => (): void => world.answer('10.0.0.1', line);
   const failSandbox = (): void => {
     const line =
@@ -412,6 +412,15 @@ describe('a node that is Ready', () => {
       () => world.showNodes([{ name: 'master-1', taints: 'node.kubernetes.io/network-unavailable=:NoSchedule ' }]),
       4,
       [['master-1 accepts no Pods', NETWORK_PODS]],
+    ],
+    [
+      'so, but no Pod is deleted without a selector',
+      () => {
+        list('daemonsets', 'daemon-set kube-system calico-node 1 1 ');
+        world.showNodes([{ name: 'master-1', taints: 'node.kubernetes.io/network-unavailable=:NoSchedule ' }]);
+      },
+      4,
+      [['master-1 accepts no Pods', 'starts: kubectl get pods -A --field-selector=spec.nodeName=master-1']],
     ],
     [
       'that is low on memory',

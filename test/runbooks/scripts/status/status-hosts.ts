@@ -57,10 +57,16 @@ esac
 
 // Certificates are lines that say when they expire.
 const OPENSSL = `'x509 -noout -checkend 0 -in '*) [ "$(/usr/bin/date -d "$(sed -n 's/^ends //p' "$6")" +%s)" -gt "$(/usr/bin/date +%s)" ] ;;`;
-/** Clients' requests succeed, unless a file has the error. Lists of objects are files, too. */
+/**
+ * Clients' requests succeed, unless a file has the error. Lists of objects are files, too. A host's second request for
+ * the Deckhouse queue gets the file `queue-2`, if it exists.
+ */
 export const KUBECTL = `
   *'get configmap kubeadm-config '*) [ ! -e "$LAB/no-api" ] ;;
-  *'queue list') [ ! -e "$LAB/no-api" ] && cat "$LAB/queue" ;;
+  *'queue list')
+    echo >> "$DISK/queue-requests"
+    [ ! -e "$LAB/no-api" ] && { cat "$LAB/queue-$(wc -l < "$DISK/queue-requests")" 2> /dev/null || cat "$LAB/queue"; } ;;
+  *' get staticinstances -o '*) [ ! -e "$LAB/fails-instances" ] && { cat "$LAB/list-instances" 2> /dev/null || true; } ;;
   *'get --raw'*readyz*) [ ! -e "$LAB/no-api" ] && [ ! -e "$DISK/silent-api" ] ;;
   *'get --raw'* | *'get daemonsets,deployments '* | *--dry-run=server* | *go-template=* | *'get pod '*)
     . "$STUBS/client-requests" ;;`;
@@ -68,7 +74,8 @@ export const KUBECTL = `
 /** The objects of a healthy cluster, as status.sh lists them. */
 const OBJECTS = {
   pods: 'dns-pod coredns-a master-1 10.244.0.2 True\ndns-pod coredns-b master-2 10.244.1.2 True\n',
-  daemonsets: 'daemon-set kube-system kube-proxy 9 9\ndaemon-set kube-flannel flannel 9 9\n',
+  daemonsets:
+    'daemon-set kube-system kube-proxy 9 9 ,k8s-app=kube-proxy\ndaemon-set kube-flannel flannel 9 9 ,app=flannel\n',
   endpointslices: 'backend kube-system/kube-dns 10.244.0.2\n',
   configmaps: ['kube-proxy', 'coredns', 'kubeadm-config', 'kubelet-config']
     .map((name) => `object ConfigMap/${name}\n`)

@@ -277,6 +277,13 @@ describe('for an etcd that is not running', () => {
 
 describe('for a running etcd', () => {
   const grow = (bytes: string): void => world.keep('fields', `"DBSize" : ${bytes}\n"DBSizeQuota" : 2147483648\n`);
+  const MB = 1024 * 1024;
+  const use = (size: number, used: number): void =>
+    world.keep('fields', `"DBSize" : ${size * MB}\n"DBSizeInUse" : ${used * MB}\n"DBSizeQuota" : 2147483648\n`);
+  const UNUSED = [
+    'master-1: the etcd database has 1000 MB, and 85 percent of it is unused',
+    './free-space.sh',
+  ] as const;
   test.each<Case>([
     [
       'it says that it takes no more writes',
@@ -317,6 +324,19 @@ describe('for a running etcd', () => {
       [['master-1: etcd uses 1811 MB of its 2048 MB', './free-space.sh']],
     ],
     ['it says nothing of half of that', three, () => grow('1100000000'), 0, []],
+    ['it notes a large database that is mostly unused', one, () => use(1000, 150), 0, [UNUSED]],
+    [
+      'it notes that before 3.6, too',
+      one,
+      () => {
+        world.keep('fields', `"DBSize" : ${1000 * MB}\n`);
+        world.keep('metrics', 'etcd_mvcc_db_total_size_in_use_in_bytes 1.572864e+08\n');
+      },
+      0,
+      [UNUSED],
+    ],
+    ['but not one that is mostly used', one, () => use(1000, 600), 0, []],
+    ['and not a small one', one, () => use(400, 40), 0, []],
     ['it says that it is slow', one, () => world.keep('took', '1.734s\n'), 4, [SLOW]],
     [
       'it says nothing if it is slow only while the script asks the API server',
@@ -463,13 +483,6 @@ describe('Deckhouse', () => {
         `${name}: /etc/kubernetes/pki/apiserver.crt expired on`,
         './renew-certificates.sh',
       ]),
-    ],
-    [
-      'has tasks',
-      deckhouseShape(3),
-      () => world.keep('queue', "- 'main' queue: 3 tasks.\n"),
-      4,
-      [['Deckhouse has tasks in its queue', 'deckhouse-controller queue list']],
     ],
     [
       'does not say whether it has tasks',

@@ -41,7 +41,7 @@ const CASES: readonly Case[] = [
     },
     answers: [
       ...['full /var/lib/etcd', 'alone yes', 'beside 3 /var/lib/etcd/old.db', 'little 878 /var/lib/etcd'],
-      ...['no-inodes /var/lib/kubelet', 'size 858 2048', 'unused yes'],
+      ...['no-inodes /var/lib/kubelet', 'size 858 2048', 'unused yes', 'unused-space 858 90'],
     ],
   },
   {
@@ -199,6 +199,15 @@ const CASES: readonly Case[] = [
       'stopped-kubelet yes',
       'delivered /etc/kubernetes/pki/sa.key 373e0712c83cffe1',
     ],
+  },
+  {
+    name: 'Deckhouse with a failing task, and a worker that has not joined',
+    shape: deckhouseShape(1, { workers: [WORKER] }),
+    prepare: (world) => {
+      world.keep('queue', ' 1. ModuleRun:main:upmeter:failures 3:no image\n');
+      world.keep('list-instances', 'instance worker-1 Pending|\n');
+    },
+    answers: ['tasks-stay yes', 'failing-task ModuleRun:main:upmeter', 'instance worker-1 Pending|'],
   },
   {
     name: 'masters with an external etcd',

@@ -206,7 +206,10 @@ describe('for a host it reports', () => {
         world.write('10.0.0.2', 'mount', `${world.path('disks/10.0.0.2/var/lib/etcd')}\n`);
       },
       4,
-      [['master-2: the disk of /var/lib/etcd is full and has only etcd files. Do not remove them', './free-space.sh']],
+      [
+        ['master-2: the disk of /var/lib/etcd is full and has only etcd files. Do not remove them', './free-space.sh'],
+        ['master-1, master-3: the etcd database has 858 MB', './free-space.sh'],
+      ],
     ],
     [
       'that little space is left',
@@ -583,7 +586,7 @@ describe('for nodes it reports', () => {
       'that one is missing',
       () => world.showNodes([first, second]),
       4,
-      [['master-3 is not registered as a node', "ssh 10.0.0.1 'kubeadm token create --print-join-command'"]],
+      [['master-3: it is not registered as a node', "ssh 10.0.0.1 'kubeadm token create --print-join-command'"]],
     ],
     [
       'that one is a master, and should not be',
