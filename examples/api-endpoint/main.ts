@@ -6,7 +6,11 @@ import { Cni, Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 export function program(app: ClusterApp): MultiMasterCluster {
   const cluster = new MultiMasterCluster(app, 'lab', {
     replicas: 3,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium({ tunnelMode: 'VXLAN' }) }),
+    distribution: new Deckhouse({
+      release: DeckhouseRelease.V1_76,
+      cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
+      deckhouse: { releaseChannel: 'Stable' },
+    }),
     infrastructure: new ExistingHosts({
       masters: [
         { name: 'master01', address: '10.150.0.161', zone: 'node3' },
@@ -25,6 +29,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
       ]),
     }),
   });
+  cluster.deckhouse.addNodeGroup('worker');
   Findings.of(cluster).acknowledge('KV6010', 'the CA comes into being with the cluster, after the balancer');
   return cluster;
 }

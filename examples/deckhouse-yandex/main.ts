@@ -7,6 +7,7 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
     replicas: 3,
     distribution: new Deckhouse({
       release,
+      deckhouse: { releaseChannel: 'Stable' },
       global: { modules: { publicDomainTemplate: '%s.k8s.example.com' } },
       install: { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' },
     }),
@@ -17,6 +18,7 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
       sshPublicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt ops@example.com',
       layout: 'Standard',
       prefix: 'prod',
+      existingNetworkID: 'enp0example0network0',
       nodeNetworkCIDR: '10.0.0.0/22',
       zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
       masters: {
@@ -29,7 +31,6 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
           diskType: 'network-ssd',
           diskSizeGB: 60,
           etcdDiskSizeGb: 20,
-          externalIPAddresses: ['Auto', 'Auto', 'Auto'],
         },
       },
       nodeGroups: [
@@ -45,6 +46,7 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
         },
       ],
     }),
+    login: { user: 'ubuntu', jumpHost: 'ubuntu@jump.example.com' },
   });
 
   const worker = new YandexInstanceClass(cluster, 'worker-class', {

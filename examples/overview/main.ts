@@ -23,6 +23,7 @@ const cluster = new MultiMasterCluster(app, 'prod', {
   distribution: new Deckhouse({
     release: DeckhouseRelease.V1_76,
     cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
+    deckhouse: { releaseChannel: 'Stable' },
     controlPlaneManager: { apiserver: { certSANs: [virtualIp] } },
   }),
   infrastructure: new ExistingHosts({ masters }),

@@ -135,6 +135,7 @@ export class DeckhouseCluster {
         }),
     );
     this.addGroup('master', this.masterNodeGroup, context.masters);
+    if (context.deployed !== undefined) ExistingObjects.of(chart)._markDeployed();
     for (const { name, bootstrapped, address } of hosts) {
       if (address.ifFixed === undefined) continue;
       ExistingObjects.of(chart)._addHost({ name, address: address.ifFixed, cluster: chart });

@@ -11,6 +11,12 @@ export interface ExistingFacts {
   readonly nodeAddresses: ReadonlySet<string>;
   /** The hosts of the cluster's infrastructure whose addresses are already known. */
   readonly hosts: readonly KnownHost[];
+  /**
+   * Whether the lock has the cluster.
+   *
+   * @default false
+   */
+  readonly isDeployed?: boolean;
 }
 
 /** A host and its address. */
@@ -41,6 +47,7 @@ export class ExistingObjects {
   private readonly objects = new Set<string>();
   private readonly addresses = new Set<string>();
   private readonly hosts: KnownHost[] = [];
+  private isDeployed = false;
 
   private constructor() {
     // Only `of` creates an instance, so that a scope has a single list.
@@ -82,8 +89,13 @@ export class ExistingObjects {
   }
 
   /** @internal */
+  public _markDeployed(): void {
+    this.isDeployed = true;
+  }
+
+  /** @internal */
   public _facts(): ExistingFacts {
-    return { objects: this.objects, nodeAddresses: this.addresses, hosts: this.hosts };
+    return { objects: this.objects, nodeAddresses: this.addresses, hosts: this.hosts, isDeployed: this.isDeployed };
   }
 }
 
@@ -110,6 +122,7 @@ export function existingFacts(
       objects: new Set(facts.flatMap((f) => [...f.objects])),
       nodeAddresses: new Set(facts.flatMap((f) => [...f.nodeAddresses])),
       hosts: facts.flatMap((f) => f.hosts),
+      isDeployed: facts.some((f) => f.isDeployed === true),
     };
   };
 }

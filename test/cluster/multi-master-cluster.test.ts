@@ -112,7 +112,11 @@ describe('existing hosts', () => {
   const make = (app: App, extra: object = {}) =>
     new MultiMasterCluster(app, 'prod', {
       replicas: 3,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium() }),
+      distribution: new Deckhouse({
+        release: DeckhouseRelease.V1_76,
+        cni: Cni.cilium(),
+        deckhouse: { releaseChannel: 'Stable' },
+      }),
       infrastructure: new ExistingHosts({
         ...hosts(...three),
         workers: [{ name: 'worker-0', address: '10.0.0.20' }],

@@ -8,15 +8,22 @@ import { findingsOf, found } from '../support/findings';
 import { silentStderr } from '../support/stderr';
 
 const ssh = { user: 'ops', privateKey: SecretValue.fromEnv('SSH_KEY') };
-const cluster = (scope: Construct, id: string, net: number, name = `${id}-${net}-`): MultiMasterCluster =>
-  new MultiMasterCluster(scope, id, {
+const cluster = (scope: Construct, id: string, net: number, name = `${id}-${net}-`): MultiMasterCluster => {
+  const made = new MultiMasterCluster(scope, id, {
     replicas: 3,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium() }),
+    distribution: new Deckhouse({
+      release: DeckhouseRelease.V1_76,
+      cni: Cni.cilium(),
+      deckhouse: { releaseChannel: 'Stable' },
+    }),
     infrastructure: new ExistingHosts({
       masters: [1, 2, 3].map((i) => ({ name: `${name}${i}`, address: `10.${net}.0.${i}` })),
       ssh,
     }),
   });
+  made.deckhouse.addNodeGroup('worker');
+  return made;
+};
 const configMap = (scope: Construct, id: string): void => {
   new ApiObject(scope, id, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'same' } });
 };

@@ -21,8 +21,8 @@ const cluster = (app, id, replicas, labels = {}) => new MultiMasterCluster(app, 
   replicas,
   infrastructure: new ExistingHosts({ masters:
     Array.from({ length: replicas }, (_, i) => ({ name: id + '-' + i, address: '10.0.' + id.length + '.' + (i + 10) })) }),
-  distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), masters: { labels } }),
-});
+  distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), masters: { labels }, deckhouse: { releaseChannel: 'Stable' } }),
+}).deckhouse.addNodeGroup('worker');
 `;
 const one = (replicas: number, labels = '{}', props = ''): string =>
   `const app = new ClusterApp(${props}); cluster(app, 'prod', ${replicas}, ${labels}); app.synth();`;

@@ -12,7 +12,8 @@ const library = JSON.stringify(join(checkout, 'build/index.js'));
 const cluster = (id: string): string =>
   `new MultiMasterCluster(app, '${id}', { replicas: 3, infrastructure: new ExistingHosts({ masters: ` +
   `[0, 1, 2].map((i) => ({ name: '${id}-' + i, address: '10.0.' + ${id.length} + '.' + (i + 10) })) }), ` +
-  'distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium() }) });';
+  "distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), deckhouse: { releaseChannel: 'Stable' } }) })" +
+  ".deckhouse.addNodeGroup('worker');";
 const program = (end: string, ids: readonly string[] = ['prod']): string =>
   `const { ClusterApp, ExistingHosts, Findings, MultiMasterCluster } = require(${library});
   const { ApiObject } = require(${JSON.stringify(require.resolve('cdk8s'))});

@@ -66,7 +66,7 @@ export interface DhctlYandexCloudProps {
   readonly sshPublicKey: string;
   /**
    * How machines reach the Internet. `Standard`: the cloud's NAT. `WithNATInstance`: a separate NAT machine.
-   * `WithoutNAT`: a public address for each machine.
+   * `WithoutNAT`: a public address for each machine, from its `externalIPAddresses`.
    */
   readonly layout: 'Standard' | 'WithoutNAT' | 'WithNATInstance';
   /** The network of the machines. It is split into four equal parts, one per zone. It cannot be changed later. */

@@ -21,6 +21,7 @@ import * as ownership from './ownership';
 import * as releases from './releases';
 import * as scheduler from './scheduler';
 import * as scheduling from './scheduling';
+import * as wholeInstall from './whole-install';
 import * as yandex from './yandex/configuration';
 import * as yandexMachines from './yandex/machines';
 import * as yandexOffers from './yandex/offers';
@@ -48,6 +49,7 @@ const FILES = [
   scheduler,
   scheduling,
   staticInstances,
+  wholeInstall,
   yandex,
   yandexMachines,
   yandexOffers,

@@ -151,3 +151,21 @@ export const TOKENS_ARE_SHORT_LIVED = objectRule(
     report('spec.settings.idTokenTTL', { message: 'tokens will expire after 5h59m', given, allowed: 'less than 6h' });
   },
 );
+
+export const APPLICATION_DOMAIN_HAS_TWO_PLACEHOLDERS = objectRule<unknown>(
+  {
+    code: 'KV3738',
+    level: 'error',
+    title: 'the domain template of applications has three placeholders, but 1.78 takes two',
+    explanation: 'From 1.78 on, the DNS name of an application has its instance and its namespace, and no component.',
+    fix: 'remove the first label, as in %s.%s.example.com',
+    source: 'the schemas of the module global',
+  },
+  ['ModuleConfig'],
+  ({ name, fields, release }, report) => {
+    const property = 'spec.settings.applications.publicDomainTemplate';
+    const template = name === 'global' ? stringAt(fields, ...property.split('.')) : undefined;
+    if (template?.match(/%s/g)?.length !== 3 || !release.isAtLeast('1.78')) return;
+    report(property, { message: 'the template has three placeholders', given: template, allowed: 'two' });
+  },
+);

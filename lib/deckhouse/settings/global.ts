@@ -235,7 +235,7 @@ export interface ApplicationsSettings {
   readonly ingressClass?: string;
   /**
    * Template for the DNS names of web interfaces: one `%s` in each of the first two labels, for example
-   * `%s.%s.example.com`.
+   * `%s.%s.example.com`. The last known schema of 1.77 wants three, so both forms are accepted for that release.
    *
    * @default - web interfaces are not published
    */
@@ -318,9 +318,10 @@ const ONE_HOLE = text({
   pattern: new RegExp(`^${HOLE}(\\.${ANY_LABEL})*$`),
   form: 'a DNS name in lower case with %s once, in its first label, for example %s.example.com',
 });
-const TWO_HOLES = text({
-  pattern: new RegExp(`^${HOLE}\\.${HOLE}(\\.${ANY_LABEL})*$`),
-  form: 'a DNS name in lower case with %s once in each of its first two labels, for example %s.%s.example.com',
+/** The format of applications.publicDomainTemplate. The third placeholder was dropped around the release of 1.77. */
+const TWO_OR_THREE_HOLES = text({
+  pattern: new RegExp(`^${HOLE}(\\.${HOLE}){1,2}(\\.${ANY_LABEL})*$`),
+  form: 'a DNS name in lower case with %s once in each of its first two labels (in 1.77: three), for example %s.%s.example.com',
 });
 
 /** The schema of the module's settings, in the format of the newest release. */
@@ -388,7 +389,7 @@ export const GLOBAL = object<GlobalModuleSettings>({
   applications: optional(
     object<ApplicationsSettings>({
       ingressClass: optional(INGRESS_CLASS, { platformDefault: 'nginx' }),
-      publicDomainTemplate: optional(TWO_HOLES),
+      publicDomainTemplate: optional(TWO_OR_THREE_HOLES),
       https: optional(HTTPS),
       update: optional(jsonObject(), { since: '1.78' }),
     }),

@@ -16,7 +16,7 @@ new MultiMasterCluster(app, 'toy', {
   distribution: new Deckhouse({
     release: DeckhouseRelease.of(release),
     cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
-    deckhouse: { logLevel },
+    deckhouse: { logLevel, releaseChannel: 'Stable' },
     selectorLabel,
   }),
   infrastructure: new ExistingHosts({

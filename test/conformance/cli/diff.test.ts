@@ -21,7 +21,7 @@ const { group = { kubelet: { maxPods: 100 }, labels: { disk: 'ssd' } }, env = [{
 const app = new ClusterApp();
 const cluster = new MultiMasterCluster(app, 'prod', {
   replicas: 3,
-  distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium({ tunnelMode: 'VXLAN' }) }),
+  distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium({ tunnelMode: 'VXLAN' }), deckhouse: { releaseChannel: 'Stable' } }),
   infrastructure: new ExistingHosts({
     masters: [0, 1, 2].map((i) => ({ name: 'master-' + i, address: '10.0.0.1' + i })),
     ssh: { user: 'ubuntu', privateKey: SecretValue.fromEnv('KEY') },

@@ -77,7 +77,8 @@ it.each<[string, object, string[]]>([
   ['a cluster in one zone', { zones: ['a'] }, ['KV3107']],
   ['nodes in the Pod network', { vpcNetworkCIDR: '10.111.0.0/20' }, ['KV3714']],
 ])('%s', (_name, more, codes) => {
-  expect(findingsOf(appOf({ ...aws, ...more })).map(({ code }) => code)).toEqual(codes);
+  // The program has neither a release channel nor a worker.
+  expect(findingsOf(appOf({ ...aws, ...more })).map(({ code }) => code)).toEqual([...codes, 'KV3741', 'KV3742']);
 });
 
 it.each([

@@ -29,7 +29,12 @@ const workers = [
 const cluster = (hosts: Partial<ExistingHostsProps> = {}, deckhouse: DeckhouseProps = {}): MultiMasterCluster =>
   new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
     replicas: 3,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...deckhouse }),
+    distribution: new Deckhouse({
+      release: DeckhouseRelease.V1_76,
+      cni: Cni.cilium(),
+      deckhouse: { releaseChannel: 'Stable' },
+      ...deckhouse,
+    }),
     infrastructure: new ExistingHosts({ masters, workers, ssh: access('caps'), ...hosts }),
   });
 const withArbiter = (group: HostGroup): MultiMasterCluster =>

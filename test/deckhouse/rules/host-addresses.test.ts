@@ -20,13 +20,18 @@ function said(deckhouse: DeckhouseProps, workers: readonly ExistingWorker[] = []
   const program = (): unknown =>
     new MultiMasterCluster(app, 'prod', {
       replicas: 3,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...deckhouse }),
+      distribution: new Deckhouse({
+        release: DeckhouseRelease.V1_76,
+        cni: Cni.cilium(),
+        deckhouse: { releaseChannel: 'Stable' },
+        ...deckhouse,
+      }),
       infrastructure: new ExistingHosts({
         masters,
         workers,
         ...(ssh ? { ssh: { user: 'ops', privateKey: SecretValue.fromEnv('SSH_KEY') } } : {}),
       }),
-    });
+    }).deckhouse.addNodeGroup('by-hand');
   const errors = errorsOf(program);
   return (errors.length > 0 ? errors : findingsOf(app)).map((e) => `${e.code} ${e.path} ${e.property}: ${e.given}`);
 }

@@ -1,4 +1,4 @@
-import { ClusterConfiguration, ModuleConfig, NodeGroup } from '../../../lib/deckhouse';
+import { ClusterConfiguration, GlobalSettings, ModuleConfig, NodeGroup } from '../../../lib/deckhouse';
 import type { Program } from './outcome';
 import { outcome } from './outcome';
 
@@ -93,4 +93,20 @@ describe('a release that is newer than the library', () => {
     expect(codes(group({ kubelet: { maxPods: 'many' } }), '1.79')).toEqual(['KV1203']);
     expect(codes(group({ future: true, nodeDrainTimeoutSecond: 1 }), '1.79')).toEqual(['KV3318']);
   });
+});
+
+it.each([
+  ['1.77', '%s.%s.%s.example.com', []],
+  ['1.77', '%s.%s.example.com', []],
+  ['1.77', '%s.%s.%s.%s.example.com', ['KV1206']],
+  ['1.78', '%s.%s.%s.example.com', ['KV3738']],
+  ['1.78', '%s.%s.example.com', []],
+])('in %s, the domain template %s of applications gives %j', (release, publicDomainTemplate, codes) => {
+  const settings = { applications: { publicDomainTemplate } };
+  const found = outcome(
+    'KV',
+    (chart) => new GlobalSettings(chart, 'global', { settings, newestVersion: true }),
+    release,
+  );
+  expect(found.map((line) => line.slice(0, 6))).toEqual(codes);
 });

@@ -51,6 +51,16 @@ export class RenderedTree {
     return this.existing.objects.has(identity) || this.others.has(identity);
   }
 
+  /** Whether any object of a kind exists without being part of this tree. */
+  public existsOfKind(kind: string): boolean {
+    return [...this.existing.objects, ...this.others].some((identity) => identity.startsWith(`${kind}/`));
+  }
+
+  /** Whether the lock has the cluster. */
+  public get isDeployed(): boolean {
+    return this.existing.isDeployed === true;
+  }
+
   /** Whether an existing node already uses an address. */
   public hasNodeAddress(address: string): boolean {
     return this.existing.nodeAddresses.has(address);
