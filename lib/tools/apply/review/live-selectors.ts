@@ -63,7 +63,8 @@ function selectorOf(group: ClusterObject | undefined): LabelSelector | undefined
 /** Undefined if the user may not list them. */
 function listInstances(kubectl: Kubectl, selector: LabelSelector): readonly string[] | undefined {
   const { objects, refusal } = kubectl.get({ resource: 'staticinstances.deckhouse.io' });
-  const labelsOf = (object: ClusterObject) => fieldsAt(object, 'metadata', 'labels') as Record<string, string>;
+  const labelsOf = (object: ClusterObject): Record<string, string> =>
+    fieldsAt(object, 'metadata', 'labels') as Record<string, string>;
   return refusal === undefined ? objects.filter((one) => matches(selector, labelsOf(one))).map(nameOf) : undefined;
 }
 
