@@ -130,6 +130,16 @@ spec:
     tunnelMode: VXLAN
   version: 1
 ---
+apiVersion: deckhouse.io/v1alpha1
+kind: ModuleConfig
+metadata:
+  name: deckhouse
+spec:
+  enabled: true
+  settings:
+    releaseChannel: Stable
+  version: 1
+---
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
@@ -144,4 +154,11 @@ spec:
     taints:
       - effect: NoSchedule
         key: node-role.kubernetes.io/control-plane
+  nodeType: Static
+---
+apiVersion: deckhouse.io/v1
+kind: NodeGroup
+metadata:
+  name: worker
+spec:
   nodeType: Static

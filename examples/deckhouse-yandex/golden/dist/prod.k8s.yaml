@@ -119,6 +119,16 @@ stringData:
           - deletecollection
 type: Opaque
 ---
+apiVersion: deckhouse.io/v1alpha1
+kind: ModuleConfig
+metadata:
+  name: deckhouse
+spec:
+  enabled: true
+  settings:
+    releaseChannel: Stable
+  version: 1
+---
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:

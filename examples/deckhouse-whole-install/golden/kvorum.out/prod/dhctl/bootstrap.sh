@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Creates the cluster: runs dhctl bootstrap in the installer container. After an interruption, run it again: it continues.
 #
-#   bootstrap.sh           create the cluster
+#   bootstrap.sh           check the hosts, and create the cluster
 #   bootstrap.sh --check   check what it needs, and change nothing
+#   bootstrap.sh --abort   delete what an unfinished installation has created: dhctl bootstrap-phase abort, on a terminal
 #
 #   KVORUM_DOCKER            the container command (default: docker, or else podman)
 #   KVORUM_INSTALLER_IMAGE   another installer image, for example with the tag of a patch release
-#   KVORUM_SSH               without connection.yml, replaces the program's `login`: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
+#   KVORUM_SSH               replaces the program's `login`: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
 #   DHCTL_CLI_*, *_PROXY     are passed to dhctl
 #
 # The state of dhctl is kept in ~/.kvorum/dhctl/. Do not remove it before the cluster is complete: nothing else knows its machines.
@@ -87,11 +88,11 @@ quote_words() {
   printf '%s\n' "${line# }"
 }
 
-# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, and jump_host. A caller sets
-# login_name to the host's name if it knows it.
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, jump_host, and jump_words:
+# the command that logs in there, without its address. A caller sets login_name to the host's name if it knows it.
 find_login() {
-  local name at user port jump key jump_words=(ssh "${@:2}")
-  ssh_words=("${ssh[@]}") jump_host=''
+  local name at user port jump key
+  ssh_words=("${ssh[@]}") jump_host='' jump_words=(ssh "${@:2}")
   [ -n "$logins" ] || return 0
   while read -r name at user port jump key; do
     [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
@@ -270,7 +271,10 @@ prefix=''
 target=10.0.0.10
 public_key=''
 has_connection=yes
+has_installer_login=''
 asks_password=''
+needs_verbose=yes
+hosts=('master-0 10.0.0.10 master managed no-password 22 ssh-key-1 ubuntu' 'master-1 10.0.0.11 master managed no-password 22 ssh-key-1 ubuntu' 'master-2 10.0.0.12 master managed no-password 22 ssh-key-1 ubuntu' 'worker-0 10.0.0.20 worker managed no-password 22 ssh-key-1 ubuntu' 'worker-1 10.0.0.21 worker managed no-password 22 ssh-key-1 ubuntu' 'frontend-0 10.0.0.30 worker managed no-password 22 ssh-key-1 ubuntu')
 here=$(cd "$(dirname "$0")" && pwd)
 read_logins "$here/.."
 image=${KVORUM_INSTALLER_IMAGE:-$image}
@@ -282,18 +286,28 @@ is_state_of_another() {
 if [ -n "$cluster_place" ] && { [ -e "$state.$cluster_place" ] || is_state_of_another; }; then state+=.$cluster_place; fi
 container=kvorum-dhctl-${state##*/}
 kept=$HOME/.kvorum/addresses/$local_name
-problems=() options=() flags=()
 
 fail() {
   printf 'bootstrap.sh: %s\n' "$@" >&2
   exit 1
 }
+warn() { echo "warning: $1" >&2; }
+stop_on_problems() {
+  if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
+}
+
+# --- The installer container
+
+# The functions below collect the container's options and dhctl's flags, and the problems that prevent a start.
+problems=() options=() flags=()
+
 # mount FILE PATH_IN_THE_CONTAINER [ro]
 mount() {
   if [[ $1 == *:* ]]; then problems+=("$1 cannot be mounted in a container, because its path has a colon"); fi
   options+=(--volume "$1:$2${3:+:$3}")
 }
 
+# Sets docker to the container command.
 find_docker() {
   read -ra docker <<< "${KVORUM_DOCKER:-$(if command -v docker > /dev/null; then echo docker; else echo podman; fi)}"
   if ! command -v "${docker[0]}" > /dev/null; then
@@ -303,31 +317,238 @@ find_docker() {
   fi
 }
 
-# In a cloud, only the key that the machines get will work.
-choose_key() {
-  local key
-  for key in "${keys[@]}"; do
-    if [[ $(ssh-keygen -y -P '' -f "$key" 2> /dev/null) == ?*" $public_key"* ]]; then
-      if [[ $key != /* ]]; then key=$PWD/$key; fi
-      mount "$key" /ssh/key ro
-      flags+=(--ssh-agent-private-keys=/ssh/key)
+# pull_image IMAGE REGISTRY LOGIN_FILE: the operator's own login to the registry is replaced only if it does not work.
+pull_image() {
+  if "${docker[@]}" image inspect "$1" > /dev/null 2>&1 || "${docker[@]}" pull "$1"; then return; fi
+  if [ -s "$3" ] && [ "${1%%/*}" = "$2" ]; then
+    echo "Logging in to $2"
+    if ! tail -n +2 "$3" | "${docker[@]}" login --username "$(head -n 1 "$3")" --password-stdin "$2"; then
+      problems+=("cannot log in to $2 with the credentials of the program")
       return
     fi
+    if "${docker[@]}" pull "$1"; then return; fi
+  fi
+  problems+=("cannot pull $1. If the registry has another patch release, name its image in KVORUM_INSTALLER_IMAGE")
+}
+
+# pass_variables NAME...: passes these variables and the proxy to the container. Only the names become arguments, because a
+# proxy URL may contain a password.
+pass_variables() {
+  local name
+  for name in "$@" {HTTP,HTTPS,NO}_PROXY {http,https,no}_proxy; do
+    if [ -n "${!name-}" ]; then options+=(--env "$name"); fi
   done
-  if key=$(ssh-add -L 2> /dev/null) && [[ $key == *" $public_key"* ]]; then
+}
+
+# has_key WANTED: whether one of the public keys on standard input has that base64 text or fingerprint. Empty matches any key.
+has_key() {
+  local line
+  while read -r line; do
+    if [[ $line = ?*" $1"* || ($1 = SHA256:* && $(ssh-keygen -lf - <<< "$line") = *" $1 "*) ]]; then return 0; fi
+  done
+  return 1
+}
+
+# pass_key WANTED: gives dhctl the key file or, failing that, the agent that has this key. dhctl does not try both. It reads
+# `keys` and `bastion` of ssh_login, and fails if it finds no key.
+pass_key() {
+  local key public wanted=() others=() count=0
+  for key in "${keys[@]}"; do
+    public=$(ssh-keygen -y -P '' -f "$key" 2> /dev/null) || continue
+    if [[ $key != /* ]]; then key=$PWD/$key; fi
+    if has_key "$1" <<< "$public"; then wanted+=("$key"); elif [ -n "$bastion" ]; then others+=("$key"); fi
+  done
+  if [ ${#wanted[@]} -gt 0 ]; then
+    # The jump host may want one of the others.
+    for key in "${wanted[@]}" "${others[@]}"; do
+      mount "$key" "/ssh/key-$((++count))" ro
+      flags+=("--ssh-agent-private-keys=/ssh/key-$count")
+    done
+  elif public=$(ssh-add -L 2> /dev/null) && has_key "$1" <<< "$public"; then
     mount "$SSH_AUTH_SOCK" /ssh/agent
-    options+=(--env SSH_AUTH_SOCK=/ssh/agent)
+    # From 1.77, dhctl would otherwise insist on ~/.ssh/id_rsa. Earlier releases ignore these variables.
+    options+=(--env SSH_AUTH_SOCK=/ssh/agent --env DHCTL_CLI_FORCE_NO_PRIVATE_KEYS=true --env DHCTL_CLI_USE_AGENT_WITH_NO_PRIVATE_KEYS=true)
   else
-    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Set login.keyFile in the program or, if the key has a passphrase, run ssh-add")
+    return 1
   fi
 }
 
-choose_login() {
-  if [ -n "$has_connection" ]; then
-    mount "$here/connection.yml" /config/connection.yml ro
-    flags+=(--connection-config=/config/connection.yml)
-    return
+# --- Checks of static hosts
+
+# Each line of `hosts` is: NAME ADDRESS ROLE RUNTIME SUDO PORT KEY_FILE USER. The last three are Deckhouse's own login from the
+# program's `ssh`, or hyphens. dhctl installs the first host.
+host_path=/opt/deckhouse/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin
+# By default, the sshd of a jump host drops connections once more than 10 are logging in.
+max_parallel=10
+
+# read_host INDEX
+read_host() { read -r host_name host_address host_role host_runtime host_sudo host_port host_key host_user <<< "${hosts[$1]}"; }
+
+# Runs on a host. It is given the name of Deckhouse's user.
+print_facts() {
+  local path sudo=()
+  echo "hostname $(uname -n)"
+  if [ "$(id -u)" = 0 ]; then echo root; elif sudo -n true 2> /dev/null; then echo root && sudo=(sudo -n); fi
+  for path in /var/lib/bashible /var/lib/etcd/member /etc/kubernetes/kubelet.conf; do
+    if "${sudo[@]}" test -e "$path"; then echo "remains $path" && break; fi
+  done
+  if "${sudo[@]}" test -e /var/lib/kvorum/creating; then echo marked; fi
+  path=$(command -v containerd)
+  if [[ -n $path && $path != /opt/deckhouse/* ]]; then
+    echo "containerd $path"
+    if [[ -e /run/containerd || -e /var/lib/containerd || -e /etc/containerd ]]; then echo containerd-in-use; fi
   fi
+  # A login that is limited to the cluster's network cannot be tried from outside.
+  if "${sudo[@]}" sh -c 'grep -qsE "^[^#]*from=" "$1/.ssh/authorized_keys" ||
+    grep -qsiE "^\s*(Match.*(Address|Host)|AllowUsers.*@)" /etc/ssh/sshd_config /etc/ssh/sshd_config.d/*' - "$(getent passwd "$1" | cut -d : -f 6)"; then
+    echo restricted
+  fi
+}
+
+# probe INDEX LOGIN: saves the facts of a host, and what ssh says about the login, in the work directory.
+probe() {
+  local file=$work/$1.$2 code=0
+  printf '%s\n' "$(declare -f print_facts)" "export PATH=$host_path LC_ALL=C" "$(quote_words print_facts "$host_user") < /dev/null" |
+    run_ssh "$host_address" 'exec bash -s' -v -o ControlPath=none > "$file" 2> "$file.errors" || code=$?
+  echo "$code" > "$file.code"
+}
+
+# Deckhouse's login takes the operator's way to the host. ssh uses the first value of an option.
+probe_host() (
+  read_host "$1"
+  login_name=$host_name
+  probe "$1" operator
+  if [[ -z $is_openssh || ! -s $here/$host_key ]]; then return; fi
+  ssh=("${ssh[0]}" -l "$host_user" -p "$host_port" -i "$here/$host_key" -o IdentityAgent=none -o "HostName=$host_address" "${ssh[@]:1}")
+  probe "$1" deckhouse
+)
+
+probe_hosts() {
+  local i
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  for i in "${!hosts[@]}"; do
+    probe_host "$i" &
+    if (((i + 1) % max_parallel == 0)); then wait; fi
+  done
+  wait
+  if [ ! -t 0 ]; then return; fi
+  for i in "${!hosts[@]}"; do
+    has_unknown_key "$i" || continue
+    read_host "$i"
+    # ssh shows the fingerprint, and asks.
+    if (ssh_batch='' in_time=() login_name=$host_name && run_ssh "$host_address" true); then probe_host "$i"; fi
+  done
+}
+
+# has_answered INDEX LOGIN
+has_answered() { grep -qs '^hostname ' "$work/$1.$2"; }
+has_unknown_key() { grep -q '^Host key verification failed' "$work/$1.operator.errors"; }
+# has_fact INDEX NAME
+has_fact() { grep -qsE "^$2( |\$)" "$work/$1".{operator,deckhouse}; }
+# fact INDEX NAME
+fact() { { cat "$work/$1".{operator,deckhouse} 2> /dev/null || true; } | sed -n "/^$2 /{s///p;q;}"; }
+# login_failure INDEX LOGIN
+login_failure() { ssh_reason "$(< "$work/$1.$2.code")" "$(grep -vE '^(OpenSSH_|Transferred: |Bytes per )' "$work/$1.$2.errors")" "$host_address"; }
+
+# accepted_key INDEX LOGIN: the fingerprint of the key that has logged in. With a jump host, the last one is that of the target.
+accepted_key() {
+  if has_answered "$1" "$2"; then sed -nE 's/.*Server accepts key: .* (SHA256:[A-Za-z0-9+/]+).*/\1/p' "$work/$1.$2.errors" | tail -n 1; fi
+}
+
+# Whether the host itself has rejected Deckhouse's key. ssh then goes on with the operator's keys.
+is_key_rejected() {
+  local accepted
+  accepted=$(accepted_key "$1" deckhouse)
+  if [ -n "$accepted" ]; then
+    [[ $(ssh-keygen -y -P '' -f "$here/$host_key" | ssh-keygen -lf -) != *" $accepted "* ]]
+  else
+    grep -qF "@$host_address: Permission denied" "$work/$1.deckhouse.errors"
+  fi
+}
+
+check_deckhouse_login() {
+  local login="Deckhouse's login $host_user@$host_address"
+  if is_key_rejected "$1"; then
+    if has_fact "$1" restricted; then
+      warn "$host_name: $login cannot be checked from this machine, because the host limits where logins come from"
+    else
+      problems+=("$host_name rejects the key of $login. Add its public key to that user's authorized_keys, or correct \`ssh\` in the program")
+    fi
+  elif ! has_answered "$1" deckhouse; then
+    if has_answered "$1" operator; then warn "$host_name: $login on port $host_port cannot be checked: $(login_failure "$1" deckhouse)"; fi
+  elif [ "$host_sudo" != password ] && ! grep -qx root "$work/$1.deckhouse"; then
+    problems+=("$host_name: $login cannot use sudo without a password. Allow it, or set ssh.sudoPassword in the program")
+  fi
+}
+
+# If dhctl and Deckhouse have their own login, the installation can do without the operator's.
+check_operator_login() {
+  local problem
+  if ! has_answered "$1" operator; then
+    problem="cannot log in to $host_name ($host_address): $(login_failure "$1" operator)"
+    if has_answered "$1" deckhouse; then
+      problem="${problem%.}. Scripts do not use the program's \`ssh\`. Set login: { user: '$host_user', port: $host_port, keyFile: ... }"
+    else
+      problem="${problem%.}. So this host was not checked"
+    fi
+  elif [ "$1" = 0 ] && [ -z "$asks_password" ] && ! grep -qx root "$work/0.operator"; then
+    problem="$host_name: the user of \`login\` cannot use sudo without a password, which scripts need even if the program has a sudoPassword"
+  else
+    return 0
+  fi
+  # dhctl checks no host keys.
+  if [[ $1 = 0 && -z $uses_connection_file && -n $is_openssh ]] && ! has_unknown_key 0; then problems+=("$problem"); else warn "$problem"; fi
+}
+
+check_host_name() {
+  local actual problem
+  actual=$(fact "$1" hostname)
+  if [[ -z $actual || ${actual,,} = "$host_name" ]]; then return; fi
+  problem="the host name of $host_address is $actual, but the program calls it $host_name. Deckhouse names the node after the host."
+  problem+=" Rename it in the program, or run there: sudo hostnamectl set-hostname $host_name"
+  # Such a worker joins, and only the runbooks that remove it miss its node.
+  if [ "$host_role" = worker ]; then warn "$problem"; else problems+=("$problem"); fi
+}
+
+check_host_is_unused() {
+  local problem
+  if has_fact "$1" remains; then
+    problems+=("$host_name has $(fact "$1" remains) from an earlier installation. Reinstall the host or, after Deckhouse, run its /var/lib/bashible/cleanup_static_node.sh")
+  fi
+  if [ "$host_runtime" = managed ] && has_fact "$1" containerd; then
+    problem="$host_name has $(fact "$1" containerd), and Deckhouse accepts only its own containerd. Uninstall it"
+    if has_fact "$1" containerd-in-use; then problems+=("$problem"); else warn "$problem"; fi
+  fi
+}
+
+# check_hosts starts|continues: an installation that continues has already changed its first host.
+check_hosts() {
+  local i
+  for i in "${!hosts[@]}"; do
+    read_host "$i"
+    check_operator_login "$i"
+    if [ -e "$work/$i.deckhouse" ] && [[ $i != 0 || -n $uses_connection_file ]]; then check_deckhouse_login "$i"; fi
+    check_host_name "$i"
+    if [[ $i != 0 || $1 = starts ]]; then check_host_is_unused "$i"; fi
+  done
+}
+
+# --- The login of dhctl
+
+# The program's `ssh` is for dhctl only if nothing else is known to work: its connection.yml cannot name a jump host.
+prefers_connection_file() {
+  [[ -n $has_connection && -z $bastion ]] && [[ -n $has_installer_login || -z $logins${KVORUM_SSH-} || -z $is_openssh ]]
+}
+
+pass_connection_file() {
+  mount "$here/connection.yml" /config/connection.yml ro
+  flags+=(--connection-config=/config/connection.yml)
+  uses_connection_file=yes
+}
+
+choose_login() {
+  uses_connection_file=''
   # With -G, ssh only says how it would log in.
   user=USER port=22 keys=() bastion=''
   read -ra ssh_words <<< "${KVORUM_SSH:-ssh}"
@@ -346,17 +567,39 @@ choose_login() {
   login=("--ssh-user=$user")
   if [ "$port" != 22 ]; then login+=("--ssh-port=$port"); fi
   if [[ $bastion =~ ^(([^@,]+)@)?([^@:,]+)(:([0-9]+))?$ ]]; then
-    login+=("--ssh-bastion-host=${BASH_REMATCH[3]}" "--ssh-bastion-port=${BASH_REMATCH[5]:-22}" "--ssh-bastion-user=${BASH_REMATCH[2]:-$user}")
+    jump_user=${BASH_REMATCH[2]} jump_address=${BASH_REMATCH[3]} jump_port=${BASH_REMATCH[5]}
+    # The jump host may be an alias in the SSH configuration, which dhctl does not have.
+    while read -r option value; do
+      case $option in
+        hostname) jump_address=$value ;;
+        user) jump_user=${jump_user:-$value} ;;
+        port) jump_port=${jump_port:-$value} ;;
+        identityfile) if [[ -f ${value/#\~/$HOME} && " ${keys[*]} " != *" ${value/#\~/$HOME} "* ]]; then keys+=("${value/#\~/$HOME}"); fi ;;
+      esac
+    done <<< "$("${ssh_words[0]}" -T -G "$jump_address" || true)"
+    login+=("--ssh-bastion-host=$jump_address" "--ssh-bastion-port=${jump_port:-22}" "--ssh-bastion-user=${jump_user:-$user}")
   fi
+  if prefers_connection_file; then pass_connection_file && return; fi
   # The local user name is the default of ssh, and a cloud image does not have that user.
   if [ "$user" = USER ] || { [ -n "$prefix" ] && [[ -z ${KVORUM_SSH-} && ${ssh_words[1]-} != -l ]] && [ "$user" = "$(id -un)" ]; }; then
     problems+=("the SSH user of the masters is unknown. Set it in the program, for example login: { user: 'ubuntu' }")
-    return
+  elif [[ -n $bastion && ${login[*]} != *--ssh-bastion-host* ]]; then
+    problems+=("dhctl can use only one jump host, but the way to $target is $bastion. Set login.jumpHost to one that reaches it")
+  elif pass_key "${public_key:-$(accepted_key 0 operator)}"; then
+    flags+=("${login[@]}")
+    if [ -z "$prefix" ]; then flags+=("--ssh-host=$target"); fi
+  elif [[ -n $has_connection && -z $bastion ]]; then
+    pass_connection_file
+  else
+    problems+=("no SSH key${public_key:+ that matches sshPublicKey} was found. Set login.keyFile in the program or, if the key has a passphrase, run ssh-add")
   fi
-  flags+=("${login[@]}")
-  if [ -z "$prefix" ]; then flags+=("--ssh-host=$target"); fi
-  choose_key
 }
+
+# --- What earlier runs have done
+
+# dhctl exits with 0 after a signal, too. It writes its tombstone only when the cluster is complete.
+has_tombstone() { compgen -G "$state/cache/*/.tombstone" > /dev/null; }
+has_begun() { compgen -G "$state/cache/*/uuid" > /dev/null; }
 
 # Whether kubectl leads to a cluster that this machine knows to be in another place.
 is_kubectl_elsewhere() {
@@ -369,16 +612,37 @@ is_kubectl_elsewhere() {
   done
   return 1
 }
+does_kubectl_find_master() { kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; }
 
-# Without its state, dhctl would create the machines of a cloud cluster a second time.
-check_not_created() {
-  local adopt='If the lock is lost, restore it, or run kvorum accept --adopt'
-  if [ -z "$prefix" ] || [ -e "$state" ]; then return; fi
-  if grep -qs "^$prefix-master-" "$kept"; then
-    problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
-  elif kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; then
-    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
+# Starting Deckhouse is the last step of dhctl that the cluster depends on.
+is_deckhouse_running() {
+  local address addresses=$target query=(-n d8-system get deployment deckhouse -o 'jsonpath={.status.readyReplicas}')
+  if [ -n "$prefix" ]; then
+    if does_kubectl_find_master && [[ $(kube "${query[@]}" 2> /dev/null) = [1-9]* ]]; then return; fi
+    addresses=$(sed -n "s/^$prefix-master-[0-9]* //p" "$kept" 2> /dev/null || true)
   fi
+  for address in $addresses; do
+    if [[ $(quote_words "PATH=$host_path" kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=15s "${query[@]}" |
+      run_ssh "$address" 'if [ "$(id -u)" = 0 ]; then exec sh -s; else exec sudo -n sh -s; fi' 2> /dev/null) = [1-9]* ]]; then return; fi
+  done
+  return 1
+}
+
+# An empty file `finished` only says that dhctl has exited with 0. Version 0.3.0 wrote it after an interruption, too.
+verify_finished() {
+  local cleanup="On $target, run \`sudo bash /var/lib/bashible/cleanup_static_node.sh --yes-i-am-sane-and-i-understand-what-i-am-doing\` if that file exists, or reinstall the host"
+  if [ -s "$state/finished" ] || has_tombstone; then return; fi
+  if is_deckhouse_running; then
+    if [ "$mode" != --check ]; then echo 'Deckhouse was running' > "$state/finished"; fi
+    return
+  fi
+  if [ -n "$prefix" ]; then
+    cleanup="In the console of the cloud, delete the machines, disks, addresses and networks whose names start with $prefix"
+  fi
+  fail 'an earlier run has marked the installation as finished, but dhctl has left no proof of that, and Deckhouse does not answer.' \
+    'If the cluster works, make it reachable (login in the program, or KUBECONFIG in a cloud), and run this again.' \
+    "Otherwise dhctl was interrupted and has deleted its state, so it can neither continue nor abort. $cleanup." \
+    "To install again after that, remove $state"
 }
 
 # Whether the first master of a finished installation has been reinstalled since.
@@ -386,45 +650,60 @@ is_wiped() {
   [ -z "$prefix" ] && [ "$(run_ssh "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null)" = wiped ]
 }
 
-# An existing login of the operator is replaced only if it does not work.
-pull_image() {
-  if "${docker[@]}" image inspect "$image" > /dev/null 2>&1 || "${docker[@]}" pull "$image"; then return; fi
-  if [ -n "$has_login" ] && [ -s "$here/registry-login" ] && [ "${image%%/*}" = "$registry" ]; then
-    echo "Logging in to $registry"
-    tail -n +2 "$here/registry-login" | "${docker[@]}" login --username "$(head -n 1 "$here/registry-login")" --password-stdin "$registry" ||
-      fail "cannot log in to $registry with the credentials of the program"
-    if "${docker[@]}" pull "$image"; then return; fi
+# Without its state, dhctl would create the machines of a cloud cluster a second time.
+check_not_created() {
+  local adopt='If the lock is lost, restore it, or run kvorum accept --adopt'
+  if [ -z "$prefix" ] || [ -e "$state" ]; then return; fi
+  if grep -qs "^$prefix-master-" "$kept"; then
+    problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
+  elif does_kubectl_find_master; then
+    problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
   fi
-  fail "cannot pull $image. If the registry has another patch release, name its image in KVORUM_INSTALLER_IMAGE"
 }
 
 # A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
-has_earlier_run_succeeded() {
-  local status
-  status=$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null) || return 1
-  if [ "$status" = running ]; then echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"; fi
-  if [[ $status =~ ^(running|exited|stopped)$ ]]; then
-    status=$("${docker[@]}" wait "$container") || fail "cannot wait for the container $container"
-    if [ "$status" = 0 ]; then return; fi
-  fi
-  "${docker[@]}" rm "$container" > /dev/null || fail "cannot remove the container $container of an earlier run"
-  return 1
+wait_for_container() {
+  if [ "$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null)" != running ]; then return; fi
+  echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"
+  "${docker[@]}" wait "$container" > /dev/null || fail "cannot wait for the container $container"
 }
+remove_container() { "${docker[@]}" rm "$container" > /dev/null 2>&1 || true; }
 
+# The files of dhctl may belong to root, so they are moved and not removed.
+archive_state() { mv "$state" "$(mktemp -d "$state.old.XXXXXX")"; }
+
+# --- dhctl
+
+# run_dhctl COMMAND...
 run_dhctl() {
-  local name
-  pull_image
+  remove_container
+  pull_image "$image" "$registry" "${has_login:+$here/registry-login}"
+  stop_on_problems
   mkdir -p "$state/cache"
+  # Version 0.3.0 used the cache as the temporary directory, where a killed dhctl leaves its lock.
+  rm -f "$state/cache/.dhctl-tmp-dir.lock"
   if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
-  # Only the names are arguments: a proxy URL may contain a password.
-  for name in "${!DHCTL_CLI_@}" {HTTP,HTTPS,NO}_PROXY {http,https,no}_proxy; do
-    if [ -n "${!name-}" ]; then options+=(--env "$name"); fi
-  done
-  echo "Running dhctl bootstrap in $image. Its state is in $state"
+  pass_variables "${!DHCTL_CLI_@}"
+  echo "Running dhctl $* in $image. Its state is in $state"
   # SELinux would deny the container access to the mounted files.
   "${docker[@]}" run --name "$container" --security-opt label=disable "${options[@]}" "$image" \
-    dhctl bootstrap --config=/config/config.yml --use-cache=yes "${flags[@]}" ||
-    fail 'dhctl has failed. Fix the problem that it reports, and run this again: it continues'
+    dhctl "$@" --config=/config/config.yml --cache-dir=/state --use-cache=yes "${flags[@]}"
+}
+
+install() {
+  local outcome='dhctl was interrupted. Run this again: it continues.'
+  run_dhctl bootstrap || outcome='dhctl has failed. Fix the problem that it reports, and run this again: it continues.'
+  if has_tombstone; then return; fi
+  fail "$outcome" "To start over, run \`$(quote_words "$0" --abort)\` (dhctl bootstrap-phase abort). That is also needed after an edit of config.yml, once the API server runs: dhctl then repeats its check for free ports."
+}
+
+abort() {
+  if has_tombstone; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if has_begun; then run_dhctl bootstrap-phase abort || true; fi
+  if has_begun; then fail 'dhctl has not finished deleting. Run this again with --abort'; fi
+  remove_container
+  archive_state
+  echo 'The installation is aborted. The next run starts over.'
 }
 
 # At its end, dhctl prints a line for each master in a cloud: NAME | ssh [-J JUMP_HOST] USER@ADDRESS
@@ -432,7 +711,7 @@ keep_addresses() {
   local known
   # An earlier cluster in this place is gone, and its identity with it.
   if [ -e "$HOME/.kvorum/owners/$local_name" ]; then claim_local_name; else claim_if_free; fi
-  known=$("${docker[@]}" logs "$container" 2>&1 |
+  known=$({ "${docker[@]}" logs "$container" 2>&1 || true; } |
     sed -nE "s/.*($prefix-master-[0-9]+) \| ssh (-J [^ ]+ )?([^ ]+@)?([0-9]+(\.[0-9]+){3}).*/\1 \4/p" | sort -u)
   if [ -z "$known" ]; then
     echo "dhctl has printed no addresses. Write a line for each master into $kept: NAME ADDRESS"
@@ -441,39 +720,63 @@ keep_addresses() {
   mkdir -p "${kept%/*}"
   printf 'format 1\n%s\n' "$known" > "$kept.$$"
   mv "$kept.$$" "$kept"
+  if [ -n "$bastion" ]; then return; fi
   echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them, set in the program:"
-  echo "  login: { user: '$user', jumpHost: '${bastion:-$user@${known##* }}' }"
+  echo "  login: { user: '$user', jumpHost: '$user@${known##* }' }"
 }
 
-case $* in
+# --- Main
+
+mode=$*
+case $mode in
   '' | --check) ;;
-  *) fail "$* is not an option. --help lists them" ;;
+  --abort) [ -e "$state" ] || fail "there is nothing to abort: dhctl has no state in $state" ;;
+  *) fail "$mode is not an option. --help lists them" ;;
 esac
-if [ -e "$state/finished" ] && ! is_wiped; then
-  echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
-  exit
+if [ -e "$state/finished" ]; then
+  verify_finished
+  if [ "$mode" = --abort ]; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if ! is_wiped; then
+    echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
+    exit
+  fi
 fi
 
 # The brackets keep this line from looking like a placeholder to the tests of a program.
 if grep -qs '<[s]ecret:' "$here"/{config,connection}.yml; then problems+=('this is a preview, with placeholders for secrets. Use the output of a real synth'); fi
 find_docker
 mount "$here/config.yml" /config/config.yml ro
-mount "$state/cache" /tmp/dhctl
+# dhctl empties its temporary directory when it gets a signal, so the state has a mount of its own.
+mount "$state/cache" /state
+if [ -n "$needs_verbose" ]; then flags+=(--verbose); fi
+probe_hosts
 choose_login
 if [ -n "$asks_password" ]; then
   if [ ! -t 0 ]; then problems+=('dhctl before 1.76 asks for the sudo password. Run this on a terminal'); fi
-  options+=(--interactive --tty) flags+=(--ask-become-pass)
+  flags+=(--ask-become-pass)
 fi
-check_not_created
-if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
-if [ "$*" = --check ]; then exit; fi
+if [ -n "$asks_password" ] || [ "$mode" = --abort ]; then options+=(--interactive --tty); fi
 
-# The files of dhctl may belong to root, so they are moved and not removed.
-if [ -e "$state/finished" ]; then mv "$state" "$(mktemp -d "$state.old.XXXXXX")"; fi
-if [ ! -e "$state" ] || ! has_earlier_run_succeeded; then
-  "${docker[@]}" rm "$container" > /dev/null 2>&1 || true
-  run_dhctl
+if [ "$mode" = --abort ]; then
+  if [ ! -t 0 ]; then problems+=('--abort needs a terminal: without one, dhctl takes its first prompt as a yes'); fi
+  stop_on_problems
+  wait_for_container
+  abort
+  exit
 fi
+# `kvorum apply` marks the masters, so that another machine can continue its creation.
+if [ ! -e "$state" ] && has_fact 0 marked && has_fact 0 remains && is_deckhouse_running; then
+  echo 'dhctl has already created this cluster, on another machine.'
+  exit
+fi
+if [ -d "$state/cache" ] && [ ! -e "$state/finished" ] || has_fact 0 marked; then check_hosts continues; else check_hosts starts; fi
+check_not_created
+stop_on_problems
+if [ "$mode" = --check ]; then exit; fi
+
+if [ -e "$state/finished" ]; then archive_state; fi
+wait_for_container
+has_tombstone || install
 if [ -n "$prefix" ]; then keep_addresses; fi
-touch "$state/finished"
-"${docker[@]}" rm "$container" > /dev/null
+echo 'dhctl has written its tombstone' > "$state/finished"
+remove_container

@@ -30,10 +30,6 @@ masterNodeGroup:
     platform: standard-v3
     diskSizeGB: 60
     diskType: network-ssd
-    externalIPAddresses:
-      - Auto
-      - Auto
-      - Auto
     etcdDiskSizeGb: 20
 nodeNetworkCIDR: 10.0.0.0/22
 sshPublicKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt ops@example.com
@@ -59,6 +55,7 @@ nodeGroups:
       memory: 8192
       imageID: fd80example0image000
       platform: standard-v3
+existingNetworkID: enp0example0network0
 ---
 apiVersion: deckhouse.io/v1
 kind: InitConfiguration
@@ -79,6 +76,16 @@ spec:
       backup:
         enabled: true
   version: 3
+---
+apiVersion: deckhouse.io/v1alpha1
+kind: ModuleConfig
+metadata:
+  name: deckhouse
+spec:
+  enabled: true
+  settings:
+    releaseChannel: Stable
+  version: 1
 ---
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig

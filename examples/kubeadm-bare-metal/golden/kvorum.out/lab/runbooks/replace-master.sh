@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=1d76359681bf4dfd
+plan=9a446619edba2f66
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -313,11 +313,11 @@ quote_words() {
   printf '%s\n' "${line# }"
 }
 
-# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, and jump_host. A caller sets
-# login_name to the host's name if it knows it.
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, jump_host, and jump_words:
+# the command that logs in there, without its address. A caller sets login_name to the host's name if it knows it.
 find_login() {
-  local name at user port jump key jump_words=(ssh "${@:2}")
-  ssh_words=("${ssh[@]}") jump_host=''
+  local name at user port jump key
+  ssh_words=("${ssh[@]}") jump_host='' jump_words=(ssh "${@:2}")
   [ -n "$logins" ] || return 0
   while read -r name at user port jump key; do
     [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
@@ -636,6 +636,7 @@ in_russian() {
     'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'kubectl leads to another cluster: its identity is %s, but the lock has %s. Switch the context, or run: %s') printf '%s\n' 'kubectl обращается к другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Переключите контекст или выполните: %s' ;;
     '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s') printf '%s\n' '%s принадлежит другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Проверьте сеть и адреса в программе. Если кластер пересоздан намеренно, задайте %s' ;;
+    'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.') printf '%s\n' 'предупреждение: база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Чтобы сначала уменьшить её, остановите этот скрипт и запустите %s. Пока один из master-узлов потерян, вместо этого выполните «etcdctl defrag» на участниках по очереди: на это время участник перестаёт отвечать.' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -805,14 +806,21 @@ show_failure() {
   say "        ${1//$'\n'/$'\n'        }"
   next_report=$((SECONDS + 30))
 }
+show_hint() { say "      ${1//$'\n'/$'\n'      }"; }
+# show_task KIND HINT: tells the operator what to do, and what to type.
+show_task() {
+  if [ -n "$2" ]; then show_hint "$2"; fi
+  if declare -F "type_$1" > /dev/null; then "type_$1" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
+}
 # step ID KIND SECONDS HOSTS TITLE WAY_BACK [PHRASE [HINT]]
 step() {
   local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' told='' shown='' failures=0 is_harmless title
-  local repeats=0 next_report=0 log_size output
+  local repeats=0 next_report=0 log_size output interacts=''
   if [ -n "$again" ] || [[ " $skipped " = *" $id "* ]]; then return; fi
   read -ra hosts <<< "$4"
   title=$(in_language "$5")
   current="$id, $title" way_back=$(in_language "$6")
+  if [ -n "$is_interactive" ] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
   while :; do
     look "$kind" "${hosts[@]}"
     if [ -z "$undone$unclear" ]; then break; fi
@@ -825,13 +833,15 @@ step() {
         *" $id "*) ;;
         *)
           say "      $id: $title"
-          if [ -n "${8-}" ]; then say "      $(in_language "$8")"; fi
-          if declare -F "type_$kind" > /dev/null; then "type_$kind" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
+          if [ -z "$interacts" ]; then show_task "$kind" "$(in_language "${8-}")"; fi
           ;;
       esac
       told=yes announced="$announced $id"
     fi
-    if [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
+    if [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
+      "interact_$kind" "${hosts[0]}" "$(in_language "${8-}")"
+      acted=yes begin=$SECONDS
+    elif [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
       if [ -n "${7-}" ] && [ "$confirmed" != "$id" ]; then
         # A reason of several lines lists what would be lost.
         case $reason in *$'\n'*) say "      $reason" ;; esac
@@ -1006,7 +1016,7 @@ umask 077
 rm -rf /var/lib/kvorum/backup
 mkdir -p /var/lib/kvorum/backup
 cd /var/lib/kvorum/backup
-etcdctl snapshot save etcd.db
+ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save etcd.db
 # Only a restore proves that a snapshot is whole.
 etcdutl snapshot restore etcd.db --data-dir=proof
 rm -rf proof
@@ -1233,7 +1243,7 @@ HOST
 # --- options
 
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
-again='' announced='' passed='' powered_off='' skipped=''
+again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 dead=''
 new_address=''
@@ -1363,6 +1373,19 @@ step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix
 step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
 step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
+unused=$(on serving 2> /dev/null << 'HOST' || true
+# unused_space SIZE USED: for a large database that is mostly unused, its size in MB and the unused percentage. The arguments are bytes.
+unused_space() {
+  if [ "$1" -ge $((512 * 1048576)) ] && [ $(($2 * 2)) -lt "$1" ]; then echo "$(($1 / 1048576)) $((($1 - $2) * 100 / $1))"; fi
+}
+status=$(etcdctl endpoint status -w json)
+if [[ $status =~ \"dbSize\":([0-9]+).*\"dbSizeInUse\":([0-9]+) ]]; then unused_space "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"; fi
+HOST
+)
+if [ -n "$unused" ]; then
+  tell 'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.' \
+    "${unused% *}" "${unused#* }" ./free-space.sh >&2
+fi
 again=yes
 while [ -n "$again" ]; do
   again=''

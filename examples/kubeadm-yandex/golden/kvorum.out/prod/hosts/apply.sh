@@ -114,11 +114,11 @@ quote_words() {
   printf '%s\n' "${line# }"
 }
 
-# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, and jump_host. A caller sets
-# login_name to the host's name if it knows it.
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, jump_host, and jump_words:
+# the command that logs in there, without its address. A caller sets login_name to the host's name if it knows it.
 find_login() {
-  local name at user port jump key jump_words=(ssh "${@:2}")
-  ssh_words=("${ssh[@]}") jump_host=''
+  local name at user port jump key
+  ssh_words=("${ssh[@]}") jump_host='' jump_words=(ssh "${@:2}")
   [ -n "$logins" ] || return 0
   while read -r name at user port jump key; do
     [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
