@@ -99,6 +99,7 @@ is_deckhouse_running() {
     addresses=$(sed -n "s/^$prefix-master-[0-9]* //p" "$kept" 2> /dev/null || true)
   fi
   for address in $addresses; do
+    # shellcheck disable=SC2016 # this is for the shell on the master
     if [[ $(quote_words "PATH=$host_path" kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=15s "${query[@]}" |
       run_ssh "$address" 'if [ "$(id -u)" = 0 ]; then exec sh -s; else exec sudo -n sh -s; fi' 2> /dev/null) = [1-9]* ]]; then return; fi
   done
@@ -174,8 +175,9 @@ install() {
   fail "$outcome" "To start over, run \`$(quote_words "$0" --abort)\` (dhctl bootstrap-phase abort). That is also needed after an edit of config.yml, once the API server runs: dhctl then repeats its check for free ports."
 }
 
+reject_abort() { fail 'the installation has finished, so only "dhctl destroy" can delete the cluster'; }
 abort() {
-  if has_tombstone; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if has_tombstone; then reject_abort; fi
   if has_begun; then run_dhctl bootstrap-phase abort || true; fi
   if has_begun; then fail 'dhctl has not finished deleting. Run this again with --abort'; fi
   remove_container
@@ -212,7 +214,7 @@ case $mode in
 esac
 if [ -e "$state/finished" ]; then
   verify_finished
-  if [ "$mode" = --abort ]; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if [ "$mode" = --abort ]; then reject_abort; fi
   if ! is_wiped; then
     echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
     exit

@@ -1,5 +1,6 @@
 import type { Construct } from 'constructs';
 
+import { withValues } from '../../core/output/bash-source';
 import { OutputFile } from '../../core/output/output-file';
 import { stringAt } from '../../core/schema/fields-at';
 import { SecretValue } from '../../core/secrets/secret-value';
@@ -7,6 +8,7 @@ import type { HostRole, SshAccess } from '../../topology/host';
 import type { NodeGroupBase } from '../nodes/node-group-options';
 import { tidyPrivateKey } from '../nodes/private-key';
 import source from './host-checks.sh';
+import inspectHost from './inspect-host.sh';
 
 /** A static host that the installation turns into a node. */
 export interface InstalledHost {
@@ -19,7 +21,7 @@ export interface InstalledHost {
 }
 
 /** The bash functions with which `bootstrap.sh` checks the hosts. */
-export const HOST_CHECKS: string = source.trimEnd();
+export const HOST_CHECKS: string = withValues(source, { inspect_host: inspectHost.trimEnd() }).trimEnd();
 
 /** The hosts that `bootstrap.sh` checks before it changes the first. */
 export class CheckedHosts {

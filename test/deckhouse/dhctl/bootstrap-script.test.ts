@@ -304,7 +304,7 @@ describe('--abort', () => {
   it('leaves a finished cluster alone', async () => {
     expect(await bootstrap({}, '--abort')).toMatchObject(failure('there is nothing to abort'));
     await bootstrap();
-    expect((await abortOnTerminal('y')).stdout).toContain('only `dhctl destroy` can delete the cluster');
+    expect((await abortOnTerminal('y')).stdout).toContain('only "dhctl destroy" can delete the cluster');
     expect(docker.lines('deeds')).toHaveLength(1);
   });
 });
