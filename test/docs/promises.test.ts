@@ -57,12 +57,14 @@ it('the library loads no module that opens connections or starts processes', () 
   const allowed = [
     ...['@peculiar/asn1-schema', '@peculiar/asn1-x509', 'cdk8s', 'cdktf', 'constructs', 'ignore', 'ipaddr.js'],
     ...['node:buffer', 'node:crypto', 'node:fs', 'node:module', 'node:os', 'node:path', 'node:path/posix'],
-    ...['node:stream', 'node:url', 'node:util', 'node:worker_threads', 'node:zlib'],
+    ...['node:events', 'node:stream', 'node:url', 'node:util', 'node:worker_threads', 'node:zlib'],
   ];
+  const TUNNEL = 'tools/apply/access/api-tunnel.ts';
   // SECURITY.md names the processes that these files start.
   const startProcesses = [
     'cli/commands/verify.ts',
     'core/secrets/named-command.ts',
+    TUNNEL,
     'tools/apply/access/master-session.ts',
     'tools/apply/tasks/manifest-objects.ts',
     'tools/apply/tasks/run-command.ts',
@@ -83,5 +85,7 @@ it('the library loads no module that opens connections or starts processes', () 
         .filter((name) => !allowed.includes(name))
         .map((name) => `${path}: ${name}`),
     );
-  expect([...new Set(others)].sort()).toEqual(startProcesses.map((path) => `${path}: node:child_process`));
+  expect([...new Set(others)].sort()).toEqual(
+    [...startProcesses.map((path) => `${path}: node:child_process`), `${TUNNEL}: node:net`].sort(),
+  );
 });

@@ -21,6 +21,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: '`kvorum apply` runs dhctl in its container with this script, which logs in to the registry.',
   },
   {
+    difference: /\/dhctl\/(check-nodes\.sh 755|ssh-key-\d+ 600): new$/,
+    why: 'An installation first tries the logins of its hosts, and ends when all of them are nodes.',
+  },
+  {
     difference: /\/report\.json: \.phases\[\]\.run\[\]: string is gone$/,
     why: 'The command that installs Deckhouse is now a script without arguments. Other commands still have strings.',
   },

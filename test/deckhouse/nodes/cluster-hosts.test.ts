@@ -76,8 +76,8 @@ describe('the steps', () => {
     ]);
     const script = { file: 'files/prod/dhctl/bootstrap.sh' };
     expect(steps[0]).toMatchObject({ creates: true, run: [script], check: [script, '--check'] });
-    expect(steps.map(({ delivers }) => delivers)).toEqual([undefined, 'manifest', 'host update']);
-    expect(steps.map(({ after }) => after)).toEqual([[], ['bootstrap'], ['apply']]);
+    expect(steps.map(({ delivers }) => delivers)).toEqual([undefined, 'manifest', 'host update', undefined]);
+    expect(steps.map(({ after }) => after)).toEqual([[], ['bootstrap'], ['apply'], ['nodes']]);
   });
 
   it('run dhctl also if it has no connection file', () => {

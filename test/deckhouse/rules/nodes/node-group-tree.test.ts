@@ -328,7 +328,12 @@ describe('two clusters in one app', () => {
     yandexClass(two, 'w');
     clusterConfiguration(two, { cloud: { provider: 'AWS', prefix: 'p' } });
     ExistingObjects.of(two).addInstanceClass('YandexInstanceClass', 'w');
-    expect(found(app)).toEqual(['KV3331 c/g spec.cloudInstances.classReference', 'KV3712 d/cluster cloud.provider']);
+    expect(found(app)).toEqual([
+      'KV3331 c/g spec.cloudInstances.classReference',
+      'KV3712 d/cluster cloud.provider',
+      'KV3741 d distribution.deckhouse.releaseChannel',
+      'KV3742 d infrastructure',
+    ]);
   });
 
   it('each have the objects of their own chart and of their member charts', () => {

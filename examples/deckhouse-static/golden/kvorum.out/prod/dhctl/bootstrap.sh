@@ -384,7 +384,7 @@ max_parallel=10
 # read_host INDEX
 read_host() { read -r host_name host_address host_role host_runtime host_sudo host_port host_key host_user <<< "${hosts[$1]}"; }
 
-# Runs on a host. It is given the name of Deckhouse's user.
+# print_facts USER: runs on a host, before anything is installed there. USER is the one that Deckhouse logs in as.
 print_facts() {
   local path sudo=()
   echo "hostname $(uname -n)"
@@ -399,6 +399,7 @@ print_facts() {
     if [[ -e /run/containerd || -e /var/lib/containerd || -e /etc/containerd ]]; then echo containerd-in-use; fi
   fi
   # A login that is limited to the cluster's network cannot be tried from outside.
+  # shellcheck disable=SC2016 # this is for the inner shell
   if "${sudo[@]}" sh -c 'grep -qsE "^[^#]*from=" "$1/.ssh/authorized_keys" ||
     grep -qsiE "^\s*(Match.*(Address|Host)|AllowUsers.*@)" /etc/ssh/sshd_config /etc/ssh/sshd_config.d/*' - "$(getent passwd "$1" | cut -d : -f 6)"; then
     echo restricted
@@ -622,6 +623,7 @@ is_deckhouse_running() {
     addresses=$(sed -n "s/^$prefix-master-[0-9]* //p" "$kept" 2> /dev/null || true)
   fi
   for address in $addresses; do
+    # shellcheck disable=SC2016 # this is for the shell on the master
     if [[ $(quote_words "PATH=$host_path" kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=15s "${query[@]}" |
       run_ssh "$address" 'if [ "$(id -u)" = 0 ]; then exec sh -s; else exec sudo -n sh -s; fi' 2> /dev/null) = [1-9]* ]]; then return; fi
   done
@@ -697,8 +699,9 @@ install() {
   fail "$outcome" "To start over, run \`$(quote_words "$0" --abort)\` (dhctl bootstrap-phase abort). That is also needed after an edit of config.yml, once the API server runs: dhctl then repeats its check for free ports."
 }
 
+reject_abort() { fail 'the installation has finished, so only "dhctl destroy" can delete the cluster'; }
 abort() {
-  if has_tombstone; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if has_tombstone; then reject_abort; fi
   if has_begun; then run_dhctl bootstrap-phase abort || true; fi
   if has_begun; then fail 'dhctl has not finished deleting. Run this again with --abort'; fi
   remove_container
@@ -735,7 +738,7 @@ case $mode in
 esac
 if [ -e "$state/finished" ]; then
   verify_finished
-  if [ "$mode" = --abort ]; then fail 'the installation has finished, so only `dhctl destroy` can delete the cluster'; fi
+  if [ "$mode" = --abort ]; then reject_abort; fi
   if ! is_wiped; then
     echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
     exit
