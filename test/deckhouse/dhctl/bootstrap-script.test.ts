@@ -27,7 +27,8 @@ import { CLOUDS } from '../clouds';
 import { base64, PEM } from '../keys';
 
 const IMAGE = 'registry.deckhouse.io/deckhouse/ce/install:v1.76.0';
-const TOOLS = 'bash cat cksum cut dirname env grep head id mkdir mktemp mv rm sed sleep sort ssh-keygen tail tee touch';
+const TOOLS =
+  'bash cat cksum cut dirname env grep head id mkdir mktemp mv rm script sed sleep sort ssh-keygen tail tee touch';
 const SSH = `#!/bin/bash
 if [[ " $* " != *' -G '* ]]; then
   printf 'Welcome\\n--- kvorum ---\\n'
@@ -294,7 +295,7 @@ describe('--abort', () => {
     docker.write('install', INTERRUPT);
     await bootstrap();
     expect(await bootstrap({}, '--abort')).toMatchObject(failure('--abort needs a terminal'));
-    expect((await abortOnTerminal('n')).stdout).toContain('dhctl has not finished deleting');
+    expect((await abortOnTerminal('n')).stdout).toMatch(/dhctl: cancelled[^]*has not finished deleting/);
     expect((await abortOnTerminal('y')).stdout).toContain('The installation is aborted');
     rmSync(path('install'));
     expect(await bootstrap()).toMatchObject(SUCCESS);
@@ -345,6 +346,20 @@ describe('the state of version 0.3.0', () => {
     expect(docker.lines('deeds')).toEqual([]);
   });
 
+  it.each([
+    ['0', failure('no proof'), []],
+    ['1', SUCCESS, ['create ops@prod with second']],
+  ])('is lost only if its dhctl has exited with 0, and has left nothing: %s', async (code, outcome, deeds) => {
+    synthInCloud();
+    keepState('prod-prod-master-0');
+    mkdirSync(path('container'));
+    docker.write('container/name', 'kvorum-dhctl-prod-prod-master-0');
+    docker.write('container/status', 'exited');
+    docker.write('container/code', code);
+    expect(await bootstrap(AS_OPS)).toMatchObject(outcome);
+    expect(docker.lines('deeds')).toEqual(deeds);
+  });
+
   it('in a cloud, is checked with kubectl, and the cleanup names the machines', async () => {
     synthInCloud();
     keepState('prod-prod-master-0', 'finished');
@@ -387,6 +402,9 @@ describe('a second run', () => {
     docker.write('ready-replicas', '1');
     expect(await bootstrap()).toMatchObject(failure('from an earlier installation'));
     docker.write('facts', 'remains /var/lib/bashible\nmarked\n');
+    docker.write('ready-replicas', '');
+    expect(await bootstrap()).toMatchObject(failure('Continue on that machine'));
+    docker.write('ready-replicas', '1');
     expect(await bootstrap()).toMatchObject({
       ...SUCCESS,
       stdout: expect.stringContaining('another machine') as unknown,

@@ -1,7 +1,7 @@
 # Reads how ssh would log in to $target. Sets user, port, keys (the files that exist), and login: the flags of dhctl for user and bastion.
 ssh_login() {
   # With -G, ssh only says how it would log in.
-  user=USER port=22 keys=() bastion=''
+  user=USER port=22 keys=() bastion='' proxy_command=''
   read -ra ssh_words <<< "${KVORUM_SSH:-ssh}"
   # A script also knows the program's login.
   if [ -n "${logins-}" ]; then login_name=$target find_login "$target" && bastion=$jump_host; fi
@@ -12,6 +12,7 @@ ssh_login() {
         port) port=$value ;;
         identityfile) if [ -f "${value/#\~/$HOME}" ]; then keys+=("${value/#\~/$HOME}"); fi ;;
         proxyjump) bastion=${value//[][]/} ;;
+        proxycommand) if [ -z "$bastion" ]; then proxy_command=$value; fi ;;
       esac
     done <<< "$("${ssh_words[@]}" -T -G "$target" || true)"
   fi
