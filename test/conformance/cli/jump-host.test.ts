@@ -59,9 +59,9 @@ describeConformance('kvorum apply behind a jump host', { judges: [...apiServerJu
     removeFolder(keys);
   });
 
-  function apply(variables: object = {}): Promise<Outcome> {
+  function apply(variables: object = {}, seconds = 1): Promise<Outcome> {
     const network = [join(__dirname, '../runbooks/ssh-network.sh'), judge('sshd')];
-    const command = [process.execPath, join(checkout, 'build/cli/main.js'), 'apply', '--yes', '--wait', '1'];
+    const command = [process.execPath, join(checkout, 'build/cli/main.js'), 'apply', '--yes', '--wait', `${seconds}`];
     const env = {
       PATH: [dirname(judge('kubectl')), dirname(process.execPath), process.env.PATH].join(':'),
       HOME: toy.at('home'),
@@ -88,6 +88,25 @@ describeConformance('kvorum apply behind a jump host', { judges: [...apiServerJu
     toy.edit({ maps: { one: 'b' } });
     expect(await apply({ KUBECONFIG: toy.at('home/.kvorum/toy.conf') })).toMatchObject({ code: 0, stderr: '' });
     expect(await cluster.maps()).toEqual({ one: 'b' });
+  });
+
+  test('opens the tunnel again if it breaks', async () => {
+    toy.edit({ maps: { one: 'c' } });
+    // All processes here are those of the test's own PID namespace.
+    toy.on(
+      'status',
+      `[ -e broken ] || { touch broken; kill "$(pgrep -f '^ssh -N -D')"; sleep 1; }; kubectl get configmap one`,
+    );
+    expect(await apply({}, 60)).toMatchObject({ code: 0, stderr: '' });
+    toy.on('status', 'kubectl get configmap one');
+  });
+
+  test("keeps a kubeconfig that names the operator's own tunnel", async () => {
+    const own = toy.read('home/.kvorum/toy.conf').replace('192.0.2.1:6443', '127.0.0.1:16443');
+    toy.write('home/.kvorum/toy.conf', own);
+    toy.edit({ maps: { one: 'b' } });
+    expect(await apply({ OWN_TUNNEL: '16443' })).toMatchObject({ code: 0, stderr: '' });
+    expect(toy.read('home/.kvorum/toy.conf')).toBe(own);
   });
 
   test('reports a jump host that rejects the login', async () => {

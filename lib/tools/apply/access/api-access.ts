@@ -132,7 +132,7 @@ export class ApiAccess {
   /** The end of a message that says how to use the cluster's kubeconfig. Empty if there is none. */
   public describeKubeconfig(): string {
     const { kubeconfig } = this.files;
-    const how = this.tunnel === undefined ? '' : " from the jump host's network";
+    const how = this.tunnelledCluster === undefined ? '' : " from the jump host's network";
     return existsSync(kubeconfig) ? ` To use it${how}:\n  export KUBECONFIG=${quoteBashWord(kubeconfig)}` : '';
   }
 
@@ -233,12 +233,18 @@ export class ApiAccess {
   private async read(kubeconfig: string, named: string | undefined): Promise<LiveCluster> {
     this.tunnelledCluster = undefined;
     this.use(kubeconfig, named);
-    if (this.tunnel !== undefined) this.tunnelledCluster = await readClusterEntry(this.tunnel.url);
+    const tunnelled = this.tunnel && (await readClusterEntry(this.tunnel.url));
     const current = await runCommand(commandLine(['kubectl', 'config', 'current-context']));
     const context = current.status === 0 ? current.stdout.trim() : undefined;
-    // A context that somebody chooses in another terminal must not redirect this run.
-    this.use(kubeconfig, context);
-    return readLiveCluster(context, this.target === 'existing' ? this.record : undefined);
+    const readThrough = (cluster: object | undefined): Promise<LiveCluster> => {
+      this.tunnelledCluster = cluster;
+      // A context that somebody chooses in another terminal must not redirect this run.
+      this.use(kubeconfig, context);
+      return readLiveCluster(context, this.target === 'existing' ? this.record : undefined);
+    };
+    if (tunnelled === undefined) return readThrough(undefined);
+    // The kubeconfig may name a public address, or the operator's own tunnel.
+    return readThrough(tunnelled).catch(() => readThrough(undefined));
   }
 
   private compareApi(live: LiveCluster): void {

@@ -13,6 +13,7 @@ import source from './api-tunnel.sh';
 
 const LOOPBACK = '127.0.0.1';
 const CONNECT_MS = 3000;
+const RECONNECT_MS = 2000;
 
 /** A SOCKS proxy through the jump host of the program's `login`, for an API that this machine cannot reach. */
 export class ApiTunnel {
@@ -33,23 +34,15 @@ export class ApiTunnel {
     return tunnel;
   }
 
-  private readonly child: ChildProcessWithoutNullStreams;
+  private child: ChildProcessWithoutNullStreams;
   private output = '';
-  private hasEnded = false;
+  private state: 'opening' | 'open' | 'closed' = 'opening';
 
   private constructor(
-    [program = '', ...options]: readonly string[],
+    private readonly command: readonly string[],
     private readonly port: number,
   ) {
-    const forward = ['-N', '-D', `${LOOPBACK}:${port}`, '-o', 'ExitOnForwardFailure=yes', '-o', 'ControlPath=none'];
-    // In a group of its own, Ctrl-C does not close the tunnel before the running step has exited.
-    this.child = spawn('bash', ['-c', source, 'kvorum', program, ...forward, ...options], {
-      env: process.env,
-      detached: true,
-    });
-    this.child.stderr.setEncoding('utf8').on('data', (text: string) => (this.output += text));
-    this.child.stdin.on('error', () => undefined);
-    this.child.on('close', () => (this.hasEnded = true));
+    this.child = this.start();
   }
 
   /** The URL for `proxy-url` of a kubeconfig. */
@@ -58,19 +51,49 @@ export class ApiTunnel {
   }
 
   public close(): void {
+    this.state = 'closed';
     this.child.stdin.end();
+  }
+
+  private start(): ChildProcessWithoutNullStreams {
+    const [program = '', ...options] = this.command;
+    const forward = [
+      '-N',
+      '-D',
+      `${LOOPBACK}:${this.port}`,
+      '-o',
+      'ExitOnForwardFailure=yes',
+      '-o',
+      'ControlPath=none',
+    ];
+    // In a group of its own, Ctrl-C does not close the tunnel before the running step has exited.
+    const child = spawn('bash', ['-c', source, 'kvorum', program, ...forward, ...options], {
+      env: process.env,
+      detached: true,
+    });
+    child.stderr.setEncoding('utf8').on('data', (text: string) => (this.output += text));
+    child.stdin.on('error', () => undefined);
+    child.on('close', () => {
+      if (this.state === 'opening') this.state = 'closed';
+      // A wait may take an hour, and must survive a network outage.
+      setTimeout(() => {
+        if (this.state === 'open') this.child = this.start();
+      }, RECONNECT_MS).unref();
+    });
+    return child;
   }
 
   /** ssh listens once it has logged in, and has its own time limit for that. */
   private async waitUntilOpen(): Promise<void> {
     for (let attempt = 0; !(await isListening(LOOPBACK, this.port)); attempt++) {
-      if (this.hasEnded) {
+      if (this.state === 'closed') {
         throw new CommandError(
           `cannot open a tunnel through the jump host: ${lastLines({ output: this.output }, 1).trim()}`,
         );
       }
       await pause(Math.min(attempt, 2));
     }
+    this.state = 'open';
   }
 }
 
