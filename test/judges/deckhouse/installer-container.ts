@@ -54,7 +54,7 @@ export class InstallerContainer {
 export function addSshLogin(container: InstallerContainer, ssh: string): string {
   const key = join(container.folder, 'key');
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key]);
-  const settings = `if [[ $* = *'-T -G '* ]]; then printf 'user ubuntu\\nidentityfile %s\\n' '${key}' && exit; fi`;
+  const settings = `if [[ $* = *'-T -G '* ]]; then printf 'user ubuntu\\nidentityfile %s\\n%s\\n' '${key}' "\${SSH_SETTING-}" && exit; fi`;
   container.write('programs/ssh', `#!/bin/bash\n${settings}\nexec '${ssh}' "\${@: -2}"\n`);
   return 'ssh';
 }

@@ -270,6 +270,8 @@ describe('the commands are printed, and the hourly converge stays off', () => {
 
   test.each<[string, Record<string, string>, string]>([
     ['without docker', { KVORUM_DOCKER: 'no-docker' }, 'no-docker is not installed'],
+    ['behind two jump hosts', { SSH_SETTING: 'proxyjump one,two' }, 'only one jump host'],
+    ['with a ProxyCommand', { SSH_SETTING: 'proxycommand connect %h' }, 'no ProxyCommand'],
     ['on request', { KVORUM_DHCTL: 'manual' }, ''],
   ])('%s', async (_, variables, reason) => {
     Object.assign(env, variables);

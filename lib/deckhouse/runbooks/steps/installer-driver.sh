@@ -28,6 +28,7 @@ prepare_login() {
   find_ssh_hosts
   # @ssh_login@
   if [ "$user" = USER ]; then problems+=('the SSH user of the masters is unknown') && return; fi
+  if [[ $bastion = *,* || -n $proxy_command ]]; then problems+=('dhctl can use only one jump host, and no ProxyCommand') && return; fi
   flags+=("${login[@]}")
   pass_key @public_key@ || pass_key '' || problems+=('no SSH key was found. Set login.keyFile in the program, or run ssh-add')
   # Other variables of dhctl could answer its prompts.
@@ -175,7 +176,10 @@ converge_masters() {
   for name in "${@:2}"; do
     if differs "$name"; then is_needed=yes; fi
   done
-  if [ -z "$is_needed" ]; then return; fi
+  if [ -z "$is_needed" ]; then
+    tell '      dhctl has nothing to do for %s. If the wait below does not end, stop this script, and check the settings of dhctl.' "${*:2}"
+    return
+  fi
   wait_while other_dhctl
   show_hint "$1"
   start_converge

@@ -123,6 +123,8 @@ export const DECKHOUSE: RunbookCatalogue = {
     'dhctl изменил бы и то, чего нет в плане. Сначала устраните эти расхождения:',
   'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
   '      Starting dhctl converge:': '      Запускается dhctl converge:',
+  '      dhctl has nothing to do for %s. If the wait below does not end, stop this script, and check the settings of dhctl.':
+    '      dhctl не видит изменений для %s. Если ожидание ниже не закончится, остановите скрипт и проверьте настройки dhctl.',
   'dhctl has ended without finishing %s: it was declined, interrupted, or has failed.':
     'dhctl завершился, не закончив работу с %s: изменение отклонено, прервано или не удалось.',
   'dhctl would not replace %s. Set the new image first, or pass an earlier --since.':
