@@ -478,7 +478,7 @@ const CLOUD: readonly Row[] = [
       },
     }),
     3,
-    /externalIPAddresses.* machines that exist keep their addresses/,
+    /externalIPAddresses.* needs a runbook: scale-masters; the runbook sets them/,
   ],
   [
     'a public address that was Auto',

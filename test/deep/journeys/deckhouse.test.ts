@@ -14,6 +14,7 @@ import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
 import { StaticGroups } from '../../judges/deckhouse/static-groups';
 import type { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import { HOSTS } from '../../judges/etcd/etcd-hosts';
+import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { newFolder, pathsBelow, removeFolder } from '../../support/folders';
 import { inSequence } from '../../support/steps';
@@ -151,9 +152,16 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
 
   step('a new worker that does not join is named with its phase, by apply and by status.sh', async () => {
     edit(reader.program, [entryOf(WORKER), `${entryOf(WORKER)}, ${entryOf(NEW_WORKER)}`]);
-    const phase = new RegExp(`${NEW_WORKER.name} .*Bootstrapping`);
-    // The second run has no row left in its plan.
-    for (let run = 0; run < 2; run++) expect(await fail('npx kvorum apply --yes --wait 10', 1)).toMatch(phase);
+    const hasty = 'npx kvorum apply --yes --wait 1';
+    expect(await fail(hasty, 1)).toContain(`${NEW_WORKER.name} is not a node yet`);
+    await until('Deckhouse tries to log in', async () => {
+      return (
+        (await platform.valueOf(['staticinstance', NEW_WORKER.name], '.status.currentStatus.phase')) === 'Bootstrapping'
+      );
+    });
+    const phase = new RegExp(`${NEW_WORKER.name}\\b.*Bootstrapping`);
+    // This run has no row left in its plan.
+    expect(await fail(hasty, 1)).toMatch(phase);
     expect(await fail('kvorum.out/prod/runbooks/status.sh', 4)).toMatch(phase);
   });
 
