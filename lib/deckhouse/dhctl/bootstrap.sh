@@ -147,7 +147,7 @@ wait_for_container() {
   if [ "$status" = running ]; then echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"; fi
   [[ $status =~ ^(running|exited|stopped)$ ]] || return 0
   status=$("${docker[@]}" wait "$container") || fail "cannot wait for the container $container"
-  # The signal that made dhctl delete its state may have ended the script of version 0.3.0, too.
+  # The signal that made dhctl delete its state may have stopped the script of version 0.3.0, too.
   if [[ $status = 0 && -e $state && ! -e $state/own-mount ]] && ! has_begun && ! has_tombstone; then
     touch "$state/finished"
     verify_finished

@@ -97,7 +97,7 @@ describe('one master to three', () => {
   test('an interrupted converge is not started again, and the next run continues', async () => {
     start(1);
     dhctl.hangsBefore = 'master-3';
-    expectEnd(await operate(grow(), [/Still creating/, CTRL_C]), 30, 'dhctl has ended without finishing master-3');
+    expectEnd(await operate(grow(), [/Still creating/, CTRL_C]), 30, 'dhctl has exited without finishing master-3');
     expect(cloud.changes).toEqual(['create master-2']);
     expectDone(await operate(grow()));
     expect(cloud.changes).toEqual(['create master-2', 'create master-3']);

@@ -185,6 +185,6 @@ converge_masters() {
   start_converge
   find_differences
   for name in "${@:2}"; do
-    if differs "$name"; then stop_change 30 "$(tell 'dhctl has ended without finishing %s: it was declined, interrupted, or has failed.' "$name")"; fi
+    if differs "$name"; then stop_change 30 "$(tell 'dhctl has exited without finishing %s: it was declined, interrupted, or has failed.' "$name")"; fi
   done
 }

@@ -125,7 +125,7 @@ export const DECKHOUSE: RunbookCatalogue = {
   '      Starting dhctl converge:': '      Запускается dhctl converge:',
   '      dhctl has nothing to do for %s. If the wait below does not end, stop this script, and check the settings of dhctl.':
     '      dhctl не видит изменений для %s. Если ожидание ниже не закончится, остановите скрипт и проверьте настройки dhctl.',
-  'dhctl has ended without finishing %s: it was declined, interrupted, or has failed.':
+  'dhctl has exited without finishing %s: it was declined, interrupted, or has failed.':
     'dhctl завершился, не закончив работу с %s: изменение отклонено, прервано или не удалось.',
   'dhctl would not replace %s. Set the new image first, or pass an earlier --since.':
     'dhctl не собирается заменять %s. Сначала задайте новый образ или укажите более раннее --since.',

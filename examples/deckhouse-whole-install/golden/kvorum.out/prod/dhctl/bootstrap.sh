@@ -551,7 +551,7 @@ pass_connection_file() {
 choose_login() {
   uses_connection_file=''
   # With -G, ssh only says how it would log in.
-  user=USER port=22 keys=() bastion=''
+  user=USER port=22 keys=() bastion='' proxy_command=''
   read -ra ssh_words <<< "${KVORUM_SSH:-ssh}"
   # A script also knows the program's login.
   if [ -n "${logins-}" ]; then login_name=$target find_login "$target" && bastion=$jump_host; fi
@@ -562,6 +562,7 @@ choose_login() {
         port) port=$value ;;
         identityfile) if [ -f "${value/#\~/$HOME}" ]; then keys+=("${value/#\~/$HOME}"); fi ;;
         proxyjump) bastion=${value//[][]/} ;;
+        proxycommand) if [ -z "$bastion" ]; then proxy_command=$value; fi ;;
       esac
     done <<< "$("${ssh_words[@]}" -T -G "$target" || true)"
   fi
@@ -580,11 +581,12 @@ choose_login() {
     done <<< "$("${ssh_words[0]}" -T -G "$jump_address" || true)"
     login+=("--ssh-bastion-host=$jump_address" "--ssh-bastion-port=${jump_port:-22}" "--ssh-bastion-user=${jump_user:-$user}")
   fi
+  if [ -n "$proxy_command" ]; then warn 'dhctl cannot use the ProxyCommand of your SSH configuration, and connects directly. If it needs a jump host, set login.jumpHost'; fi
   if prefers_connection_file; then pass_connection_file && return; fi
   # The local user name is the default of ssh, and a cloud image does not have that user.
   if [ "$user" = USER ] || { [ -n "$prefix" ] && [[ -z ${KVORUM_SSH-} && ${ssh_words[1]-} != -l ]] && [ "$user" = "$(id -un)" ]; }; then
     problems+=("the SSH user of the masters is unknown. Set it in the program, for example login: { user: 'ubuntu' }")
-  elif [[ -n $bastion && ${login[*]} != *--ssh-bastion-host* ]]; then
+  elif [[ $bastion = *,* ]]; then
     problems+=("dhctl can use only one jump host, but the way to $target is $bastion. Set login.jumpHost to one that reaches it")
   elif pass_key "${public_key:-$(accepted_key 0 operator)}"; then
     flags+=("${login[@]}")
@@ -665,9 +667,18 @@ check_not_created() {
 
 # A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
 wait_for_container() {
-  if [ "$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null)" != running ]; then return; fi
-  echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"
-  "${docker[@]}" wait "$container" > /dev/null || fail "cannot wait for the container $container"
+  local status
+  status=$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null) || return 0
+  if [ "$status" = running ]; then echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"; fi
+  [[ $status =~ ^(running|exited|stopped)$ ]] || return 0
+  status=$("${docker[@]}" wait "$container") || fail "cannot wait for the container $container"
+  # The signal that made dhctl delete its state may have stopped the script of version 0.3.0, too.
+  if [[ $status = 0 && -e $state && ! -e $state/own-mount ]] && ! has_begun && ! has_tombstone; then
+    touch "$state/finished"
+    verify_finished
+    echo 'dhctl has already created this cluster.'
+    exit
+  fi
 }
 remove_container() { "${docker[@]}" rm "$container" > /dev/null 2>&1 || true; }
 
@@ -682,6 +693,7 @@ run_dhctl() {
   pull_image "$image" "$registry" "${has_login:+$here/registry-login}"
   stop_on_problems
   mkdir -p "$state/cache"
+  touch "$state/own-mount"
   # Version 0.3.0 used the cache as the temporary directory, where a killed dhctl leaves its lock.
   rm -f "$state/cache/.dhctl-tmp-dir.lock"
   if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
@@ -768,11 +780,11 @@ if [ "$mode" = --abort ]; then
   exit
 fi
 # `kvorum apply` marks the masters, so that another machine can continue its creation.
-if [ ! -e "$state" ] && has_fact 0 marked && has_fact 0 remains && is_deckhouse_running; then
-  echo 'dhctl has already created this cluster, on another machine.'
-  exit
+if [ ! -e "$state" ] && has_fact 0 marked && has_fact 0 remains; then
+  if is_deckhouse_running; then echo 'dhctl has already created this cluster, on another machine.' && exit; fi
+  problems+=('another machine has begun this installation, and Deckhouse does not answer yet. Continue on that machine, which has the state of dhctl')
 fi
-if [ -d "$state/cache" ] && [ ! -e "$state/finished" ] || has_fact 0 marked; then check_hosts continues; else check_hosts starts; fi
+if [ -d "$state/cache" ] && [ ! -e "$state/finished" ]; then check_hosts continues; else check_hosts starts; fi
 check_not_created
 stop_on_problems
 if [ "$mode" = --check ]; then exit; fi
