@@ -172,6 +172,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
       new MultiMasterCluster(app, 'cloud', { replicas: 1, distribution: ${DISTRIBUTION}, infrastructure, runbooks: false });`,
     );
     await platform.kubectl(['delete', 'nodegroup', 'master']);
+    await platform.kubectl(['delete', 'secret', 'kvorum-applied', '-n', 'kube-system']);
     // 192.0.2.10 is the public address of the first master.
     await platform.hosts.shell('etcd-1', 'ip address add 192.0.2.10/32 dev eth0');
     await platform.hosts.operate(platform.hosts.write('route', 'ip route add 192.0.2.10 dev br0'));
