@@ -7,6 +7,7 @@ import { GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST } from '../../deck
 import { INSTANCE_CLASS_EXISTS } from '../../deckhouse/rules/nodes/node-group-tree';
 import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances';
 import { CONTROLLERS_OWN_THEIR_OBJECTS } from '../../deckhouse/rules/ownership';
+import { CLUSTER_HAS_A_RELEASE_CHANNEL, CLUSTER_HAS_A_WORKER } from '../../deckhouse/rules/whole-install';
 import { KEY_IS_NOT_IN_THE_PROGRAM } from '../../deckhouse/rules/yandex/configuration';
 
 type Advice = readonly [rules: readonly Rule[], fix: string];
@@ -35,6 +36,8 @@ const ON_MISSING_OBJECTS: readonly Advice[] = [
 const ADVICE: readonly Advice[] = [
   ...ON_MISSING_OBJECTS,
   [[CONTROLLERS_OWN_THEIR_OBJECTS], 'remove the object from the files'],
+  [[CLUSTER_HAS_A_RELEASE_CHANNEL], 'set releaseChannel in the ModuleConfig deckhouse'],
+  [[CLUSTER_HAS_A_WORKER], 'add a NodeGroup with at least one worker'],
   [[KEY_IS_NOT_IN_THE_PROGRAM], 'keep the key out of Git, and fill it in when you run dhctl'],
 ];
 
