@@ -28,8 +28,8 @@ const EXAMPLES = readdirSync(folder).filter((name) => {
   return source.includes('new MultiMasterCluster') && source.includes('export function program');
 });
 
-/** What follows the cluster, and changes nothing in it. */
-const ABOUT = /\/(?:runbooks|create)\/|(?:shape|plan|report)\.json$|topology\.svg$|BOOT\.md$/;
+/** What follows the cluster or only creates it, and changes nothing in a running one. */
+const ABOUT = /\/(?:runbooks|create)\/|(?:shape|plan|report)\.json$|topology\.svg$|BOOT\.md$|\/dhctl\/[\w-]+\.sh$/;
 /** Without the deep tier, one of so many changes is tried. */
 const STRIDE = AT_LENGTH ? 1 : 16;
 
