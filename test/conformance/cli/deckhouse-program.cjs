@@ -31,3 +31,6 @@ for (const name of ['status', 'scale-masters', 'remove-nodes', 'upgrade-deckhous
   const script = `kvorum.out/toy/runbooks/${name}.sh`;
   if (existsSync(script)) writeFileSync(script, `#!/bin/sh\nexec ./step ${name}\n`);
 }
+// No controller turns these StaticInstances into nodes.
+const check = 'kvorum.out/toy/dhctl/check-nodes.sh';
+if (existsSync(check)) writeFileSync(check, '#!/bin/sh\n');
