@@ -1,4 +1,5 @@
 import { show } from '../../core/errors/format';
+import { fieldAt } from '../../core/schema/fields-at';
 import { CronSchedule } from '../../core/values/cron';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
@@ -310,6 +311,28 @@ export const BACKUP_LIES_ELSEWHERE = controlPlaneRule(
       message: 'the backup folder is in the etcd data directory',
       given: hostPath,
       allowed: `a folder outside ${ETCD_DATA}`,
+    });
+  },
+);
+
+export const CONVERGER_IS_LEFT_TO_RUNBOOKS = objectRule<OwnModuleConfig>(
+  {
+    code: 'KV3418',
+    level: 'warning',
+    title: 'a manifest enables the hourly converge',
+    explanation:
+      'The runbooks of a cloud cluster disable it until a change of masters has finished. If a run stops, the next ' +
+      'delivery of this manifest enables it again, and Deckhouse then creates masters without any check.',
+    fix: 'remove `autoConvergerEnabled: true`. It is the default',
+    source: "Deckhouse's module terraform-manager",
+  },
+  KIND,
+  ({ name, fields: { spec } }, report) => {
+    if (name !== 'terraform-manager' || fieldAt(spec.settings, 'autoConvergerEnabled') !== true) return;
+    report('spec.settings.autoConvergerEnabled', {
+      message: 'this would enable the hourly converge while a runbook has paused it',
+      given: 'true',
+      allowed: 'false, or no value',
     });
   },
 );

@@ -41,6 +41,13 @@ const minimal: Program = (chart) =>
     metadata: { name: 'deckhouse' },
     spec: { version: 1, settings: { bundle: 'Minimal' } },
   });
+const converger =
+  (autoConvergerEnabled: boolean): Program =>
+  (chart) =>
+    new ModuleConfig(chart, 'terraform-manager', {
+      metadata: { name: 'terraform-manager' },
+      spec: { version: 1, settings: { autoConvergerEnabled } },
+    });
 const static3 =
   (bootstrapped: number, count: number): Program =>
   (chart) =>
@@ -161,6 +168,7 @@ describe.each<[code: string, what: string, fires: Program, silent: Program, rele
     all(minimal, masters({ cores: 2, memory: 3584 })),
     '1.77',
   ],
+  ['KV3418', 'a disabled hourly converge', converger(true), converger(false)],
   ['KV3626', 'a /14', yandex({ nodeNetworkCIDR: '10.0.0.0/13' }), yandex({ nodeNetworkCIDR: '10.0.0.0/14' })],
   ['KV3626', 'a /26', yandex({ nodeNetworkCIDR: '10.0.0.0/27' }), yandex({ nodeNetworkCIDR: '10.0.0.0/26' })],
   ['KV3621', 'a subnet for each zone that has a machine', masters(SUBNETS(2)), masters(SUBNETS(3))],
