@@ -18,6 +18,7 @@ import type { DeckhouseCluster } from './deckhouse-cluster';
 import type { DhctlDocument } from './dhctl/dhctl-document';
 import { InstallerRegistry } from './dhctl/installer-registry';
 import { machineZones } from './dhctl/machine-zones';
+import { cloudMasterNames } from './kinds/dhctl/cloud-configuration';
 import type { ModuleSettings } from './modules/module-settings';
 import { ARBITER } from './nodes/arbiter';
 import { joinsByScript } from './nodes/managed-hosts';
@@ -277,8 +278,7 @@ function arbiterOf({ hosts }: DistributionInput): RunbookHost | undefined {
 function mastersInCloud(cluster: DeckhouseCluster, count: number): readonly RunbookHost[] | undefined {
   const prefix = prefixOf(cluster);
   if (prefix === undefined) return undefined;
-  const names = Array.from({ length: count }, (_, i) => `${prefix}-master-${i}`);
-  return names.map((name) => ({ name, address: name }));
+  return cloudMasterNames(prefix, count).map((name) => ({ name, address: name }));
 }
 
 /** The arbiter that dhctl creates. */

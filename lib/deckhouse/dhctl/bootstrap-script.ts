@@ -8,6 +8,7 @@ import { HELP, KUBECTL, requirements } from '../../runbooks/script/beginning';
 import { FORMAT } from '../../runbooks/script/format';
 import { loadIdentity } from '../../runbooks/script/identity';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
+import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import type { DeckhouseRelease } from '../release';
 import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
 import { INSTALLER_CONTAINER } from '../runbooks/steps/installer-container';
@@ -65,7 +66,7 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
     registry: host,
     has_login: flag(hasLogin),
     prefix,
-    target: first?.address ?? `${prefix}-master-0`,
+    target: first?.address ?? cloudMasterNames(prefix, 1)[0]!,
     public_key: /\bAAAA[\w+/=]+/.exec(publicKey)?.[0] ?? '',
     has_connection: flag(dhctl.connectionFile !== undefined),
     has_installer_login: flag(hasInstallerSsh || hasSudoPassword),

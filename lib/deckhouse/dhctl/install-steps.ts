@@ -5,6 +5,7 @@ import type { HostPlan } from '../../roles/plans';
 import type { ClusterStep, StepFile } from '../../topology/cluster-step';
 import type { Host } from '../../topology/host';
 import type { DeckhouseCluster } from '../deckhouse-cluster';
+import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import { hostsAfterDhctl } from '../nodes/cluster-hosts';
 import { joinsByScript } from '../nodes/managed-hosts';
 import { writeCheckNodesScript } from './check-nodes-script';
@@ -79,7 +80,7 @@ function waitForNodes(
   const masters =
     prefix === undefined
       ? plan.hosts.flatMap(({ name, role }) => (role === 'master' ? name : []))
-      : Array.from({ length: context.masters }, (_, i) => `${prefix}-master-${i}`);
+      : cloudMasterNames(prefix, context.masters);
   const hosts = hostsAfterDhctl(plan.hosts, context.firstMaster).filter(
     (host) => host.bootstrapped !== true && !joinsByScript(plan, host),
   );

@@ -134,3 +134,8 @@ function buildKindTable({ kind, networks, secrets }: Cloud): KindTable {
 export const OPEN_CLOUD_TABLES: readonly KindTable[] = CLOUDS.filter(({ provider }) => provider !== 'Yandex').map(
   buildKindTable,
 );
+
+/** The names that dhctl gives to the masters of a cluster in a cloud, in order. */
+export function cloudMasterNames(prefix: string, count: number): readonly string[] {
+  return Array.from({ length: count }, (_, i) => `${prefix}-master-${i}`);
+}
