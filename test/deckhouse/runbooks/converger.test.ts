@@ -28,7 +28,7 @@ test('the converger is disabled while a runbook changes masters, unless it was a
 
 test('the converger is re-enabled by the runbook that disabled it', () => {
   expect(run('converger-on', 'question', '')).toBe('yes');
-  expect(run('converger-on', 'question', 'paused')).toMatch(/^no: this runbook has switched it off/);
+  expect(run('converger-on', 'question', 'paused')).toMatch(/^no: a runbook has switched it off/);
   expect(run('converger-on', 'command', '')).toMatch(/"kvorum.io\/converger":null[^]*"autoConvergerEnabled":null/);
 });
 

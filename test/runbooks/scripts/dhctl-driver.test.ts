@@ -97,7 +97,11 @@ describe('one master to three', () => {
   test('an interrupted converge is not started again, and the next run continues', async () => {
     start(1);
     dhctl.hangsBefore = 'master-3';
-    expectEnd(await operate(grow(), [/Still creating/, CTRL_C]), 30, 'dhctl has exited without finishing master-3');
+    expectEnd(
+      await operate(grow(), [/Still creating/, CTRL_C]),
+      30,
+      'without finishing master-3: it was declined or interrupted',
+    );
     expect(cloud.changes).toEqual(['create master-2']);
     expectDone(await operate(grow()));
     expect(cloud.changes).toEqual(['create master-2', 'create master-3']);
@@ -167,7 +171,9 @@ describe('three masters to one', () => {
   });
 
   test('a declined prompt stops the run, and the next one continues', async () => {
-    expectEnd(await operate(shrink(), [/DELETE.*\]: $/, 'n\n']), 30, 'The hourly converge stays off');
+    const stopped = await operate(shrink(), [/DELETE.*\]: $/, 'n\n']);
+    expectEnd(stopped, 30, 'The hourly converge stays off');
+    expect(stopped.shown).toContain('without finishing master-3: it reported an error, see above (exit code 1)');
     expect(cloud.changes).toEqual([]);
     expectDone(await operate(shrink()));
   });
@@ -254,6 +260,26 @@ test('a lost master is recreated once its machine is deleted, in spite of other 
   expectEnd(await onTerminal(command, deleted, [/CHANGE.*\]: $/, 'n\n']), 30, 'without finishing master-2');
   expectEnd(await onTerminal(command, deleted), 0, 'ok    join');
   expect(cloud.changes).toEqual(['destroy master-2', 'create master-2']);
+});
+
+describe('a repair that finishes while a change is stopped leaves the hourly converge off', () => {
+  const repair = (...more: readonly string[]): Promise<Screen> =>
+    onTerminal(['bash', write(runbooks.replaceMaster() as Plan, /^converger/), '--dead', 'master-3', ...more]);
+
+  test.each([false, true])('the repair had begun first: %s', async (isFirst) => {
+    start(3);
+    await cloud.destroy('master-3');
+    if (isFirst) await repair('--until', 'converger-off');
+    expect(cloud.isPaused).toBe(isFirst);
+    await onTerminal(['bash', write(shrink()), '--until', 'converger-off']);
+    const { code, shown } = await repair();
+    expect([code, shown, cloud.isPaused]).toEqual([
+      0,
+      expect.stringContaining('a change of masters was stopped'),
+      true,
+    ]);
+    expectDone(await operate(shrink()));
+  });
 });
 
 describe('the commands are printed, and the hourly converge stays off', () => {

@@ -22,9 +22,9 @@ const KUBECTL = `*'get deployment deckhouse '*/version*) cat "$LAB/cloud/version
 *'get deployment terraform-auto-converger '*) cat "$LAB/cloud/converger" 2> /dev/null || true ;;
 *'get lease d8-converge-lock '*) cat "$LAB/cloud/lease" 2> /dev/null || true ;;
 *'get moduleconfig terraform-manager '*autoConvergerEnabled*) if [ -e "$LAB/cloud/paused" ]; then printf false; fi ;;
-*'get moduleconfig terraform-manager '*annotations*) if [ -e "$LAB/cloud/paused" ]; then printf paused; fi ;;
+*'get moduleconfig terraform-manager '*annotations*) cat "$LAB/cloud/paused" 2> /dev/null || true ;;
 *'get moduleconfig terraform-manager '*) echo moduleconfig/terraform-manager ;;
-*'patch moduleconfig terraform-manager '*:false*) touch "$LAB/cloud/paused" ;;
+*'patch moduleconfig terraform-manager '*:false*) all=$* && all=\${all#*converger?:?} && printf %s "\${all%%\\"*}" > "$LAB/cloud/paused" ;;
 *'patch moduleconfig terraform-manager '*) rm "$LAB/cloud/paused" ;;
 *'get secret d8-provider-cluster-configuration '*' -o name') if [ -e "$LAB/cloud/secret" ]; then echo secret/old; fi ;;
 *'get secret d8-provider-cluster-configuration '*) base64 < "$LAB/cloud/secret" ;;

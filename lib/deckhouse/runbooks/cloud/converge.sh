@@ -126,7 +126,7 @@ converge_lost_master() {
   tell '      Press Enter once the machine and its disk are deleted:'
   read -r _ <&7 || give_up 30 "$(tell 'It was not confirmed.')"
   start_converge
-  has_node "$1" || stop_change 30 "$(tell 'dhctl has exited without finishing %s: it was declined, interrupted, or has failed.' "$1")"
+  has_node "$1" || stop_unfinished "$1"
 }
 
 # dhctl has nothing left to change

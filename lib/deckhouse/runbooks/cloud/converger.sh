@@ -1,7 +1,9 @@
 # Automatic converge is disabled
 is_pause_converger() {
   value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.spec.settings.autoConvergerEnabled}')
-  if [ "$value" = false ]; then echo yes; else echo 'no: the hourly automatic converge is enabled'; fi
+  if [ "$value" != false ]; then echo 'no: the hourly automatic converge is enabled' && return; fi
+  # @take_over@
+  echo yes
 }
 do_pause_converger() {
   known=$(kube get moduleconfig terraform-manager --ignore-not-found -o name)
@@ -10,9 +12,24 @@ do_pause_converger() {
 {"apiVersion":"deckhouse.io/v1alpha1","kind":"ModuleConfig","metadata":{"name":"terraform-manager"},"spec":{"version":1,"settings":{}}}
 OBJECT
   fi
-  # The annotation tells the last step that it was on.
+  # The annotation tells the last step that it was on, and which kind of runbook may enable it again.
   kube patch moduleconfig terraform-manager --type=merge \
-    --patch='{"metadata":{"annotations":{"kvorum.io/converger":"paused"}},"spec":{"version":1,"settings":{"autoConvergerEnabled":false}}}'
+    --patch='{"metadata":{"annotations":{"kvorum.io/converger":"@mark@"}},"spec":{"version":1,"settings":{"autoConvergerEnabled":false}}}'
+}
+
+read_mark() {
+  mark=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.metadata.annotations.kvorum\.io/converger}')
+}
+
+# A change takes over the pause of a repair, which could otherwise finish first.
+take_over_pause() {
+  # @read_mark@
+  if [ "$mark" = paused ]; then echo 'no: a repair would enable it again' && return; fi
+}
+
+# After a repair, it would complete a stopped change without the checks of that runbook.
+unless_changing() {
+  if [ "$mark" = changing ]; then echo 'yes: not yet, because a change of masters was stopped. Run that runbook again' && return; fi
 }
 
 # Answers yes where no task is left. Each is a kind of step and its host.
@@ -26,8 +43,9 @@ unless_converged() {
 
 # Automatic converge is enabled again
 is_resume_converger() {
-  value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.metadata.annotations.kvorum\.io/converger}')
-  if [ "$value" = paused ]; then echo 'no: this runbook has switched it off'; else echo yes; fi
+  # @read_mark@
+  # @unless_changing@
+  if [ -n "$mark" ]; then echo 'no: a runbook has switched it off'; else echo yes; fi
 }
 do_resume_converger() {
   kube patch moduleconfig terraform-manager --type=merge \

@@ -166,7 +166,16 @@ start_converge() {
   begin_change
   # After a line that ends with a colon, `kvorum apply` draws no progress line, which would overwrite the prompts.
   tell '      Starting dhctl converge:'
-  run_dhctl --interactive --tty -- converge <&7 > /dev/tty 2>&1 || true
+  converge_status=0
+  run_dhctl --interactive --tty -- converge <&7 > /dev/tty 2>&1 || converge_status=$?
+}
+
+# stop_unfinished MASTER: stops after a converge that has left work on this master.
+stop_unfinished() {
+  if [ "$converge_status" = 0 ]; then
+    stop_change 30 "$(tell 'dhctl has exited without finishing %s: it was declined or interrupted.' "$1")"
+  fi
+  stop_change 30 "$(tell 'dhctl has exited without finishing %s: it reported an error, see above (exit code %s).' "$1" "$converge_status")"
 }
 
 # converge_masters ANSWERS MASTER...: runs a converge, unless dhctl has nothing to do for these masters. Stops if one still differs afterwards.
@@ -185,6 +194,6 @@ converge_masters() {
   start_converge
   find_differences
   for name in "${@:2}"; do
-    if differs "$name"; then stop_change 30 "$(tell 'dhctl has exited without finishing %s: it was declined, interrupted, or has failed.' "$name")"; fi
+    if differs "$name"; then stop_unfinished "$name"; fi
   done
 }

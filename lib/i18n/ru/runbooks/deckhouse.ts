@@ -125,8 +125,10 @@ export const DECKHOUSE: RunbookCatalogue = {
   '      Starting dhctl converge:': '      Запускается dhctl converge:',
   '      dhctl has nothing to do for %s. If the wait below does not end, stop this script, and check the settings of dhctl.':
     '      dhctl не видит изменений для %s. Если ожидание ниже не закончится, остановите скрипт и проверьте настройки dhctl.',
-  'dhctl has exited without finishing %s: it was declined, interrupted, or has failed.':
-    'dhctl завершился, не закончив работу с %s: изменение отклонено, прервано или не удалось.',
+  'dhctl has exited without finishing %s: it was declined or interrupted.':
+    'dhctl завершился, не закончив работу с %s: изменение отклонено или прервано.',
+  'dhctl has exited without finishing %s: it reported an error, see above (exit code %s).':
+    'dhctl завершился, не закончив работу с %s: он сообщил об ошибке, см. выше (код завершения %s).',
   'dhctl would not replace %s. Set the new image first, or pass an earlier --since.':
     'dhctl не собирается заменять %s. Сначала задайте новый образ или укажите более раннее --since.',
   '      Press Enter once the machine and its disk are deleted:':
