@@ -7,6 +7,7 @@ import { join } from 'node:path';
 
 import { load } from 'js-yaml';
 
+import { HOSTS } from '../etcd/etcd-hosts';
 import { until } from '../run';
 import type { Cloud, KnownMaster, MasterSettings } from './dhctl-commands';
 import type { StaticPlatform } from './static-platform';
@@ -52,7 +53,7 @@ export class Dhctl implements Cloud {
     if ((await this.states()).size > 0) return;
     await this.platform.kubectl(['create', 'namespace', 'd8-system']);
     await this.write('d8-system', 'd8-cluster-terraform-state', { state: 'network' });
-    await this.remember('etcd-1', imageID);
+    await this.remember(this.nameOf(0), imageID);
   }
 
   /** A `dhctl converge` that creates the masters that are new, and then those whose machines are gone, the last one first. */
@@ -66,7 +67,7 @@ export class Dhctl implements Cloud {
   }
 
   public nameOf(index: number): string {
-    return `etcd-${index + 1}`;
+    return HOSTS[index]!.name;
   }
 
   public async readConfiguration(): Promise<string> {
@@ -100,7 +101,7 @@ export class Dhctl implements Cloud {
 
   public async destroy(name: string): Promise<void> {
     const { hosts, deeds } = this.platform;
-    if (this.platform.voice === name) this.platform.voice = name === 'etcd-1' ? 'etcd-2' : 'etcd-1';
+    if (this.platform.voice === name) this.platform.voice = this.nameOf(name === this.nameOf(0) ? 1 : 0);
     await this.platform.kubectl(['label', 'node', name, ...ROLES.map((role) => `${role}-`)]);
     const members = (): Promise<string> => hosts.etcdctl(this.platform.voice, 'member', 'list');
     await until(`${name} has left etcd`, async () => !(await members()).includes(`, ${name}, `));

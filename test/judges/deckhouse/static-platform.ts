@@ -18,7 +18,7 @@ import { dirname, join, relative } from 'node:path';
 
 import { dump } from 'js-yaml';
 
-import { EtcdHosts, hostNamed } from '../etcd/etcd-hosts';
+import { EtcdHosts, hostNamed, HOSTS } from '../etcd/etcd-hosts';
 import { ApiServer } from '../kubernetes/apiserver';
 import { until } from '../run';
 import { judge } from '../shared';
@@ -49,7 +49,7 @@ export class StaticPlatform extends PlatformObjects {
   }
 
   /** The master whose etcd it uses. */
-  public voice = 'etcd-1';
+  public voice = HOSTS[0]!.name;
   /** What it has done, in order: `join etcd-2`. */
   public readonly deeds: string[] = [];
   private readonly relay: Server;
@@ -138,7 +138,7 @@ export class StaticPlatform extends PlatformObjects {
     mkdirSync(join(hosts.folder, 'operator/.kube'), { recursive: true });
     writeFileSync(join(hosts.folder, 'operator/.kube/config'), this.kubeconfig('10.77.0.1:6443'));
     this.setQueue('empty');
-    this.equip('etcd-1');
+    this.equip(HOSTS[0]!.name);
     await this.addManagers();
     // A controller manager would create it.
     await this.apply({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: 'default' } });
@@ -148,7 +148,7 @@ export class StaticPlatform extends PlatformObjects {
       metadata: { name: 'global' },
       spec: { version: 2, settings: { highAvailability: false } },
     });
-    await this.addNode('etcd-1');
+    await this.addNode(HOSTS[0]!.name);
     this.work = this.watch();
   }
 

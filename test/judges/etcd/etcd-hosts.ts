@@ -38,6 +38,11 @@ export const HOSTS: readonly ShapeHost[] = Array.from({ length: 9 }, (_, i) => (
   address: `10.77.0.${i + 11}`,
 }));
 
+/** Gives the hosts of this test file the names that dhctl gives to masters. Call it before any host starts. */
+export function useCloudNames(prefix: string): void {
+  for (const [i, host] of HOSTS.entries()) Object.assign(host, { name: `${prefix}-master-${i}` });
+}
+
 /** Hosts with etcd, and the machine of an operator who reaches them. */
 export class EtcdHosts extends OperatorMachine {
   /** Boots a cluster of some members. */
