@@ -8,7 +8,7 @@ import { LIMIT } from '../run';
 export const CTRL_C = '\u0003';
 
 /** What the operator types instead, if the screen ends with a text. Each is used once. */
-export type Deviation = readonly [shown: RegExp, typed: string | (() => string)];
+export type Deviation = readonly [shown: RegExp, typed: string | (() => string | Promise<string>)];
 
 /** The exit code of a command, and what its terminal has shown. */
 export interface Screen {
@@ -50,7 +50,8 @@ export async function operateOnTerminal(
     const deviation = [...unused].find(([pattern]) => pattern.test(shown));
     if (deviation !== undefined) {
       unused.delete(deviation);
-      child.stdin.write(typeof deviation[1] === 'string' ? deviation[1] : deviation[1]());
+      const [, typed] = deviation;
+      void Promise.resolve(typeof typed === 'string' ? typed : typed()).then((keys) => child.stdin.write(keys));
     } else if (shown.endsWith('[y/n]: ')) {
       child.stdin.write(listedAnswer(shown));
     }

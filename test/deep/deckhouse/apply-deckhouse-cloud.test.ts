@@ -1,0 +1,122 @@
+/** `kvorum apply` on a terminal, for Deckhouse in a cloud: real etcd and API server, and stand-ins for Deckhouse, docker and dhctl. */
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+
+import { Lock } from 'kvorum/operations';
+
+import { expectWhole } from '../../conformance/runbooks/runbooks-on-etcd';
+import { CLOUDS } from '../../deckhouse/clouds';
+import { TestCa } from '../../judges/certificates';
+import type { Deviation } from '../../judges/deckhouse/converge-operator';
+import { operateOnTerminal } from '../../judges/deckhouse/converge-operator';
+import { Dhctl } from '../../judges/deckhouse/dhctl';
+import { DhctlCommands } from '../../judges/deckhouse/dhctl-commands';
+import { startComponents } from '../../judges/deckhouse/installed-master';
+import { addSshLogin, InstallerContainer } from '../../judges/deckhouse/installer-container';
+import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
+import { StaticPlatform } from '../../judges/deckhouse/static-platform';
+import { HOSTS, useCloudNames } from '../../judges/etcd/etcd-hosts';
+import { must } from '../../judges/run';
+import { describeConformance } from '../../judges/shared';
+import { KVORUM, Project } from '../infrastructures/project';
+
+useCloudNames('prod');
+const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
+const CONFIRM: Deviation = [/Apply this to prod\?.*$/, 'yes\n'];
+/** What starts each progress line. */
+const CLEAR_LINE = '\u001b[K';
+/** Longer than a tick of the progress line. */
+const READING_MS = 2500;
+
+describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () => {
+  let platform: StaticPlatform;
+  let container: InstallerContainer;
+  let dhctl: DhctlCommands;
+  let project: Project;
+  let env: Readonly<Record<string, string>>;
+
+  beforeAll(async () => {
+    TestCa.days = 365;
+    platform = await StaticPlatform.start();
+    const { hosts } = platform;
+    const cloud = new Dhctl(platform);
+    await cloud.edit(3);
+    await cloud.converge();
+    await startComponents(platform, NAMES);
+    await hosts.etcdctl('prod-master-0', 'put', 'kept', 'there');
+    const version = `v${DECKHOUSE}.3`;
+    const annotations = [`core.deckhouse.io/version=${version}`, 'core.deckhouse.io/edition=CE'];
+    await platform.kubectl(['-n', 'd8-system', 'create', 'deployment', 'deckhouse', '--image=deckhouse']);
+    await platform.kubectl(['-n', 'd8-system', 'annotate', 'deployment', 'deckhouse', ...annotations]);
+    // status.sh expects the controller manager to have seen the Deployment.
+    const seen = ['--subresource=status', '--type=merge', '--patch={"status":{"observedGeneration":2}}'];
+    await platform.kubectl(['-n', 'd8-system', 'patch', 'deployment', 'deckhouse', ...seen]);
+    const image = `registry.deckhouse.io/deckhouse/ce/install:${version}`;
+    container = new InstallerContainer(join(hosts.folder, 'installer'), image);
+    dhctl = new DhctlCommands(container, cloud, Number(DECKHOUSE.slice(2)));
+    symlinkSync(hosts.kubectl!, join(container.programs, 'kubectl'));
+    const KVORUM_SSH = addSshLogin(container, join(hosts.folder, 'ssh'));
+    env = { ...hosts.environment, KVORUM_SSH, PATH: `${container.programs}:${hosts.environment.PATH}` };
+    project = new Project(join(hosts.folder, 'operator/project'));
+  });
+  afterAll(async () => {
+    await platform.stop();
+    await dhctl.stop();
+  });
+
+  function writeProgram(replicas: number): void {
+    const sshPublicKey = readFileSync(join(container.folder, 'key.pub'), 'utf8').trim();
+    const configuration = {
+      ...CLOUDS.yandex,
+      sshPublicKey,
+      nodeNetworkCIDR: '10.77.0.0/16',
+      provider: { cloudID: 'c', folderID: 'f', serviceAccountJSON: '{}' },
+    };
+    project.writeProgram(
+      ['deckhouse'],
+      `new MultiMasterCluster(app, 'prod', {
+        replicas: ${replicas},
+        distribution: new Deckhouse({ release: DeckhouseRelease.of('${DECKHOUSE}') }),
+        infrastructure: new DhctlCloud({ configuration: ${JSON.stringify(configuration)} }),
+      });`,
+    );
+  }
+
+  /** Runs a command on a terminal, and returns what that has shown. */
+  async function kvorum(words: string, wanted: number, ...deviations: readonly Deviation[]): Promise<string> {
+    const command = platform.hosts.enter('env', `--chdir=${project.folder}`, ...KVORUM, ...words.split(' '));
+    const { code, shown } = await operateOnTerminal(command, env, ...deviations);
+    if (code !== wanted) throw new Error(`kvorum ${words}: exit code ${code}\n${shown}`);
+    return shown;
+  }
+
+  const converger = (): Promise<string> =>
+    platform.valueOf(['moduleconfig', 'terraform-manager'], '.spec.settings.autoConvergerEnabled');
+  const recordedMasters = () => Lock.read(project.path('kvorum.lock.json'))?.cluster('prod')?.masters;
+
+  test('three masters become one: a declined prompt of dhctl stops the run, and the next one finishes it', async () => {
+    writeProgram(3);
+    await must(process.execPath, ['main.cjs'], { cwd: project.folder });
+    await kvorum('accept --adopt', 0);
+    await platform.applyAsAdmin(project.path('dist'));
+    writeProgram(1);
+    const before = platform.deeds.length;
+
+    const decline: Deviation = [/DELETE.*\]: $/, () => setTimeout(READING_MS, 'n\n')];
+    const stopped = await kvorum('apply --wait 60', 1, CONFIRM, decline);
+    expect(stopped).toContain('Destroy prod-master-2\nDo you want to DELETE objects from the cloud? [y/n]: n\n');
+    const [earlier, converge] = stopped.split(/Starting dhctl converge:|the deletion was aborted/);
+    expect(earlier).toContain(`${CLEAR_LINE}[2/2] scale-masters`);
+    expect(converge).not.toContain(CLEAR_LINE);
+    expect(stopped).toContain('without finishing');
+    expect([platform.deeds.slice(before), await converger(), recordedMasters()]).toEqual([[], 'false', 3]);
+
+    await kvorum('apply --wait 60', 0, CONFIRM);
+    const removals = ['prod-master-2', 'prod-master-1'].flatMap((name) => [`dismiss ${name}`, `destroy ${name}`]);
+    expect([platform.deeds.slice(before), await converger(), recordedMasters()]).toEqual([removals, '', 1]);
+    expect(dhctl.violations).toEqual([]);
+    await expectWhole(platform.hosts, ['prod-master-0']);
+    expect(await kvorum('plan', 0)).toContain('nothing changes');
+  });
+});
