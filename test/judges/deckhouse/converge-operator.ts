@@ -26,7 +26,10 @@ function listedAnswer(shown: string): string {
     ...(verb === undefined ? [] : [`${verb} objects, for [^:]*(?:${machine}|each master)`, 'any other machine']),
     ...(prompt.includes('Wait for node') ? ['wait for another master'] : []),
     ...(prompt.includes('can break cluster') ? ['the number of masters'] : []),
-    ...(prompt === ' [y/n]: ' ? ['master names and their addresses'] : []),
+    ...(prompt.includes('full drain') ? ['continue without a full drain'] : []),
+    ...(prompt.includes('single-master') ? ['[^:\n]*a single master through three'] : []),
+    ...(/mapping of node names.*\n(?:.* -> .*\n)* \[y\/n\]: $/.test(shown) ? ['master names and their addresses'] : []),
+    ...(/Node template diff:\n.*\n \[y\/n\]: $/.test(shown) ? ['[^:\n]*a node template'] : []),
   ];
   const [answer] = topics.flatMap((topic) => new RegExp(`- ${topic}[^:]*: ([yn])\\b`).exec(list)?.[1] ?? []);
   return answer === undefined ? CTRL_C : `${answer}\n`;

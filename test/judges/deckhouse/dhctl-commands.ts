@@ -102,12 +102,14 @@ class Session {
 export class DhctlCommands {
   /** The commands that were run, without their flags. */
   public readonly calls: string[] = [];
-  /** What a safe run never causes: a rejected flag, or a master that is replaced without a check. */
+  /** What a safe run never causes: a rejected flag, a skipped safeguard, or a change that no runbook plans. */
   public readonly violations: string[] = [];
   /** Further differences that a check finds: a node, `cluster` or `template`, and its status. */
   public drift: Readonly<Record<string, string>> = {};
   /** The next converge hangs before it creates this machine, until it gets a signal. */
   public hangsBefore: string | undefined;
+  /** A Pod blocks the drain of this master. */
+  public undrainable: string | undefined;
   private readonly server = createServer((socket) => void this.serve(new Session(socket)));
 
   /** @param minor The minor version of Deckhouse. */
@@ -233,11 +235,16 @@ export class DhctlCommands {
       session.log(`Update Node ${name} in NodeGroup master`);
       if (!(await session.confirm('Do you want to CHANGE objects in the cloud?'))) continue;
       if (having('destructively_changed').includes(name)) {
+        if (replicas === 1) {
+          const prompt = 'Migrate the single-master cluster to three masters and back?';
+          if (await session.confirm(prompt)) this.violations.push(`${name} is taken through three masters`);
+          continue;
+        }
         if (!isPaired) this.violations.push(`${name} is replaced without leaving etcd`);
         for (const other of isPaired ? staying.filter((one) => one !== name) : []) {
           if (!(await session.confirm(`Wait for node ${other}?`))) this.violations.push(`${other} is not checked`);
         }
-        await this.cloud.destroy(name);
+        await this.destroy(session, name);
       }
       await this.create(session, name, instanceClass.imageID);
     }
@@ -250,13 +257,25 @@ export class DhctlCommands {
     for (const name of leaving) {
       session.log(`Destroy ${name}`);
       if (await session.confirm('Do you want to DELETE objects from the cloud?')) {
-        if ((await this.cloud.masters()).get(name)!.exists) await this.cloud.destroy(name);
+        if ((await this.cloud.masters()).get(name)!.exists) await this.destroy(session, name);
         await this.cloud.forget(name);
       } else {
         kept.push(name);
       }
     }
     if (kept.length > 0) throw new Error(`the deletion was aborted: ${kept.join(' ')}`);
+
+    if (this.drift.template === 'changed' && (await session.confirm('Node template diff:\n+ taints\n'))) {
+      this.violations.push('the node template is changed');
+    }
+  }
+
+  private async destroy(session: Session, name: string): Promise<void> {
+    if (this.undrainable === name) {
+      if (!(await session.confirm('Continue without a full drain?'))) throw new Error(`${name} was not drained`);
+      this.violations.push(`${name} is deleted without a full drain`);
+    }
+    await this.cloud.destroy(name);
   }
 
   private async create(session: Session, name: string, image: string): Promise<void> {
