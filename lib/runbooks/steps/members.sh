@@ -59,8 +59,8 @@ if serves "$its_address"; then echo yes; else in_order "$its_address"; fi
 HOST
 }
 
-# The connections to a lost member for which a removal is too early: something came from it in the last 15 s, or the kernel has half as much
-# to send as it takes. When it takes no more, etcd waits for it, and a removal then stops all writes for seconds.
+# The connections to a lost member for which a removal is too early: it has sent something in the last 15 s, or the send buffer will be full
+# within 15 s at its average rate so far. A full buffer blocks etcd, and a removal then stops all writes for seconds.
 early_connections() {
   ss -Htnim state established dst "@address@" and '( sport = :@port@ or dport = :@port@ )' |
     awk '/rto:/ {
@@ -71,7 +71,7 @@ early_connections() {
         if (part[i] ~ /^tb[0-9]/) room = substr(part[i], 3)
         if (part[i] ~ /^w[0-9]/) queued = substr(part[i], 2)
       }
-      if (heard + 0 < 15000 || queued * 2 > room + 0) print
+      if (heard + 0 < 15000 || queued * (heard + 15000) > room * heard) print
     }'
 }
 

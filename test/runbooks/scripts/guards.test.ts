@@ -309,6 +309,31 @@ describe('an etcd member that leaves', () => {
   });
 });
 
+describe('the removal of a lost member', () => {
+  const wait = stepOf(Operation.replaceMaster(), kubeadmShape(3), 'silence');
+  const check = (seconds: number, queued: number): Promise<Result> => {
+    const details = `skmem:(r0,rb131072,t0,tb69120,f0,w${queued},o0,bl0,d0) cubic rto:204 lastrcv:${seconds * 1000}`;
+    world.override('ss', `'-Htnim '*) printf '%s\\n' '0 0 10.0.0.1:2380 10.0.0.3:40000' '${details}' ;;`);
+    world.power('10.0.0.3', false);
+    return wait(['--dead', 'master-3']);
+  };
+
+  it.each([
+    ['has sent something recently', 14, 0],
+    ['has a send buffer that is filling fast', 16, 41_208],
+    ['has a full send buffer', 900, 69_120],
+  ])('waits while it %s', async (_, seconds, queued) => {
+    expectStopped(await check(seconds, queued), 'it sent traffic recently, or a lot of data is still queued');
+  });
+
+  it.each([
+    ['is silent', 16, 962],
+    ['has a send buffer that stays more than half full', 60, 41_208],
+  ])('goes on if it %s', async (_, seconds, queued) => {
+    expectPassed(await check(seconds, queued));
+  });
+});
+
 describe('the restore of an external etcd that cannot raise its revision', () => {
   const restore = stepOf(Operation.restoreCluster(), etcdShape(3, EtcdVersion.V3_4), 'clients');
   const check = (): Promise<Result> => restore(['--snapshot', world.path('etcd.db')]);
