@@ -165,6 +165,13 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
     expect(await fail('kvorum.out/prod/runbooks/status.sh', 4)).toMatch(phase);
   });
 
+  step('the wait for that worker does not let a risky change pass the health check', async () => {
+    const setting = 'controlPlaneManager: { failedNodePodEvictionTimeoutSeconds: 90 }, cni:';
+    edit(reader.program, ['cni:', setting]);
+    expect(await fail(APPLY, 1)).toContain('the change is risky, and the cluster is not healthy');
+    edit(reader.program, [setting, 'cni:']);
+  });
+
   step('apply is done once it has joined', async () => {
     await platform.newMachine(NEW_WORKER.name);
     await startComponents(platform, [NEW_WORKER.name], 'kubelet');

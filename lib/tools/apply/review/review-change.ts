@@ -13,7 +13,7 @@ import { recordSelectors } from '../record/record-changes';
 import { keysOf } from '../tasks/manifest-objects';
 import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
-import { objectTasks } from '../tasks/select-tasks';
+import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
 import { reviewFirstDeliveries } from './first-deliveries';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
@@ -152,7 +152,9 @@ async function riskProblems(
   const isDelivered = ({ delivery }: Row): boolean =>
     tasks.some(({ delivers }) => delivers === delivery) || (delivery === 'runbook' && planned.runbook !== undefined);
   // A half-made change is often the reason for the findings, and its scripts check each host before they go on.
-  const isResumed = tasks.some((task) => !deliversObjects(task) && journal.unfinished.includes(task.id));
+  const isResumed = tasks.some(
+    (task) => !deliversObjects(task) && !waitsForJoin(task) && journal.unfinished.includes(task.id),
+  );
   const changes = [
     ...cluster.rows.filter(isDelivered),
     ...live.flatMap(({ property, effect }) =>

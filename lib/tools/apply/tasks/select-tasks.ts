@@ -91,7 +91,7 @@ export function tasksAfterRunbook(cluster: ClusterOutput, selection: Selection):
 }
 
 /** Whether hosts join without a command or a person, so that the task only waits for them. */
-function waitsForJoin({ isManual, delivers, hints, until }: Task): boolean {
+export function waitsForJoin({ isManual, delivers, hints, until }: Task): boolean {
   return isManual && delivers === 'host update' && hints.length === 0 && until?.command !== undefined;
 }
 
