@@ -191,7 +191,8 @@ function buildScriptParts(
         BASH.lines(isStatic ? 'lost_static_worker' : 'lost_cloud_worker'),
         NODES.lines('unready'),
         NODES.lines('check_nodes', { workers: workers.map(({ name }) => name).join(' '), of_each: '' }),
-        BASH.lines('check_missing_nodes'),
+        // A master in a cloud has no StaticInstance. Without a Node it has no address either, and is reported as lost.
+        BASH.lines('check_missing_nodes', { static_masters: isStatic ? '$masters' : '' }),
         BASH.lines('check_groups'),
         BASH.lines('check_keys'),
         ...(isStatic ? [BASH.lines('check_reserve')] : []),

@@ -90,6 +90,8 @@ lost_cloud_worker() {
 check_missing_nodes() {
   ask_for_instances() {
     ask_host "$answers" << 'HOST'
+kubectl --server="https://$address:6443" --request-timeout=8s get nodes \
+  -o 'jsonpath={range .items[*].status.addresses[*]}node-address {.address}{"\n"}{end}'
 kubectl --server="https://$address:6443" --request-timeout=8s get staticinstances \
   -o 'jsonpath={range .items[*]}instance {.metadata.name} {.status.currentStatus.phase}|{.status.nodeRef.name}{"\n"}{end}'
 echo 'listed-instances ok'
@@ -99,7 +101,8 @@ HOST
     local instance phase node rank=72 logs
     instance=$(lines_of "$answers" "instance $host") logs=$(at "$host" 'journalctl -u bashible -u kubelet -n 20')
     IFS='|' read -r phase node <<< "$instance"
-    if [[ -n $node && -n ${nodes[$node]-} ]]; then return; fi
+    # The node may have another name than its host has in the program.
+    if [[ -n $node && -n ${nodes[$node]-} ]] || grep -qxF "node-address $(address_of "$host")" "$work/$answers"; then return; fi
     # A master that Deckhouse is still setting up needs no replacement.
     if [[ $phase = Bootstrapping && -n ${state[$host]-} ]]; then rank=59; fi
     if [ -n "$instance" ]; then
@@ -114,7 +117,7 @@ HOST
   }
   missing=()
   if [[ ${#nodes[@]} != 0 && -n $answers && ${KVORUM_NAMES-} != differ ]]; then
-    for host in $masters $workers; do
+    for host in @static_masters@ $workers; do
       # A node has its host name, with or without the domain.
       if [[ -z ${nodes[$host]-}${nodes[${host%%.*}]-} && " ${!nodes[*]}" != *" $host."* ]]; then missing+=("$host"); fi
     done

@@ -16,7 +16,7 @@ const SHAPE = ClusterShape.deckhouse({
   release: '1.76',
   etcd: EtcdVersion.V3_6,
   masters: HOSTS.slice(0, 1),
-  workers: HOSTS.slice(1, 3),
+  workers: HOSTS.slice(1, 4),
 });
 
 describeConformance('status.sh on Deckhouse', platformNeeds, () => {
@@ -64,6 +64,8 @@ describeConformance('status.sh on Deckhouse', platformNeeds, () => {
     const spec = { address, credentialsRef: { kind: 'SSHCredentials', name: 'nodes' } };
     await create('deckhouse.io/v1alpha2', 'StaticInstance', { name, labels }, spec);
     await platform.kubectl(['wait', `staticinstance/${name}`, '--for=jsonpath={.status.currentStatus.phase}=Pending']);
+    await create('v1', 'Node', { name: 'another-name' });
+    await setStatus('node another-name', { addresses: [{ type: 'InternalIP', address: HOSTS[3]!.address }] });
     await startComponents(platform, ['etcd-1']);
     const { stdout } = await platform.hosts.operate(platform.hosts.write('status', runbooksOf(SHAPE)[0]!.text()));
     findings = stdout.match(/^! .*/gm) ?? [];
@@ -83,5 +85,9 @@ describeConformance('status.sh on Deckhouse', platformNeeds, () => {
     ],
   ])('reports %s', (_, finding) => {
     expect(findings).toContainEqual(expect.stringContaining(finding));
+  });
+
+  test('does not miss a worker whose Node has another name', () => {
+    expect(findings).not.toContainEqual(expect.stringContaining('etcd-4: it is not a node'));
   });
 });

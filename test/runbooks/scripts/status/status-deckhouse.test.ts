@@ -4,7 +4,8 @@ import type { Finding } from './status-hosts';
 import { StoredHosts } from './stored-hosts';
 
 const ONE = deckhouseShape(1);
-const WITH_WORKER = deckhouseShape(1, { workers: [{ name: 'worker-1', address: '10.0.0.21' }] });
+const WORKER = { name: 'worker-1', address: '10.0.0.21' };
+const WITH_WORKER = deckhouseShape(1, { workers: [WORKER] });
 let world: StoredHosts;
 afterEach(() => world.end());
 
@@ -42,6 +43,10 @@ describe('a planned worker without a Node', () => {
   const DESCRIBE = 'kubectl describe staticinstance worker-1';
   const NO_INSTANCE = 'worker-1: it is not a node, and has no StaticInstance';
   const showWorker = (name: string): void => world.showNodes([{ name: 'master-1' }, { name, isMaster: false }]);
+  const showWorkerAt = (address: string): void => {
+    showWorker('srv7');
+    world.keep('list-addresses', `node-address ${address}\n`);
+  };
 
   test.each<readonly [name: string, change: () => void, findings: readonly Finding[]]>([
     [
@@ -57,6 +62,8 @@ describe('a planned worker without a Node', () => {
       [['worker-1: it is not a node, and its StaticInstance could not be read', DESCRIBE]],
     ],
     ['is not missing if a Node has its name with a domain', () => showWorker('worker-1.example.org'), []],
+    ['is not missing if a Node has its address', () => showWorkerAt(WORKER.address), []],
+    ['is missing if a Node has a longer address', () => showWorkerAt(`${WORKER.address}0`), [[NO_INSTANCE, "-n 20'"]]],
     [
       'is not missing if its StaticInstance names a Node',
       () => {

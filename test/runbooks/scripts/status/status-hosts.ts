@@ -66,6 +66,7 @@ export const KUBECTL = `
   *'queue list')
     echo >> "$DISK/queue-requests"
     [ ! -e "$LAB/no-api" ] && { cat "$LAB/queue-$(wc -l < "$DISK/queue-requests")" 2> /dev/null || cat "$LAB/queue"; } ;;
+  *' get nodes -o '*node-address*) cat "$LAB/list-addresses" 2> /dev/null || true ;;
   *' get staticinstances -o '*) [ ! -e "$LAB/fails-instances" ] && { cat "$LAB/list-instances" 2> /dev/null || true; } ;;
   *'get --raw'*readyz*) [ ! -e "$LAB/no-api" ] && [ ! -e "$DISK/silent-api" ] ;;
   *'get --raw'* | *'get daemonsets,deployments '* | *--dry-run=server* | *go-template=* | *'get pod '*)

@@ -206,8 +206,14 @@ const CASES: readonly Case[] = [
     prepare: (world) => {
       world.keep('queue', ' 1. ModuleRun:main:upmeter:failures 3:no image\n');
       world.keep('list-instances', 'instance worker-1 Pending|\n');
+      world.keep('list-addresses', 'node-address 10.0.0.1\n');
     },
-    answers: ['tasks-stay yes', 'failing-task ModuleRun:main:upmeter', 'instance worker-1 Pending|'],
+    answers: [
+      'tasks-stay yes',
+      'failing-task ModuleRun:main:upmeter',
+      'instance worker-1 Pending|',
+      'node-address 10.0.0.1',
+    ],
   },
   {
     name: 'masters with an external etcd',
