@@ -7,10 +7,10 @@ data() {
     set +e +o pipefail
     export LC_ALL=C
     # In protobuf, the name is followed by three empty fields and the UID.
-    found=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
+    match=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
     # Objects may mention the identities of other clusters, so this is only for data in another encoding.
-    if [ -z "$found" ] && "$@" | grep -aqF -- "$cluster_identity"; then found=$cluster_identity; fi
-    printf '%s\n' "${found##*$}"
+    if [ -z "$match" ] && "$@" | grep -aqF -- "$cluster_identity"; then match=$cluster_identity; fi
+    printf '%s\n' "${match##*$}"
   ) 2> /dev/null
   is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
 }
