@@ -92,7 +92,7 @@ is_kubectl_elsewhere() {
 }
 does_kubectl_find_master() { kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; }
 
-# Starting Deckhouse is the last step of dhctl that the cluster depends on.
+# Once Deckhouse runs, the cluster has the state of dhctl, and a converge can create the machines that are missing.
 is_deckhouse_running() {
   local address addresses=$target query=(-n d8-system get deployment deckhouse -o 'jsonpath={.status.readyReplicas}')
   if [ -n "$prefix" ]; then

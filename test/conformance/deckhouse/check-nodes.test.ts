@@ -76,7 +76,9 @@ describeConformance('check-nodes.sh', platformNeeds, () => {
   });
 
   test('a master works once its control plane is ready, and not when its node is', async () => {
-    expect(await check('1.76', '--masters')).toEqual(['etcd-1 does not work yet: the node is not Ready']);
+    expect(await check('1.76', '--masters')).toEqual([
+      expect.stringMatching(/^etcd-1 does not work yet: it is not a node.*dhctl converge/),
+    ]);
     await objects.addNode('etcd-1');
     expect(await check('1.76', '--masters')).toEqual([]);
     await objects.kubectl(['delete', 'pod', 'manager-etcd-1', '-n', 'kube-system', '--force']);
