@@ -85,7 +85,7 @@ export interface ExistingHostsProps {
   readonly ssh?: SshAccess;
   /**
    * The installer's SSH access to the first master, if it differs from the cluster's, for example to use an
-   * administrator's account.
+   * administrator's account. Behind a jump host, the installer uses `login` of the cluster instead.
    *
    * @default - the cluster's access to that master
    */

@@ -11,7 +11,7 @@ import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import type { DeckhouseRelease } from '../release';
 import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
-import { INSTALLER_CONTAINER } from '../runbooks/steps/installer-container';
+import { base64OfKey, INSTALLER_CONTAINER } from '../runbooks/steps/installer-container';
 import type { DeckhouseRegistry } from '../settings/deckhouse-registry';
 import source from './bootstrap.sh';
 import type { DhctlConfiguration } from './dhctl-configuration';
@@ -57,7 +57,7 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
   const hasSudoPassword = first?.ssh?.sudoPassword !== undefined;
   const { repository, host } = new InstallerRegistry(dhctl, registry);
   const prefix = stringAt(dhctl.cluster._document(), 'cloud', 'prefix') ?? '';
-  const publicKey = stringAt((dhctl.yandex ?? dhctl.cloud)?._document(), 'sshPublicKey') ?? '';
+  const publicKey = stringAt((dhctl.yandex ?? dhctl.cloud)?._document(), 'sshPublicKey');
   const flag = (isSet: boolean): string => (isSet ? 'yes' : '');
   const variables = {
     cluster,
@@ -67,7 +67,7 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
     has_login: flag(hasLogin),
     prefix,
     target: first?.address ?? cloudMasterNames(prefix, 1)[0]!,
-    public_key: /\bAAAA[\w+/=]+/.exec(publicKey)?.[0] ?? '',
+    public_key: base64OfKey(publicKey),
     has_connection: flag(dhctl.connectionFile !== undefined),
     has_installer_login: flag(hasInstallerSsh || hasSudoPassword),
     asks_password: flag(hasSudoPassword && !release.isAtLeast('1.76')),

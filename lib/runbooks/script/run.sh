@@ -194,7 +194,10 @@ step() {
       esac
       told=yes announced="$announced $id"
     fi
-    if [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
+    read -ra hosts_left <<< "$unclear"
+    if [ -n "$is_interactive" ] && confirm_host_keys "${hosts_left[@]}"; then
+      begin=$SECONDS
+    elif [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
       "interact_$kind" "${hosts[0]}" "$(in_language "${8-}")"
       acted=yes begin=$SECONDS
     elif [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then

@@ -40,6 +40,7 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
   }
   if (runbook !== undefined) {
     await runTasks(run, [...first, runbook.task]);
+    await run.api.checkConnection();
     // An unfinished step sends all its objects, and a runbook releases none of the Pod network.
     journal.set('todo', ...planned.last.flatMap(({ id, delivers }) => (delivers === 'network' ? [] : id)));
     if (!(await recordRows(run, ({ delivery }) => delivery === 'runbook', { plan: runbook.plan }))) {

@@ -5,7 +5,10 @@ import type { ClusterLogin } from 'kvorum';
 import { ClusterApp } from 'kvorum';
 import { loginFileOf, Operation } from 'kvorum/operations';
 
+import HOST_KEYS from '../../../lib/deckhouse/runbooks/steps/host-keys.sh';
 import { SSH_FUNCTIONS } from '../../../lib/runbooks/script/ssh';
+import type { Deviation } from '../../judges/deckhouse/converge-operator';
+import { operateOnTerminal } from '../../judges/deckhouse/converge-operator';
 import { run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { debianCluster } from '../../kubeadm/debian-cluster';
@@ -86,6 +89,55 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
       ...['unknown', expect.stringMatching(/not known yet.*: ssh -l ops -p 2222 -i '.*my key' 10\.0\.0\.1 true$/)],
       ...REACHED.split('\n'),
     ]);
+  });
+
+  describe('a runbook that starts dhctl asks on the terminal', () => {
+    const FORGET = /type yes to run ssh-keygen -R 10\.0\.0\.1 -f \S+known_hosts:\n$/;
+    const TRUST = /fingerprint is:? SHA256:[^]*\(yes\/no.*\? $/;
+    const CHANGED = `echo "10.0.0.1 $(< ~/"my key.pub")" > ~/.ssh/known_hosts`;
+    const UNKNOWN = 'rm ~/.ssh/known_hosts';
+
+    test.each<readonly [key: string, prepare: string, typed: readonly Deviation[], end: string]>([
+      ['a new key', UNKNOWN, [[TRUST, 'yes\n']], REACHED],
+      ['a new key, which is declined', UNKNOWN, [[TRUST, 'no\n']], 'gave up\n'],
+      [
+        'a changed key',
+        CHANGED,
+        [
+          [FORGET, 'yes\n'],
+          [TRUST, 'yes\n'],
+        ],
+        REACHED,
+      ],
+      [
+        'a changed key, even if new keys are accepted',
+        `${CHANGED}; KVORUM_ACCEPT_HOST_KEYS=1`,
+        [[FORGET, '\n']],
+        'gave up\n',
+      ],
+      ['no key that is known', ':', [], `nothing to ask\n${REACHED}`],
+    ])('about %s', async (_, prepare, typed, end) => {
+      world.keep('login.txt', loginFileOf(OPS).text());
+      const script = `set -euo pipefail
+        cd '${world.path('')}' && work=. log=log && exec 7<&0
+        ${[SSH_FUNCTIONS, PROBE, HOST_KEYS, prepare].join('\n')}
+        read_logins .
+        remote() { run_ssh 10.0.0.1 "$2"; }
+        find_masters() { :; }
+        tell() { printf "$1\\n" "\${@:2}"; }
+        give_up() { echo 'gave up' && exit; }
+        remote m1 true 2> said-m1 || true
+        confirm_host_keys m1 || echo 'nothing to ask'
+        probe 10.0.0.1`;
+      const command = ['bash', NETWORK, judge('sshd'), 'bash', '-c', script];
+      const { shown } = await operateOnTerminal(
+        command,
+        { HOME: world.path('home'), PATH: process.env.PATH! },
+        ...typed,
+      );
+      expect(shown.slice(-end.length)).toBe(end);
+      for (const [prompt] of typed) expect(shown).toMatch(new RegExp(prompt.source.replace(/\$$/, '')));
+    });
   });
 
   test('apply.sh names the command for a changed key behind a jump host, and then shows the new key', async () => {

@@ -1,5 +1,5 @@
 /** `kvorum apply` on a terminal, for Deckhouse in a cloud: real etcd and API server, and stand-ins for Deckhouse, docker and dhctl. */
-import { readFileSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
@@ -12,13 +12,14 @@ import type { Deviation } from '../../judges/deckhouse/converge-operator';
 import { operateOnTerminal } from '../../judges/deckhouse/converge-operator';
 import { Dhctl } from '../../judges/deckhouse/dhctl';
 import { DhctlCommands } from '../../judges/deckhouse/dhctl-commands';
-import { startComponents } from '../../judges/deckhouse/installed-master';
+import { provideAdminConf, startComponents } from '../../judges/deckhouse/installed-master';
 import { addSshLogin, InstallerContainer } from '../../judges/deckhouse/installer-container';
 import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
-import { HOSTS, useCloudNames } from '../../judges/etcd/etcd-hosts';
+import { HOSTS, moveHost, useCloudNames } from '../../judges/etcd/etcd-hosts';
 import { must } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
+import { newFolder, removeFolder } from '../../support/folders';
 import { KVORUM, Project } from '../infrastructures/project';
 
 useCloudNames('prod');
@@ -30,6 +31,7 @@ const CLEAR_LINE = '\u001b[K';
 const READING_MS = 2500;
 
 describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () => {
+  const certificates = newFolder();
   let platform: StaticPlatform;
   let container: InstallerContainer;
   let dhctl: DhctlCommands;
@@ -38,12 +40,24 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
 
   beforeAll(async () => {
     TestCa.days = 365;
-    platform = await StaticPlatform.start();
+    const ca = await TestCa.make(certificates);
+    platform = await StaticPlatform.start(DECKHOUSE, ca.certificate);
     const { hosts } = platform;
+    const equip = async (name: string): Promise<void> => {
+      await provideAdminConf(platform, ca, name);
+      await startComponents(platform, [name]);
+    };
     const cloud = new Dhctl(platform);
     await cloud.edit(3);
     await cloud.converge();
-    await startComponents(platform, NAMES);
+    for (const name of NAMES) await equip(name);
+    // Each new machine gets another address.
+    const create = cloud.create.bind(cloud);
+    cloud.create = async (name, imageID) => {
+      moveHost(name, `10.77.0.${NAMES.indexOf(name) + 31}`);
+      await create(name, imageID);
+      await equip(name);
+    };
     await hosts.etcdctl('prod-master-0', 'put', 'kept', 'there');
     const version = `v${DECKHOUSE}.3`;
     const annotations = [`core.deckhouse.io/version=${version}`, 'core.deckhouse.io/edition=CE'];
@@ -55,21 +69,25 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     const image = `registry.deckhouse.io/deckhouse/ce/install:${version}`;
     container = new InstallerContainer(join(hosts.folder, 'installer'), image);
     dhctl = new DhctlCommands(container, cloud, Number(DECKHOUSE.slice(2)));
-    symlinkSync(hosts.kubectl!, join(container.programs, 'kubectl'));
+    // The operator's kubectl really connects to the address that it is given.
+    container.write('programs/kubectl', readFileSync(hosts.kubectl!, 'utf8').replace(/^ *--server=.*\n/m, ''));
     const KVORUM_SSH = addSshLogin(container, join(hosts.folder, 'ssh'));
-    env = { ...hosts.environment, KVORUM_SSH, PATH: `${container.programs}:${hosts.environment.PATH}` };
+    const cleared = { KUBECONFIG: '', KVORUM_KUBECTL: '' };
+    env = { ...hosts.environment, ...cleared, KVORUM_SSH, PATH: `${container.programs}:${hosts.environment.PATH}` };
     project = new Project(join(hosts.folder, 'operator/project'));
   });
   afterAll(async () => {
     await platform.stop();
     await dhctl.stop();
+    removeFolder(certificates);
   });
 
-  function writeProgram(replicas: number): void {
+  function writeProgram(replicas: number, imageID: string): void {
     const sshPublicKey = readFileSync(join(container.folder, 'key.pub'), 'utf8').trim();
     const configuration = {
       ...CLOUDS.yandex,
       sshPublicKey,
+      masterNodeGroup: { instanceClass: { cores: 4, memory: 8192, imageID } },
       nodeNetworkCIDR: '10.77.0.0/16',
       provider: { cloudID: 'c', folderID: 'f', serviceAccountJSON: '{}' },
     };
@@ -95,12 +113,30 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     platform.valueOf(['moduleconfig', 'terraform-manager'], '.spec.settings.autoConvergerEnabled');
   const recordedMasters = () => Lock.read(project.path('kvorum.lock.json'))?.cluster('prod')?.masters;
 
-  test('three masters become one: a declined prompt of dhctl stops the run, and the next one finishes it', async () => {
-    writeProgram(3);
+  test('masters get a new image and new addresses in one run, although the kubeconfig names one of them', async () => {
+    writeProgram(3, 'old');
     await must(process.execPath, ['main.cjs'], { cwd: project.folder });
     await kvorum('accept --adopt', 0);
     await platform.applyAsAdmin(project.path('dist'));
-    writeProgram(1);
+    // As after an installation: the addresses are known, and the only kubeconfig is the one that apply fetches.
+    const home = join(platform.hosts.folder, 'operator');
+    const addresses = HOSTS.slice(0, 3).map(({ name, address }) => `${name} ${address}\n`);
+    mkdirSync(join(home, '.kvorum/addresses'), { recursive: true });
+    writeFileSync(join(home, '.kvorum/addresses/prod'), addresses.join(''));
+    rmSync(join(home, '.kube'), { recursive: true });
+
+    writeProgram(3, 'new');
+    const shown = await kvorum('apply --wait 60', 0, CONFIRM);
+    expect(shown).toMatch(/so this run uses 10\.77\.0\.32\b[^]*Recorded .*imageID/);
+    expect(shown).not.toContain('was not updated');
+    expect(platform.deeds.slice(-9).filter((deed) => deed.startsWith('make'))).toEqual(
+      [...NAMES].reverse().map((name) => `make ${name}`),
+    );
+    await expectWhole(platform.hosts, NAMES);
+  });
+
+  test('three masters become one: a declined prompt of dhctl stops the run, and the next one finishes it', async () => {
+    writeProgram(1, 'new');
     const before = platform.deeds.length;
 
     const decline: Deviation = [/DELETE.*\]: $/, () => setTimeout(READING_MS, 'n\n')];

@@ -11,23 +11,20 @@ import type { StaticPlatform } from './static-platform';
 const PROGRAMS = 'kubelet kube-apiserver kube-controller-manager kube-scheduler';
 
 /**
- * Adds a client certificate to the first master's admin.conf.
+ * Adds a client certificate to a master's admin.conf.
  *
  * @param ca The client CA of the API server.
  * @returns The key, as the file has it.
  */
-export async function provideAdminConf(platform: StaticPlatform, ca: TestCa): Promise<string> {
+export async function provideAdminConf(platform: StaticPlatform, ca: TestCa, master = 'etcd-1'): Promise<string> {
   const { hosts, api } = platform;
   const { cert, key } = await ca.sign('kubernetes-admin', []);
-  await platform.kubectl([
-    'create',
-    'clusterrolebinding',
-    'admin',
-    '--clusterrole=cluster-admin',
-    '--user=kubernetes-admin',
-  ]);
+  const binding = ['clusterrolebinding', 'admin'];
+  if ((await platform.kubectl(['get', ...binding, '--ignore-not-found'])) === '') {
+    await platform.kubectl(['create', ...binding, '--clusterrole=cluster-admin', '--user=kubernetes-admin']);
+  }
   const encoded = (file: string): string => readFileSync(file, 'base64');
-  const file = join(hosts.folder, 'etcd-1/etc/kubernetes/admin.conf');
+  const file = join(hosts.folder, master, 'etc/kubernetes/admin.conf');
   const config = load(readFileSync(file, 'utf8')) as Record<'clusters' | 'users', object[]>;
   const authority = encoded(join(api.folder, 'tls/apiserver.crt'));
   config.clusters.push({

@@ -173,7 +173,7 @@ describe('three masters to one', () => {
   test('a declined prompt stops the run, and the next one continues', async () => {
     const stopped = await operate(shrink(), [/DELETE.*\]: $/, 'n\n']);
     expectEnd(stopped, 30, 'The hourly converge stays off');
-    expect(stopped.shown).toContain('without finishing master-3: it reported an error, see above (exit code 1)');
+    expect(stopped.shown).toContain('without finishing master-3: it reported an error on the terminal (exit code 1)');
     expect(cloud.changes).toEqual([]);
     expectDone(await operate(shrink()));
   });
@@ -211,6 +211,46 @@ describe('a new image', () => {
     const path = write(rebuild(), new RegExp(`${STEPS.source}|remaining-master-3`));
     expectDone(await onTerminal(['bash', path, ...SINCE]));
     expect(cloud.changes).toEqual(ALL);
+  });
+
+  test('the run follows the API to another master, and asks for the host key of each new machine', async () => {
+    start(3);
+    // The kubeconfig names the old machine of master-1. Each new machine is unknown until ssh has been allowed to ask.
+    container.write(
+      'programs/kubectl',
+      `#!/bin/bash
+      words=()
+      for word; do [[ $word = --*server*=* ]] || words+=("$word"); done
+      if [[ $* != *'--server=https://10.0.0.2:6443 --tls-server-name=kubernetes'* && $(< "$LAB/disks/10.0.0.1/installed") != 0 ]]; then exit 1; fi
+      if [[ $* = *--server=https://10.0.0.1:* ]]; then exit 1; fi
+      exec "$LAB/programs/kubectl" "\${words[@]}"`,
+    );
+    container.write('programs/known-ssh', world.find('installer/programs/ssh')!);
+    container.write(
+      'programs/ssh',
+      `#!/bin/bash
+      disk=$LAB/disks/\${*: -2:1}
+      if [[ -e $disk/installed && $(< "$disk/installed") != 0 && ! -e $disk/trusted ]]; then
+        if [[ $* = *BatchMode=yes* ]]; then echo 'Host key verification failed.' >&2 && exit 255; fi
+        touch "$disk/trusted"
+      fi
+      exec known-ssh "$@"`,
+    );
+    const screen = await operate(rebuild());
+    expectDone(screen);
+    expect(screen.shown.match(/Logging in to \S+|this run uses \S+/g)).toEqual([
+      'Logging in to master-3',
+      'Logging in to master-2',
+      'this run uses 10.0.0.2.',
+      'Logging in to master-1',
+    ]);
+  });
+
+  test('with a --since before the old machines, the last step does not replace them all at once', async () => {
+    start(3);
+    for (const { address } of hosts(3)) world.write(address, 'installed', '5000');
+    expectEnd(await operate(rebuild()), 20, 'Pass a later --since');
+    expect(cloud.changes).toEqual([]);
   });
 
   test('a master that already differs stops the run before the edit', async () => {

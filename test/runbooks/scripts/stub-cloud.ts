@@ -20,6 +20,7 @@ process.stdout.write(JSON.stringify(result) ?? '');
 const KUBECTL = `*'get deployment deckhouse '*/version*) cat "$LAB/cloud/version" ;;
 *'get deployment deckhouse '*/edition*) printf EE ;;
 *'get deployment terraform-auto-converger '*) cat "$LAB/cloud/converger" 2> /dev/null || true ;;
+*'get --raw /version' | *'get --raw /readyz') ;;
 *'get lease d8-converge-lock '*) cat "$LAB/cloud/lease" 2> /dev/null || true ;;
 *'get moduleconfig terraform-manager '*autoConvergerEnabled*) if [ -e "$LAB/cloud/paused" ]; then printf false; fi ;;
 *'get moduleconfig terraform-manager '*annotations*) cat "$LAB/cloud/paused" 2> /dev/null || true ;;

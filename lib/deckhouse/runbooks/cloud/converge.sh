@@ -107,6 +107,14 @@ converge_planned() {
   read -ra names <<< "$planned_masters"
   converge_masters "$2" "${names[@]}"
 }
+# An interruption leaves work on one master. With a --since before the old machines, every master has passed for new.
+converge_last_master() {
+  allow_differences "$planned_masters"
+  if [[ $differences = *$'\n'* ]]; then
+    stop_change 20 "$(tell 'dhctl would replace several masters at once, without the checks of this runbook. Pass a later --since.')"
+  fi
+  # @converge_planned@
+}
 converge_host() {
   converge_masters "$2" "$1"
 }

@@ -281,9 +281,10 @@ export function checkConverged(action: ConvergeTask['action'], planned: readonly
     '`dhctl terraform check` must find no changes. Only if it still lists {names}, `dhctl converge` has to run again.',
     { names },
   );
+  const converge = BASH.lines('converge_planned');
   return {
     ...BASH.step('converged'),
-    interactive: BASH.lines('converge_planned'),
+    interactive: action === 'replace' ? BASH.lines('converge_last_master', { converge_planned: converge }) : converge,
     ...SETTING,
     id: 'converged',
     title: text('dhctl has nothing left to change'),

@@ -1,5 +1,7 @@
 # @installer_container@
 
+# @host_keys@
+
 # --- dhctl in the operator's terminal
 
 # The exit code of dhctl proves nothing: it is 0 after a signal and after a declined change. Only its check counts.
@@ -168,6 +170,20 @@ start_converge() {
   tell '      Starting dhctl converge:'
   converge_status=0
   run_dhctl --interactive --tty -- converge <&7 > /dev/tty 2>&1 || converge_status=$?
+  follow_api
+}
+
+# The kubeconfig may name a master that dhctl has just replaced. Its CA still proves that another master is the same cluster.
+follow_api() {
+  local ip server
+  if kube get --raw /version > /dev/null 2>&1; then return; fi
+  for ip in "${ssh_hosts[@]}"; do
+    server=("--server=https://$ip:6443" --tls-server-name=kubernetes)
+    if ! "${kubectl[@]}" "${server[@]}" --request-timeout=15s get --raw /readyz > /dev/null 2>&1; then continue; fi
+    kubectl+=("${server[@]}")
+    tell '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.' "$ip"
+    return
+  done
 }
 
 # stop_unfinished MASTER: stops after a converge that has left work on this master.
@@ -175,7 +191,7 @@ stop_unfinished() {
   if [ "$converge_status" = 0 ]; then
     stop_change 30 "$(tell 'dhctl has exited without finishing %s: it was declined or interrupted.' "$1")"
   fi
-  stop_change 30 "$(tell 'dhctl has exited without finishing %s: it reported an error, see above (exit code %s).' "$1" "$converge_status")"
+  stop_change 30 "$(tell 'dhctl has exited without finishing %s: it reported an error on the terminal (exit code %s).' "$1" "$converge_status")"
 }
 
 # converge_masters ANSWERS MASTER...: runs a converge, unless dhctl has nothing to do for these masters. Stops if one still differs afterwards.

@@ -6,8 +6,9 @@ import type { Step } from '../../../runbooks/step';
 import { extractBashMessages, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { DHCTL_LOGIN } from './dhctl-login';
+import hostKeys from './host-keys.sh';
 import source from './installer.sh';
-import { INSTALLER_CONTAINER } from './installer-container';
+import { base64OfKey, INSTALLER_CONTAINER } from './installer-container';
 import driver from './installer-driver.sh';
 
 const BASH = new BashFile(source);
@@ -36,8 +37,9 @@ export class Installer {
     const values = {
       ...this.lookups(),
       installer_container: INSTALLER_CONTAINER,
+      host_keys: hostKeys.trimEnd(),
       planned: quoteBashWord(planned.map(({ name }) => name).join(' ')),
-      public_key: quoteBashWord(/\bAAAA[\w+/=]+/.exec(this.cluster.sshPublicKey ?? '')?.[0] ?? ''),
+      public_key: quoteBashWord(base64OfKey(this.cluster.sshPublicKey)),
     };
     return `${withValues(driver.trimEnd(), values)}\nprepare_dhctl`;
   }
@@ -64,7 +66,8 @@ export class Installer {
         ...this.lookups(),
         commands: commands.map((command) => BASH.lines('dhctl', { command })).join('\n'),
       }),
-      ...(this.planned && interactive && { interactive, messages: extractBashMessages(`${driver}\n${interactive}`) }),
+      ...(this.planned &&
+        interactive && { interactive, messages: extractBashMessages([driver, hostKeys, interactive].join('\n')) }),
     };
   }
 

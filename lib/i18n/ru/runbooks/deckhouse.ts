@@ -122,13 +122,20 @@ export const DECKHOUSE: RunbookCatalogue = {
   'dhctl would also change this, which is not part of the plan. Resolve it first:':
     'dhctl изменил бы и то, чего нет в плане. Сначала устраните эти расхождения:',
   'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
+  '      %s has another SSH host key than the one on record. If its machine was replaced, type yes to run %s:':
+    '      SSH-ключ хоста %s отличается от сохранённого. Если его машина заменена, введите yes, чтобы выполнить %s:',
+  '      Logging in to %s for the first time:': '      Первый вход на %s:',
+  '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.':
+    '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s. Затем выполните kvorum kubeconfig.',
+  'dhctl would replace several masters at once, without the checks of this runbook. Pass a later --since.':
+    'dhctl заменил бы сразу несколько master-узлов, без проверок этого ранбука. Укажите более позднее --since.',
   '      Starting dhctl converge:': '      Запускается dhctl converge:',
   '      dhctl has nothing to do for %s. If the wait below does not end, stop this script, and check the settings of dhctl.':
     '      dhctl не видит изменений для %s. Если ожидание ниже не закончится, остановите скрипт и проверьте настройки dhctl.',
   'dhctl has exited without finishing %s: it was declined or interrupted.':
     'dhctl завершился, не закончив работу с %s: изменение отклонено или прервано.',
-  'dhctl has exited without finishing %s: it reported an error, see above (exit code %s).':
-    'dhctl завершился, не закончив работу с %s: он сообщил об ошибке, см. выше (код завершения %s).',
+  'dhctl has exited without finishing %s: it reported an error on the terminal (exit code %s).':
+    'dhctl завершился, не закончив работу с %s: он вывел ошибку в терминал (код завершения %s).',
   'dhctl would not replace %s. Set the new image first, or pass an earlier --since.':
     'dhctl не собирается заменять %s. Сначала задайте новый образ или укажите более раннее --since.',
   '      Press Enter once the machine and its disk are deleted:':

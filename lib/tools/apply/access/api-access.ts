@@ -104,6 +104,12 @@ export class ApiAccess {
     return (this.connection = { context, masters: masters.map(({ metadata }) => metadata.name), nodes, identity });
   }
 
+  /** Makes the next `connect` start again if the API no longer answers: a runbook may have replaced the master at its address. */
+  public async checkConnection(): Promise<void> {
+    const { status } = await runCommand(commandLine(['kubectl', '--request-timeout=15s', 'get', '--raw', '/version']));
+    if (status !== 0) this.connection = undefined;
+  }
+
   /** Forgets the connection before a step that may start the cluster again from nothing, with another identity. */
   public disconnect(): void {
     this.connection = undefined;

@@ -1,0 +1,34 @@
+# --- The SSH host keys of the machines that dhctl creates
+
+keys_asked=''
+
+# confirm_host_keys HOST...: lets the operator trust the first of these hosts whose key has made its last check fail. Fails if there is none.
+confirm_host_keys() {
+  local host errors
+  for host; do
+    if [[ " $keys_asked " = *" $host "* ]] || ! grep -qs '^Host key verification failed' "$work/said-$host"; then continue; fi
+    # A check may log in to several hosts.
+    find_masters
+    errors=$(remote "$host" true 2>&1 < /dev/null) || true
+    if [[ $errors != *'Host key verification failed'* ]]; then continue; fi
+    keys_asked+=" $host"
+    confirm_host_key "$host" "$errors"
+    return 0
+  done
+  return 1
+}
+
+# confirm_host_key HOST SSH_ERRORS
+confirm_host_key() {
+  local answer='' forget_key
+  find_old_key "$2"
+  if [ ${#forget_key[@]} != 0 ]; then
+    tell '      %s has another SSH host key than the one on record. If its machine was replaced, type yes to run %s:' "$1" "$(quote_words "${forget_key[@]}")"
+    read -r answer <&7 || true
+    if [ "$answer" != yes ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
+    "${forget_key[@]}" >> "$log" 2>&1
+  fi
+  # ssh shows the fingerprint, and asks.
+  tell '      Logging in to %s for the first time:' "$1"
+  (ssh_batch='' in_time=() && remote "$1" true < /dev/null) || give_up 30 "$(tell 'It was not confirmed.')"
+}
