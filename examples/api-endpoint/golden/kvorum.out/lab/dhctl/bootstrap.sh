@@ -170,26 +170,37 @@ reachability() {
   fi
 }
 
+# find_old_key ERRORS: if ssh has rejected a changed host key, sets forget_key to the command that removes the old one.
+find_old_key() {
+  local line entry='' file=''
+  forget_key=()
+  while read -r line; do
+    case $line in
+      'Offending '*' key in '*) file=${line#* key in } ;;
+      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
+    esac
+  done <<< "${1//$'\r'/}"
+  # ssh names the entry as it is stored, with its port.
+  if [ -n "$entry" ]; then forget_key=(ssh-keygen -R "${entry%% *}" ${file:+-f "${file%:*}"}); fi
+}
+
 # ssh_reason EXIT_CODE ERRORS ADDRESS: why a call of ssh failed, in one line. For a host key, it ends with the fix.
 ssh_reason() {
-  local line reason='' entry='' file=''
+  local line reason='' forget_key
   if [ "$1" = 124 ]; then echo 'it hangs: no answer within the time limit' && return; fi
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
-      'Offending '*' key in '*) file=${line#* key in } ;;
-      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
       # These only follow the cause.
       *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
   done <<< "${2//$'\r'/}"
+  find_old_key "$2"
   if [ "$reason" != 'Host key verification failed.' ]; then
     printf '%s\n' "$reason"
-  elif [ -n "$entry" ]; then
-    # ssh names the entry as it is stored, with its port.
-    entry=${entry%% *}
-    echo "the SSH host key of $entry has changed. If you have reinstalled it, run: $(quote_words ssh-keygen -R "$entry" ${file:+-f "${file%:*}"})"
+  elif [ ${#forget_key[@]} != 0 ]; then
+    echo "the SSH host key of ${forget_key[2]} has changed. If you have reinstalled it, run: $(quote_words "${forget_key[@]}")"
   else
     echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
   fi
@@ -199,10 +210,10 @@ identity_in() (
   set +e +o pipefail
   export LC_ALL=C
   # In protobuf, the name is followed by three empty fields and the UID.
-  found=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
+  match=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
   # Objects may mention the identities of other clusters, so this is only for data in another encoding.
-  if [ -z "$found" ] && "$@" | grep -aqF -- "$cluster_identity"; then found=$cluster_identity; fi
-  printf '%s\n' "${found##*$}"
+  if [ -z "$match" ] && "$@" | grep -aqF -- "$cluster_identity"; then match=$cluster_identity; fi
+  printf '%s\n' "${match##*$}"
 ) 2> /dev/null
 is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
 # find_local_name NAME: sets local_name, which the cluster's files in ~/.kvorum have. The first cluster with a name keeps it, and
@@ -617,7 +628,7 @@ is_kubectl_elsewhere() {
 }
 does_kubectl_find_master() { kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; }
 
-# Starting Deckhouse is the last step of dhctl that the cluster depends on.
+# Once Deckhouse runs, the cluster has the state of dhctl, and a converge can create the machines that are missing.
 is_deckhouse_running() {
   local address addresses=$target query=(-n d8-system get deployment deckhouse -o 'jsonpath={.status.readyReplicas}')
   if [ -n "$prefix" ]; then

@@ -49,17 +49,17 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=9a446619edba2f66
+plan=078a6fd7b9cb8976
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
   set +e +o pipefail
   export LC_ALL=C
   # In protobuf, the name is followed by three empty fields and the UID.
-  found=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
+  match=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
   # Objects may mention the identities of other clusters, so this is only for data in another encoding.
-  if [ -z "$found" ] && "$@" | grep -aqF -- "$cluster_identity"; then found=$cluster_identity; fi
-  printf '%s\n' "${found##*$}"
+  if [ -z "$match" ] && "$@" | grep -aqF -- "$cluster_identity"; then match=$cluster_identity; fi
+  printf '%s\n' "${match##*$}"
 ) 2> /dev/null
 is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
 # find_local_name NAME: sets local_name, which the cluster's files in ~/.kvorum have. The first cluster with a name keeps it, and
@@ -129,10 +129,10 @@ identity_in() (
   set +e +o pipefail
   export LC_ALL=C
   # In protobuf, the name is followed by three empty fields and the UID.
-  found=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
+  match=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
   # Objects may mention the identities of other clusters, so this is only for data in another encoding.
-  if [ -z "$found" ] && "$@" | grep -aqF -- "$cluster_identity"; then found=$cluster_identity; fi
-  printf '%s\n' "${found##*$}"
+  if [ -z "$match" ] && "$@" | grep -aqF -- "$cluster_identity"; then match=$cluster_identity; fi
+  printf '%s\n' "${match##*$}"
 ) 2> /dev/null
 is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
 # A failed disk may never answer.
@@ -395,26 +395,37 @@ reachability() {
   fi
 }
 
+# find_old_key ERRORS: if ssh has rejected a changed host key, sets forget_key to the command that removes the old one.
+find_old_key() {
+  local line entry='' file=''
+  forget_key=()
+  while read -r line; do
+    case $line in
+      'Offending '*' key in '*) file=${line#* key in } ;;
+      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
+    esac
+  done <<< "${1//$'\r'/}"
+  # ssh names the entry as it is stored, with its port.
+  if [ -n "$entry" ]; then forget_key=(ssh-keygen -R "${entry%% *}" ${file:+-f "${file%:*}"}); fi
+}
+
 # ssh_reason EXIT_CODE ERRORS ADDRESS: why a call of ssh failed, in one line. For a host key, it ends with the fix.
 ssh_reason() {
-  local line reason='' entry='' file=''
+  local line reason='' forget_key
   if [ "$1" = 124 ]; then echo 'it hangs: no answer within the time limit' && return; fi
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
-      'Offending '*' key in '*) file=${line#* key in } ;;
-      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
       # These only follow the cause.
       *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
   done <<< "${2//$'\r'/}"
+  find_old_key "$2"
   if [ "$reason" != 'Host key verification failed.' ]; then
     printf '%s\n' "$reason"
-  elif [ -n "$entry" ]; then
-    # ssh names the entry as it is stored, with its port.
-    entry=${entry%% *}
-    echo "the SSH host key of $entry has changed. If you have reinstalled it, run: $(quote_words ssh-keygen -R "$entry" ${file:+-f "${file%:*}"})"
+  elif [ ${#forget_key[@]} != 0 ]; then
+    echo "the SSH host key of ${forget_key[2]} has changed. If you have reinstalled it, run: $(quote_words "${forget_key[@]}")"
   else
     echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
   fi
@@ -838,7 +849,10 @@ step() {
       esac
       told=yes announced="$announced $id"
     fi
-    if [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
+    read -ra hosts_left <<< "$unclear"
+    if [ -n "$is_interactive" ] && confirm_host_keys "${hosts_left[@]}"; then
+      begin=$SECONDS
+    elif [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
       "interact_$kind" "${hosts[0]}" "$(in_language "${8-}")"
       acted=yes begin=$SECONDS
     elif [ -z "$unclear" ] && [ -z "$acted" ] && declare -F "do_$kind" > /dev/null; then
@@ -1080,7 +1094,7 @@ for one in $dead_address; do
       if (part[i] ~ /^tb[0-9]/) room = substr(part[i], 3)
       if (part[i] ~ /^w[0-9]/) queued = substr(part[i], 2)
     }
-    if (heard + 0 < 15000 || queued * 2 > room + 0) print
+    if (heard + 0 < 15000 || queued * (heard + 15000) > room * heard) print
   }')
   if [ -n "$recent" ]; then echo "no: it sent traffic recently, or a lot of data is still queued for it" && return; fi
 done

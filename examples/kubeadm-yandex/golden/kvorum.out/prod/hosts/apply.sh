@@ -196,26 +196,37 @@ reachability() {
   fi
 }
 
+# find_old_key ERRORS: if ssh has rejected a changed host key, sets forget_key to the command that removes the old one.
+find_old_key() {
+  local line entry='' file=''
+  forget_key=()
+  while read -r line; do
+    case $line in
+      'Offending '*' key in '*) file=${line#* key in } ;;
+      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
+    esac
+  done <<< "${1//$'\r'/}"
+  # ssh names the entry as it is stored, with its port.
+  if [ -n "$entry" ]; then forget_key=(ssh-keygen -R "${entry%% *}" ${file:+-f "${file%:*}"}); fi
+}
+
 # ssh_reason EXIT_CODE ERRORS ADDRESS: why a call of ssh failed, in one line. For a host key, it ends with the fix.
 ssh_reason() {
-  local line reason='' entry='' file=''
+  local line reason='' forget_key
   if [ "$1" = 124 ]; then echo 'it hangs: no answer within the time limit' && return; fi
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
-      'Offending '*' key in '*) file=${line#* key in } ;;
-      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
       # These only follow the cause.
       *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
   done <<< "${2//$'\r'/}"
+  find_old_key "$2"
   if [ "$reason" != 'Host key verification failed.' ]; then
     printf '%s\n' "$reason"
-  elif [ -n "$entry" ]; then
-    # ssh names the entry as it is stored, with its port.
-    entry=${entry%% *}
-    echo "the SSH host key of $entry has changed. If you have reinstalled it, run: $(quote_words ssh-keygen -R "$entry" ${file:+-f "${file%:*}"})"
+  elif [ ${#forget_key[@]} != 0 ]; then
+    echo "the SSH host key of ${forget_key[2]} has changed. If you have reinstalled it, run: $(quote_words "${forget_key[@]}")"
   else
     echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
   fi
