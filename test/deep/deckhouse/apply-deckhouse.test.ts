@@ -182,7 +182,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
       kind: 'Node',
       metadata: { name: 'cloud-master-0' },
     });
-    await expectOutcome('apply --yes --wait 1', 1, 'cloud-master-0 does not work yet: the node is not Ready');
+    await expectOutcome('apply --yes --wait 1', 1, 'cloud-master-0 does not work yet: it is not a node');
     await platform.addNode('cloud-master-0', '10.77.0.11');
 
     await expectOutcome('apply --yes --wait 60', 0, 'cloud is running');
