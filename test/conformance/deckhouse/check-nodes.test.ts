@@ -79,7 +79,8 @@ describeConformance('check-nodes.sh', platformNeeds, () => {
     expect(await check('1.76', '--masters')).toEqual([
       expect.stringMatching(/^etcd-1 does not work yet: it is not a node.*dhctl converge/),
     ]);
-    await objects.kubectl(['create', '--filename=-'], { apiVersion: 'v1', kind: 'Node', metadata: { name: 'etcd-1' } });
+    const registered = { metadata: { name: 'etcd-1' }, status: { conditions: [{ type: 'Ready', status: 'False' }] } };
+    await objects.kubectl(['create', '--filename=-'], { apiVersion: 'v1', kind: 'Node', ...registered });
     expect(await check('1.76', '--masters')).toEqual(['etcd-1 does not work yet: the node is not Ready']);
     await objects.addNode('etcd-1');
     expect(await check('1.76', '--masters')).toEqual([]);
