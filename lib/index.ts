@@ -32,6 +32,7 @@ export type {
   MachineInput,
   MachinePlan,
   PlannedHost,
+  VirtualIpPlan,
   SchedulerExtender,
 } from './roles';
 export { HostAddress } from './topology';

@@ -157,7 +157,13 @@ export class KeepalivedEndpoint implements IApiEndpoint {
         const zone = on === 'masters' ? undefined : on.hosts.find((own) => own.name === host.name)?.zone;
         return { name: host.name, address: host.address, ...(zone !== undefined && { zone }) };
       });
-    const endpoint = { host: name, port, certSans: [name, virtualIp], address: virtualIp };
+    const held = {
+      address: virtualIp,
+      port,
+      hosts: on === 'masters' ? servers.map((server) => server.name) : [],
+      ...(this.props.interface !== undefined && { interface: this.props.interface }),
+    };
+    const endpoint = { host: name, port, certSans: [name, virtualIp], address: virtualIp, virtualIp: held };
     if (on !== 'masters') return { ...endpoint, steps: this.writeFiles(context, on, balancer, address) };
     return { ...endpoint, parts: this.parts(context, balancer, address, programs) };
   }

@@ -80,7 +80,15 @@ export class NodeLocalEndpoint implements IApiEndpoint {
     }));
     const sans = [...new Set([...(people?.certSans ?? [name]), LOOPBACK])];
     const steps = people?.steps === undefined ? {} : { steps: people.steps };
-    return { host: name, port, certSans: sans, address: LOOPBACK, parts, ...steps };
+    return {
+      host: name,
+      port,
+      certSans: sans,
+      address: LOOPBACK,
+      parts,
+      ...steps,
+      ...(people?.virtualIp && { virtualIp: people.virtualIp }),
+    };
   }
 
   /** Each node has its own path to the API servers. */

@@ -14,6 +14,7 @@ export type {
   MachineInput,
   MachinePlan,
   PlannedHost,
+  VirtualIpPlan,
 } from './plans';
 export type { ClusterChoice, DistributionInput, IApiEndpoint, IDistribution, IInfrastructure } from './roles';
 export type { ExtenderService, SchedulerExtender } from './scheduler-extender';

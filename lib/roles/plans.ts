@@ -87,6 +87,22 @@ export interface HostPlan {
   readonly steps?: readonly ClusterStep[];
 }
 
+/** An address that moves between hosts, in front of the API servers. */
+export interface VirtualIpPlan {
+  /** The IPv4 address. */
+  readonly address: string;
+  /** The TCP port of the API at that address. */
+  readonly port: number;
+  /** The names of the cluster's hosts that can hold it. Empty if servers outside the cluster hold it. */
+  readonly hosts: readonly string[];
+  /**
+   * The network interface on those hosts.
+   *
+   * @default - the interface that has the host's own address
+   */
+  readonly interface?: string;
+}
+
 /** Step 2: the name and port of the API, and what hosts run for it. */
 export interface EndpointPlan {
   /** Name or address. */
@@ -101,6 +117,12 @@ export interface EndpointPlan {
    * @default - none: `host` is an address, or DNS resolves it
    */
   readonly address?: string;
+  /**
+   * The virtual IP for clients. Hosts are checked for it, and runbooks watch it.
+   *
+   * @default - none
+   */
+  readonly virtualIp?: VirtualIpPlan;
   /**
    * Parts for hosts of the cluster. Requires a distribution that writes machine configs.
    *
