@@ -8,6 +8,8 @@ export type {
   KubeadmProps,
   NodeFailure,
 } from './kubeadm-props';
+export type { OidcOptions } from './configuration/oidc';
+export type { HostCheck } from './host-checks/check-names';
 export { ExistingKubeadm } from './existing/existing-kubeadm';
 export type {
   ExistingKubeadmProps,

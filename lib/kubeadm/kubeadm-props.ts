@@ -20,6 +20,10 @@ import { IMAGE_PATTERN } from '../core/values/image-name';
 import { NETWORK_FORM } from '../core/values/ip';
 import type { RebootWindow } from '../machine/parts/update-reboots';
 import { REBOOT_WINDOW } from '../machine/parts/update-reboots';
+import type { OidcOptions } from './configuration/oidc';
+import { OIDC } from './configuration/oidc';
+import type { HostCheck } from './host-checks/check-names';
+import { HOST_CHECKS } from './host-checks/check-names';
 import type { KubernetesPrograms } from './kubernetes/kubernetes-programs';
 import { KUBERNETES_PROGRAMS } from './kubernetes/kubernetes-programs';
 import type { KubernetesVersion } from './kubernetes/kubernetes-version';
@@ -301,6 +305,37 @@ export interface KubeadmProps {
    * @default - none
    */
   readonly etcdClient?: EtcdClientSecrets;
+  /**
+   * An OpenID Connect provider whose tokens the API servers accept. In a running cluster, `kvorum apply` delivers a change to one
+   * master at a time.
+   *
+   * @default - none
+   */
+  readonly oidc?: OidcOptions;
+  /**
+   * Which hosts are listed in /etc/hosts. With `masters`, a host lists the masters and itself, so a new worker changes no other host.
+   *
+   * @default 'all'
+   */
+  readonly hostsFile?: 'all' | 'masters';
+  /**
+   * How many workers are updated or upgraded at the same time. Masters always change one at a time.
+   *
+   * @default 1
+   */
+  readonly maxUnavailable?: number;
+  /**
+   * The host checks that `kvorum apply` leaves out. The message of a failed check has its name.
+   *
+   * @default - all checks run
+   */
+  readonly skipChecks?: readonly HostCheck[];
+  /**
+   * The preflight errors that kubeadm treats as warnings when it creates, joins or upgrades a node, for example `NumCPU`.
+   *
+   * @default - none
+   */
+  readonly ignorePreflightErrors?: readonly string[];
 }
 
 /** The format of a flag name. */
@@ -408,4 +443,13 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
   imageArchives: optional(list(text(PLAIN_PATH_PATTERN), { minItems: 1, unique: true })),
   toolImage: optional(text(IMAGE_PATTERN)),
   etcdClient: optional(object<EtcdClientSecrets>({ ca: SECRET, certificate: SECRET, key: SECRET })),
+  oidc: optional(OIDC, SET_ONCE),
+  hostsFile: optional(oneOf(['all', 'masters'])),
+  maxUnavailable: optional(integer({ min: 1, max: 1000, unit: 'workers' })),
+  skipChecks: optional(list(oneOf(HOST_CHECKS), { unique: true })),
+  ignorePreflightErrors: optional(
+    list(text({ pattern: /^[A-Za-z][\w.-]*$/, form: 'the name of a preflight check, for example NumCPU' }), {
+      unique: true,
+    }),
+  ),
 });

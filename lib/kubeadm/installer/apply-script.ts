@@ -4,13 +4,13 @@ import type { PlannedHost } from '../../roles/plans';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
-import { API_SERVER_PORT, workersOf } from '../cluster-plan';
+import { workersOf } from '../cluster-plan';
 import { filesOfLaterVersions } from '../configuration/api-server';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles } from '../configuration/cluster-configuration';
 import { ENCRYPTION_FILE } from '../configuration/encryption';
+import { renderHostChecks } from '../host-checks/host-checks';
 import { INIT_FILE } from '../hosts/paths';
-import { supportedContainerd } from '../runtime/containerd-support';
 import source from './apply.sh';
 import checks from './checks.sh';
 import create from './create.sh';
@@ -21,8 +21,6 @@ import runbookSteps from './runbook-steps.sh';
 import ssh from './ssh.sh';
 import update from './update.sh';
 
-const CONTROL_PLANE_PORTS = [API_SERVER_PORT, 10257, 10259];
-const ETCD_PORTS = [2379, 2380];
 /** The time for which the script waits for the sshd of a machine that has just been created. */
 const BOOT_SECONDS = 300;
 
@@ -41,7 +39,7 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
   const title = `Sets up the hosts of the cluster ${toPrintable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
   return source
     .replace('# @includes@\n', () =>
-      [SSH_FUNCTIONS, ssh, inspectHost, checks, join, create, update, runbookSteps].join('\n'),
+      [SSH_FUNCTIONS, ssh, inspectHost, checks, renderHostChecks(plan), join, create, update, runbookSteps].join('\n'),
     )
     .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
     .replace('@title@', () => title);
@@ -62,12 +60,9 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `masters=${array([firstMaster, ...others].map(({ name }) => name))}`,
     `workers=${array(workersOf(input.hosts).map(({ name }) => name))}`,
     `address=${byHost(({ address }) => address.ifFixed)}`,
-    `system=${byHost(({ machine }) => (hasInstaller ? machine?.os?.toString().toLowerCase() : ''))}`,
-    `master_ports=${array([...CONTROL_PLANE_PORTS, ...(input.etcd?.external === undefined ? ETCD_PORTS : [])])}`,
     `phase=${props.phase ?? 'none'}`,
     `init_file=${INIT_FILE}`,
     `version=${props.kubernetesVersion.tag}`,
-    `supported_containerd=${array(hasInstaller ? supportedContainerd(props.kubernetesVersion) : [])}`,
     `accept_joins=${String(props.acceptJoins === true)}`,
     `has_network=${String((props.network.path ?? props.network.text) !== undefined)}`,
     `network_path=${quoteBashWord(props.network.text === undefined ? (props.network.path ?? '') : '')}`,

@@ -24,7 +24,7 @@
 set -euo pipefail
 ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 404)) || { echo 'apply.sh needs bash 4.4 or later' >&2 && exit 1; }
 
-declare -A address system
+declare -A address
 # @config@
 
 hosts=("${masters[@]}" "${workers[@]}")
@@ -94,10 +94,13 @@ check_hosts() {
   local host
   check_host_keys
   inspect_hosts "${selected[@]}"
-  for host in "${selected[@]}"; do
-    # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
-    if [ -z "$(pending_runbooks)" ]; then check_host "$host"; else check_reachable "$host" || true; fi
-  done
+  # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
+  if [ -n "$(pending_runbooks)" ]; then
+    for host in "${selected[@]}"; do check_reachable "$host" || true; done
+  else
+    for host in "${selected[@]}"; do check_state "$host"; done
+    validate_hosts "${selected[@]}"
+  fi
   stop_on_problems
 }
 
@@ -117,13 +120,13 @@ apply() {
   inspect_hosts "${used[@]}"
   for host in "${used[@]}"; do
     is_selected "$host" || continue
-    check_host "$host"
+    check_state "$host"
     case ${state[$host]} in
       member) members+=("$host") ;;
       empty | joining) new+=("$host") ;;
     esac
   done
-  check_containerd "${new[@]}"
+  validate_hosts "${selected[@]}"
   check_cluster
   [ ${#new[@]} = 0 ] || check_version_for_join
   if $has_installer; then plan_updates "${members[@]}"; fi

@@ -1,6 +1,5 @@
 # --- checks
 
-readonly MAX_CLOCK_SKEW=60
 declare -A state
 problems=()
 
@@ -19,14 +18,8 @@ stop_on_problems() {
 }
 
 inspect() {
-  local ports=(10250) interface in_time=(timeout 180)
-  if is_master "$1"; then ports+=("${master_ports[@]}"); fi
-  interface=$(awk '$1 == "interface" { print $2; exit }' "hosts/$1/keepalived.conf" 2> /dev/null || true)
-  {
-    echo "before $(date +%s)"
-    call "$1" inspect_host "${address[$1]}" "${system[$1]}" "$interface" "${ports[@]}"
-    echo "after $(date +%s)"
-  } > "$work/$1.facts"
+  local in_time=(timeout 180)
+  call "$1" inspect_host "$has_installer" > "$work/$1.facts"
 }
 
 # fact HOST NAME: what the inspection of a host printed under a name.
@@ -62,32 +55,12 @@ check_reachable() {
   return 1
 }
 
-check_host() {
-  local host=$1 line time
-  check_reachable "$host" || return 0
-  while read -r line; do problems+=("$host: $line"); done < <(fact "$host" problem)
-  fact "$host" warning | sed "s/^/warning: $host: /"
-  time=$(fact "$host" time)
-  [[ $time =~ ^[0-9]+$ ]] || time=0
-  if ((time < $(fact "$host" before) - MAX_CLOCK_SKEW || time > $(fact "$host" after) + MAX_CLOCK_SKEW)); then
-    problems+=("$host: its clock differs from this machine's by more than $MAX_CLOCK_SKEW s, so certificates may be rejected")
-  fi
-}
-
-# check_containerd HOST...: warns once of each version that containerd does not list for this Kubernetes.
-check_containerd() {
-  local host found minimum
-  [ ${#supported_containerd[@]} != 0 ] || return 0
-  for host; do
-    found=$(fact "$host" containerd)
-    [[ $found =~ ^[0-9]+\.[0-9]+\.[0-9]+$ && ! -e $work/containerd-$found ]] || continue
-    touch "$work/containerd-$found"
-    for minimum in "${supported_containerd[@]}"; do
-      if [ "${found%.*}" = "${minimum%.*}" ] && [ "${found##*.}" -ge "${minimum##*.}" ]; then continue 2; fi
-    done
-    echo "warning: $host: containerd $found is not listed for Kubernetes $version; ${supported_containerd[*]} and their later patches are." \
-      'ContainerRuntime.containerdRelease() installs one of them'
-  done
+# check_state HOST: reports what the inspection has found.
+check_state() {
+  local line
+  check_reachable "$1" || return 0
+  while read -r line; do problems+=("$1: $line"); done < <(fact "$1" problem)
+  fact "$1" warning | sed "s/^/warning: $1: /"
 }
 
 # Sets `is_creating`: whether this run creates the cluster, or continues to create it.

@@ -1,24 +1,16 @@
-# inspect_host ADDRESS SYSTEM INTERFACE PORT...: runs on a host as root, and changes nothing. Each line is the name of a fact and its value:
-# `time`, `state`, versions, and any number of `problem` and `warning`. The state is one of:
+# inspect_host HAS_INSTALLER: runs on a host as root, and changes nothing. Each line is the name of a fact and its value:
+# `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
 #   joining   an earlier run has begun to join it
 #   empty     it has nothing of a cluster
 #   foreign   it has the remains of another cluster
-# SYSTEM is empty for a host without an installer.
 inspect_host() {
-  local address=$1 system=$2 interface=$3 found port size
+  local has_installer=$1 found size
   set +eo pipefail
   # sshd answers before cloud-init has finished. Exit code 2 means that it has finished with warnings.
   if command -v cloud-init > /dev/null && [ ! -e /var/lib/kvorum/member ]; then
     timeout 300 cloud-init status --wait > /dev/null 2>&1 || [ $? = 2 ] || echo 'warning cloud-init has not finished without errors'
   fi
-  echo "time $(date +%s)"
-  if command -v containerd > /dev/null; then
-    found=$(containerd --version)
-  else
-    found=$(apt-cache policy containerd 2> /dev/null | grep Candidate:)
-  fi
-  if [[ $found =~ [\ v]([0-9]+\.[0-9]+\.[0-9]+) ]]; then echo "containerd ${BASH_REMATCH[1]}"; fi
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
 
   if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
@@ -51,25 +43,8 @@ inspect_host() {
   else
     echo 'state empty'
   fi
-  if [ -z "$system" ]; then
+  if ! $has_installer; then
     [ -e /etc/kvorum/join.sh ] || { echo 'problem it has not booted with its machine config' && return; }
     echo "ca $(tr -d '[:space:]' < /etc/kvorum/pki/ca.crt | sha256sum | cut -d ' ' -f 1)"
-    return
   fi
-
-  # shellcheck disable=SC1091 # the file is on the host
-  found=$(. /etc/os-release && echo "$ID ${VERSION_ID:-}")
-  [ "$found" = "$system" ] || echo "problem it runs $found, but the program says $system. Correct \`os\`"
-  found=$(uname -m)
-  [[ $found = x86_64 || $found = aarch64 ]] || echo "problem its architecture is $found. Only amd64 and arm64 are supported"
-  [[ $(ip -o address) = *" $address/"* ]] || echo "problem it does not have the address $address. Correct \`address\`"
-  if [ -n "$interface" ] && ! ip link show dev "$interface" &> /dev/null; then
-    found=$(ip -o address show to "$address" | cut -d ' ' -f 2)
-    echo "problem it has no interface $interface for the virtual IP; its address is on ${found:-none}. Correct \`interface\`"
-  fi
-  [ "$(wc -l < /proc/swaps)" -le 1 ] || echo 'problem swap is on, so the kubelet would exit. Turn it off, also in /etc/fstab'
-  [ "$(timedatectl show --property NTPSynchronized --value 2> /dev/null)" = yes ] || echo 'warning its clock is not synchronized'
-  for port in "${@:4}"; do
-    [ -z "$(ss -Hlnt "sport = :$port")" ] || echo "problem port $port is in use. \`ss -lntp\` shows by which process"
-  done
 }

@@ -47,12 +47,8 @@ delete_token() {
 }
 
 install_hosts() {
-  local host unknown=()
   run_step install installed "$@"
-  # apt does not know the version of containerd before its first update.
-  for host; do [ -n "$(fact "$host" containerd)" ] || unknown+=("$host"); done
-  in_parallel inspect "${unknown[@]}"
-  check_containerd "${unknown[@]}"
+  validate_installed_hosts "$@"
 }
 
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.

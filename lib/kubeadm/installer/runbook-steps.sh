@@ -36,8 +36,9 @@ step_join() {
   mapfile -t used < <(printf '%s\n' "${masters[@]}" "${selected[@]}" | sort -u)
   inspect_hosts "${used[@]}"
   for host in "${selected[@]}"; do
-    [ "${state[$host]}" = member ] || { check_host "$host" && new+=("$host"); }
+    [ "${state[$host]}" = member ] || { check_state "$host" && new+=("$host"); }
   done
+  validate_hosts "${new[@]}"
   [ -n "$control" ] || problems+=('no reachable master is a member of the cluster')
   check_version_for_join
   stop_on_problems
