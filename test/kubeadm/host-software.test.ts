@@ -186,11 +186,11 @@ it.each([
   expect(fullImageName(image)).toBe(expected);
 });
 
-it('the kubelet on Fedora CoreOS still runs if an update turns on swap', () => {
-  const patch = (program: Program) =>
-    textOf(configOf(program), '/etc/kvorum/patches/kubeletconfiguration-os+merge.json');
-  expect(JSON.parse(patch(FEDORA)!)).toEqual({ failSwapOn: false });
-  expect(patch(FLATCAR)).toBeUndefined();
+it('the kubelet still starts if swap is turned on later', () => {
+  for (const program of [FEDORA, FLATCAR]) {
+    const patch = textOf(configOf(program), '/etc/kvorum/patches/kubeletconfiguration-os+merge.json');
+    expect(JSON.parse(patch!)).toEqual({ failSwapOn: false });
+  }
 });
 
 it('CRI-O and podman get the same storage driver', () => {

@@ -48,13 +48,6 @@ prepare() {
     # @old_data_branch@
   fi
   cp -R @seeds@/. /etc/kubernetes/pki/
-  # The kubelet refuses to start on a host with swap, unless it is told that it is meant.
-  rm -f @patches@/kubeletconfiguration+merge.yaml
-  for unit in /etc/systemd/system/*.swap; do
-    [ ! -e "$unit" ] || echo 'failSwapOn: false' > @patches@/kubeletconfiguration+merge.yaml
-  done
-  # Swap in zram or from /etc/fstab has no unit there.
-  ! grep -qs '^/' /proc/swaps || echo 'failSwapOn: false' > @patches@/kubeletconfiguration+merge.yaml
   # @master_patches@
   touch @state@/begun-@command@
   sync

@@ -21,15 +21,15 @@ const CHANGED = { 'vm.overcommit_memory': 1, 'kernel.panic': 10, 'kernel.panic_o
 const USUAL = { 'vm.panic_on_oom': 0, 'kernel.keys.root_maxkeys': 1_000_000, 'kernel.keys.root_maxbytes': 25_000_000 };
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: { ...CHANGED, ...USUAL } });
 
-/**
- * Allows swap, because an automatic Fedora CoreOS update can turn on zram swap long after the join. The patch with the
- * program's settings sorts after this one.
- */
+/** The patch that lets the kubelet start on a host with swap. The patch with the program's settings sorts after it. */
+export const SWAP_PATCH = `${PATCHES}/kubeletconfiguration-os+merge.json`;
+
+/** Swap can appear long after the join: from /etc/fstab, from a partition's GPT type, or as zram after an update. */
 const ALLOW_SWAP: IMachinePart = markSameOnAllHosts({
   name: 'kubelet-swap',
   bind: (machine: IMachine) =>
     machine.addFile({
-      path: `${PATCHES}/kubeletconfiguration-os+merge.json`,
+      path: SWAP_PATCH,
       contents: FileText.json({ failSwapOn: false }),
       mode: 0o644,
       overwrite: true,
@@ -41,9 +41,8 @@ const ALLOW_SWAP: IMachinePart = markSameOnAllHosts({
  * configuration in the cluster only once, so new machines would never see a change there.
  */
 export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): readonly IMachinePart[] {
-  const ofSystem = host.machine?.os?.name === 'Fedora CoreOS' ? [ALLOW_SWAP] : [];
   const settings = { ...kubelet, ...host.kubelet };
-  if (Object.keys(settings).length === 0) return ofSystem;
+  if (Object.keys(settings).length === 0) return [ALLOW_SWAP];
   const file = {
     path: `${PATCHES}/kubeletconfiguration-settings+merge.json`,
     contents: FileText.json(settings),
@@ -51,7 +50,7 @@ export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): read
     overwrite: true,
   };
   return [
-    ...ofSystem,
+    ALLOW_SWAP,
     { name: 'kubelet-settings', bind: (machine) => machine.addFile(file) },
     ...(settings.protectKernelDefaults === true ? [KERNEL] : []),
   ];
