@@ -1,8 +1,9 @@
 import { toPrintable } from '../../core/errors/printable';
 import { BashSource } from '../../core/output/bash-source';
 import type { ClusterPlan } from '../cluster-plan';
-import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
+import { apiUrl } from '../cluster-plan';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from '../runbooks/steps/etcd-guard';
+import { fileCheck, retryPreflightChecks } from '../runbooks/steps/start-join';
 import source from './join.sh';
 import { CA_FILE, DISCOVERY_FILE, FOLDER, JOIN_FILE, KUBEADM_FILE, MEMBER_MARK, PATCHES, SEEDS, STATE } from './paths';
 
@@ -13,27 +14,11 @@ export interface ScriptInput {
   readonly isMaster: boolean;
 }
 
-const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
-
-/**
- * The preflight checks that fail on a retry, because kubeadm's own files exist and its components still run. With these
- * checks ignored, kubeadm reuses the files and components. Checks for things that a first attempt must not find are not
- * included.
- */
-function retryPreflightChecks({ isMaster }: ScriptInput): readonly string[] {
-  const ports = isMaster ? [API_SERVER_PORT, 10257, 10259, 2379, 2380, 10250] : [10250];
-  return [
-    ...ports.map((port) => `Port-${port}`),
-    ...(isMaster ? MANIFESTS.map((name) => `FileAvailable--etc-kubernetes-manifests-${name}.yaml`) : []),
-    ...(isMaster ? ['DirAvailable--var-lib-etcd'] : []),
-  ];
-}
-
 /** The preflight checks that every attempt ignores. */
 function ignoredChecks({ plan }: ScriptInput): readonly string[] {
   // kubeadm 1.31 requires conntrack, which Fedora CoreOS lacks. Only kube-proxy calls it, and its image has one.
   const conntrack = plan.props.kubernetesVersion.isAtLeast(32) ? [] : ['FileExisting-conntrack'];
-  return ['FileAvailable--etc-kubernetes-pki-ca.crt', ...conntrack];
+  return [fileCheck(CA_FILE), ...conntrack, ...(plan.props.ignorePreflightErrors ?? [])];
 }
 
 const BASH = new BashSource(source);
@@ -98,7 +83,7 @@ function preparationLines(input: ScriptInput, command: Command): string {
     ...PATHS,
     command,
     ignored_checks: ignoredChecks(input).join(','),
-    retry_checks: retryPreflightChecks(input).join(','),
+    retry_checks: retryPreflightChecks(input.isMaster ? '/var/lib/etcd' : undefined).join(','),
     master_patches: [
       ...(hasEtcd(input) ? [BASH.body('remove_etcd_patch', { etcd_patch: ETCD_PATCH })] : []),
       ...(spreadsCoreDns(input) ? [BASH.body('spread_coredns', { ...PATHS, spread: JSON.stringify(SPREAD) })] : []),

@@ -1,5 +1,6 @@
 opening() {
   installer=$(cd "$(dirname "$0")/.." && pwd)/@path@
+  export KVORUM_TERMINAL_FD=8
 }
 
 # The installer has the address of the program in it.

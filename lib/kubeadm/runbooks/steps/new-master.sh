@@ -27,22 +27,6 @@ if [ -e /etc/kvorum/pki ]; then mkdir -p /etc/kubernetes/pki && cp -R /etc/kvoru
 HOST
 }
 
-stop_joining() {
-  for unit in kvorum-init kvorum-join; do
-    if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
-  done
-}
-
-# Prints a kubeconfig with a new bootstrap token. Discovery by token alone fails in clusters that reject anonymous requests.
-print_discovery() {
-  token=$(kubeadm token create --ttl=1h)
-  server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
-  ca=$(base64 -w 0 @pki@/ca.crt)
-  clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
-  users="[{name: u, user: {token: $token}}]"
-  echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
-}
-
 upload_certificates() {
   kubeadm init phase upload-certs --upload-certs --certificate-key="$key" > /dev/null
 }
@@ -59,7 +43,23 @@ upload_from_folder() {
   kubeadm init phase upload-certs --upload-certs --config="$settings" > /dev/null
 }
 
-# Token and key are in files of root, and in no list of processes.
+# Joins a host that has no machine config. The token and the key are in files of root, and in no list of processes.
+run_kubeadm_join() {
+  umask 077
+  mkdir -p /run/kvorum-join
+  echo "$discovery" > /run/kvorum-join/discovery.conf
+  cat > /run/kvorum-join/join.yaml << END
+apiVersion: kubeadm.k8s.io/@api@
+kind: JoinConfiguration
+# @ca_path@
+discovery: {file: {kubeConfigPath: /run/kvorum-join/discovery.conf}}
+nodeRegistration: {name: "$host", ignorePreflightErrors: [@leftovers@]}
+# @control_plane@
+END
+  kubeadm join --config=/run/kvorum-join/join.yaml
+  rm -r /run/kvorum-join
+}
+
 do_join_master() {
   discovery=$(on serving << 'HOST'
 # @print_discovery@
@@ -72,37 +72,18 @@ echo "$key"
 HOST
   )
   on "$1" << 'HOST'
-umask 077
-mkdir -p /run/kvorum-join
-echo "$discovery" > /run/kvorum-join/discovery.conf
-cat > /run/kvorum-join/join.yaml << END
-apiVersion: kubeadm.k8s.io/@api@
-kind: JoinConfiguration
-# @ca_path@
-discovery: {file: {kubeConfigPath: /run/kvorum-join/discovery.conf}}
-nodeRegistration: {name: "$host", ignorePreflightErrors: [@leftovers@]}
-controlPlane: {certificateKey: "$certificate_key", localAPIEndpoint: {advertiseAddress: "$address"}}
-END
-kubeadm join --config=/run/kvorum-join/join.yaml
-rm -r /run/kvorum-join
+# @join_master@
 HOST
 }
 
-# A host that joins when it boots. An attempt that has not got in yet is restarted: it would wait for minutes with an expired token.
+# A host that joins when it boots.
 do_start_join() {
   discovery=$(on serving << 'HOST'
 # @print_discovery@
 HOST
   )
   on "$1" << 'HOST'
-if [ -e /var/lib/kvorum/member ]; then return; fi
-(umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
-if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then
-# @stop_joining@
-fi
-for unit in kvorum-init kvorum-join; do
-  if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl start --no-block "$unit"; fi
-done
+# @start_join@
 HOST
 }
 
@@ -125,17 +106,6 @@ do_join_worker() {
 HOST
   )
   on "$1" << 'HOST'
-umask 077
-mkdir -p /run/kvorum-join
-echo "$discovery" > /run/kvorum-join/discovery.conf
-cat > /run/kvorum-join/join.yaml << END
-apiVersion: kubeadm.k8s.io/@api@
-kind: JoinConfiguration
-# @ca_path@
-discovery: {file: {kubeConfigPath: /run/kvorum-join/discovery.conf}}
-nodeRegistration: {name: "$host", ignorePreflightErrors: [@leftovers@]}
-END
-kubeadm join --config=/run/kvorum-join/join.yaml
-rm -r /run/kvorum-join
+# @join_worker@
 HOST
 }

@@ -9,6 +9,7 @@ import type { KubeadmRunbookCluster } from '../cluster';
 import { certificatesFlag } from '../cluster';
 import { INSTALL_AND_JOIN } from './installer-steps';
 import source from './new-master.sh';
+import { fileCheck, printDiscovery, retryPreflightChecks, START_JOIN, STOP_JOINING } from './start-join';
 
 const BASH = new BashFile(source);
 
@@ -50,7 +51,7 @@ export function clearHost({ joins, hasEtcd, pki, places: { dataDir } }: KubeadmR
     ...BASH.step('clear_host', {
       data_dir: dataDir,
       cert_dir: certificatesFlag(pki),
-      stop_joining: isBoot ? BASH.lines('stop_joining') : '',
+      stop_joining: isBoot ? STOP_JOINING : '',
       // A host that joins at boot gets the marker file once it is a member. The manifests exist from its first attempt.
       marks: isBoot ? '/var/lib/kvorum/member' : '/etc/kubernetes/{manifests,stopped}/kube-apiserver.yaml',
     }),
@@ -75,24 +76,10 @@ export function clearHost({ joins, hasEtcd, pki, places: { dataDir } }: KubeadmR
   };
 }
 
-/**
- * The preflight checks that fail on a retry, because kubeadm's own files exist and its components still run. With these
- * checks ignored, kubeadm reuses the files and components.
- */
+/** The preflight checks to ignore. Nothing removes an earlier attempt's credentials from a host without a machine config. */
 function leftoversOf({ pki, places }: KubeadmRunbookCluster): string {
-  const files = [
-    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(
-      (name) => `/etc/kubernetes/manifests/${name}.yaml`,
-    ),
-    ...[`${pki}/ca.crt`, '/etc/kubernetes/kubelet.conf', '/etc/kubernetes/bootstrap-kubelet.conf'],
-  ];
-  return [
-    ...['6443', '10257', '10259', '2379', '2380', '10250'].map((port) => `Port-${port}`),
-    ...files.map((file) => `FileAvailable-${file}`),
-    `DirAvailable-${places.dataDir}`,
-  ]
-    .join(', ')
-    .replaceAll('/', '-');
+  const credentials = [`${pki}/ca.crt`, '/etc/kubernetes/kubelet.conf', '/etc/kubernetes/bootstrap-kubelet.conf'];
+  return [...retryPreflightChecks(places.dataDir), ...credentials.map(fileCheck)].join(', ');
 }
 
 /** The first Kubernetes minor version whose kubeadm supports v1beta4. */
@@ -103,22 +90,26 @@ export function kubeadmApi({ kubernetes }: KubeadmRunbookCluster): string {
   return Number(kubernetes.split('.')[1]) >= FIRST_WITH_V1BETA4 ? 'v1beta4' : 'v1beta3';
 }
 
+const CONTROL_PLANE =
+  'controlPlane: {certificateKey: "$certificate_key", localAPIEndpoint: {advertiseAddress: "$address"}}';
+
 function joinValues(cluster: KubeadmRunbookCluster): Readonly<Record<string, string>> {
   const [api, pki] = [kubeadmApi(cluster), cluster.pki];
   const isDefault = pki === CERTIFICATES;
+  const values = { api, leftovers: leftoversOf(cluster), ca_path: isDefault ? '' : `caCertPath: ${pki}/ca.crt` };
   return {
-    api,
-    leftovers: leftoversOf(cluster),
-    print_discovery: BASH.lines('print_discovery', { pki }),
-    ca_path: isDefault ? '' : `caCertPath: ${pki}/ca.crt`,
+    print_discovery: printDiscovery(pki, '--ttl=1h'),
     upload_certificates: BASH.lines(isDefault ? 'upload_certificates' : 'upload_from_folder', { api }),
+    join_master: BASH.lines('run_kubeadm_join', { ...values, control_plane: CONTROL_PLANE }),
+    join_worker: BASH.lines('run_kubeadm_join', { ...values, control_plane: '' }),
+    start_join: START_JOIN,
   };
 }
 
 /** The commands that let a host join with its own unit. */
 function startJoin(cluster: KubeadmRunbookCluster): Step['commands'] {
   if (cluster.installer !== undefined) return INSTALL_AND_JOIN;
-  return BASH.commandsOf('do_start_join', { ...joinValues(cluster), stop_joining: BASH.lines('stop_joining') });
+  return BASH.commandsOf('do_start_join', joinValues(cluster));
 }
 
 /** Joins a host as a master. kubeadm lets its etcd member copy the data before it votes, so that the others never wait for it. */

@@ -1,0 +1,32 @@
+# How a host is told to join. apply.sh and the runbooks both use these lines.
+
+# Runs on a master, and prints a kubeconfig with a new bootstrap token. Discovery by token alone fails in clusters that reject
+# anonymous requests.
+print_discovery() {
+  token=$(kubeadm token create @token_options@)
+  server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
+  ca=$(base64 -w 0 @pki@/ca.crt)
+  clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
+  users="[{name: u, user: {token: $token}}]"
+  echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
+}
+
+stop_joining() {
+  for unit in kvorum-init kvorum-join; do if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi; done
+}
+
+# Runs on the new host. `discovery` is that kubeconfig, or empty on the master that creates the cluster. The units try until they
+# succeed, also after a reboot.
+start_join() {
+  if [ -e /var/lib/kvorum/member ]; then return; fi
+  if [ -n "$discovery" ]; then
+    (umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
+    # An attempt that has no credentials yet would wait for minutes with its old token.
+    if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then
+      @stop_joining@
+    fi
+  fi
+  for unit in kvorum-init kvorum-join kvorum-network; do
+    if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl enable --quiet --now --no-block "$unit.service"; fi
+  done
+}
