@@ -135,3 +135,32 @@ test('binaries are copied to their folder, or the operator installs them', () =>
   expect(commandsOf(copied, 'kubeadm')).toContain('/opt/bin/kubeadm');
   expect(copied.script()).toContain('--programs is missing');
 });
+
+describe('100 workers', () => {
+  const workers = Array.from({ length: 100 }, (_, i) => ({ name: `w${i + 1}`, address: `10.0.1.${i + 1}` }));
+  const shape = kubeadmShape(3, { workers });
+  const hostsOf = (plan: Plan, kind: string) => plan.steps.flatMap((step) => (step.kind === kind ? [step.hosts] : []));
+
+  test.each([
+    [undefined, Array(100).fill(1)],
+    [30, [30, 30, 30, 10]],
+  ])('are drained and upgraded in batches of maxUnavailable %s, and masters alone', (maxUnavailable, sizes) => {
+    const plan = planOf(Operation.upgradeKubernetes({ to: '1.35.1', maxUnavailable }), shape);
+    const batches = hostsOf(plan, 'upgrade_worker');
+    expect(batches.map(({ length }) => length)).toEqual(sizes);
+    expect(batches.flat()).toEqual(workers.map(({ name }) => name));
+    const drains = [['master-1'], ['master-2'], ['master-3'], ...batches];
+    expect([hostsOf(plan, 'drain_for_upgrade'), hostsOf(plan, 'uncordon')]).toEqual([drains, drains]);
+  });
+
+  test('are not drained together with a master, or before the last batch is back', () => {
+    const cluster = clusterOf(shape);
+    const [check] = planOf(Operation.upgradeKubernetes({ to: '1.35.1' }), shape).steps;
+    const proof = (...batches: readonly string[][]) => {
+      const drains = batches.map((hosts) => ({ ...check!, effects: [{ type: 'drain workers', hosts } as const] }));
+      return prove([check!, ...drains], initialSituation(cluster, []), cluster.masterNames).gap?.reason;
+    };
+    expect(proof(['w1', 'master-1'])).toContain('master-1 is a master');
+    expect(proof(['w1', 'w2'], ['w3', 'w4'])).toContain('w1 takes no Pods yet');
+  });
+});

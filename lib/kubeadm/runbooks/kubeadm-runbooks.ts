@@ -1,6 +1,6 @@
 import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkProps } from '../../core/schema/props';
-import { list, object, oneOf, optional, required, text as textField } from '../../core/schema/schema';
+import { integer, list, object, oneOf, optional, required, text as textField } from '../../core/schema/schema';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOST } from '../../runbooks/host';
@@ -99,6 +99,12 @@ export interface UpgradeKubernetesProps {
    * @default - no error is ignored
    */
   readonly ignorePreflightErrors?: readonly string[];
+  /**
+   * How many workers are drained and upgraded at the same time.
+   *
+   * @default 1
+   */
+  readonly maxUnavailable?: number;
 }
 
 /** Props of `KubeadmRunbooks.changeEtcdServers`. */
@@ -127,8 +133,9 @@ export const UPGRADE_KUBERNETES = object<UpgradeKubernetesProps>({
   programs: optional(textField(PLAIN_PATH_PATTERN)),
   patches: optional(textField(PLAIN_PATH_PATTERN)),
   ignorePreflightErrors: optional(
-    list(textField({ pattern: /^[A-Za-z0-9-]+$/, form: 'the name of a kubeadm preflight check' })),
+    list(textField({ pattern: /^[\w.-]+$/, form: 'the name of a kubeadm preflight check' })),
   ),
+  maxUnavailable: optional(integer({ min: 1, max: 1000, unit: 'workers' })),
 });
 
 /** The schema of `ChangeEtcdServersProps`. */
@@ -195,7 +202,13 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Upgrades the cluster to the next Kubernetes version: the control planes one at a time, then the kubelets. */
   public upgradeKubernetes(props: UpgradeKubernetesProps): Plan | Refusal {
-    const { to, programs, patches, ignorePreflightErrors = [] } = checkProps('', UPGRADE_KUBERNETES, props);
+    const {
+      to,
+      programs,
+      patches,
+      ignorePreflightErrors = [],
+      maxUnavailable = 1,
+    } = checkProps('', UPGRADE_KUBERNETES, props);
     const ignored =
       ignorePreflightErrors.length === 0 ? '' : ` --ignore-preflight-errors=${ignorePreflightErrors.join()}`;
     const flags = `${patches === undefined ? '' : ` --patches=${patches}`}${ignored}`;
@@ -205,6 +218,7 @@ export class KubeadmRunbooks extends Runbooks {
         folder: programs,
         flags,
         patches,
+        maxUnavailable,
         controlPlane: this._controlPlane,
       }),
     );

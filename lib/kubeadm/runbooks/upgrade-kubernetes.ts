@@ -43,13 +43,15 @@ export interface NewKubernetes {
   readonly flags: string;
   /** The folder of the patches that the flags name. kvorum writes only to its own. */
   readonly patches: string | undefined;
+  /** How many workers are drained at the same time. */
+  readonly maxUnavailable: number;
   /** Undefined if the cluster keeps the settings in its ConfigMap. */
   readonly controlPlane: InstalledControlPlane | undefined;
 }
 
 /**
  * Upgrades a kubeadm cluster to the next version: first the control plane, one master at a time, then the kubelets, one
- * node at a time.
+ * master or one batch of workers at a time.
  */
 export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: NewKubernetes): Procedure | Refusal {
   const { masters, workers, etcd, hasEtcd, kubernetes: from } = cluster;
@@ -61,10 +63,16 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
   const procedure: Procedure = {
     name: 'upgrade-kubernetes',
     notice: newerReleaseNotice('Kubernetes', version, NEWEST_KUBERNETES),
-    purpose: text('Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.', {
-      from,
-      version,
-    }),
+    purpose:
+      kubernetes.maxUnavailable === 1
+        ? text('Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.', {
+            from,
+            version,
+          })
+        : text(
+            'Upgrades Kubernetes from {from} to {version}: first the masters, one at a time, then the workers, {count} at a time.',
+            { from, version, count: kubernetes.maxUnavailable },
+          ),
     notFor: text('If a master is lost, use `replace-master`. Do not skip a minor version: upgrade one at a time.'),
     needs: requireNoAlerts(
       text(
@@ -93,12 +101,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
         { ...checkMasterHealth(cluster, host), id: `ready-${host.name}` },
         uncordon(host),
       ]),
-      ...workers.flatMap((host) => [
-        drainForUpgrade(host, kubernetes),
-        withDownload(cluster, newKubelet(host, kubernetes), 'kubelet'),
-        upgradeWorker(host, kubernetes),
-        uncordon(host),
-      ]),
+      ...inBatches(workers, kubernetes.maxUnavailable).flatMap((batch) => upgradeWorkers(cluster, batch, kubernetes)),
       backUpResult(cluster),
     ],
   };
@@ -218,6 +221,41 @@ function restartKubelet(cluster: KubeadmRunbookCluster, host: RunbookHost, { ver
       { type: 'upgrade', part: 'kubelet', host: name },
     ],
   };
+}
+
+function inBatches(hosts: readonly RunbookHost[], size: number): readonly (readonly RunbookHost[])[] {
+  return Array.from({ length: Math.ceil(hosts.length / size) }, (_, i) => hosts.slice(i * size, (i + 1) * size));
+}
+
+/** Drains and upgrades workers together. Evictions wait for disruption budgets. The steps are named after the first worker. */
+function upgradeWorkers(
+  cluster: KubeadmRunbookCluster,
+  batch: readonly RunbookHost[],
+  kubernetes: NewKubernetes,
+): readonly Step[] {
+  const first = batch[0]!;
+  const hosts = batch.map(({ name }) => name);
+  const node = hosts.join(' ');
+  return [
+    {
+      ...drainForUpgrade(first, kubernetes),
+      hosts,
+      back: text('kubectl uncordon {node}', { node }),
+      effects: [{ type: 'drain workers', hosts }],
+    },
+    { ...withDownload(cluster, newKubelet(first, kubernetes), 'kubelet'), hosts },
+    {
+      ...upgradeWorker(first, kubernetes),
+      hosts,
+      effects: hosts.map((host) => ({ type: 'upgrade', part: 'kubelet', host })),
+    },
+    {
+      ...uncordon(first),
+      hosts,
+      back: text('kubectl cordon {node}', { node }),
+      effects: hosts.map((host) => ({ type: 'uncordon', host })),
+    },
+  ];
 }
 
 /** Upgrades a worker's kubelet and its settings. */

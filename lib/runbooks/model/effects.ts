@@ -28,6 +28,7 @@ const noSnapshot = 'no snapshot has been taken and checked';
  * - `forget node`: its Node is deleted.
  * - `restart`: the host's etcd and API server are briefly down.
  * - `drain`, `uncordon`: the host is drained or uncordoned.
+ * - `drain workers`: these workers are drained together.
  * - `upgrade`: a component on the host restarts in a newer version, and may be briefly down.
  * - `reach`: each master has reached these members of an external etcd.
  * - `use members`: the host's API server restarts with these members of an external etcd.
@@ -62,6 +63,7 @@ export type Effect =
   | { readonly type: 'join as worker'; readonly host: string }
   | { readonly type: 'forget node'; readonly host: string }
   | { readonly type: 'drain'; readonly host: string }
+  | { readonly type: 'drain workers'; readonly hosts: readonly string[] }
   | { readonly type: 'uncordon'; readonly host: string }
   | { readonly type: 'upgrade'; readonly part: UpgradedPart; readonly host: string }
   | { readonly type: 'reach'; readonly servers: readonly string[] }
@@ -216,9 +218,10 @@ const CHANGES: Changes = {
   },
   unused: (now, { host }) =>
     now.members.has(host) ? { ...now, unused: [...now.unused, host] } : `${host} is not an etcd member any more`,
-  drain: (now, { host }) => {
-    const [other] = now.drained;
-    return other === undefined ? (needsCheck(now) ?? { ...now, drained: [host] }) : `${other} takes no Pods yet`;
+  drain: (now, { host }) => drain(now, [host]),
+  'drain workers': (now, { hosts }) => {
+    const master = hosts.find((host) => now.members.has(host));
+    return master === undefined ? drain(now, hosts) : `${master} is a master, so it is drained alone`;
   },
   uncordon: (now, { host }) => needsCheck(now) ?? { ...now, drained: now.drained.filter((name) => name !== host) },
   upgrade: (now, { part, host }) => {
@@ -317,4 +320,9 @@ function needsWayBack({ isSaved, fenced }: Situation): string | undefined {
 
 function withAnswer(now: Situation, answer: Members | EtcdRefusal): Outcome {
   return typeof answer === 'string' ? `etcd refuses: ${answer}` : unchecked({ ...now, members: answer });
+}
+
+function drain(now: Situation, hosts: readonly string[]): Outcome {
+  const [other] = now.drained;
+  return other === undefined ? (needsCheck(now) ?? { ...now, drained: hosts }) : `${other} takes no Pods yet`;
 }

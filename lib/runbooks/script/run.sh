@@ -95,6 +95,9 @@ hold() {
 
 # --- steps
 
+# By default, the sshd of a jump host drops connections once more than 10 are logging in.
+readonly MAX_PARALLEL=10
+
 # ask KIND HOST: yes, yes: REMARK, no, or no: REASON. Everything else is not an answer.
 ask() {
   local answer status
@@ -107,10 +110,13 @@ ask() {
 }
 # look KIND HOST...: sets undone to the hosts on which it is not done, unclear to those that do not say, reason, and remark.
 look() {
-  local kind=$1 host answer
+  local kind=$1 host answer started=0
   shift
   undone='' unclear='' reason='' remark=''
-  for host; do ask "$kind" "$host" > "$work/answer-$host" & done
+  for host; do
+    ask "$kind" "$host" > "$work/answer-$host" &
+    if ((++started % MAX_PARALLEL == 0)); then wait_for_jobs; fi
+  done
   wait_for_jobs
   for host; do
     answer=$(cat "$work/answer-$host")
@@ -129,13 +135,14 @@ wait_for_jobs() {
   for job in $(jobs -p); do wait "$job" || status=1; done
   return "$status"
 }
-# run KIND HOST...: does it on these hosts, on all at once where nothing speaks against it.
+# run KIND HOST...: does it on these hosts, in parallel unless its kind runs on one host at a time.
 run() {
-  local kind=$1 host status=0 in_time=()
+  local kind=$1 host status=0 started=0 in_time=()
   shift
   for host; do
     "do_$kind" "$host" >> "$log" 2>&1 &
     case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; esac
+    if ((++started % MAX_PARALLEL == 0)); then wait_for_jobs || status=1; fi
   done
   wait_for_jobs || status=1
   return "$status"
@@ -174,6 +181,7 @@ step() {
   local repeats=0 next_report=0 log_size output interacts=''
   if [ -n "$again" ] || [[ " $skipped " = *" $id "* ]]; then return; fi
   read -ra hosts <<< "$4"
+  if [ -n "${KVORUM_WAIT-}" ]; then limit=$(at_least "$limit"); fi
   title=$(in_language "$5")
   current="$id, $title" way_back=$(in_language "$6")
   if [ -n "$is_interactive" ] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi

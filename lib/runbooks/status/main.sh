@@ -33,7 +33,7 @@ ask_host() {
   # In a cloud, the API may not know a host any more.
   if ! address_of "$1" > /dev/null; then return; fi
   on "$1" >> "$work/$1" 2> "$work/ssh-$1" || status=$?
-  if [ "$status" = 124 ]; then tell 'no answer within a minute' > "$work/ssh-$1" && touch "$work/hangs-$1"; fi
+  if [ "$status" = 124 ]; then tell 'timed out after %s s; KVORUM_WAIT=SECONDS allows more' "${in_time[1]}" > "$work/ssh-$1" && touch "$work/hangs-$1"; fi
 }
 ask_master() {
   local begin

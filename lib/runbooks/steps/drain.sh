@@ -1,6 +1,6 @@
 # Functions for the operator's machine, in scripts that drain nodes.
 
-budgets() {
+budget_lists() {
   # list_budgets OPTION...: namespace, name, expected, required and healthy Pods, allowed disruptions, and the label selector.
   # shellcheck disable=SC2016 # Go templates have variables of their own
   list_budgets() {
@@ -21,6 +21,10 @@ budgets() {
     kube get pods -n "$1" "--selector=$2" --field-selector=status.phase=Running -o "go-template=$template" < /dev/null |
       awk -F '|' '$3 != "DaemonSet" && $3 != "Node"'
   }
+}
+
+budgets() {
+  # @list_budgets@
   # has_other_node POD CLOSED_NODES: whether the node selector and the tolerations in a line of list_pods allow another node.
   has_other_node() {
     local selector tolerations patterns pattern nodes name taints taint
@@ -93,28 +97,32 @@ draining() {
   }
   # kube_drain NODE OPTION...: `kubectl drain`, which clean_up can stop and revert.
   kube_drain() {
-    local cordoned status=0
+    local cordoned status=0 marks=$work/cordoned/${current%%,*}
     cordoned=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable}') || return 1
-    # A node that the operator has cordoned stays so. The file has the name of the step, because later steps need the cordon.
-    if [ "$cordoned" != true ]; then echo "$1" > "$work/cordoned-${current%%,*}"; fi
+    mkdir -p "$marks" "$work/drains"
+    # A node that the operator has cordoned stays so. The folder has the name of the step, because later steps need the cordon.
+    if [ "$cordoned" != true ]; then touch "$marks/$1"; fi
     {
-      echo "$BASHPID" > "$work/drain" && [ ! -e "$work/stopping" ] && exec "${kubectl[@]}" --request-timeout=15s drain "$@" 2>&1
+      echo "$BASHPID" > "$work/drains/$1" && [ ! -e "$work/stopping" ] && exec "${kubectl[@]}" --request-timeout=15s drain "$@" 2>&1
     } | report_blocked || status=1
-    rm -f "$work/drain"
-    if [ "$status" = 0 ]; then rm -f "$work/cordoned-${current%%,*}"; fi
+    rm -f "$work/drains/$1"
     return "$status"
   }
   clean_up() {
-    local node
+    local file node
     touch "$work/stopping"
     # A background process ignores Ctrl-C, and would go on evicting Pods.
-    if [ -s "$work/drain" ]; then kill "$(cat "$work/drain")" || true; fi
-    if [ ! -s "$work/cordoned-${current%%,*}" ]; then return 0; fi
-    node=$(cat "$work/cordoned-${current%%,*}")
-    if kube uncordon "$node"; then
-      tell 'The drain was stopped, and %s is uncordoned.' "$node" >&8
-    else
-      tell '%s is still cordoned. Run: %s' "$node" "kubectl uncordon $node" >&8
-    fi
+    for file in "$work"/drains/*; do
+      if [ -s "$file" ]; then kill "$(cat "$file")" || true; fi
+    done
+    for file in "$work/cordoned/${current%%,*}"/*; do
+      if [ ! -e "$file" ]; then continue; fi
+      node=${file##*/}
+      if kube uncordon "$node"; then
+        tell 'The drain was stopped, and %s is uncordoned.' "$node" >&8
+      else
+        tell '%s is still cordoned. Run: %s' "$node" "kubectl uncordon $node" >&8
+      fi
+    done
   }
 }

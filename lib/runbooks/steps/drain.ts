@@ -8,6 +8,9 @@ import source from './drain.sh';
 
 const BASH = new BashFile(source);
 
+/** The shell functions `list_budgets` and `list_pods`. They call `kube`. */
+export const LIST_BUDGETS = BASH.lines('budget_lists');
+
 /** Gives a procedure that drains nodes the functions for that, and a check of the disruption budgets before its first step. */
 export function withDrainSupport(procedure: Procedure): Procedure {
   const { steps, opening = '' } = procedure;
@@ -20,7 +23,7 @@ export function withDrainSupport(procedure: Procedure): Procedure {
     opening: [
       ...(opening === '' ? [] : [opening]),
       BASH.lines('draining', { kinds: quoteBashWord([...kinds].join(' ')) }),
-      BASH.lines('budgets', { drains: drains.join(' ') }),
+      BASH.lines('budgets', { list_budgets: LIST_BUDGETS, drains: drains.join(' ') }),
     ].join('\n'),
     steps: steps.map((step) => (step.isDrain === true ? { ...step, messages } : step)),
   };

@@ -11,6 +11,8 @@ import { createWithStatus, mustKubectl, useRealKubectl } from './real-kubectl';
 
 const shape = kubeadmShape(1, { workers: [{ name: 'worker-0', address: '10.0.0.20' }] });
 const UPGRADE = planOf(Operation.upgradeKubernetes({ to: '1.35.1' }), shape).script();
+const TWO_WORKERS = kubeadmShape(1, { workers: [0, 1].map((i) => ({ name: `worker-${i}`, address: `10.0.0.2${i}` })) });
+const BATCH = planOf(Operation.upgradeKubernetes({ to: '1.35.1', maxUnavailable: 2 }), TWO_WORKERS).script();
 const REMOVAL = planOf(Operation.removeNodes({ nodes: ['worker-0'] }), shape).script();
 const TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
 const TOLERANT = { tolerations: [TAINT] };
@@ -133,5 +135,23 @@ describeConformance('a planned drain', { judges: apiServerJudges }, () => {
     expect(world.find('runbook.log')).not.toContain('global timeout');
     expect([code, stderr]).toEqual([30, expect.stringContaining('Rollback: kubectl uncordon worker-0\n')]);
     expect(await cordoned()).toBe(before);
+  });
+
+  test('of a batch waits for a budget whose Pods are on both nodes, and an interruption reverts both', async () => {
+    const [first, second, budget] = workload('web') as any[];
+    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'worker-1' } };
+    await createWithStatus(server, [
+      node,
+      first,
+      { ...second, spec: { ...second.spec, nodeName: 'worker-1' } },
+      budget,
+    ]);
+    const interrupt = { after: 'evicting the Pod', line: '', meanwhile: () => world.signal('SIGINT') };
+    const { code, stdout } = await world.run(onlySteps(BATCH, /^drain-worker/), [], interrupt);
+    expect([code, stdout.match(/worker-\d(?= is uncordoned)/g)]).toEqual([30, ['worker-0', 'worker-1']]);
+    const evicted = await mustKubectl(server, 'get pods -o jsonpath={.items[*].metadata.deletionTimestamp}');
+    expect(evicted.match(/Z/g)).toHaveLength(1);
+    expect(await mustKubectl(server, 'get nodes -o jsonpath={.items[*].spec.unschedulable}')).toBe('');
+    await mustKubectl(server, 'delete node worker-1');
   });
 });

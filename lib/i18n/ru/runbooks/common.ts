@@ -514,7 +514,8 @@ export const COMMON: RunbookCatalogue = {
   '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s':
     '%s запущен, но не завершён. Если он выполняется в другом терминале, дождитесь завершения. Иначе продолжите той же командой: %s',
   'API server': 'API-сервер',
-  'no answer within a minute': 'нет ответа в течение минуты',
+  'timed out after %s s; KVORUM_WAIT=SECONDS allows more':
+    'тайм-аут через %s с; увеличить его можно через KVORUM_WAIT=СЕКУНДЫ',
   'No problems found. Still to do:': 'Неисправностей не найдено. Осталось сделать:',
   'No problems found.': 'Неисправностей не найдено.',
   'Fix the first problem, then check again: %s': 'Устраните первую проблему и проверьте ещё раз: %s',

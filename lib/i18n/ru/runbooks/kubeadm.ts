@@ -61,6 +61,8 @@ export const KUBEADM: RunbookCatalogue = {
   'Renews the certificates of the control plane for another year.': 'Продлевает сертификаты control plane ещё на год.',
   'For CA certificates, which are valid for ten years, or for kubelet certificates, which renew automatically.':
     'Для сертификатов CA: они действуют десять лет. Для сертификатов kubelet: они обновляются автоматически.',
+  'Upgrades Kubernetes from {from} to {version}: first the masters, one at a time, then the workers, {count} at a time.':
+    'Обновляет Kubernetes с {from} до {version}: сначала master-узлы по одному, затем worker-узлы по {count}.',
   'Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.':
     'Обновляет Kubernetes с {from} до {version}: сначала master-узлы, затем остальные, по одному.',
   'If a master is lost, use `replace-master`. Do not skip a minor version: upgrade one at a time.':
