@@ -19,7 +19,7 @@ const SLOW = [
   'deckhouse/dhctl/bootstrap-script',
   'etcd/defragmentation-script',
   'kubeadm/hosts/certificate-renewal',
-  'kubeadm/installer/(apply-script|changes)',
+  'kubeadm/installer/(apply-script|changes|many-hosts|host-functions)',
   'libvirt/apply-script',
   'runbooks/scripts/(?:status/)?(?!tools|objects|typed-blocks|status-language)[^/]+',
   'terraform/apply-script',

@@ -7,7 +7,8 @@ import { applyScriptPath, createsMachines } from './installer/apply-script';
 import { hasApplyScript, usesInstaller } from './installer/installed-hosts';
 import { recordedNetwork } from './network/recorded-network';
 
-const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
+/** `kvorum apply` repeats it for as long as `--wait` allows. */
+const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30s'];
 
 /** The steps that create the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
 export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {

@@ -37,7 +37,7 @@ export async function apply(
   if (another !== undefined) throw new UsageError('apply changes one cluster at a time');
   validateServer(values.server);
   const seconds = parseTimeout(values.timeout);
-  const waitSeconds = parseTimeout(values.wait ?? '3600', '--wait');
+  const waitSeconds = values.wait === undefined ? undefined : parseTimeout(values.wait, '--wait');
   const program = requireProgram(values.app);
   const cluster = await synthesizeCluster(program, seconds, name, err);
   const options: ApplyOptions = {

@@ -27,7 +27,7 @@ export async function restore({ positionals, values }: Args<'restore'>, out: Tex
     throw new UsageError(`--round ${JSON.stringify(round)} is not a number`);
   validateServer(server);
   const seconds = parseTimeout(values.timeout);
-  const waitSeconds = parseTimeout(values.wait ?? '3600', '--wait');
+  const waitSeconds = values.wait === undefined ? undefined : parseTimeout(values.wait, '--wait');
   if (!isReadableFile(snapshot)) throw new CommandError(`the snapshot ${snapshot} is not a file that can be read`);
   const program = requireProgram(values.app);
   const synthesize = (): ReturnType<typeof synthesizeCluster> => synthesizeCluster(program, seconds, name, err);

@@ -1,17 +1,23 @@
 import { toPrintable } from '../../core/errors/printable';
+import { withValues } from '../../core/output/bash-source';
 import { quoteBashWord } from '../../core/output/bash-word';
 import type { PlannedHost } from '../../roles/plans';
+import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
+import { LIST_BUDGETS } from '../../runbooks/steps/drain';
 import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { workersOf } from '../cluster-plan';
 import { filesOfLaterVersions } from '../configuration/api-server';
 import type { ControlPlane } from '../configuration/cluster-configuration';
-import { componentFiles } from '../configuration/cluster-configuration';
+import { componentFiles, REGISTRY } from '../configuration/cluster-configuration';
 import { ENCRYPTION_FILE } from '../configuration/encryption';
 import { renderHostChecks } from '../host-checks/host-checks';
-import { INIT_FILE } from '../hosts/paths';
+import { SWAP_PATCH } from '../hosts/kubelet-parts';
+import { INIT_FILE, JOIN_FILE, KUBEADM_FILE } from '../hosts/paths';
+import { printDiscovery, START_JOIN } from '../runbooks/steps/start-join';
 import source from './apply.sh';
+import batches from './batches.sh';
 import checks from './checks.sh';
 import create from './create.sh';
 import inspectHost from './inspect-host.sh';
@@ -37,18 +43,27 @@ export function createsMachines({ input }: ClusterLayout): boolean {
 /** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers if they have any, and joins or updates them. */
 export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane): string {
   const title = `Sets up the hosts of the cluster ${toPrintable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
+  const includes = [
+    ...[SSH_FUNCTIONS, ssh, inspectHost, checks, renderHostChecks(plan)],
+    withValues(join, {
+      start_join: indent(START_JOIN),
+      print_discovery: indent(printDiscovery(CERTIFICATES, '"--ttl=$1m" --description=apply.sh')),
+    }),
+    ...[create, withValues(batches, { list_budgets: LIST_BUDGETS }), update, runbookSteps],
+  ];
   return source
-    .replace('# @includes@\n', () =>
-      [SSH_FUNCTIONS, ssh, inspectHost, checks, renderHostChecks(plan), join, create, update, runbookSteps].join('\n'),
-    )
+    .replace('# @includes@\n', () => includes.join('\n'))
     .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
     .replace('@title@', () => title);
+}
+
+function indent(lines: string): string {
+  return lines.replace(/^/gm, '  ');
 }
 
 function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonly string[] {
   const { props, hosts, masters, firstMaster, input } = plan;
   const others = masters.filter(({ name }) => name !== firstMaster.name);
-  const array = (words: readonly (string | number)[]): string => `(${words.map(String).map(quoteBashWord).join(' ')})`;
   const byHost = (value: (host: PlannedHost) => string | undefined): string =>
     `(${hosts.map((host) => `[${host.name}]=${quoteBashWord(value(host) ?? '')}`).join(' ')})`;
   const joinUnits = JOIN_UNITS.flatMap((unit) => [`/etc/systemd/system/${unit}`, `unit ${unit}`]);
@@ -62,6 +77,10 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `address=${byHost(({ address }) => address.ifFixed)}`,
     `phase=${props.phase ?? 'none'}`,
     `init_file=${INIT_FILE}`,
+    `kubeadm_files=${array([KUBEADM_FILE, JOIN_FILE, INIT_FILE])}`,
+    `swap_patch=${SWAP_PATCH}`,
+    `max_unavailable=${props.maxUnavailable ?? 1}`,
+    ...imageVariables(props),
     `version=${props.kubernetesVersion.tag}`,
     `accept_joins=${String(props.acceptJoins === true)}`,
     `has_network=${String((props.network.path ?? props.network.text) !== undefined)}`,
@@ -74,4 +93,25 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `join_units=${array(JOIN_UNITS)}`,
     `join_items=${array([...JOIN_FILES, ...joinUnits])}`,
   ];
+}
+
+/** What the other hosts pull while the first master starts. */
+function imageVariables(props: ClusterPlan['props']): readonly string[] {
+  const { kubernetesVersion, imageRepository = REGISTRY, imageArchives, kubeProxy, runtime } = props;
+  const ofWorkers = ['pause', ...(kubeProxy === false ? [] : ['kube-proxy'])];
+  const images = kubernetesVersion.images(imageRepository);
+  const options = [
+    `--kubernetes-version=${kubernetesVersion.tag}`,
+    `--image-repository=${imageRepository}`,
+    `--cri-socket=${runtime.socket}`,
+  ];
+  return [
+    `pulls_images=${String(imageArchives === undefined)}`,
+    `pull_options=${array(options)}`,
+    `worker_images=${array(images.filter((image) => ofWorkers.some((name) => image.includes(`/${name}:`))))}`,
+  ];
+}
+
+function array(words: readonly string[]): string {
+  return `(${words.map(quoteBashWord).join(' ')})`;
 }

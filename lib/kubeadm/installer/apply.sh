@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # @title@
 #
-#   apply.sh [--create-cluster] [--check] [--accept-host-keys] [HOST...]
+#   apply.sh [--create-cluster] [--check] [--accept-host-keys] [--wait SECONDS] [HOST...]
 #
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
-# workers. Then it updates the hosts that have joined earlier, one at a time. You can interrupt it and run it again.
-# Hosts without an installer are only checked and joined.
+# workers. Then it updates the hosts that have joined earlier: `maxUnavailable` workers at a time, then the masters one at a time.
+# You can interrupt it and run it again. Hosts without an installer are only checked and joined.
 #
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
@@ -15,6 +15,8 @@
 #   --check-boot         only check that each host has booted: its sshd answers
 #   --check-host-keys    only check the SSH keys of the hosts, and ask about new ones
 #   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
+#   --wait SECONDS       how long a host may take to boot (300), join (900), become Ready (600), or work after an update (180).
+#                        KVORUM_WAIT does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
 #
 # It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
@@ -67,6 +69,10 @@ parse_arguments() {
       --check-host-keys) action=check_host_keys ;;
       --check-boot) action=check_boot ;;
       --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
+      --wait)
+        export KVORUM_WAIT=${2:-nothing}
+        [ $# = 1 ] || shift
+        ;;
       --runbook-step)
         $has_installer || reject '--runbook-step is only for hosts with an installer'
         contains "${2:-}" "${RUNBOOK_STEPS[@]}" || reject "--runbook-step needs one of: ${RUNBOOK_STEPS[*]}"
@@ -81,6 +87,9 @@ parse_arguments() {
     esac
     shift
   done
+  [[ ${KVORUM_WAIT:-1} =~ ^[1-9][0-9]{0,8}$ ]] || reject "--wait and KVORUM_WAIT need a whole number of seconds, not $KVORUM_WAIT"
+  join_seconds=${KVORUM_WAIT:-900} ready_seconds=${KVORUM_WAIT:-600} healthy_seconds=${KVORUM_WAIT:-180}
+  [ "$boot_seconds" = 0 ] || boot_seconds=${KVORUM_WAIT:-$boot_seconds}
   [[ ${#selected[@]} != 0 || -z $runbook_step || $runbook_step = balancers ]] || reject "the step $runbook_step needs a host"
   [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
 }
@@ -91,7 +100,9 @@ check_host_keys() {
 }
 
 check_hosts() {
-  local host
+  local host unchecked=()
+  for host in "${selected[@]}"; do is_validated "$host" || unchecked+=("$host"); done
+  [ ${#unchecked[@]} != 0 ] || return 0
   check_host_keys
   inspect_hosts "${selected[@]}"
   # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
@@ -99,7 +110,7 @@ check_hosts() {
     for host in "${selected[@]}"; do check_reachable "$host" || true; done
   else
     for host in "${selected[@]}"; do check_state "$host"; done
-    validate_hosts "${selected[@]}"
+    validate_once "${selected[@]}"
   fi
   stop_on_problems
 }
@@ -126,7 +137,7 @@ apply() {
       empty | joining) new+=("$host") ;;
     esac
   done
-  validate_hosts "${selected[@]}"
+  validate_once "${selected[@]}"
   check_cluster
   [ ${#new[@]} = 0 ] || check_version_for_join
   if $has_installer; then plan_updates "${members[@]}"; fi
@@ -142,7 +153,7 @@ apply() {
 
   if $is_creating && [ "$phase" = none ] && [ -n "$control" ]; then apply_network; fi
   [ ${#new[@]} = 0 ] || join_hosts "${new[@]}"
-  [ ${#changed[@]} = 0 ] || update_members "${changed[@]}"
+  [ ${#changed[@]} = 0 ] || update_members
   if $is_creating; then
     finish_creation
   elif [ ${#new[@]} != 0 ]; then

@@ -18,8 +18,8 @@ stop_on_problems() {
 }
 
 inspect() {
-  local in_time=(timeout 180)
-  call "$1" inspect_host "$has_installer" > "$work/$1.facts"
+  local in_time=(timeout "$(answer_limit 180)")
+  call "$1" inspect_host "$has_installer" "$(answer_limit 300)" > "$work/$1.facts"
 }
 
 # fact HOST NAME: what the inspection of a host printed under a name.
@@ -61,6 +61,20 @@ check_state() {
   check_reachable "$1" || return 0
   while read -r line; do problems+=("$1: $line"); done < <(fact "$1" problem)
   fact "$1" warning | sed "s/^/warning: $1: /"
+}
+
+# is_validated HOST: `kvorum apply` starts this script several times, and has a folder in which a run marks the hosts that have passed.
+# A host that was checked as a member, and has been reinstalled since, is checked again.
+is_validated() { [ -n "${KVORUM_RUN_FOLDER-}" ] && [[ -e $KVORUM_RUN_FOLDER/$1.empty || -e $KVORUM_RUN_FOLDER/$1.${state[$1]-} ]]; }
+
+# validate_once HOST...
+validate_once() {
+  local host unchecked=() known=${#problems[@]}
+  for host; do is_validated "$host" || unchecked+=("$host"); done
+  [ ${#unchecked[@]} != 0 ] || return 0
+  validate_hosts "${unchecked[@]}"
+  [[ -n ${KVORUM_RUN_FOLDER-} && ${#problems[@]} = "$known" ]] || return 0
+  for host in "${unchecked[@]}"; do : > "$KVORUM_RUN_FOLDER/$host.${state[$host]}"; done
 }
 
 # Sets `is_creating`: whether this run creates the cluster, or continues to create it.

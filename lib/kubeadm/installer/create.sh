@@ -31,10 +31,27 @@ init() {
 stop_waiting() { compgen -G '/var/lib/kvorum/begun-*' > /dev/null || systemctl stop kvorum-join.service; }
 pause() { call "$1" stop_waiting; }
 
+# start_pulling_control_plane OPTION...: runs on a master. Nothing waits for these units, because a join pulls whatever is missing.
+start_pulling_control_plane() { systemd-run --quiet --collect --no-block "$(command -v kubeadm)" config images pull "$@"; }
+
+# start_pulling IMAGE...: runs on a worker, which needs only some of the images that kubeadm would pull.
+start_pulling() {
+  local image pull=(ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d)
+  if command -v crictl > /dev/null; then pull=(crictl pull); fi
+  for image; do systemd-run --quiet --collect --no-block --property=StandardOutput=null "$(command -v "${pull[0]}")" "${pull[@]:1}" "$image"; done
+}
+
+pull_images() {
+  local in_time=(timeout 60)
+  if is_master "$1"; then call "$1" start_pulling_control_plane "${pull_options[@]}"; else call "$1" start_pulling "${worker_images[@]}"; fi
+}
+
 # create_cluster FIRST_MASTER OTHER_HOST...
 create_cluster() {
   $has_installer || run_step pause 'waits for its turn' "${@:2}"
+  if $pulls_images; then in_parallel pull_images "${@:2}" & fi
   run_step init 'created the cluster' "$1"
+  wait
   control=$1
   [ "$phase" != none ] || apply_network
 }

@@ -1,4 +1,4 @@
-# inspect_host HAS_INSTALLER: runs on a host as root, and changes nothing. Each line is the name of a fact and its value:
+# inspect_host HAS_INSTALLER SECONDS: runs on a host as root, and changes nothing. Each line is the name of a fact and its value:
 # `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
 #   joining   an earlier run has begun to join it
@@ -9,7 +9,7 @@ inspect_host() {
   set +eo pipefail
   # sshd answers before cloud-init has finished. Exit code 2 means that it has finished with warnings.
   if command -v cloud-init > /dev/null && [ ! -e /var/lib/kvorum/member ]; then
-    timeout 300 cloud-init status --wait > /dev/null 2>&1 || [ $? = 2 ] || echo 'warning cloud-init has not finished without errors'
+    timeout "$2" cloud-init status --wait > /dev/null 2>&1 || [ $? = 2 ] || echo 'warning cloud-init has not finished without errors'
   fi
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
 

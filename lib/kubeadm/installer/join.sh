@@ -1,38 +1,63 @@
 # --- new hosts
 
-readonly JOIN_SECONDS=900 READY_SECONDS=600
 # The items that the installer leaves out on new hosts.
 not_yet=("${join_units[@]/#/unit }")
-token=
+# The kubeconfig with which hosts join. It contains a bootstrap token.
+discovery=
 
 install() { run_installer "$1" install "${not_yet[@]/#/--skip=}"; }
 
-# join_cluster SECONDS TOKEN UNIT...: runs on a host. The units try until they succeed, also after a reboot.
+# join_cluster SECONDS DISCOVERY: runs on a host. It prints each new failure of kubeadm, and returns 124 when the time is up.
 join_cluster() {
-  local unit discovery
-  [ ! -e /var/lib/kvorum/member ] || return 0
-  if [ -n "$2" ]; then
-    discovery=$(sed '/^ *token: /s/token: .*/token: @token@/' /etc/kvorum/discovery.conf)
-    printf '%s\n' "${discovery/@token@/$2}" > /etc/kvorum/discovery.conf
-    # An attempt that has not got in yet would wait for minutes with its old token.
-    compgen -G '/etc/kubernetes/*kubelet.conf' > /dev/null || systemctl stop kvorum-join.service 2> /dev/null || true
-  fi
-  for unit in "${@:3}"; do
-    if [ -e "/etc/systemd/system/$unit" ]; then systemctl enable --quiet --now --no-block "$unit"; fi
-  done
+  local discovery=$2 unit failure shown='' next_look=0
+  # The end of the last failed attempt's output, if there is one.
+  print_failure() {
+    local units=(kvorum-init.service kvorum-join.service)
+    [[ $(systemctl show --property NRestarts,SubState "${units[@]}") =~ NRestarts=[1-9]|SubState=auto-restart ]] || return 0
+    journalctl --boot "${units[@]/#/--unit=}" --lines 200 --output cat --no-pager | awk '
+      /Main process exited/ { end = count }
+      !/^To see the stack trace|^$/ { line[++count] = $0 }
+      END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
+  }
+  # @start_join@
   while [ ! -e /var/lib/kvorum/member ]; do
+    if ((SECONDS >= next_look)); then
+      failure=$(print_failure || true) next_look=$((SECONDS + 2))
+      # Times and process IDs do not make it another failure.
+      if [[ -n $failure && ${failure//[0-9]/} != "$shown" ]]; then
+        printf '%s\n' 'kubeadm has failed, and is tried again until you fix the cause:' "$failure"
+        shown=${failure//[0-9]/}
+      fi
+    fi
     if ((SECONDS > $1)); then
-      journalctl --unit kvorum-init --unit kvorum-join --lines 15 --output cat --no-pager
-      return 1
+      [ -n "$shown" ] || journalctl --unit kvorum-init --unit kvorum-join --lines 8 --output cat --no-pager
+      echo "it has not joined within $1 s, and keeps trying. Its log: journalctl --unit kvorum-init --unit kvorum-join" >&2
+      return 124
     fi
     sleep 0.5
   done
   rm -f /etc/kvorum/discovery.conf
 }
-join() { call "$1" join_cluster "$JOIN_SECONDS" "$token" "${join_units[@]}"; }
 
-# create_token MINUTES: runs on a master. The token expires even if this script is killed.
-create_token() { echo "token $(kubeadm token create --kubeconfig=/etc/kubernetes/admin.conf "--ttl=$1m" --description=apply.sh)"; }
+# raise_kubeadm_timeouts SECONDS FILE...: runs on a host that has not joined. kubeadm has no flag for its time limits.
+raise_kubeadm_timeouts() {
+  local file limits="timeouts: {controlPlaneComponentHealthCheck: $1s, kubeletHealthCheck: $1s, etcdAPICall: $1s, tlsBootstrap: $1s}"
+  for file in "${@:2}"; do
+    if [ -e "$file" ]; then sed -i -E "/^timeouts: /d; /^kind: (Init|Join)Configuration\$/a $limits" "$file"; fi
+  done
+}
+
+join() {
+  # kubeadm's own limits are at most five minutes.
+  if ((${KVORUM_WAIT:-0} > 300)); then call "$1" raise_kubeadm_timeouts "$KVORUM_WAIT" "${kubeadm_files[@]}"; fi
+  call "$1" join_cluster "$join_seconds" "$discovery" | show_now "$1"
+}
+
+# create_discovery MINUTES: runs on a master. The token expires even if this script is killed.
+create_discovery() {
+  export KUBECONFIG=/etc/kubernetes/admin.conf
+  # @print_discovery@
+}
 
 # delete_token [ID [all]]: runs on a master. The default is the program's token, which `kubeadm init` has created. With `all`, it
 # also deletes the tokens of interrupted runs.
@@ -53,22 +78,23 @@ install_hosts() {
 
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
 join_hosts() {
-  local host new_workers=() scope=own
+  local host token new_workers=() scope=own
   if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
     create_cluster "$@"
     shift
   fi
   [ $# != 0 ] || return 0
-  token=$(call "$control" create_token $((60 + $#)) | sed -n 's/^token //p') || true
-  [[ $token =~ ^[a-z0-9]{6}\.[a-z0-9]{16}$ ]] || fail "$control: cannot create a bootstrap token. See runbooks/status.sh"
+  discovery=$(call "$control" create_discovery $((60 + $# + ${KVORUM_WAIT:-0} / 60))) || true
+  [[ $discovery =~ token:\ ([a-z0-9]{6})\.[a-z0-9]{16} ]] || fail "$control: cannot create a bootstrap token. See runbooks/status.sh"
+  token=${BASH_REMATCH[1]}
   for host; do
     if is_master "$host"; then run_step join joined "$host"; else new_workers+=("$host"); fi
   done
   run_step join joined "${new_workers[@]}"
   # Another run may be joining the hosts that this one leaves out.
   if [ ${#selected[@]} = ${#hosts[@]} ]; then scope=all; fi
-  retry call "$control" delete_token "${token%.*}" "$scope" || echo "warning: the bootstrap token ${token%.*} is valid until it expires"
+  retry call "$control" delete_token "$token" "$scope" || echo "warning: the bootstrap token $token is valid until it expires"
 }
 
 # retry COMMAND...: the API can be away for a moment after etcd has gained a member.
@@ -79,28 +105,29 @@ spread_coredns() {
   local nodes
   # In other clusters, the second Pod waits for a second node.
   if [ "${selected[*]}" = "${masters[0]}" ] && ((${#hosts[@]} > 1)); then return; fi
-  kube --namespace kube-system rollout status deployment/coredns "--timeout=${READY_SECONDS}s" > /dev/null || return
+  kube --namespace kube-system rollout status deployment/coredns "--timeout=${ready_seconds}s" > /dev/null || return
   nodes=$(kube --namespace kube-system get pods --selector k8s-app=kube-dns --output 'jsonpath={range .items[*]}{.spec.nodeName}{"\n"}{end}') || return
   ((${#hosts[@]} > 1 && $(sort -u <<< "$nodes" | wc -l) == 1)) || return 0
   kube --namespace kube-system rollout restart deployment/coredns > /dev/null &&
-    kube --namespace kube-system rollout status deployment/coredns "--timeout=${READY_SECONDS}s" > /dev/null
+    kube --namespace kube-system rollout status deployment/coredns "--timeout=${ready_seconds}s" > /dev/null
 }
 
 # wait_until_ready HOST...
 wait_until_ready() {
-  local error deadline=$((SECONDS + READY_SECONDS))
+  local error deadline=$((SECONDS + ready_seconds))
   if ! $has_network; then
     echo 'The hosts have joined. They become Ready once you have installed a Pod network.'
     return
   fi
   # kubeadm join can end before the kubelet has registered its Node, and kubectl does not wait for a missing object.
-  until error=$(kube wait --for=condition=Ready "--timeout=${READY_SECONDS}s" "${@/#/node/}" 2>&1 > /dev/null); do
+  until error=$(kube wait --for=condition=Ready "--timeout=${ready_seconds}s" "${@/#/node/}" 2>&1 > /dev/null); do
     if [[ $error != *'(NotFound)'* ]] || ((SECONDS > deadline)); then
       echo "$error" >&2
+      [[ $error != *'timed out'* && $error != *'(NotFound)'* ]] || time_out "Not all nodes became Ready within $ready_seconds s: see BOOT.md."
       fail 'Not all nodes became Ready: see BOOT.md.'
     fi
     sleep 1
   done
-  if $has_coredns; then spread_coredns || fail 'CoreDNS did not become ready: see BOOT.md.'; fi
+  if $has_coredns; then spread_coredns || time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."; fi
   echo "The nodes are Ready ($SECONDS s). BOOT.md has the next steps."
 }

@@ -38,7 +38,7 @@ step_join() {
   for host in "${selected[@]}"; do
     [ "${state[$host]}" = member ] || { check_state "$host" && new+=("$host"); }
   done
-  validate_hosts "${new[@]}"
+  validate_once "${new[@]}"
   [ -n "$control" ] || problems+=('no reachable master is a member of the cluster')
   check_version_for_join
   stop_on_problems

@@ -22,36 +22,59 @@ kube() { call "$control" run_kubectl "$@"; }
 
 # in_parallel FUNCTION HOST...: each call prints to $work/HOST.FUNCTION, and leaves its exit code in $work/HOST.FUNCTION.code.
 in_parallel() {
-  local host running=()
-  for host in "${@:2}"; do
-    (
-      set +e
-      (set -e && "$1" "$host") > "$work/$host.$1" 2>&1 < /dev/null
-      echo $? > "$work/$host.$1.code"
-    ) &
+  local claims running=()
+  [ $# != 1 ] || return 0
+  claims=$(mktemp -d "$work/claims.XXXXXX")
+  while ((${#running[@]} < MAX_PARALLEL && ${#running[@]} < $# - 1)); do
+    call_unclaimed "$claims" "$@" < /dev/null &
     running+=($!)
-    if [ ${#running[@]} = $MAX_PARALLEL ]; then wait "${running[@]}" && running=(); fi
   done
-  [ ${#running[@]} = 0 ] || wait "${running[@]}"
+  wait "${running[@]}"
 }
+
+# call_unclaimed FOLDER FUNCTION HOST...: a process takes the next host that no other has taken, so a slow host holds up no others.
+call_unclaimed() {
+  local host
+  set +e
+  for host in "${@:3}"; do
+    if [ -e "$1/$host" ] || ! mkdir "$1/$host" 2> /dev/null; then continue; fi
+    (set -e && "$2" "$host") > "$work/$host.$2" 2>&1
+    echo $? > "$work/$host.$2.code"
+  done
+}
+
+# The output of a step is shown when it has failed. This is for what the operator must see before.
+exec {terminal}>&1
+# show_now HOST: prints standard input. A runbook logs this script's output, and passes its terminal in KVORUM_TERMINAL_FD.
+show_now() {
+  local line
+  while IFS= read -r line; do
+    echo "$1: $line" >&"$terminal"
+    if [ -n "${KVORUM_TERMINAL_FD-}" ]; then echo "      $1: $line" 1>&"$KVORUM_TERMINAL_FD"; fi
+  done
+}
+
 succeeded() { [ "$(< "$work/$2.$1.code")" = 0 ]; }
 # last_line FUNCTION HOST: why the call failed.
 last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${address[$2]}"; }
 
-# run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one.
+# run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one. The exit code 124 is a timeout.
 run_step() {
-  local host failed=()
+  local host failed=() late=()
   in_parallel "$1" "${@:3}"
   for host in "${@:3}"; do
     if succeeded "$1" "$host"; then echo "$host: $2 ($SECONDS s)" && continue; fi
     sed "s/^/$host: /" "$work/$host.$1" >&2
-    failed+=("$host")
+    if [ "$(< "$work/$host.$1.code")" = 124 ]; then late+=("$host"); else failed+=("$host"); fi
   done
-  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run the same command again."
+  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}${late:+, and timed out on ${late[*]}}. Fix the cause, and run the same command again."
+  [ ${#late[@]} = 0 ] || time_out "The step \"$1\" timed out on ${late[*]}."
 }
 
+time_out() { fail "$* Fix the cause, or allow more time with --wait SECONDS, and run the same command again."; }
+
 connect() {
-  local in_time=(timeout 60)
+  local in_time=(timeout "$(answer_limit 60)")
   run_ssh "${address[$1]}" true -v -o "StrictHostKeyChecking=${2:-yes}"
 }
 # With a jump host, the last key is that of the target.

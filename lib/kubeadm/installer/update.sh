@@ -1,6 +1,5 @@
 # --- hosts that have joined
 
-readonly HEALTHY_SECONDS=180
 key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
 # The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
 # A host may have got its keys with other line ends.
@@ -81,18 +80,19 @@ check_protected() {
 # plan_updates HOST...: sets `changed` to the members to update, in order. A host that an earlier run left unfinished comes first,
 # because it may be down. Workers come before masters, so that a bad setting does not reach the control plane.
 plan_updates() {
-  local host runbook unfinished=() other_workers=() other_masters=()
+  local host runbook
+  unfinished_hosts=() changed_workers=() changed_masters=()
   compare_hosts "$@"
   for host; do
     sed -n "s/^warning: /warning: $host: /p" "$work/$host.compare"
     check_protected "$host"
     if [ -n "$(fact "$host" update)" ]; then
-      unfinished+=("$host")
-    elif contains "$host" "${changed[@]}"; then
-      if is_master "$host"; then other_masters+=("$host"); else other_workers+=("$host"); fi
+      unfinished_hosts+=("$host")
+    elif [ -s "$work/$host.items" ]; then
+      if is_master "$host"; then changed_masters+=("$host"); else changed_workers+=("$host"); fi
     fi
   done
-  changed=("${unfinished[@]}" "${other_workers[@]}" "${other_masters[@]}")
+  changed=("${unfinished_hosts[@]}" "${changed_workers[@]}" "${changed_masters[@]}")
   [ ${#changed[@]} != 0 ] || return 0
   for runbook in $(pending_runbooks); do
     problems+=("the changes to ${changed[*]} are held back. Run the runbook $runbook first, then \`kvorum accept\` and the synth")
@@ -142,20 +142,22 @@ check_other_masters() {
 # begin_update ITEM...: runs on a host. The file tells the next run what an interrupted one has left to do.
 begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 
-# finish_update SECONDS NAME ADDRESS: runs on a host. It activates the kubelet's settings, and waits until the host works.
+# finish_update SECONDS NAME ADDRESS SWAP_PATCH: runs on a host. It activates the kubelet's settings, and waits until the host works.
 finish_update() {
   local reason
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
     [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh begin
     kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
     [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh end
-    systemctl restart kubelet.service
+    # The kubelet looks for swap only when it starts.
+    if grep '^/etc/kvorum/patches/' /var/lib/kvorum/updating | grep -vxF "$4" > /dev/null; then systemctl restart kubelet.service; fi
   fi
   find_problem() {
     local unit started renewed
     for unit in containerd kubelet; do
       systemctl is-active --quiet "$unit" || { echo "$unit is not running" && return; }
-      started=$(date +%s --date "$(systemctl show --property ExecMainStartTimestamp --value "$unit")")
+      started=$(systemctl show --timestamp=unix --property ExecMainStartTimestamp --value "$unit")
+      started=${started#@}
       # A bad setting can make it exit some seconds after its start.
       (($(date +%s) - started >= 10)) || { echo "$unit keeps restarting" && return; }
     done
@@ -170,8 +172,8 @@ finish_update() {
   while reason=$(find_problem "$2" "$3") && [ -n "$reason" ]; do
     if ((SECONDS > $1)); then
       journalctl --unit kubelet --unit containerd --lines 5 --output cat --no-pager
-      echo "after the change, $reason"
-      return 1
+      echo "$1 s after the change, $reason"
+      return 124
     fi
     sleep 1
   done
@@ -193,12 +195,18 @@ update() {
   for item in "${items[@]}"; do
     if can_add "$1" "$item"; then run_installer "$1" install "--only=$item"; fi
   done
-  call "$1" finish_update "$HEALTHY_SECONDS" "$1" "${address[$1]}"
+  call "$1" finish_update "$healthy_seconds" "$1" "${address[$1]}" "$swap_patch"
 }
 
-# update_members HOST...: one at a time. The first failure stops the run.
+# Updates the hosts that `plan_updates` has found. The first failure stops the run.
 update_members() {
-  local host
+  local host batch
   lock_masters
-  for host; do run_step update updated "$host"; done
+  for host in "${unfinished_hosts[@]}"; do run_step update updated "$host"; done
+  while [ ${#changed_workers[@]} != 0 ]; do
+    choose_batch "${changed_workers[@]}"
+    run_step update updated "${batch[@]}"
+    mapfile -t changed_workers < <(printf '%s\n' "${changed_workers[@]}" | grep -vxF "${batch[@]/#/-e}")
+  done
+  for host in "${changed_masters[@]}"; do run_step update updated "$host"; done
 }

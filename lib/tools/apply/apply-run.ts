@@ -12,8 +12,11 @@ import { MasterLocks } from './access/master-locks';
 import type { ClusterOutput } from './cluster-output';
 import { Journal } from './journal';
 import { RunLog } from './run-log';
+import { prepareStepEnvironment } from './step-environment';
 import type { FirstDeliveries, Selection } from './tasks/select-tasks';
 import { NO_FIRST_DELIVERIES } from './tasks/select-tasks';
+
+const DEFAULT_WAIT_SECONDS = 3600;
 
 /** The choices of the operator. */
 export interface ApplyOptions {
@@ -31,8 +34,8 @@ export interface ApplyOptions {
   readonly context: string | undefined;
   /** The address of the API for a kubeconfig that the run fetches. */
   readonly server: string | undefined;
-  /** How long to wait for a condition, in seconds. */
-  readonly waitSeconds: number;
+  /** The value of `--wait`, in seconds. Without it, each wait has its own limit. */
+  readonly waitSeconds: number | undefined;
   /** Asks on the terminal; undefined if there is none. */
   readonly ask: Ask | undefined;
   /** Runs the program again. */
@@ -49,7 +52,7 @@ export const NO_CHOICES: Omit<ApplyOptions, 'synthesize'> = {
   done: [],
   context: undefined,
   server: undefined,
-  waitSeconds: 0,
+  waitSeconds: undefined,
   ask: undefined,
 };
 
@@ -89,6 +92,11 @@ export class ApplyRun {
     return { ...this.options, unfinished: this.journal.unfinished, firstDeliveries: this.firstDeliveries };
   }
 
+  /** How long to wait for something, in seconds: `--wait`, or else the usual limit. */
+  public waitLimit(usual = DEFAULT_WAIT_SECONDS): number {
+    return this.options.waitSeconds ?? usual;
+  }
+
   /** Runs the program again, because its output depends on the lock. */
   public async synthesize(): Promise<void> {
     this.cluster = await this.options.synthesize();
@@ -119,6 +127,7 @@ export class ApplyRun {
 
   /** Does the work of the command, and then frees the locks. */
   public async perform(work: () => Promise<number>): Promise<number> {
+    const restoreEnvironment = prepareStepEnvironment(this.options.waitSeconds);
     try {
       this.log.note(`\n--- ${new Date().toISOString()} kvorum ${this.command} ${this.cluster.name}\n`);
       await this.api.avoidOtherAddresses();
@@ -130,6 +139,7 @@ export class ApplyRun {
       if (this.hasRecorded) this.log.write(`Commit ${this.cluster.lockPath}.\n`);
       await this.locks.release();
       this.api.close();
+      restoreEnvironment();
       this.releasePidFile();
     }
   }

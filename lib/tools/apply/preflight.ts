@@ -45,11 +45,15 @@ export function providesHosts({ delivers, isManual, hints }: Task): boolean {
 export async function failedChecks({ log }: ApplyRun, tasks: readonly Task[]): Promise<readonly string[]> {
   const provider = tasks.findIndex(providesHosts);
   const problems: string[] = [];
-  for (const { id, check } of provider < 0 ? tasks : tasks.slice(0, provider + 1)) {
-    if (check === undefined) continue;
+  let failedCreator: string | undefined;
+  for (const { id, check, creates } of provider < 0 ? tasks : tasks.slice(0, provider + 1)) {
+    // The script that creates a cluster has already reported the problems of its hosts.
+    if (check === undefined || check.words[0] === failedCreator) continue;
     log.write(`$ ${formatCommand(check)}\n`);
     const outcome = await runCommand(check, { echo: log, asks: true });
-    if (outcome.status !== 0) problems.push(`the check of the step ${id} has failed:\n${lastLines(outcome)}`);
+    if (outcome.status === 0) continue;
+    problems.push(`the check of the step ${id} has failed:\n${lastLines(outcome)}`);
+    if (creates === true) failedCreator = check.words[0];
   }
   return problems;
 }

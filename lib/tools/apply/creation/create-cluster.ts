@@ -171,7 +171,7 @@ function rejectFinished({ kubectl }: ApplyRun): void {
 
 /** A master that does not answer may have the data of a cluster. */
 async function waitForMasters(run: ApplyRun): Promise<MasterStates> {
-  const deadline = Date.now() + Math.min(BOOT_SECONDS, run.options.waitSeconds) * 1000;
+  const deadline = Date.now() + run.waitLimit(BOOT_SECONDS) * 1000;
   for (let attempt = 0; ; attempt++) {
     const states = await run.holdMasters(true);
     const problems = describeUnreachable(states);

@@ -72,7 +72,7 @@ async function runStep(run: ApplyRun, task: Task, command: CommandLine): Promise
     if (outcome.status === 0) return;
     const cause = deliversObjects(task) ? STARTING.find(({ error }) => error.test(outcome.output)) : undefined;
     // A new cluster gets its own custom resources and webhooks long after its API answers.
-    const seconds = Math.min(run.options.waitSeconds, isNew ? Infinity : (cause?.seconds ?? 0));
+    const seconds = run.waitLimit(isNew ? undefined : cause?.seconds);
     if (cause === undefined || Date.now() > start + seconds * 1000) {
       const how = outcome.status === null ? 'did not finish' : `exited with ${outcome.status}`;
       throw stepError(run, task, `\`${formatCommand(command)}\` ${how}`, outcome);
@@ -97,7 +97,7 @@ function instruct(run: ApplyRun, task: Task): void {
 async function waitUntilDone(run: ApplyRun, task: Task): Promise<void> {
   const { title, command } = task.until ?? {};
   if (command === undefined) return;
-  const deadline = Date.now() + run.options.waitSeconds * 1000;
+  const deadline = Date.now() + run.waitLimit() * 1000;
   run.log.write(`Waiting until ${title}\n`);
   let shown = { reason: '', time: -Infinity };
   for (let attempt = 0; ; attempt++) {
@@ -109,7 +109,12 @@ async function waitUntilDone(run: ApplyRun, task: Task): Promise<void> {
       shown = { reason, time: Date.now() };
     }
     if (Date.now() > deadline) {
-      throw stepError(run, task, `after ${run.options.waitSeconds} s it is still not true that ${title}`, outcome);
+      throw stepError(
+        run,
+        task,
+        `it timed out: after ${run.waitLimit()} s (--wait) it is still not true that ${title}`,
+        outcome,
+      );
     }
     await pause(attempt);
   }

@@ -1,0 +1,112 @@
+/** The functions that apply.sh runs on hosts, on a host that is a folder, with stubs for systemd and kubeadm. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+import { ClusterApp } from 'kvorum';
+
+import { freshFolder, newFolder, removeFolder } from '../../support/folders';
+import { debianCluster } from '../debian-cluster';
+
+const root = freshFolder();
+const output = newFolder();
+
+beforeAll(() => {
+  const app = ClusterApp.forTesting({ kvorumOutdir: output });
+  debianCluster(app);
+  app.synth();
+});
+afterAll(() => removeFolder(output));
+
+function put(path: string, text = ''): void {
+  mkdirSync(dirname(join(root(), path)), { recursive: true });
+  writeFileSync(join(root(), path), text, { mode: 0o755 });
+}
+const stub = (name: string, lines: string) =>
+  put(`bin/${name}`, `#!/bin/bash\necho "${name} $*" >> ${root()}/calls\n${lines}\n`);
+const calls = () => readFileSync(join(root(), 'calls'), 'utf8');
+
+function run(name: string, ...args: readonly string[]) {
+  const [definition] = new RegExp(`^${name}\\(\\) \\{\\n[^]*?^\\}`, 'm').exec(
+    readFileSync(join(output, 'lab/apply.sh'), 'utf8'),
+  )!;
+  const script = [`set -euo pipefail; ${definition}`, `${name} "$@"`].join('\n');
+  const inRoot = (text: string) => text.replace(/\/(?:etc|var)\//g, (path) => `${root()}${path}`);
+  const env = { PATH: `${root()}/bin:${process.env.PATH}` };
+  return spawnSync('bash', ['-c', inRoot(script), name, ...args.map(inRoot)], { env, encoding: 'utf8' });
+}
+
+describe('a join', () => {
+  const JOURNAL = `printf '%s\\n' '[preflight] Some fatal errors occurred:' '[ERROR ImagePull]: 403 Forbidden' 'To see the stack trace, use --v=5' \\
+    'kvorum-join.service: Main process exited, code=exited, status=1/FAILURE' 'an earlier attempt did not finish: resuming it'`;
+  /** The host becomes a member when systemd is asked for the second time. */
+  const systemd = (state: string) =>
+    stub(
+      'systemctl',
+      `[ $1 = show ] || exit 0; echo '${state}'; [ ! -e ${root()}/asked ] || touch ${root()}/var/lib/kvorum/member; touch ${root()}/asked`,
+    );
+
+  beforeEach(() => {
+    for (const path of ['var/lib/kvorum/other', 'etc/kvorum/discovery.conf', 'etc/systemd/system/kvorum-join.service'])
+      put(path);
+    stub('journalctl', JOURNAL);
+  });
+
+  it.each(['NRestarts=0\nSubState=auto-restart', 'NRestarts=1\nSubState=start'])(
+    "shows kubeadm's error once: %j",
+    (state) => {
+      systemd(state);
+      expect(run('join_cluster', '900', 'a kubeconfig')).toMatchObject({
+        status: 0,
+        stdout: expect.stringMatching(
+          /^kubeadm has failed.*\n {2}\[preflight].*\n {2}\[ERROR ImagePull]: 403 Forbidden\n$/,
+        ),
+      });
+    },
+  );
+
+  it('is silent while the first attempt runs, and removes the token afterwards', () => {
+    systemd('NRestarts=0\nSubState=start');
+    expect(run('join_cluster', '900', 'a kubeconfig')).toMatchObject({ status: 0, stdout: '' });
+    expect(calls()).toContain('systemctl enable --quiet --now --no-block kvorum-join.service');
+    expect(existsSync(join(root(), 'etc/kvorum/discovery.conf'))).toBe(false);
+  });
+
+  it('returns 124 when the time is up', () => {
+    stub('systemctl', '');
+    expect(run('join_cluster', '0', '')).toMatchObject({
+      status: 124,
+      stderr: expect.stringContaining('keeps trying'),
+    });
+  });
+});
+
+describe('an update', () => {
+  const SWAP = '/etc/kvorum/patches/kubeletconfiguration-os+merge.json';
+
+  function finish(items: readonly string[], started = 1000) {
+    put('var/lib/kvorum/updating', items.map((item) => `${root()}${item}\n`).join(''));
+    stub('systemctl', `[[ $* != *--timestamp=unix* ]] || echo @${started}`);
+    stub('kubectl', 'date -u +%FT%T.000000Z');
+    for (const name of ['kubeadm', 'ctr', 'journalctl']) stub(name, '');
+    return run('finish_update', '0', 'w1', '10.77.0.21', SWAP);
+  }
+
+  it('gives the kubelet the swap setting for its next start', () => {
+    expect(finish([SWAP, '/etc/hosts']).status).toBe(0);
+    expect(calls()).toContain('kubeadm upgrade node phase kubelet-config');
+    expect(calls()).not.toContain('restart');
+  });
+
+  it('restarts the kubelet for other settings', () => {
+    expect(finish([SWAP, '/etc/kvorum/patches/kubeletconfiguration-settings+merge.json']).status).toBe(0);
+    expect(calls()).toContain('systemctl restart kubelet.service');
+  });
+
+  it('times out on a service that has only just started', () => {
+    expect(finish(['/etc/hosts'], 9_000_000_000)).toMatchObject({
+      status: 124,
+      stdout: expect.stringContaining('keeps restarting'),
+    });
+  });
+});
