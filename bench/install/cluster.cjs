@@ -1,11 +1,11 @@
-// The cluster of the plain script's program, on Debian. usage: node cluster.cjs RELEASE_MIRROR REGISTRY_MIRRORS_AS_JSON
+// The cluster of the plain script's program, on Debian. MIRRORS has the lab's release mirror and registry mirrors, as JSON.
 const { ClusterApp, ExistingHosts, MultiMasterCluster } = require('kvorum');
 const { AuditPolicy } = require('kvorum/audit');
 const { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } = require('kvorum/balancer');
 const kubeadm = require('kvorum/kubeadm');
 const { MachineOs } = require('kvorum/machine');
 
-const [mirror, mirrors] = process.argv.slice(2);
+const [mirror, mirrors] = JSON.parse(process.env.MIRRORS);
 const api = {
   name: 'api.stock.internal',
   port: 8443,
@@ -19,10 +19,9 @@ new MultiMasterCluster(app, 'stock', {
   audit: AuditPolicy.recommended(),
   distribution: new kubeadm.Kubeadm({
     kubernetesVersion: kubeadm.KubernetesVersion.of('1.34.3'),
-    phase: 'bootstrap',
     secrets: kubeadm.ClusterSecrets.fromDirectory('secrets'),
     programs: kubeadm.KubernetesPrograms.release({ mirror }),
-    runtime: kubeadm.ContainerRuntime.containerdPackage({ mirrors: JSON.parse(mirrors) }),
+    runtime: kubeadm.ContainerRuntime.containerdPackage({ mirrors }),
     network: kubeadm.ClusterNetwork.flannel(),
   }),
   infrastructure: new ExistingHosts({

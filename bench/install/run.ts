@@ -1,4 +1,5 @@
-// Compares apply.sh with a plain shell script, on new Debian hosts of the lab: npm run bench:install [ROUNDS]
+// Compares the whole `kvorum apply`, from its synth to its backup and status, with a plain shell script, on new Debian
+// hosts of the lab: npm run bench:install [ROUNDS]
 // It needs root, python3, and the plain script in the folder of KVORUM_SHARED. A round takes up to 15 minutes.
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
@@ -10,7 +11,7 @@ import { Lab } from '../../test/lab/lab';
 import { deployEcho, waitForTraffic } from '../../test/lab/traffic';
 
 interface Side {
-  readonly synth: string;
+  readonly prepare: string;
   readonly install: string;
 }
 
@@ -25,21 +26,24 @@ const HOSTS = { m1: 11, m2: 12, m3: 13, w1: 21 };
 const NODES = Object.keys(HOSTS);
 const RERUNS = 3;
 
+const KVORUM = `node ${CHECKOUT}/build/cli/main.js`;
+
 const lab = Lab.forSuite('bench');
 const example = shared('tools/stock-lab/example');
 const SIDES = {
   plain: {
-    synth: `node ${example}/cluster.js`,
+    prepare: `node ${example}/cluster.js`,
     install: `${example}/form-cluster.sh kvorum.out/stock/hosts ${NODES.join(' ')}`,
   },
   kvorum: {
-    synth: `node ${__dirname}/cluster.cjs ${lab.servers.releaseMirror} '${JSON.stringify(lab.servers.registryMirrors)}'`,
-    install: 'kvorum.out/stock/apply.sh --accept-host-keys',
+    prepare: `echo 'app: node ${__dirname}/cluster.cjs' > cdk8s.yaml`,
+    install: `${KVORUM} apply --yes --accept-host-keys`,
   },
 };
 
 async function succeed(command: string): Promise<void> {
-  const env = { NODE_PATH: join(lab.folder, 'packages') };
+  const { releaseMirror, registryMirrors } = lab.servers;
+  const env = { NODE_PATH: join(lab.folder, 'packages'), MIRRORS: JSON.stringify([releaseMirror, registryMirrors]) };
   const { code, stdout, stderr } = await lab.run(command, { cwd: lab.folder, env });
   if (code !== 0) throw new Error(`${command}: exit code ${code}\n${stdout}${stderr}`);
   console.error(stdout.trimEnd());
@@ -56,7 +60,7 @@ const median = (values: readonly number[]): number => values.toSorted((a, b) => 
 async function measure(side: Side): Promise<Times> {
   await lab.up();
   link(join(lab.folder, 'packages/kvorum'), CHECKOUT);
-  await succeed(`node ${CHECKOUT}/build/cli/main.js secrets init secrets && ${side.synth}`);
+  await succeed(`${KVORUM} secrets init secrets && ${side.prepare}`);
   await lab.addStockHosts(HOSTS);
   for (const host of lab.hosts) await host.exec('cloud-init status --wait');
 
