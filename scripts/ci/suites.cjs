@@ -44,6 +44,7 @@ const SUITES = {
   // Faults and runbooks on hosts of the lab: unmodified Debian, and hosts that boot from Ignition configs.
   debian: { tests: ['deep/debian'], parts: 'files' },
   clusters: { tests: ['deep/clusters'], parts: 'files' },
+  'own-kernel': { tests: ['deep/own-kernel'] },
 
   // Real programs.
   'deckhouse-runbooks': {
@@ -93,6 +94,7 @@ const SUITES = {
       'kubernetes-older': { tests: ['deep/kubernetes-older'], judges: components(31, 32, 33) },
       'kubernetes-newer': { tests: ['deep/kubernetes-newer'], judges: components(35, 36, 37) },
       'upgrade-1.35': { tests: ['deep/upgrade-kubernetes'], judges: [...wholeRelease(35), ...etcd('3.6.6')] },
+      'new-program': { tests: ['deep/new-program'], judges: [...wholeRelease(36), 'etcd-3.6.8'] },
       'yandex-provider': { tests: ['deep/yandex-provider'], judges: ['yandex-provider'] },
       npm: { tests: ['deep/npm-versions'] },
     },

@@ -42,6 +42,7 @@ export type Judge =
   | 'etcdutl-3.5'
   | `${'etcd' | 'etcdctl' | 'etcdutl'}-${'3.5.21' | '3.6.5' | '3.6.6'}`
   | 'etcd-3.5.30'
+  | 'etcd-3.6.8'
   | 'etcd-3.4'
   | 'etcdctl-3.4'
   | 'promtool'
@@ -72,9 +73,9 @@ export type Judge =
   | 'mkfs.xfs'
   | 'ignition-image'
   | 'cloud-image'
-  | `kubectl-1.${33 | 34 | 35}`
+  | `kubectl-1.${33 | 34 | 35 | 36}`
   | 'kube-proxy'
-  | `kube-proxy-1.${33 | 35}`
+  | `kube-proxy-1.${33 | 35 | 36}`
   | 'coredns'
   | 'flanneld'
   | 'install-conf'

@@ -20,6 +20,8 @@ interface Hardware {
   readonly address: string;
   /** Whether the lab configures its eth0. */
   readonly assignsAddress: boolean;
+  /** The names of its network cards. The first one is on the lab's network. The default is eth0. */
+  readonly cards?: readonly string[];
 }
 
 export class Host {
@@ -53,9 +55,10 @@ export class Host {
       : undefined;
   }
 
-  public create({ address, assignsAddress }: Hardware): void {
+  public create({ address, assignsAddress, cards }: Hardware): void {
     if (existsSync(this.folder)) throw new Error(`the host ${this.name} already exists`);
     write(join(this.folder, 'address'), address);
+    if (cards !== undefined) write(join(this.folder, 'cards'), cards.join(' '));
     if (assignsAddress) write(join(this.folder, 'assigns-address'), '');
   }
 
@@ -64,7 +67,9 @@ export class Host {
     if (this.pid !== undefined) return;
     // A host that has shut itself down still has its cable and its cgroups.
     await this.powerOff();
-    await this.network.connect(this.namespace, this.address);
+    const [card, other] = (this.read('cards') || 'eth0').split(' ');
+    await this.network.connect(this.namespace, this.address, card);
+    if (other !== undefined) await this.network.addUnusedCard(this.namespace, this.address, other);
     if (existsSync(join(this.folder, 'assigns-address')))
       await this.network.assignAddress(this.namespace, this.address);
     write(join(this.folder, 'cgroups'), createCgroups(this.namespace).join('\n'));

@@ -15,6 +15,7 @@ import { Servers } from './servers';
 import { Ssh } from './ssh';
 import type { StockOptions } from './stock-disk';
 import { createStockDisk } from './stock-disk';
+import { makeUsed, USED_CARDS } from './used-host';
 
 /** The disks cannot be on an overlay, which the temporary folder often is. */
 const LABS = process.env.KVORUM_LAB_DISKS || '/var/tmp/kvorum-lab';
@@ -91,12 +92,17 @@ export class Lab {
   public async addStockHosts(numbers: Readonly<Record<string, number>>, options: StockOptions = {}): Promise<void> {
     const hosts = Object.keys(numbers).map((name) => this.host(name));
     for (const host of hosts) {
-      host.create({ address: `${this.network.prefix}.${numbers[host.name]}`, assignsAddress: false });
+      host.create({
+        address: `${this.network.prefix}.${numbers[host.name]}`,
+        assignsAddress: false,
+        ...(options.isUsed === true && { cards: USED_CARDS }),
+      });
       this.ssh.addHost(host);
       await createStockDisk(this, host, options);
     }
     for (const host of hosts) await host.powerOn();
     for (const host of hosts) await this.ssh.waitForLogin(host);
+    if (options.isUsed === true) for (const host of hosts) await makeUsed(host);
   }
 
   /** Destroys hosts at the same moment. Packets to them are dropped, as behind a firewall. */

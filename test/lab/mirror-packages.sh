@@ -22,7 +22,7 @@ Debug::NoLocking "true";
 CONFIG
 export APT_CONFIG="$state/apt.conf"
 apt-get update --error-on=any
-apt-get install --yes --download-only "$@"
+apt-get install --yes --download-only --reinstall "$@"
 unset APT_CONFIG
 rm -r partial "$state"
 

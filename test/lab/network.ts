@@ -37,13 +37,20 @@ export class Network {
     await ip(`-n ${this.namespace} address add ${this.gateway}/24 dev br0`);
   }
 
-  /** Creates a host's network namespace, with an eth0 that is down and has no address. */
-  public async connect(namespace: string, address: string): Promise<void> {
+  /** Creates a host's network namespace, with a card that is down and has no address. */
+  public async connect(namespace: string, address: string, card = 'eth0'): Promise<void> {
     await ip(`netns add ${namespace}`);
-    const peer = `peer name eth0 address ${macOf(address)} netns ${namespace}`;
+    const peer = `peer name ${card} address ${macOf(address)} netns ${namespace}`;
     await ip(`-n ${this.namespace} link add ${portOf(address)} master br0 up type veth ${peer}`);
     // A new namespace may inherit these from the machine. A new host has them off.
     await ip(`netns exec ${namespace} sysctl -qw net.ipv4.ip_forward=0 net.bridge.bridge-nf-call-iptables=0`);
+  }
+
+  /** Gives a host another card, whose cable leads nowhere. */
+  public async addUnusedCard(namespace: string, address: string, card: string): Promise<void> {
+    await ip(
+      `-n ${this.namespace} link add unused${lastNumber(address)} up type veth peer name ${card} netns ${namespace}`,
+    );
   }
 
   /** Configures a host's eth0, as a DHCP client would. */
@@ -66,7 +73,9 @@ export class Network {
   /** Removes a host's cable and namespace, if it has them. */
   public async disconnect(namespace: string, address: string): Promise<void> {
     if (!existsSync(namespaceFile(namespace))) return;
-    await run('ip', ['-n', this.namespace, 'link', 'delete', portOf(address)]);
+    for (const port of [portOf(address), `unused${lastNumber(address)}`]) {
+      await run('ip', ['-n', this.namespace, 'link', 'delete', port]);
+    }
     await ip(`netns delete ${namespace}`);
   }
 

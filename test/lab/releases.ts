@@ -20,9 +20,10 @@ export const ETCD_IMAGES: Readonly<Record<LabRelease, readonly Record<'etcd' | '
   [RELEASES[33]]: [etcd('3.5.21'), { etcd: 'etcd-3.5.30', etcdctl: 'etcdctl-3.5', etcdutl: 'etcdutl-3.5' }],
   [CI_RELEASE]: [etcd('3.6.5')],
   [RELEASES[35]]: [etcd('3.6.6')],
+  [RELEASES[36]]: [{ ...etcd('3.6.5'), etcd: 'etcd-3.6.8' }],
 };
 
-const kubernetes = <Minor extends 33 | 35>(minor: Minor) =>
+const kubernetes = <Minor extends 33 | 35 | 36>(minor: Minor) =>
   ({
     kubeadm: `kubeadm-1.${minor}`,
     kubelet: `kubelet-1.${minor}`,
@@ -46,6 +47,7 @@ export const BINARIES = {
     'kube-proxy': 'kube-proxy',
   },
   [RELEASES[35]]: kubernetes(35),
+  [RELEASES[36]]: kubernetes(36),
 } as const;
 
 export type LabRelease = keyof typeof BINARIES;

@@ -8,6 +8,7 @@ import { createDisk } from './disk';
 import { link, write } from './files';
 import type { Host } from './host';
 import type { Lab } from './lab';
+import { usedEthernets } from './used-host';
 
 /** About what Debian's cloud image has, without the kernel and the boot loader. */
 const IMAGE = [
@@ -22,6 +23,8 @@ const IMAGE = [
 const MIRROR = [
   ...['containerd', 'runc', 'containernetworking-plugins', 'haproxy', 'keepalived', 'iptables', 'nftables'],
   ...['conntrack', 'ethtool', 'needrestart'],
+  // For a used host.
+  ...['chrony', 'ca-certificates', 'openssl'],
 ];
 
 /** How a stock host differs from the default. */
@@ -30,6 +33,8 @@ export interface StockOptions {
   readonly debian?: DebianRelease;
   /** Its user data. The default creates the user `ops` with the lab's key and sudo. */
   readonly userData?: string;
+  /** Whether it is a host that somebody has set up by hand: see used-host.ts. */
+  readonly isUsed?: boolean;
 }
 
 export async function createStockDisk(lab: Lab, host: Host, options: StockOptions): Promise<void> {
@@ -45,9 +50,10 @@ export async function createStockDisk(lab: Lab, host: Host, options: StockOption
     routes: [{ to: '0.0.0.0/0', via: gateway }],
     nameservers: { addresses: [gateway] },
   };
+  const ethernets = options.isUsed === true ? usedEthernets(host.address) : { eth0 };
   const seed = join(host.disk, 'var/lib/cloud/seed/nocloud');
   write(join(seed, 'meta-data'), JSON.stringify({ 'instance-id': host.namespace, 'local-hostname': host.name }));
-  write(join(seed, 'network-config'), JSON.stringify({ version: 2, ethernets: { eth0 } }));
+  write(join(seed, 'network-config'), JSON.stringify({ version: 2, ethernets }));
   write(join(seed, 'user-data'), userData, 0o600);
   // cloud-init must not look for a metadata service, or resize the disk, which is the machine's.
   const settings = {
