@@ -134,6 +134,13 @@ export interface Step {
    */
   readonly isHarmless?: boolean;
   /**
+   * Whether its commands on its hosts change their configuration permanently: files, binaries, or which services are enabled.
+   * A host that keeps a record of what was delivered to it then records the change.
+   *
+   * @default false
+   */
+  readonly changesHost?: boolean;
+  /**
    * Whether it runs on one host at a time.
    *
    * @default - on all of its hosts at once

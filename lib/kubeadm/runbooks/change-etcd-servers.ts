@@ -126,6 +126,7 @@ function listWritten(
     back: text(
       'write the old list into /etc/kubernetes/manifests/kube-apiserver.yaml: the old members are still running',
     ),
+    changesHost: true,
     effects: [{ type: 'use members', host: name, servers }],
   };
 }

@@ -151,6 +151,7 @@ function distributeAddresses(hosts: readonly Machine[], moves: readonly Move[]):
     seconds: 120,
     takes: '1 s',
     back: text('an old address is harmless: the load balancer skips it'),
+    changesHost: true,
     effects: [],
   }));
 }

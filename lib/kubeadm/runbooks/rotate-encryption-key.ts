@@ -125,6 +125,7 @@ function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: 
       look: LOOK,
       seconds: 420,
       back: GO_ON,
+      changesHost: true,
       effects: [
         { type: 'hand over', host: host.name },
         { type: 'restart', host: host.name },

@@ -185,6 +185,7 @@ function upgradeControlPlane(
     look: 'kubectl -n kube-system get pods -l tier=control-plane -o wide && grep image: /etc/kubernetes/manifests/*',
     seconds: 1500,
     back: text('the old manifests are in /etc/kubernetes/tmp; masters of both versions work together'),
+    changesHost: true,
     effects: [
       { type: 'hand over', host: name },
       { type: 'upgrade', part: 'control plane', host: name },
@@ -263,6 +264,7 @@ function upgradeWorker(host: RunbookHost, { version, flags }: NewKubernetes): St
   return {
     ...kubeletOf(host, version),
     ...BASH.step('upgrade_worker', { version, flags }),
+    changesHost: true,
     effects: [{ type: 'upgrade', part: 'kubelet', host: host.name }],
   };
 }

@@ -84,6 +84,7 @@ export function fence({ unit, places }: RunbookCluster): Step {
     back: text('their data in {dataDir} is untouched: start etcd on them again', {
       dataDir: places.dataDir,
     }),
+    changesHost: true,
     effects: [{ type: 'fence', hosts: ['$others'] }],
   };
 }

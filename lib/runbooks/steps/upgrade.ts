@@ -138,6 +138,7 @@ export function installNewBinaries({ id, kind, hosts, names, find, version, fold
     look: first === 'kubeadm' ? 'kubeadm version -o short' : `${first} --version`,
     seconds: folder === undefined ? 7200 : 300,
     back: text('install the old version again'),
+    changesHost: true,
     effects: [],
   };
 }

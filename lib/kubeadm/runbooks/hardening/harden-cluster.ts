@@ -115,6 +115,7 @@ function kubeletSteps(cluster: KubeadmRunbookCluster, patches: string): readonly
     look: `curl --cacert ${pki}/ca.crt "https://$address:10250/healthz"`,
     seconds: 300,
     back: text('remove the hardening patch from /etc/kvorum/patches and repeat the commands of this step'),
+    changesHost: true,
     effects: [],
   });
   return [
@@ -127,6 +128,7 @@ function kubeletSteps(cluster: KubeadmRunbookCluster, patches: string): readonly
       look: "systemctl list-timers 'kvorum-*'",
       seconds: 120,
       back: text('nothing was restarted yet'),
+      changesHost: true,
       effects: [],
     },
     ...workers.map(certificate),
@@ -162,6 +164,7 @@ function warnOfPods({ masterNames }: KubeadmRunbookCluster, file: PodSecurityFil
     look: `cat ${file.path}`,
     seconds: 60,
     back: text('the API servers do not verify kubelets yet, so the cluster can stay as it is'),
+    changesHost: true,
     effects: [],
   };
 }
@@ -185,6 +188,7 @@ function enforceBaseline({ masterNames }: KubeadmRunbookCluster, file: PodSecuri
     seconds: 180,
     back: text('label a namespace with pod-security.kubernetes.io/enforce=privileged to allow its Pods again'),
     confirm: 'enforce',
+    changesHost: true,
     effects: [],
   };
 }

@@ -30,16 +30,11 @@ export function checkCredentials({ pki, endpoint, hasEtcd }: CredentialsInput): 
   return BASH.lines('credentials', { pki, endpoint, certificates: certificates.join(' ') });
 }
 
-/** Commands that may change a recorded file or service. */
-const DELIVERS = /\/etc\/|\/var\/lib\/kubelet\/|\/bin\/|kubeadm (upgrade|init phase)|systemctl (enable|disable)/;
-/** These only move manifests away and back, or renew certificates. */
-const DELIVERS_NOTHING = /^((stop|start)_(api|etcd)|restart_pods|renew_\w+|put_copies_away)$/;
-
 /** Makes a step record what it changes on its hosts, so that `status.sh` does not report that as a difference. */
 export function withRecord(step: Step): Step {
-  if (step.isHarmless === true || DELIVERS_NOTHING.test(step.kind)) return step;
+  if (step.changesHost !== true) return step;
   const commands = step.commands.map((command) =>
-    'run' in command && command.on === 'host' && DELIVERS.test(command.run)
+    'run' in command && command.on === 'host'
       ? { ...command, run: `${BASH.lines('keep_record')}\n${command.run}` }
       : command,
   );

@@ -110,6 +110,7 @@ function stopBalancer(machine: Machine): Step {
     seconds: 60,
     takes: '1 s',
     back: text('systemctl enable --now keepalived'),
+    changesHost: true,
     effects: [],
   };
 }

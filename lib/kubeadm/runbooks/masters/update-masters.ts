@@ -54,6 +54,7 @@ function disableAutoReboots({ masterNames }: KubeadmRunbookCluster): Step {
     look: 'cat /etc/zincati/config.d/90-reboots.toml || systemctl is-enabled locksmithd.service',
     seconds: 30,
     back: text('unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml'),
+    changesHost: true,
     effects: [],
   };
 }

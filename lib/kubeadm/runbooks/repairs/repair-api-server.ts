@@ -61,6 +61,7 @@ function replaceAuditPolicy(): Step {
     seconds: 180,
     takes: '15 s',
     back: text('look for another reason in the `crictl logs` of the API server container'),
+    changesHost: true,
     effects: [],
   };
 }

@@ -65,6 +65,7 @@ export function clearHost({ joins, hasEtcd, pki, places: { dataDir } }: KubeadmR
     seconds: 180,
     takes: '3 s',
     back: text('the old data is in {dataDir}-old', { dataDir }),
+    changesHost: true,
     effects: [{ type: 'clear', host: machine.name }],
   };
   if (hasEtcd) return step;

@@ -138,6 +138,9 @@ test('an upgrade records what it changes, and a restart of etcd does not', () =>
       .steps.filter(({ commands }) => JSON.stringify(commands).includes('record.sh begin'))
       .map(({ kind }) => kind);
   expect(recording(Operation.upgradeKubernetes({ to: '1.35.1' }))).toContain('upgrade_master');
+  const settings = { configuration: 'kubernetesVersion: v1.34.4\n' };
+  expect(recording(Operation.reconfigureControlPlane(settings))).toContain('apply_settings');
+  expect(recording(Operation.rotateEncryptionKey({ to: 2 }))).toContainEqual(expect.stringMatching(/_keys$/));
   expect(recording(Operation.restoreCluster())).not.toContain('stop_etcd');
 });
 
