@@ -175,6 +175,21 @@ export class KubernetesPrograms {
   }
 
   /**
+   * The files that hosts download from a URL in the program or from the release site.
+   *
+   * @internal
+   */
+  public _downloads(version: KubernetesVersion): readonly Pick<HostDownload, 'architecture' | 'target' | 'url'>[] {
+    const { source } = this;
+    if (source.type !== 'release') return 'files' in source ? source.files : [];
+    return releaseDownloads(source.options, version).map(({ architecture, path, url }) => ({
+      architecture,
+      target: path,
+      url,
+    }));
+  }
+
+  /**
    * The parts that they add to a machine.
    *
    * @throws KV6531 when the URL contains a different version.
@@ -192,6 +207,9 @@ export class KubernetesPrograms {
       machine.addUnit(new SystemdUnit({ name: 'kubelet.service', enabled: true }));
       return;
     }
+    // curl only recommends the CA certificates, and the renewal of certificates needs openssl.
+    if (machine.os.setup === 'installer')
+      requestPackages(machine, 'Kubernetes', ['ca-certificates', 'curl', 'openssl']);
     if (source.type === 'release') {
       requestDownloads(
         machine,
@@ -200,7 +218,7 @@ export class KubernetesPrograms {
         releaseDownloads(source.options, version),
       );
       // kubeadm 1.31 requires conntrack, and the kubelet needs iptables.
-      if (machine.os.setup === 'installer') requestPackages(machine, 'Kubernetes', ['conntrack', 'curl', 'iptables']);
+      if (machine.os.setup === 'installer') requestPackages(machine, 'Kubernetes', ['conntrack', 'iptables']);
     } else if (source.type === 'bakery') {
       addBakeryExtension(machine, {
         name: 'kubernetes',

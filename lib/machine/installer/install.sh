@@ -22,6 +22,7 @@ readonly PENDING=/var/lib/kvorum/changed-files
 readonly INSTALLED=/var/lib/kvorum/installed-files
 # The previous version of each file that was replaced.
 readonly REPLACED=/var/lib/kvorum/replaced
+readonly APT_LOG=/var/log/kvorum-apt.log APT_LOCK_SECONDS=600
 only=() skip=() loose=() paths=() shows_entries=false entry=
 
 # @originals@
@@ -164,11 +165,27 @@ record_installed_files() {
   mv "$INSTALLED.new" "$INSTALLED"
 }
 
+has_package() { [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$1" 2> /dev/null)" = installed ]; }
+
+# run_apt ARGUMENT...: waits while another process, such as the daily update, holds one of apt's locks. apt's own option for that
+# covers neither its package lists nor its archives.
+run_apt() {
+  local start deadline=$((SECONDS + APT_LOCK_SECONDS))
+  while true; do
+    start=$(wc -c < "$APT_LOG")
+    # Without --force-confold, dpkg asks about a config file that is already there, and fails.
+    if apt-get --quiet --yes -o Dpkg::Options::=--force-confold "$@" >> "$APT_LOG" 2>&1; then return; fi
+    if [[ $(tail -c "+$((start + 1))" "$APT_LOG") != *'Could not get lock'* ]] || ((SECONDS >= deadline)); then
+      fail "apt-get failed: $(tail -n 5 "$APT_LOG")"
+    fi
+    sleep 2
+  done
+}
+
 install_packages() {
-  local name missing=() log=/var/log/kvorum-apt.log
+  local name missing=()
   for name in "${packages[@]}"; do
-    is_selected "package $name" || continue
-    [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null)" = installed ] || missing+=("$name")
+    if is_selected "package $name" && ! has_package "$name"; then missing+=("$name"); fi
   done
   [ ${#missing[@]} != 0 ] || return 0
   if [ "$mode" = diff ]; then
@@ -176,13 +193,10 @@ install_packages() {
     return
   fi
   echo "installing ${missing[*]}"
-  # Without --force-confold, dpkg asks about a config file that is already there, and fails.
-  local apt=(apt-get --quiet --yes -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold)
-  {
-    # An interrupted run leaves packages half configured. The next command reports whatever this one cannot repair.
-    dpkg --force-confold --configure --pending || true
-    "${apt[@]}" update && "${apt[@]}" install --no-install-recommends --no-remove "${missing[@]}"
-  } > "$log" 2>&1 || fail "apt-get failed: $(tail -n 5 "$log")"
+  # An interrupted run leaves packages half configured. apt reports whatever this command cannot repair.
+  dpkg --force-confold --configure --pending > "$APT_LOG" 2>&1 || true
+  run_apt update
+  run_apt install --no-install-recommends --no-remove "${missing[@]}"
 }
 
 # has_changed PATTERN: whether a pending path begins with the extended regular expression.
@@ -280,9 +294,12 @@ main() {
     keep_record
   fi
   read_origins
+  choose_alternatives
   # A mirror may need these certificates.
   put_certificates
-  if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
+  if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/ && has_package ca-certificates; then
+    update-ca-certificates > /dev/null
+  fi
   set_up_host
   install_packages
   put_files

@@ -8,7 +8,7 @@ import diskFunctions from './disks.sh';
 import formerUsers from './former-users.sh';
 import source from './install.sh';
 import originals from './originals.sh';
-import type { InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
+import type { Alternative, InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
 import { readRequests } from './requests';
 
 /** Where Debian and Ubuntu look for additional CA certificates. */
@@ -28,7 +28,7 @@ const UNITS = '/etc/systemd/system';
 export function renderInstaller(config: ButaneConfig, title: string): string {
   const { files = [], directories = [], links = [] } = config.storage ?? {};
   const units = config.systemd?.units ?? [];
-  const { packages, downloads, proxy, privatePaths } = readRequests(files);
+  const { packages, downloads, alternatives, proxy, privatePaths } = readRequests(files);
   const isCertificate = ({ path }: ButaneFile): boolean => path.startsWith(`${CA_DIRECTORY}/`);
   const unitNames = (enabled: boolean): readonly string[] =>
     units.filter((unit) => unit.enabled === enabled && unit.mask !== true).map(({ name }) => name);
@@ -37,6 +37,7 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
     bashArray('packages', packages),
     bashArray('enabled_units', unitNames(true)),
     bashArray('disabled_units', unitNames(false)),
+    renderFunction('choose_alternatives', alternatives.map(renderAlternative)),
     renderHostSetup(config),
     renderFunction('put_certificates', files.filter(isCertificate).map(renderFile)),
     renderFunction('put_files', [
@@ -60,6 +61,11 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
 
 function renderProxy({ url, noProxy }: InstallerProxy): string {
   return `export http_proxy=${quoteBashWord(url)} https_proxy=${quoteBashWord(url)} no_proxy=${singleQuote(noProxy)}`;
+}
+
+function renderAlternative({ package: name, ifInstalled, otherwise }: Alternative): string {
+  const skip = (items: readonly string[]): string => `skip+=(${items.map(quoteBashWord).join(' ')})`;
+  return `if has_package ${quoteBashWord(name)}; then ${skip(otherwise)}; else ${skip(ifInstalled)}; fi`;
 }
 
 function renderFunction(name: string, commands: readonly string[]): string {

@@ -6,6 +6,7 @@ import type { IMachine } from '../config/machine';
 // The lock and the plan then track the request like any other file, and the host keeps a record of it.
 const PACKAGES = '/etc/kvorum/installer/packages/';
 const DOWNLOADS = '/etc/kvorum/installer/downloads/';
+const ALTERNATIVES = '/etc/kvorum/installer/alternatives/';
 const PROXY = '/etc/kvorum/installer/proxy.json';
 const PRIVATE = '/etc/kvorum/installer/private.json';
 
@@ -40,10 +41,21 @@ export interface PrivatePaths {
   readonly directories: readonly string[];
 }
 
+/** Two sets of items, of which a host gets one. An item is a path, `package NAME` or `unit NAME`. */
+export interface Alternative {
+  /** The package that decides. */
+  readonly package: string;
+  /** The items for a host that has the package. */
+  readonly ifInstalled: readonly string[];
+  /** The items for other hosts. */
+  readonly otherwise: readonly string[];
+}
+
 /** What the parts of a machine request from its installer. */
 export interface InstallerRequests {
   readonly packages: readonly string[];
   readonly downloads: readonly RequestedDownload[];
+  readonly alternatives: readonly Alternative[];
   readonly proxy: InstallerProxy | undefined;
   readonly privatePaths: PrivatePaths;
 }
@@ -68,6 +80,11 @@ export function requestDownloads(
   if (hasInstaller(machine, option)) addJson(machine, `${DOWNLOADS}${name}.json`, downloads);
 }
 
+/** Lets each host choose between items of its config. It does nothing on a system without an installer. */
+export function requestAlternative(machine: IMachine, alternative: Alternative): void {
+  if (machine.os.setup === 'installer') addJson(machine, `${ALTERNATIVES}${alternative.package}.json`, alternative);
+}
+
 /** Sets the proxy of the installer. It does nothing on a system without one. */
 export function requestProxy(machine: IMachine, proxy: InstallerProxy): void {
   if (machine.os.setup === 'installer') addJson(machine, PROXY, proxy);
@@ -87,6 +104,7 @@ export function readRequests(files: readonly ButaneFile[]): InstallerRequests {
     downloads: below(DOWNLOADS).flatMap((file) =>
       (parse(file) as readonly Download[]).map((download) => ({ ...download, request: file.path })),
     ),
+    alternatives: below(ALTERNATIVES).map((file) => parse(file) as Alternative),
     proxy: below(PROXY).map((file) => parse(file) as InstallerProxy)[0],
     privatePaths: below(PRIVATE).map((file) => parse(file) as PrivatePaths)[0] ?? { units: [], directories: [] },
   };

@@ -4,7 +4,7 @@ import { either, list, object, optional, required, text } from '../../core/schem
 import { IPV4_FORM } from '../../core/values/ip';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
-import { requestPackages } from '../installer/requests';
+import { requestAlternative, requestPackages } from '../installer/requests';
 import { renderIni } from './ini';
 
 /** Props of `TimeSync`. */
@@ -24,8 +24,12 @@ const PROPS = object<TimeSyncProps>({
   name: optional(text(LABEL_PATTERN)),
 });
 
+const TIMESYNCD_FILE = '/etc/systemd/timesyncd.conf.d/10-servers.conf';
+const CHRONY_DROP_IN = '/etc/chrony/conf.d/kvorum.conf';
+
 /**
  * The time servers of a machine, for whichever time service it uses. Certificates and etcd need synchronized clocks.
+ * A Debian or Ubuntu host that has chrony keeps it, and prefers these servers to its own. Others get systemd-timesyncd.
  */
 export class TimeSync implements IMachinePart {
   /** The name of the part. */
@@ -49,12 +53,25 @@ export class TimeSync implements IMachinePart {
       machine.addUnit(new SystemdUnit({ name: 'chronyd.service', enabled: true }));
     } else {
       const contents = renderIni([{ name: 'Time', lines: [{ key: 'NTP', value: servers.join(' ') }] }]);
-      const path = '/etc/systemd/timesyncd.conf.d/10-servers.conf';
-      machine.addFile({ path, overwrite: true, contents, mode: 0o644 });
-      if (machine.os.setup === 'installer') requestPackages(machine, 'TimeSync', ['systemd-timesyncd']);
+      machine.addFile({ path: TIMESYNCD_FILE, overwrite: true, contents, mode: 0o644 });
       machine.addUnit(new SystemdUnit({ name: 'systemd-timesyncd.service', enabled: true }));
+      if (machine.os.setup === 'installer') addPackagedServices(machine, servers);
     }
   }
+}
+
+/** The packages of time services conflict with each other, so a host that has chrony keeps it. */
+function addPackagedServices(machine: IMachine, servers: readonly string[]): void {
+  // By default, chrony uses no other server while those with NTS, such as Ubuntu's, are unreachable.
+  const lines = [...servers.map((server) => `server ${server} iburst prefer`), 'authselectmode ignore', ''];
+  machine.addFile({ path: CHRONY_DROP_IN, overwrite: true, contents: lines.join('\n'), mode: 0o644 });
+  machine.addUnit(new SystemdUnit({ name: 'chrony.service', enabled: true }));
+  requestPackages(machine, 'TimeSync', ['systemd-timesyncd']);
+  requestAlternative(machine, {
+    package: 'chrony',
+    ifInstalled: [CHRONY_DROP_IN, 'unit chrony.service'],
+    otherwise: [TIMESYNCD_FILE, 'package systemd-timesyncd', 'unit systemd-timesyncd.service'],
+  });
 }
 
 /** A clock that is far off is stepped while the machine boots, and slewed later. */

@@ -6,6 +6,7 @@ import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { CA_DIRECTORY } from '../installer/installer-script';
+import { requestPackages } from '../installer/requests';
 
 /** Props of `TrustedCa`. */
 export interface TrustedCaProps {
@@ -51,6 +52,7 @@ export class TrustedCa implements IMachinePart {
     if (machine.os.setup === 'installer') {
       // The installer updates the bundle itself, before it downloads anything.
       this.addFiles(machine, CA_DIRECTORY, 'crt');
+      requestPackages(machine, 'TrustedCa', ['ca-certificates']);
       return;
     }
     const { folder, update } = STORES[machine.os.variant];
