@@ -86,10 +86,13 @@ examine_firewall() {
 
 examine_virtual_ip() {
   local level=fail neighbor responder='another machine'
-  # Some networks answer ARP requests for every address, so such an answer alone is no proof.
-  try_port 1 "$virtual_ip" "$virtual_ip_port" > /dev/null || level=warn
+  # A free address never answers, so the first attempt is short.
+  if ! try_port 1 "$virtual_ip" "$virtual_ip_port" > /dev/null; then
+    [[ $(ip neighbour show to "$virtual_ip") = *REACHABLE* ]] || return 0
+    # Some networks answer ARP requests for every address, so such an answer alone is no proof.
+    try_port 5 "$virtual_ip" "$virtual_ip_port" > /dev/null || level=warn
+  fi
   neighbor=$(ip neighbour show to "$virtual_ip")
-  [[ $level = fail || $neighbor = *REACHABLE* ]] || return 0
   if [[ $neighbor =~ lladdr\ ([0-9a-f:]+) ]]; then responder="the machine with the MAC address ${BASH_REMATCH[1]}"; fi
   [ -z "$(ip -o address show to "$virtual_ip")" ] || responder='this host'
   echo "virtual-ip $level $responder"
