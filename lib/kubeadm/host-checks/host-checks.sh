@@ -52,7 +52,7 @@ validate_installed_hosts() {
 
 # examine HOST: runs the checks that the caller has put into `checks_of`.
 examine() {
-  local in_time=(timeout 180) findings=$work/$1.findings peers=() missing
+  local in_time=(timeout "$(answer_limit 180)") findings=$work/$1.findings peers=() missing
   if [[ ${checks_of[$1]} = *firewall* ]]; then mapfile -t peers < <(list_peers "$1"); fi
   {
     echo "before $(date +%s)"
@@ -123,7 +123,7 @@ report_containerd() {
 holds_virtual_ip() { if [[ -e /etc/kvorum && -n $(ip -o address show to "$1") ]]; then echo yes; fi; }
 
 find_holder() {
-  local in_time=(timeout 60)
+  local in_time=(timeout "$(answer_limit 60)")
   call "$1" holds_virtual_ip "$virtual_ip"
 }
 

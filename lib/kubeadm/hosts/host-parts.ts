@@ -13,6 +13,7 @@ import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import { hardeningParts } from '../hardening/parts';
 import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../installer/installed-hosts';
+import { POD_TRAFFIC_PARAMETERS } from '../kubernetes/kernel-parameters';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
 import { kubeletParts } from './kubelet-parts';
 import { rebootParts } from './master-reboots';
@@ -44,13 +45,9 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
   ];
 }
 
-/** Pod traffic crosses bridges, whose packets iptables must see, and requires hosts to forward packets. */
 const KERNEL: readonly IMachinePart[] = [
   new KernelModules({ name: 'kubernetes-modules', modules: ['overlay', 'br_netfilter'] }),
-  new KernelParameters({
-    name: 'kubernetes-parameters',
-    parameters: { 'net.ipv4.ip_forward': 1, 'net.bridge.bridge-nf-call-iptables': 1 },
-  }),
+  new KernelParameters({ name: 'kubernetes-parameters', parameters: POD_TRAFFIC_PARAMETERS }),
 ];
 
 const ADMINISTRATOR = new LoginEnvironment({

@@ -10,16 +10,10 @@ import type { NodeOptions } from '../../topology/host';
 import { CLUSTER } from '../cluster-codes';
 import { enforcedCgroups, kubeletSettings } from '../configuration/kubelet-settings';
 import type { KubeadmProps } from '../kubeadm-props';
+import { CHANGED_BY_KUBELET, KUBELET_PARAMETERS } from '../kubernetes/kernel-parameters';
 import { PATCHES } from './paths';
 
-/**
- * Kernel parameters whose defaults do not suit the kubelet. It sets them on startup, or requires them with
- * `protectKernelDefaults`.
- */
-const CHANGED = { 'vm.overcommit_memory': 1, 'kernel.panic': 10, 'kernel.panic_on_oops': 1 };
-/** The kubelet's other required parameters, which match the kernel defaults. */
-const USUAL = { 'vm.panic_on_oom': 0, 'kernel.keys.root_maxkeys': 1_000_000, 'kernel.keys.root_maxbytes': 25_000_000 };
-const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: { ...CHANGED, ...USUAL } });
+const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: KUBELET_PARAMETERS });
 
 /** The patch that lets the kubelet start on a host with swap. The patch with the program's settings sorts after it. */
 export const SWAP_PATCH = `${PATCHES}/kubeletconfiguration-os+merge.json`;
@@ -68,9 +62,9 @@ export function kubeletNeeds(props: KubeadmProps, host: NodeOptions, machine: Ma
       }),
     );
   if (settings.protectKernelDefaults !== true) return slices;
-  const unset = Object.entries({ ...CHANGED, ...USUAL }).filter(([name, value]) => {
+  const unset = Object.entries(KUBELET_PARAMETERS).filter(([name, value]) => {
     const set = machine._setting(`the kernel parameter ${name}`);
-    return set === undefined ? name in CHANGED : set !== String(value);
+    return set === undefined ? name in CHANGED_BY_KUBELET : set !== String(value);
   });
   if (unset.length === 0) return slices;
   const message = `the kubelet exits without ${unset.map(([name, value]) => `${name}=${value}`).join(', ')}`;

@@ -229,7 +229,7 @@ export const CONTAINER_RUNTIME: Schema<ContainerRuntime> = instance(
 );
 
 // Default networks from the CRI-O, podman and containerd packages. Some images have several of them.
-const IMAGE_NETWORKS = [
+export const IMAGE_NETWORKS = [
   ...['10-containerd-net.conflist', '10-crio-bridge.conf', '10-crio-bridge.conflist', '11-crio-ipv4-bridge.conflist'],
   ...['87-podman-bridge.conflist', '100-crio-bridge.conf', '100-crio-bridge.conflist'],
 ];

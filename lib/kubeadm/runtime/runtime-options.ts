@@ -80,7 +80,7 @@ export interface RuntimeTools {
    */
   readonly cniPlugins?: ReleaseDownload;
   /**
-   * crictl, for /usr/local/bin, or /opt/bin on Flatcar. The runbooks suggest it for troubleshooting.
+   * crictl, for /usr/local/bin, or /opt/bin on Flatcar. It helps with troubleshooting.
    *
    * @default - not downloaded
    */

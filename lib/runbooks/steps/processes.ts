@@ -66,7 +66,7 @@ export function startControlPlane(hosts: readonly string[]): Step {
     look: 'curl --insecure "https://$address:6443/readyz"',
     seconds: 300,
     takes: '15 s',
-    back: text('find out why it does not start: `crictl logs`'),
+    back: text('find out why it does not start: its log is in /var/log/containers'),
     effects: [{ type: 'start', part: 'api', hosts }],
   };
 }

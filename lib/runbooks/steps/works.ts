@@ -27,7 +27,9 @@ export function checkMasterHealth(cluster: RunbookCluster, machine: Machine, may
     look: 'etcdctl endpoint health --cluster && kubectl get --raw /readyz && kubectl get node "$host"',
     seconds: 300,
     takes: '20 s',
-    back: text('investigate this master before you touch another one: `journalctl -u kubelet`, `crictl ps -a`'),
+    back: text(
+      'investigate this master before you touch another one: `journalctl -u kubelet`, `ls /var/log/containers`',
+    ),
     effects: [{ type: 'check', host: name }],
   };
   return cluster.hasEtcd ? step : withoutMember(step);

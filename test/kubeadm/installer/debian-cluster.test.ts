@@ -24,9 +24,11 @@ it('each host gets an installer with its packages, and only masters get the keys
   const files = render();
   const [master, worker] = ['m1', 'w1'].map((host) => files.get(`lab/hosts/${host}/install.sh`));
   expect(master).toContain(
-    'packages=(haproxy keepalived containerd containernetworking-plugins conntrack curl iptables)',
+    'packages=(haproxy keepalived containerd containernetworking-plugins ca-certificates curl openssl conntrack iptables)',
   );
-  expect(worker).toContain('packages=(haproxy containerd containernetworking-plugins conntrack curl iptables)');
+  expect(worker).toContain(
+    'packages=(haproxy containerd containernetworking-plugins ca-certificates curl openssl conntrack iptables)',
+  );
   expect(worker).toContain('arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet published');
   expect([master, worker].map((text) => text?.includes('pki/ca.key'))).toEqual([true, false]);
   expect(
@@ -59,8 +61,8 @@ it('packages and releases are errors on a system with Ignition', () => {
 it('hosts with and without an installer cannot be mixed', () => {
   const worker = (os: MachineOs) => ({ workers: [{ name: 'w1', address: '10.77.0.21', os }] });
   expect(() => render({}, worker(FLATCAR))).toThrow(/KV6633 .*w1 boots from an Ignition config/);
-  expect(render({}, worker(MachineOs.ubuntu({ release: '24.04' }))).get('lab/apply.sh')).toContain(
-    "[m3]='debian 13' [w1]='ubuntu 24.04'",
+  expect(render({}, worker(MachineOs.ubuntu({ release: '24.04' }))).get('lab/apply.sh')).toMatch(
+    /\[m3\]=0 \[w1\]=1[^]*expected_system='debian 13'[^]*expected_system='ubuntu 24.04'/,
   );
 });
 

@@ -105,7 +105,7 @@ function startArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost): 
     title: text('etcd on the arbiter is running again'),
     expect: text('An etcd process is running. It waits for a master to come back.'),
     look: 'pgrep -af etcd',
-    back: text('find out why it does not start: `crictl logs`'),
+    back: text('find out why it does not start: its log is in /var/log/containers'),
     effects: [],
   };
 }

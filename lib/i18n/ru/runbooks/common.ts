@@ -174,7 +174,8 @@ export const COMMON: RunbookCatalogue = {
   'nothing was changed by this step': 'этот шаг ничего не изменил',
   'etcd has no quorum': 'У etcd нет кворума',
   'nothing has been done yet': 'не нужен, пока ничего не изменено',
-  'find out why it does not start: `crictl logs`': 'выясните, почему он не запускается: `crictl logs`',
+  'find out why it does not start: its log is in /var/log/containers':
+    'выясните, почему он не запускается: его лог находится в /var/log/containers',
   'One line per master, plus one for the arbiter once it has joined. Each line shows `started` and has `false` at the end. Every endpoint is healthy.':
     'По строке на каждый master-узел и одна для арбитра, если он уже присоединился; в каждой `started` и `false` в конце; каждый адрес отвечает `healthy`.',
   'The API server on the master responds': 'API-сервер master-узла отвечает',
@@ -205,8 +206,8 @@ export const COMMON: RunbookCatalogue = {
   'The master works: etcd, API server, controllers, node': 'Master-узел работает: etcd, API-сервер, контроллеры, узел',
   'This etcd member and all others are healthy': 'Этот и все остальные участники etcd исправны',
   'Every endpoint is healthy.': 'Каждый адрес отвечает `healthy`.',
-  'investigate this master before you touch another one: `journalctl -u kubelet`, `crictl ps -a`':
-    'разберитесь с этим master-узлом, прежде чем трогать другой: `journalctl -u kubelet`, `crictl ps -a`',
+  'investigate this master before you touch another one: `journalctl -u kubelet`, `ls /var/log/containers`':
+    'разберитесь с этим master-узлом, прежде чем трогать другой: `journalctl -u kubelet`, `ls /var/log/containers`',
   'The host is a master': 'Хост стал master-узлом',
   'remove the file': 'удалите файл',
   'The host is a worker': 'Хост — worker-узел',

@@ -71,8 +71,8 @@ export const KUBEADM: RunbookCatalogue = {
     'kubeadm и kubelet {version}, а также образы этой версии в доступном хостам registry. После обновления cordon снимается со всех узлов, даже если его ставили вы.',
   '`ok`. The rejected policy is in /var/lib/kvorum. `kvorum audit check` shows what is wrong with it.':
     '`ok`. Отклонённая политика сохранена в /var/lib/kvorum. Ошибки в ней покажет `kvorum audit check`.',
-  'look for another reason in the `crictl logs` of the API server container':
-    'ищите другую причину: `crictl logs` API-сервера',
+  'look for another reason in the API server log in /var/log/containers':
+    'ищите другую причину в логе API-сервера в /var/log/containers',
   'The certificates on the host are renewed': 'Сертификаты хоста обновлены',
   'Each certificate is valid for a year. The old ones are in /var/lib/kvorum.':
     'Каждый действует ещё год. Старые лежат в /var/lib/kvorum.',

@@ -60,7 +60,7 @@ function replaceAuditPolicy(): Step {
     look: 'curl --insecure "https://$address:6443/readyz"',
     seconds: 180,
     takes: '15 s',
-    back: text('look for another reason in the `crictl logs` of the API server container'),
+    back: text('look for another reason in the API server log in /var/log/containers'),
     changesHost: true,
     effects: [],
   };
