@@ -70,7 +70,7 @@ ${devices.join('\n')}
 
 /** Whether the public image of a system prints its boot messages on the serial console. */
 export function hasSerialConsole(os: MachineOs): boolean {
-  return os.name !== 'ALT Container OS';
+  return os._traits.hasSerialConsole;
 }
 
 /** Disks are files, because AppArmor's helper does not follow references to volumes. */

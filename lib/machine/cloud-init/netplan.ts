@@ -1,17 +1,12 @@
 import { toYaml } from '../../core/output/yaml';
 import type { IMachine, IMachinePart } from '../config/machine';
+import type { NetplanDefinition as Definition } from '../config/machine-facts';
 import type { MachineEntries } from '../entries/entries';
 import type { InterfaceMatch } from '../parts/network/interface-match';
 import type { InterfaceNetwork } from '../parts/network/interface-network';
 import { matchOf, NetworkDevice } from '../parts/network/network-device';
 
-// The installer never changes the network, so the definitions are stored as claimed settings, not as files of the
-// machine config.
-const DEFINITIONS = 'the netplan definitions of ';
-const SEED = 'the source of the network config';
-
-/** A netplan definition, or some of its settings. Those with the same ID are merged. */
-type Definition = readonly [section: 'ethernets' | 'bonds' | 'bridges' | 'vlans', id: string, settings: object];
+// The installer never changes the network, so the definitions are facts about the machine, not files of its config.
 
 /** Adds the network of an interface to the cloud-init network config. */
 export function addNetplanNetwork(machine: IMachine, network: InterfaceNetwork): void {
@@ -32,7 +27,7 @@ export function seedNetwork(interfaceName: string, network: InterfaceNetwork & {
   return {
     name: network.name,
     bind: (machine) => {
-      machine.claimSetting(SEED, 'cloud-init');
+      machine.claimSetting('the source of the network config', { type: 'seed' });
       machine.claimSetting(`the network of the interface ${network.mac}`, network.name);
       claim(machine, `the interface ${interfaceName}`, [['ethernets', interfaceName, settings]]);
     },
@@ -41,7 +36,7 @@ export function seedNetwork(interfaceName: string, network: InterfaceNetwork & {
 
 /** Whether parts configure the network of a machine that has no seed to deliver it. */
 export function hasUndeliveredNetwork(entries: MachineEntries): boolean {
-  return definitionsOf(entries).length > 0 && !entries.has('settings', SEED);
+  return definitionsOf(entries).length > 0 && entries.facts('seed').length === 0;
 }
 
 /** Renders cloud-init's `network-config`, in netplan format. */
@@ -56,14 +51,11 @@ export function renderNetworkConfig(entries: MachineEntries): string {
 }
 
 function claim(machine: IMachine, owner: string, definitions: readonly Definition[]): void {
-  machine.claimSetting(`${DEFINITIONS}${owner}`, JSON.stringify(definitions));
+  machine.claimSetting(`the netplan definitions of ${owner}`, { type: 'netplan', definitions });
 }
 
 function definitionsOf(entries: MachineEntries): readonly Definition[] {
-  return entries
-    .ofKind('settings')
-    .filter(({ key }) => key.startsWith(DEFINITIONS))
-    .flatMap(({ value }) => JSON.parse(value.value as string) as readonly Definition[]);
+  return entries.facts('netplan').flatMap(({ definitions }) => definitions);
 }
 
 function ethernet({ mac, interfaceName = '' }: InterfaceMatch): Definition {

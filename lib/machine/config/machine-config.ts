@@ -25,7 +25,9 @@ import type { MachineGroup, MachineUser } from '../entries/users';
 import type { MachineLuks, MachineRaid } from '../entries/volumes';
 import { validateForInstaller } from '../installer/validate';
 import { LastTranspiled } from './last-transpiled';
+import type { PartRecorder } from '../entries/recorder';
 import type { IMachine, IMachinePart, MachineButane, MachineHostsEntry, MachineKernelArguments } from './machine';
+import type { MachineFact } from './machine-facts';
 import { checkMachineConfig } from './machine-checks';
 import type { MachineConfigProps } from './machine-config-props';
 import { MACHINE_CONFIG_PROPS, validateIgnitionOnly } from './machine-config-props';
@@ -235,7 +237,11 @@ export class MachineConfig extends Construct implements IMachine {
   }
 
   /** Declares the value of a setting, so that a part that sets another value is rejected. */
-  public claimSetting(setting: string, value: string): void {
+  public claimSetting(setting: string, value: string): void;
+  /** @internal */
+   
+  public claimSetting(setting: string, fact: MachineFact): void;
+  public claimSetting(setting: string, value: string | MachineFact): void {
     this.own((machine) => machine.claimSetting(setting, value));
   }
 
@@ -284,7 +290,7 @@ export class MachineConfig extends Construct implements IMachine {
     return [{ type: MACHINE.takenTooEarly, scope: this, details: { message } }];
   }
 
-  private own(action: (machine: IMachine) => void): void {
+  private own(action: (machine: PartRecorder) => void): void {
     this.report(this.collection.addOwn(action));
     this.additions++;
   }

@@ -16,6 +16,8 @@ import type { Dialect } from '../schema/versions';
 import { dialectOf, DIALECTS, formatSpec } from '../schema/versions';
 import type { ImageContents } from './image-contents';
 import { ALT_CONTENTS, FEDORA_COREOS_CONTENTS, flatcarContents, IMAGE_CONTENTS } from './image-contents';
+import type { SystemTraits } from './system-traits';
+import { SYSTEM_TRAITS } from './system-traits';
 
 /** The service that configures the network. */
 export type NetworkService = 'systemd-networkd' | 'NetworkManager';
@@ -188,7 +190,7 @@ export class MachineOs {
   public static altContainer(options: FcosImageOptions = {}): MachineOs {
     const given = checkProps('', FCOS_OPTIONS, options);
     const { ignition, butane = ignition === undefined ? ALT_SPEC : undefined } = given;
-    return new MachineOs('ALT Container OS', dialectFor('fcos', ignition, butane), {
+    return new MachineOs('ALT Container OS', SYSTEM_TRAITS.alt, dialectFor('fcos', ignition, butane), {
       network: 'systemd-networkd',
       time: 'systemd-timesyncd',
       adminGroup: 'wheel',
@@ -205,14 +207,19 @@ export class MachineOs {
    */
   public static fedoraCoreOs(options: FcosImageOptions): MachineOs {
     const given = checkProps('', FCOS_OPTIONS, options);
-    return new MachineOs('Fedora CoreOS', dialectFor('fcos', given.ignition, given.butane), {
-      network: 'NetworkManager',
-      time: 'chrony',
-      adminGroup: 'wheel',
-      images: 'podman',
-      ...given,
-      contains: { ...FEDORA_COREOS_CONTENTS, ...given.contains },
-    });
+    return new MachineOs(
+      'Fedora CoreOS',
+      SYSTEM_TRAITS.fedoraCoreOs,
+      dialectFor('fcos', given.ignition, given.butane),
+      {
+        network: 'NetworkManager',
+        time: 'chrony',
+        adminGroup: 'wheel',
+        images: 'podman',
+        ...given,
+        contains: { ...FEDORA_COREOS_CONTENTS, ...given.contains },
+      },
+    );
   }
 
   /**
@@ -223,7 +230,7 @@ export class MachineOs {
   public static flatcar(options: FlatcarImageOptions): MachineOs {
     const given = checkProps('', FLATCAR_OPTIONS, options, validateFlatcar);
     const { release, ignition = release === undefined ? undefined : IGNITION_OF_FIRST_FLATCAR } = given;
-    return new MachineOs('Flatcar', dialectFor('flatcar', ignition, given.butane), {
+    return new MachineOs('Flatcar', SYSTEM_TRAITS.flatcar, dialectFor('flatcar', ignition, given.butane), {
       network: 'systemd-networkd',
       time: 'systemd-timesyncd',
       adminGroup: 'sudo',
@@ -253,7 +260,7 @@ export class MachineOs {
 
   private static withInstaller(name: string, { release, contains = {} }: UbuntuOptions): MachineOs {
     const traits = { network: 'systemd-networkd', adminGroup: 'sudo', images: 'containerd', contains } as const;
-    return new MachineOs(name, dialectFor('fcos', undefined, INSTALLER_SPEC), traits, release);
+    return new MachineOs(name, SYSTEM_TRAITS.debian, dialectFor('fcos', undefined, INSTALLER_SPEC), traits, release);
   }
 
   /** Whether `x` is a MachineOs, including one from another copy of the library. */
@@ -284,6 +291,8 @@ export class MachineOs {
   private constructor(
     /** The name in messages. */
     public readonly name: string,
+    /** @internal */
+    public readonly _traits: SystemTraits,
     dialect: Dialect,
     traits: MachineOsTraits & { readonly network: NetworkService; readonly contains: ImageContents },
     private readonly installerRelease?: string,

@@ -7,6 +7,7 @@ import type { MachineDisk, MachineFilesystem } from '../entries/disks';
 import type { MachineDirectory, MachineFile, MachineLink } from '../entries/files';
 import type { MachineGroup, MachineUser } from '../entries/users';
 import type { MachineLuks, MachineRaid } from '../entries/volumes';
+import type { MachineFact } from './machine-facts';
 import type { MachineOs } from './machine-os';
 
 /** Kernel arguments of a machine. Since fcos 1.4.0 and flatcar 1.0.0. */
@@ -116,6 +117,13 @@ export interface IMachine {
    * @param value The value.
    */
   claimSetting(setting: string, value: string): void;
+  /**
+   * Declares a typed fact. Its name only identifies it in conflicts.
+   *
+   * @internal
+   */
+   
+  claimSetting(setting: string, fact: MachineFact): void;
   /** Reports a warning, or an error that can be acknowledged, about the machine. */
   addFinding(type: FindingType, details: FindingDetails): void;
 }

@@ -3,6 +3,7 @@ import { problem } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
 import { isPlain } from '../../core/schema/check-schema';
 import { MACHINE } from '../codes/machine';
+import type { FactOfType, MachineFact } from '../config/machine-facts';
 import { isSameContent } from './content';
 import type { Entry, EntryKind, MergedEntry } from './entry';
 import { PathSpace } from './path-space';
@@ -60,6 +61,13 @@ export class MachineEntries {
   /** The merged entries of a kind, in the order in which they were first added. */
   public ofKind(kind: EntryKind): readonly MergedEntry[] {
     return [...(this.byKind.get(kind)?.values() ?? [])];
+  }
+
+  /** The facts of a type that the parts have declared, in order. */
+  public facts<T extends MachineFact['type']>(type: T): readonly FactOfType<T>[] {
+    return this.ofKind('settings')
+      .map(({ value }) => value.value)
+      .filter((claimed): claimed is FactOfType<T> => isPlain(claimed) && claimed.type === type);
   }
 
   /** The text of the hosts file. */

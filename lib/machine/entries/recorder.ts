@@ -13,6 +13,7 @@ import { IPV4_FORM } from '../../core/values/ip';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import { STORAGE } from '../codes/storage';
 import type { IMachine, MachineButane, MachineHostsEntry, MachineKernelArguments } from '../config/machine';
+import type { MachineFact } from '../config/machine-facts';
 import type { MachineOs } from '../config/machine-os';
 import type { Path } from '../report/path';
 import { isKernelName } from './block-device';
@@ -157,7 +158,7 @@ export class PartRecorder implements IMachine {
     this.record(entries);
   }
 
-  public claimSetting(setting: string, value: string): void {
+  public claimSetting(setting: string, value: string | MachineFact): void {
     this.record([{ kind: 'settings', key: setting, part: this.part, value: { value } }]);
   }
 

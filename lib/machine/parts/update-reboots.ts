@@ -4,6 +4,7 @@ import { either, integer, object, oneOf, optional, required, text } from '../../
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineOs } from '../config/machine-os';
+import { LOCKSMITH } from '../config/system-traits';
 import { FileText } from '../entries/file-text';
 
 /** A day of the week. */
@@ -53,11 +54,9 @@ const PROPS = object<UpdateRebootsProps>({
 /** The setting that the part claims: `never`, or a window as `Mon 03:00 60`. */
 export const REBOOT_SETTING = 'the time of reboots for updates';
 
-const LOCKSMITH = 'locksmithd.service';
-
 /** The unit that reboots a system for updates; undefined if none is known to be enabled. */
-export function rebootUnitOf({ name }: MachineOs): string | undefined {
-  return { Flatcar: LOCKSMITH, 'Fedora CoreOS': 'zincati.service' }[name];
+export function rebootUnitOf(os: MachineOs): string | undefined {
+  return os._traits.rebootUnit;
 }
 
 /**
