@@ -6,6 +6,7 @@ import { ROLES } from '../roles/codes';
 import { convertInput, convertMachineInput, withHostAddresses, withTexts } from '../roles/former-strategies';
 import type { ConfiguredHost, DistributionPlan, EndpointPlan, HostPlan } from '../roles/plans';
 import type { ClusterChoice } from '../roles/roles';
+import { withServicesOfParts } from '../roles/service-parts';
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
@@ -50,10 +51,11 @@ export function bindStrategies(
     const named = infrastructure === undefined ? { hosts: [] } : infrastructure.bindHosts(context);
     const hosts = checkHostPlan(context, withHostAddresses(named), choice.distribution);
     context.firstMaster = firstMasterOf(context, hosts.hosts, firstMaster);
+    context.caFile = choice.distribution.caFile;
     const endpoint =
       choice.endpoint &&
-      checkEndpointPlan(context, withTexts(choice.endpoint.bindEndpoint(context, hosts, infrastructure)));
-    return { named, hosts, endpoint };
+      checkEndpointPlan(context, withTexts(choice.endpoint.bindEndpoint(context, hosts, infrastructure)), hosts);
+    return { named, hosts, endpoint: endpoint && withServicesOfParts(endpoint) };
   });
   if (reached === undefined) {
     validateDistribution(context, choice, errors);

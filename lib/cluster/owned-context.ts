@@ -19,6 +19,7 @@ export class OwnedContext implements ClusterContext {
   public readonly masters: number;
   public readonly arbiter: boolean;
   public firstMaster: Host | undefined;
+  public caFile: string | undefined;
   public deployed: ClusterRecord | undefined;
   private secrets: Chart | undefined;
   /**

@@ -1,53 +1,67 @@
-import { HaproxyService } from '../balancer/haproxy-service';
-import { KeepalivedService } from '../balancer/keepalived-service';
-import type { BalancerProgram, BalancerPrograms } from '../balancer/programs';
+import type { BuiltInBalancer, EndpointService } from '../roles/plans';
 import type { ClusterLayout } from './cluster-plan';
 import { CA_FILE } from './hosts/paths';
+import type { KubeadmRunbooksProps } from './runbooks/cluster';
 import type { ClusterSecrets } from './secrets/cluster-secrets';
 import { chainForm } from './secrets/forms';
+
+/** haproxy or keepalived on a host. */
+export interface BalancerService extends BuiltInBalancer {
+  readonly host: string;
+}
 
 /** A host's load balancer configuration, as a file for operators to read. */
 export interface BalancerFile {
   readonly host: string;
-  readonly name: 'haproxy.cfg' | 'keepalived.conf';
+  readonly name: string;
   readonly text: string;
 }
 
+const FILE_NAMES = { haproxy: 'haproxy.cfg', keepalived: 'keepalived.conf' } as const;
+
+/** Everything that the endpoint runs on the hosts. */
+export function endpointServices({ input }: ClusterLayout): readonly EndpointService[] {
+  return input.endpoint?.services ?? [];
+}
+
+/** The services of the endpoint that are haproxy or keepalived. */
+export function balancerServices(layout: ClusterLayout): readonly BalancerService[] {
+  return endpointServices(layout).flatMap(({ host, _balancer }) => (_balancer ? [{ ..._balancer, host }] : []));
+}
+
 /** The load balancer configurations that the endpoint puts on the hosts. */
-export function balancerFiles({ input }: ClusterLayout): readonly BalancerFile[] {
-  return (input.endpoint?.parts ?? []).flatMap(({ host, parts }) =>
-    parts.flatMap((part): readonly BalancerFile[] => {
-      if (part instanceof HaproxyService) return [{ host, name: 'haproxy.cfg', text: part.configuration }];
-      return part instanceof KeepalivedService ? [{ host, name: 'keepalived.conf', text: part.configuration }] : [];
-    }),
-  );
+export function balancerFiles(layout: ClusterLayout): readonly BalancerFile[] {
+  return balancerServices(layout).map(({ host, program, configuration: text }) => ({
+    host,
+    name: FILE_NAMES[program],
+    text,
+  }));
 }
 
-/** haproxy or keepalived on a host. */
-export interface BalancerService {
-  readonly host: string;
-  readonly program: BalancerProgram;
-  readonly programs: BalancerPrograms;
-}
-
-/** The services that the endpoint puts on the hosts. */
-export function balancerServices({ input }: ClusterLayout): readonly BalancerService[] {
-  return (input.endpoint?.parts ?? []).flatMap(({ host, parts }) =>
-    parts.flatMap((part): readonly BalancerService[] => {
-      if (part instanceof HaproxyService) return [{ host, program: 'haproxy', programs: part._programs }];
-      return part instanceof KeepalivedService ? [{ host, program: 'keepalived', programs: part._programs }] : [];
-    }),
-  );
-}
-
-/** The load balancer images, if the balancers run in containers. */
+/** The images of the endpoint's services that run in containers. */
 export function balancerImages(layout: ClusterLayout): readonly string[] {
-  return balancerServices(layout).flatMap(({ program, programs }) => programs.images?.[program] ?? []);
+  return endpointServices(layout).flatMap(({ image }) => image ?? []);
 }
 
-/** Adds a check that the CA includes its whole chain, if haproxy on the hosts uses it to verify the API servers. */
+/** The files and units of services, as items of the installer. */
+export function installerItems(services: readonly EndpointService[]): readonly string[] {
+  return [...new Set(services.flatMap(({ files, unit }) => (unit === undefined ? files : [...files, `unit ${unit}`])))];
+}
+
+/** What the runbooks watch on the masters: their load balancers, and the virtual IP if they hold it. */
+export function balancersOfMasters(
+  layout: ClusterLayout,
+): Pick<KubeadmRunbooksProps, 'balancers' | 'virtualIp' | 'virtualIpPort'> {
+  const { firstMaster, input } = layout;
+  const balancers = balancerServices(layout).flatMap(({ host, program }) => (host === firstMaster.name ? program : []));
+  const virtualIp = input.endpoint?.virtualIp;
+  if (!virtualIp?.hosts.includes(firstMaster.name)) return { balancers };
+  return { balancers, virtualIp: virtualIp.address, virtualIpPort: virtualIp.port };
+}
+
+/** Adds a check that the CA includes its whole chain, if the endpoint uses it to verify the API servers. */
 export function withVerifiableCa(secrets: ClusterSecrets, layout: ClusterLayout): ClusterSecrets {
-  if (!balancerFiles(layout).some(({ text }) => text.includes(`ca-file ${CA_FILE}`))) return secrets;
+  if (!endpointServices(layout).some(({ caFiles = [] }) => caFiles.includes(CA_FILE))) return secrets;
   const { certificate, key } = secrets.kubernetesCa;
   return { ...secrets, kubernetesCa: { certificate: certificate.checked(chainForm), key } };
 }

@@ -60,14 +60,19 @@ function describeNeed({ item, name, version, directories = [] }: ImageNeed): str
 }
 
 /** What the host image must contain. Flatcar and Fedora CoreOS are known to have all of it. */
-function systemNeeds({ name }: MachineOs): readonly string[] {
-  const tools = 'bash, curl, tar, iptables, and the mkfs tools for the filesystems of the data disks';
-  if (name !== 'ALT Container OS') return [tools];
+function systemNeeds(os: MachineOs): readonly string[] {
+  const { hasCgroupV2, hasSerialConsole, userWithDefaultPassword: user } = os._traits;
   return [
-    tools,
-    'cgroup v2, for Kubernetes 1.35 and later',
-    '`console=ttyS0` on the kernel command line, or a failed boot prints nothing on the serial console',
-    'no default password for `altcos`: some builds have one, and it stays unless the program sets `passwordHash`',
+    'bash, curl, tar, iptables, and the mkfs tools for the filesystems of the data disks',
+    ...(hasCgroupV2 ? [] : ['cgroup v2, for Kubernetes 1.35 and later']),
+    ...(hasSerialConsole
+      ? []
+      : ['`console=ttyS0` on the kernel command line, or a failed boot prints nothing on the serial console']),
+    ...(user === undefined
+      ? []
+      : [
+          `no default password for \`${user}\`: some builds have one, and it stays unless the program sets \`passwordHash\``,
+        ]),
   ];
 }
 
@@ -78,7 +83,7 @@ function hasDownloads(plan: ClusterPlan): boolean {
     programs._source !== 'image' ||
     'cniPlugins' in options ||
     'crictl' in options ||
-    balancerServices(plan).some((service) => service.programs._source === 'bakery')
+    balancerServices(plan).some(({ source }) => source === 'bakery')
   );
 }
 

@@ -1,4 +1,3 @@
-import { KeepalivedService } from '../balancer/keepalived-service';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
@@ -168,14 +167,12 @@ function costOfLoss(left: number, spare: number): string {
 
 /** Validates the masters' virtual IP. */
 export function* validateEndpoint(props: LibvirtHostsProps, endpoint: EndpointPlan | undefined): Iterable<Diagnostic> {
-  const keepalived = endpoint?.parts?.flatMap(({ parts }) => parts).find((part) => part instanceof KeepalivedService);
-  if (keepalived === undefined) return;
-  const [given] = keepalived._keepalived._interfaces;
-  const [address] = keepalived._keepalived._addresses;
+  if (endpoint?.virtualIp === undefined || endpoint.virtualIp.hosts.length === 0) return;
+  const { address, interface: given } = endpoint.virtualIp;
   if (given !== undefined && given !== INTERFACE) {
     const more = { given, allowed: INTERFACE };
     yield problem(LIBVIRT.noSuchInterface, 'endpoint.interface', 'the masters have no such interface', more);
-  } else if (Ipv4.isValid(address)) {
+  } else {
     yield* validateAddress(props, [[address, 'endpoint.virtualIp']]);
   }
 }

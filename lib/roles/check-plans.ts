@@ -2,10 +2,14 @@ import { Construct } from 'constructs';
 
 import { KvorumError, raise } from '../core/errors/error';
 import { propertyPath, show, typeName } from '../core/errors/format';
+import type { TextPattern } from '../core/schema/patterns';
+import { PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
 import { isPlain } from '../core/schema/type-guards';
 import { SecretValue } from '../core/secrets/secret-value';
 import { DnsName } from '../core/values/dns-name';
+import { IMAGE_PATTERN } from '../core/values/image-name';
 import { Ipv4 } from '../core/values/ip';
+import { INTERFACE_PATTERN } from '../machine/entries/patterns';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host, HostRole } from '../topology/host';
 import { HostAddress } from '../topology/host-address';
@@ -83,13 +87,12 @@ function checkLabelNames(hosts: readonly Host[], distribution: string, problems:
  *
  * @throws KV2008 for a malformed plan.
  */
-export function checkEndpointPlan(context: ClusterContext, given: unknown): EndpointPlan {
+export function checkEndpointPlan(context: ClusterContext, given: unknown, { hosts }: HostPlan): EndpointPlan {
   const by = 'endpoint.bindEndpoint';
-  const { host, port, certSans, address, parts, steps } = requireObject(context, by, given);
+  const { host, port, certSans, address, virtualIp, parts, services, steps } = requireObject(context, by, given);
   if (typeof host !== 'string' || host === '')
     rejectStrategyResult(context, `${by}.host`, host, 'a name or an address');
-  if (!Number.isInteger(port) || (port as number) < 1 || (port as number) > 65535)
-    rejectStrategyResult(context, `${by}.port`, port, 'a TCP port, 1 to 65535');
+  requirePort(context, `${by}.port`, port);
   requireList(context, `${by}.certSans`, certSans).forEach((san, i) => {
     if (typeof san !== 'string') rejectStrategyResult(context, `${by}.certSans[${i}]`, san, 'a name or an address');
   });
@@ -99,8 +102,50 @@ export function checkEndpointPlan(context: ClusterContext, given: unknown): Endp
       rejectStrategyResult(context, `${by}.host`, host, 'a DNS name: it has its own address');
   }
   checkHostParts(context, `${by}.parts`, parts);
+  const names = new Set<unknown>(hosts.map(({ name }) => name));
+  if (virtualIp !== undefined) checkVirtualIp(context, `${by}.virtualIp`, virtualIp, names);
+  optionalList(context, `${by}.services`, services).forEach((service, i) => {
+    checkService(context, `${by}.services[${i}]`, service, names);
+  });
   optionalList(context, `${by}.steps`, steps);
   return given as EndpointPlan;
+}
+
+function checkVirtualIp(context: ClusterContext, at: string, given: unknown, names: ReadonlySet<unknown>): void {
+  const { address, port, hosts, interface: name } = requireObject(context, at, given);
+  if (!Ipv4.isValid(address)) rejectStrategyResult(context, `${at}.address`, address, 'an IPv4 address');
+  requirePort(context, `${at}.port`, port);
+  requireList(context, `${at}.hosts`, hosts).forEach((host, i) => {
+    requireHost(context, `${at}.hosts[${i}]`, host, names);
+  });
+  if (name !== undefined) requireText(context, `${at}.interface`, name, INTERFACE_PATTERN);
+}
+
+function checkService(context: ClusterContext, at: string, given: unknown, names: ReadonlySet<unknown>): void {
+  const { host, unit, files, holdsVirtualIp = false, caFiles = [], image } = requireObject(context, at, given);
+  requireHost(context, `${at}.host`, host, names);
+  if (unit !== undefined) requireText(context, `${at}.unit`, unit, UNIT_NAME_PATTERN);
+  for (const [field, paths] of Object.entries({ files, caFiles })) {
+    requireList(context, `${at}.${field}`, paths).forEach((path, i) => {
+      requireText(context, `${at}.${field}[${i}]`, path, PLAIN_PATH_PATTERN);
+    });
+  }
+  if (typeof holdsVirtualIp !== 'boolean')
+    rejectStrategyResult(context, `${at}.holdsVirtualIp`, holdsVirtualIp, 'true or false');
+  if (image !== undefined) requireText(context, `${at}.image`, image, IMAGE_PATTERN);
+}
+
+function requirePort(context: ClusterContext, property: string, given: unknown): void {
+  if (typeof given !== 'number' || !Number.isInteger(given) || given < 1 || given > 65535)
+    rejectStrategyResult(context, property, given, 'a TCP port, 1 to 65535');
+}
+
+function requireHost(context: ClusterContext, property: string, given: unknown, names: ReadonlySet<unknown>): void {
+  if (!names.has(given)) rejectStrategyResult(context, property, given, 'the name of a host of the cluster');
+}
+
+function requireText(context: ClusterContext, property: string, given: unknown, { pattern, form }: TextPattern): void {
+  if (typeof given !== 'string' || !pattern.test(given)) rejectStrategyResult(context, property, given, form);
 }
 
 /**

@@ -31,6 +31,8 @@ export interface ClusterContext {
    * returned its hosts, or if it has none. The prop `firstMaster` of the cluster selects it.
    */
   readonly firstMaster: Host | undefined;
+  /** `caFile` of the distribution, for endpoints that verify the API servers. */
+  readonly caFile?: string | undefined;
   /** The cluster as recorded in the lock; undefined if the lock does not have it. */
   readonly deployed: ClusterRecord | undefined;
   /**

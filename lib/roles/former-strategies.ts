@@ -4,7 +4,7 @@ import { HostAddress } from '../topology/host-address';
 import type { ClusterOption } from './cluster-options';
 import type { HostOfText } from './former-roles';
 import type { HostPlan, MachineInput } from './plans';
-import type { DistributionInput, IDistribution } from './roles';
+import type { DistributionInput, IDistribution, IInfrastructure } from './roles';
 
 // Adapters for strategies that implement the roles in former-roles.ts. Those use strings instead of `HostAddress`, and
 // machine configs instead of parts, so values are converted in both directions.
@@ -16,6 +16,14 @@ const isFormer = ({ serves }: Partial<IDistribution>): boolean => serves === und
 
 export function supportedOptions(distribution: IDistribution): readonly ClusterOption[] {
   return isFormer(distribution) ? FORMER_OPTIONS : distribution.serves;
+}
+
+/**
+ * Whether an infrastructure creates the machines. One that does not declare it may be a wrapper of `ExistingHosts` that
+ * passes on only the name.
+ */
+export function createsMachines(infrastructure: IInfrastructure | undefined): boolean {
+  return infrastructure !== undefined && (infrastructure.createsMachines ?? infrastructure.name !== 'existing hosts');
 }
 
 /** Converts the string addresses in an infrastructure's plan to `HostAddress`. Invalid values are left for validation. */

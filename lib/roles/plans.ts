@@ -103,6 +103,49 @@ export interface VirtualIpPlan {
   readonly interface?: string;
 }
 
+/** haproxy or keepalived from `kvorum/balancer`, for which the library has its own checks and repairs. */
+export interface BuiltInBalancer {
+  readonly program: 'haproxy' | 'keepalived';
+  /** Where the binary comes from. */
+  readonly source: 'image' | 'packages' | 'bakery' | 'container';
+  /** The text of its configuration file. */
+  readonly configuration: string;
+}
+
+/** Something that a host runs for the endpoint, such as a load balancer. The endpoint's parts install it. */
+export interface EndpointService {
+  /** Name of the host. */
+  readonly host: string;
+  /**
+   * Its systemd unit, for example `haproxy.service`.
+   *
+   * @default - none, as for a static Pod
+   */
+  readonly unit?: string;
+  /** The absolute paths of its configuration files. Runbooks deliver them again when the masters change. */
+  readonly files: readonly string[];
+  /**
+   * Whether it can take the virtual IP. A new master then gets it only after the other masters know that master.
+   *
+   * @default false
+   */
+  readonly holdsVirtualIp?: boolean;
+  /**
+   * The absolute paths of the CA files with which it verifies the API servers.
+   *
+   * @default - none
+   */
+  readonly caFiles?: readonly string[];
+  /**
+   * Its container image, for the cluster's list of images.
+   *
+   * @default - none
+   */
+  readonly image?: string;
+  /** @internal */
+  readonly _balancer?: BuiltInBalancer;
+}
+
 /** Step 2: the name and port of the API, and what hosts run for it. */
 export interface EndpointPlan {
   /** Name or address. */
@@ -120,7 +163,7 @@ export interface EndpointPlan {
   /**
    * The virtual IP for clients. Hosts are checked for it, and runbooks watch it.
    *
-   * @default - none
+   * @default - that of a `KeepalivedService` among the parts, or none
    */
   readonly virtualIp?: VirtualIpPlan;
   /**
@@ -129,6 +172,12 @@ export interface EndpointPlan {
    * @default - none: the endpoint runs outside the cluster's hosts
    */
   readonly parts?: readonly HostParts[];
+  /**
+   * What the parts run on the hosts. The cluster adds an entry for each `HaproxyService` and `KeepalivedService`.
+   *
+   * @default - nothing else
+   */
+  readonly services?: readonly EndpointService[];
   /**
    * Steps for the endpoint, before the cluster is set up.
    *

@@ -36,6 +36,13 @@ export interface IInfrastructure {
   /** Display name, also used in errors, for example `existing hosts`. */
   readonly name: string;
   /**
+   * Whether it creates and starts the machines. If so, scripts wait for them to boot, and the script that sets up the
+   * hosts is `hosts/apply.sh` instead of `apply.sh`.
+   *
+   * @default true
+   */
+  readonly createsMachines?: boolean;
+  /**
    * The reasons why it cannot work with the other strategies and options of a cluster; without this method it works
    * with all. Called before anything is created.
    *
@@ -105,6 +112,13 @@ export interface IDistribution {
    * @default false
    */
   readonly hostGroups?: boolean;
+  /**
+   * The path of the cluster's CA certificate on every host, from the first boot on. Load balancers on the hosts verify
+   * the API servers with it.
+   *
+   * @default - the hosts have none
+   */
+  readonly caFile?: string;
   /** Same as `conflicts` of the infrastructure. */
   conflicts?(choice: ClusterChoice): readonly FindingDetails[];
   /** Step 3: creates the objects and the installer's files, and returns parts for the machine configs. */
