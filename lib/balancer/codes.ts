@@ -309,7 +309,7 @@ export const BALANCER = {
     level: 'error',
     title: 'the port of the load balancer is already in use on its host',
     explanation: 'The API server uses it on all addresses of its host, and the health page needs a separate port.',
-    fix: 'choose another port, for example 8443',
+    fix: 'choose another port, for example 7445',
     source: 'bind(2), kubeadm: Port-6443 is in use',
   }),
   notAName: defineFinding('balancer', {

@@ -6,6 +6,8 @@ import { integer, optional, required, text } from '../core/schema/schema';
 import { BALANCER } from './codes';
 import type { HaproxyStats } from './haproxy/sections';
 import { PORT_RANGE } from './patterns';
+import type { BalancerPrograms } from './programs';
+import { PROGRAMS } from './programs';
 
 /** The name and port of an endpoint. */
 export interface EndpointProps {
@@ -15,13 +17,37 @@ export interface EndpointProps {
   readonly port: number;
 }
 
+/** The props that `NodeLocalEndpoint` and `KeepalivedEndpoint` share. */
+export interface BalancerEndpointProps extends BalancerOptions {
+  /**
+   * The DNS name of the API. It is in every kubeconfig and in certificates, and cannot be changed later.
+   *
+   * @default - `api.CLUSTER.internal`, or that of the surrounding node-local endpoint
+   */
+  readonly name?: string;
+  /**
+   * The port of the API. It cannot be changed later, and Pods in the host network cannot use it.
+   *
+   * @default - 7445, or that of the surrounding node-local endpoint
+   */
+  readonly port?: number;
+  /**
+   * Where haproxy and keepalived come from. `BalancerHosts` use their own packages.
+   *
+   * @default - as in the surrounding node-local endpoint; otherwise the image if it contains them, packages on Debian and
+   * Ubuntu, and the bakery's haproxy 3.2.5 and keepalived 2.3.1 on Flatcar
+   */
+  readonly programs?: BalancerPrograms;
+}
+
 /** Settings of the load balancer of an endpoint. */
 export interface BalancerOptions {
   /**
    * The cluster's CA file on the load balancer hosts, for example /etc/kubernetes/pki/ca.crt. It must exist when
    * haproxy starts, even if the cluster does not exist yet.
    *
-   * @default - checks do not verify API servers, with a warning
+   * @default - the distribution's CA file. If `name` and `programs` are both set, and on `BalancerHosts`: checks do not verify
+   * API servers, with a warning
    */
   readonly ca?: string;
   /**
@@ -44,8 +70,11 @@ export const ENDPOINT = {
   port: required(integer(PORT_RANGE)),
 };
 
-/** The fields of `BalancerOptions`. */
-export const OPTIONS = {
+/** The fields of `BalancerEndpointProps`. */
+export const BALANCER_ENDPOINT = {
+  name: optional(text(HOST_NAME_PATTERN)),
+  port: optional(integer(PORT_RANGE)),
+  programs: optional(PROGRAMS),
   ca: optional(text(PLAIN_PATH_PATTERN)),
   healthPort: optional(integer(PORT_RANGE)),
   // The haproxy schema validates it.
@@ -62,7 +91,7 @@ export function givenOptions({ ca, healthPort, stats }: BalancerOptions): Balanc
 }
 
 /** Reports a name that is, or looks like, an IP address. */
-export function validateName({ name }: EndpointProps): readonly Diagnostic[] {
+export function validateName({ name = '' }: Partial<EndpointProps>): readonly Diagnostic[] {
   const isNumber = /^\d+$/.test(name.split('.').at(-1) ?? '');
   return isNumber ? [problem(BALANCER.notAName, 'name', 'it is not a DNS name', { given: name })] : [];
 }

@@ -3,6 +3,7 @@ import { checkProps } from '../core/schema/props';
 import { instance, list, object, optional, required, text } from '../core/schema/schema';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimListener } from '../machine/config/virtual-addresses';
+import type { PartDescription } from '../roles/service-parts';
 import { Haproxy } from './haproxy/haproxy';
 import { addProgramUnit, validateImage } from './program-unit';
 import type { BalancerPrograms } from './programs';
@@ -63,8 +64,19 @@ export class HaproxyService implements IMachinePart {
   }
 
   /** @internal */
-  public get _programs(): BalancerPrograms {
-    return this.props.programs;
+  public get _description(): PartDescription {
+    const { configuration, image } = this;
+    const { haproxy, programs } = this.props;
+    return {
+      service: {
+        unit: 'haproxy.service',
+        files: [HAPROXY_FILE],
+        caFiles: haproxy._caFiles(),
+        ...(image !== undefined && { image }),
+        _balancer: { program: 'haproxy', source: programs._source, configuration },
+      },
+      listeners: haproxy._listeners(),
+    };
   }
 
   /** Adds the entries of the part to a machine. */

@@ -6,44 +6,46 @@ import { Findings } from '../core/errors/findings';
 import { hasMark } from '../core/mark';
 import { OutputFile } from '../core/output/output-file';
 import { checkProps } from '../core/schema/props';
+import type { FieldsOf } from '../core/schema/schema';
 import { decimal, instance, integer, object, optional, required, text } from '../core/schema/schema';
 import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import { INTERFACE_PATTERN } from '../machine/entries/patterns';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
-import type { EndpointPlan, HostParts, HostPlan } from '../roles/plans';
+import type { EndpointPlan, HostParts, HostPlan, PlannedHost } from '../roles/plans';
 import type { IApiEndpoint } from '../roles/roles';
 import type { AddressHolder } from '../topology/api-route';
 import type { ClusterStep } from '../topology/cluster-step';
 import type { ApiServer } from './api-server-balancer';
 import { API_SERVER_PORT, ApiServerBalancer } from './api-server-balancer';
-import { apiServersOf, reportOnce, withClusterPath } from './api-servers';
+import { apiServersOf, plannedMasters, reportOnce, withClusterPath } from './api-servers';
 import { BalancerHosts, bareAddress } from './balancer-hosts';
 import { BALANCER, KEEPALIVED } from './codes';
-import type { BalancerOptions, EndpointProps } from './endpoint-props';
-import { ENDPOINT, givenOptions, OPTIONS, validateName } from './endpoint-props';
+import type { EndpointDefaults } from './endpoint-defaults';
+import { defaultPrograms, fillEndpoint } from './endpoint-defaults';
+import type { BalancerEndpointProps } from './endpoint-props';
+import { BALANCER_ENDPOINT, givenOptions, validateName } from './endpoint-props';
 import { HaproxyService } from './haproxy-service';
 import { installScript, withFormerWording } from './install-script';
+import { FOUND_ON_HOST } from './keepalived/found-interface';
 import type { VirtualAddressProps } from './keepalived/virtual-address';
 import { validateAddress, VirtualAddress } from './keepalived/virtual-address';
 import { KeepalivedService } from './keepalived-service';
-import type { BalancerPrograms } from './programs';
-import { PROGRAMS } from './programs';
+import { markOwnProps } from './own-props';
+import type { BalancerProgram, BalancerPrograms } from './programs';
 import { claimRouterId } from './router-ids';
 
-/** Props of `KeepalivedEndpoint`. */
-export interface KeepalivedEndpointProps extends EndpointProps, BalancerOptions {
+/** A virtual IP, and how its hosts agree on who holds it. */
+export interface VirtualIpOptions {
   /**
    * The address that moves between the hosts: a free address in their subnet. For external clients, DNS resolves the
    * endpoint's name to it.
    */
   readonly virtualIp: string;
-  /** The hosts that can hold the address: the masters, or servers outside the cluster. */
-  readonly on: 'masters' | BalancerHosts;
   /**
-   * The network interface of the masters in the cluster's network, for example eth0. Required on masters.
+   * The network interface of the masters in the cluster's network, for example eth0.
    *
-   * @default - from the `BalancerHosts`
+   * @default - the one that has the master's own address, found at each start of keepalived; or that of the `BalancerHosts`
    */
   readonly interface?: string;
   /**
@@ -52,12 +54,6 @@ export interface KeepalivedEndpointProps extends EndpointProps, BalancerOptions 
    * @default - that of the `BalancerHosts`; on masters unknown, with a warning
    */
   readonly subnet?: string;
-  /**
-   * Where the binaries come from. Required on masters; `BalancerHosts` use their own packages.
-   *
-   * @default - as in the surrounding node-local endpoint
-   */
-  readonly programs?: BalancerPrograms;
   /**
    * The virtual router ID, 1 to 255 but not 51, unique in the subnet.
    *
@@ -73,21 +69,30 @@ export interface KeepalivedEndpointProps extends EndpointProps, BalancerOptions 
   readonly advertInterval?: number;
 }
 
-const PROPS = object<KeepalivedEndpointProps>({
-  ...ENDPOINT,
-  ...OPTIONS,
+/** Props of `KeepalivedEndpoint`. */
+export interface KeepalivedEndpointProps extends BalancerEndpointProps, VirtualIpOptions {
+  /** The hosts that can hold the address: the masters, or servers outside the cluster. */
+  readonly on: 'masters' | BalancerHosts;
+}
+
+/** The fields of `VirtualIpOptions`. */
+export const VIRTUAL_IP_FIELDS: FieldsOf<VirtualIpOptions> = {
   virtualIp: required(text(IPV4_FORM)),
+  interface: optional(text(INTERFACE_PATTERN)),
+  subnet: optional(text(NETWORK_FORM)),
+  virtualRouterId: optional(integer({ min: 1, max: 255 })),
+  advertInterval: optional(decimal({ min: 0.01, max: 40, unit: 's' })),
+};
+
+const PROPS = object<KeepalivedEndpointProps>({
+  ...BALANCER_ENDPOINT,
+  ...VIRTUAL_IP_FIELDS,
   on: required(
     instance(
       "'masters', or BalancerHosts.of([...])",
       (value) => value === 'masters' || BalancerHosts.isBalancerHosts(value),
     ),
   ),
-  interface: optional(text(INTERFACE_PATTERN)),
-  subnet: optional(text(NETWORK_FORM)),
-  programs: optional(PROGRAMS),
-  virtualRouterId: optional(integer({ min: 1, max: 255 })),
-  advertInterval: optional(decimal({ min: 0.01, max: 40, unit: 's' })),
 });
 
 const MARK = Symbol.for('kvorum/KeepalivedEndpoint');
@@ -108,7 +113,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   private holders: readonly AddressHolder[] = [];
 
   /**
-   * @throws KV12xx for invalid props, KV6103 for masters without an interface, KV6201 for a port that is already in
+   * @throws KV12xx for invalid props, KV6103 for an interface with `BalancerHosts`, KV6201 for a port that is already in
    * use, KV6202 for an address instead of a name.
    */
   public constructor(props: KeepalivedEndpointProps) {
@@ -120,10 +125,10 @@ export class KeepalivedEndpoint implements IApiEndpoint {
    * The virtual address, with parts for the masters or files for the `BalancerHosts`.
    *
    * @throws KV2201 for a master without a fixed address, KV6101 to KV6107 for an address that its hosts cannot hold,
-   * KV6203 if the source of the binaries is not set.
+   * KV6202 if it needs a name, KV6203 if the masters' system has no default source of the binaries.
    */
   public bindEndpoint(context: ClusterContext, plan: HostPlan): EndpointPlan {
-    return this._bind(context, plan, undefined);
+    return this._bind(context, plan, { ca: context.caFile });
   }
 
   /** The virtual address, and the hosts that can hold it. */
@@ -141,13 +146,14 @@ export class KeepalivedEndpoint implements IApiEndpoint {
    *
    * @internal
    */
-  public _bind(context: ClusterContext, plan: HostPlan, fallback: BalancerPrograms | undefined): EndpointPlan {
-    const { name, port, virtualIp, on, programs = fallback, subnet } = this.props;
+  public _bind(context: ClusterContext, plan: HostPlan, defaults: EndpointDefaults): EndpointPlan {
+    const { virtualIp, on, subnet } = this.props;
+    // Servers outside the cluster do not get its CA file.
+    const filled = fillEndpoint(context, this.props, on === 'masters' ? defaults : { ...defaults, ca: undefined });
+    const { name, port, programs } = filled;
     const servers = apiServersOf(context, plan, 'the list of servers of haproxy');
-    const balancer = withClusterPath(
-      context,
-      () => new ApiServerBalancer({ servers, port, ...givenOptions(this.props) }),
-    );
+    const balancer = withClusterPath(context, () => new ApiServerBalancer({ servers, port, ...givenOptions(filled) }));
+    if (on !== 'masters') this.refuseTakenAddress(context, servers, on, port);
     const address = this.virtualAddress(context, servers);
     claimRouterId(context.chart, address.virtualRouterId, virtualIp, on === 'masters' ? subnet : on.subnet);
     this.warn(context, address);
@@ -165,14 +171,14 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     };
     const endpoint = { host: name, port, certSans: [name, virtualIp], address: virtualIp, virtualIp: held };
     if (on !== 'masters') return { ...endpoint, steps: this.writeFiles(context, on, balancer, address) };
-    return { ...endpoint, parts: this.parts(context, balancer, address, programs) };
+    return { ...endpoint, parts: this.parts(context, plannedMasters(plan), balancer, address, programs) };
   }
 
   private virtualAddress(context: ClusterContext, servers: readonly ApiServer[]): VirtualAddress {
     const { virtualIp, on, subnet, healthPort, virtualRouterId, advertInterval } = this.props;
     const hosts =
       on === 'masters'
-        ? servers.map((server) => ({ ...server, interface: this.props.interface ?? '' }))
+        ? servers.map((server) => ({ ...server, interface: this.props.interface ?? FOUND_ON_HOST }))
         : on.hosts.map((host) => ({
             name: host.name,
             address: bareAddress(host),
@@ -180,7 +186,6 @@ export class KeepalivedEndpoint implements IApiEndpoint {
             ...(host.priority !== undefined && { priority: host.priority }),
           }));
     const known = on === 'masters' ? subnet : on.subnet;
-    if (on !== 'masters') this.refuseTakenAddress(context, servers, on);
     const props: VirtualAddressProps = {
       cluster: context.name,
       address: virtualIp,
@@ -191,12 +196,17 @@ export class KeepalivedEndpoint implements IApiEndpoint {
       ...(advertInterval === undefined ? {} : { advertInterval }),
     };
     throwIfProblems(context.chart, validateAddress(props).map(toEndpointDiagnostic));
-    return new VirtualAddress(props);
+    return new VirtualAddress(markOwnProps(props));
   }
 
   /** For `BalancerHosts`: rejects a virtual address that a master has, and port 6443 if one of the hosts is a master. */
-  private refuseTakenAddress({ chart }: ClusterContext, servers: readonly ApiServer[], { hosts }: BalancerHosts): void {
-    const { virtualIp, port } = this.props;
+  private refuseTakenAddress(
+    { chart }: ClusterContext,
+    servers: readonly ApiServer[],
+    { hosts }: BalancerHosts,
+    port: number,
+  ): void {
+    const { virtualIp } = this.props;
     const master = servers.find(({ address }) => address === virtualIp);
     if (master !== undefined) {
       const message = `the virtual address is already used by the master ${master.name}`;
@@ -229,22 +239,23 @@ export class KeepalivedEndpoint implements IApiEndpoint {
 
   private parts(
     context: ClusterContext,
+    masters: readonly PlannedHost[],
     { haproxy }: ApiServerBalancer,
     address: VirtualAddress,
     programs: BalancerPrograms | undefined,
   ): readonly HostParts[] {
-    if (programs === undefined) {
-      const message = 'the masters need haproxy and keepalived, but `programs` is not set';
-      return raise(new KvorumError(BALANCER.noPrograms, context.chart, { message, property: 'endpoint.programs' }));
-    }
     reportOnce(context, haproxy);
-    return address.hosts.map(({ name }) => ({
-      host: name,
-      parts: [
-        new HaproxyService({ haproxy, programs })._quiet(),
-        new KeepalivedService({ keepalived: address.keepalived(name), programs }),
-      ],
-    }));
+    return masters.map((host) => {
+      const source = (program: BalancerProgram): BalancerPrograms =>
+        programs ?? defaultPrograms(context, host, program);
+      return {
+        host: host.name,
+        parts: [
+          new HaproxyService({ haproxy, programs: source('haproxy') })._quiet(),
+          new KeepalivedService({ keepalived: address.keepalived(host.name), programs: source('keepalived') }),
+        ],
+      };
+    });
   }
 
   private writeFiles(
@@ -292,9 +303,6 @@ function toEndpointDiagnostic({ type, details }: Diagnostic): Diagnostic {
 function validateEndpoint(props: KeepalivedEndpointProps): readonly Diagnostic[] {
   const { on, port } = props;
   const problems = [...validateName(props)];
-  if (on === 'masters' && props.interface === undefined) {
-    problems.push(problem(KEEPALIVED.noInterface, 'interface', 'the interface of the masters is missing'));
-  }
   if (on === 'masters' && port === API_SERVER_PORT) {
     const more = { given: String(port) };
     problems.push(

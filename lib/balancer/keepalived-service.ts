@@ -3,7 +3,10 @@ import { checkProps } from '../core/schema/props';
 import { instance, object, optional, required, text } from '../core/schema/schema';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimVirtualAddress } from '../machine/config/virtual-addresses';
+import type { PartDescription } from '../roles/service-parts';
 import { SystemdDropIn } from '../systemd/unit';
+import { addInterfaceFinder, FINDER_FILES } from './interface-finder';
+import { FOUND_ON_HOST } from './keepalived/found-interface';
 import { Keepalived } from './keepalived/keepalived';
 import { addProgramUnit, validateImage } from './program-unit';
 import type { BalancerPrograms } from './programs';
@@ -62,13 +65,24 @@ export class KeepalivedService implements IMachinePart {
   }
 
   /** @internal */
-  public get _programs(): BalancerPrograms {
-    return this.props.programs;
+  public get _description(): PartDescription {
+    const { configuration, image } = this;
+    const { _interface: name, virtualAddresses } = this.props.keepalived._instances[0]!;
+    return {
+      service: {
+        unit: 'keepalived.service',
+        files: [KEEPALIVED_FILE, ...(this.addressToFind === undefined ? [] : FINDER_FILES)],
+        holdsVirtualIp: true,
+        ...(image !== undefined && { image }),
+        _balancer: { program: 'keepalived', source: this.props.programs._source, configuration },
+      },
+      virtualIp: { address: virtualAddresses[0]!, ...(name !== FOUND_ON_HOST && { interface: name }) },
+    };
   }
 
-  /** @internal */
-  public get _keepalived(): Keepalived {
-    return this.props.keepalived;
+  /** The host's own address, if the host has to find its interface. */
+  private get addressToFind(): string | undefined {
+    return this.props.keepalived._instances.find(({ _interface }) => _interface === FOUND_ON_HOST)?._source;
   }
 
   /** Adds the entries of the part to a machine. */
@@ -88,5 +102,6 @@ export class KeepalivedService implements IMachinePart {
       capabilities: ['NET_ADMIN', 'NET_BROADCAST', 'NET_RAW'],
       openFiles: 1024,
     });
+    if (this.addressToFind !== undefined) addInterfaceFinder(machine, this.addressToFind);
   }
 }

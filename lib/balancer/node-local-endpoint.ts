@@ -1,7 +1,8 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
+import { onceFor } from '../core/once-for';
 import { checkProps } from '../core/schema/props';
-import { instance, object, optional, required } from '../core/schema/schema';
+import { either, instance, object, optional } from '../core/schema/schema';
 import { markSameOnAllHosts } from '../machine/config/shared-parts';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -10,31 +11,34 @@ import type { IApiEndpoint } from '../roles/roles';
 import { API_SERVER_PORT, ApiServerBalancer } from './api-server-balancer';
 import { apiServersOf, reportOnce, withClusterPath } from './api-servers';
 import { BALANCER } from './codes';
-import type { BalancerOptions, EndpointProps } from './endpoint-props';
-import { ENDPOINT, givenOptions, OPTIONS, validateName } from './endpoint-props';
+import { defaultPrograms, fillEndpoint } from './endpoint-defaults';
+import type { BalancerEndpointProps } from './endpoint-props';
+import { BALANCER_ENDPOINT, givenOptions, validateName } from './endpoint-props';
 import { HaproxyService } from './haproxy-service';
-import { KeepalivedEndpoint } from './keepalived-endpoint';
+import type { VirtualIpOptions } from './keepalived-endpoint';
+import { KeepalivedEndpoint, VIRTUAL_IP_FIELDS } from './keepalived-endpoint';
 import type { BalancerPrograms } from './programs';
-import { PROGRAMS } from './programs';
 
 /** Props of `NodeLocalEndpoint`. */
-export interface NodeLocalEndpointProps extends EndpointProps, BalancerOptions {
-  /** Where haproxy comes from, on masters and workers. */
-  readonly programs: BalancerPrograms;
+export interface NodeLocalEndpointProps extends BalancerEndpointProps {
   /**
-   * The endpoint for clients outside the cluster, with the same name and port. DNS resolves the name to the virtual
-   * address, while the nodes' hosts file resolves it to 127.0.0.1.
+   * The address for clients outside the cluster: a virtual IP on the masters, such as `{ virtualIp, subnet }`, or a
+   * `KeepalivedEndpoint`. It has the same name and port. DNS resolves the name to the virtual IP, while the nodes' hosts
+   * file resolves it to 127.0.0.1.
    *
    * @default - none
    */
-  readonly public?: KeepalivedEndpoint;
+  readonly public?: VirtualIpOptions | KeepalivedEndpoint;
 }
 
 const PROPS = object<NodeLocalEndpointProps>({
-  ...ENDPOINT,
-  ...OPTIONS,
-  programs: required(PROGRAMS),
-  public: optional(instance('a KeepalivedEndpoint', (value) => KeepalivedEndpoint.isKeepalivedEndpoint(value))),
+  ...BALANCER_ENDPOINT,
+  public: optional(
+    either(
+      instance<KeepalivedEndpoint>('a KeepalivedEndpoint', (value) => KeepalivedEndpoint.isKeepalivedEndpoint(value)),
+      object<VirtualIpOptions>(VIRTUAL_IP_FIELDS),
+    ),
+  ),
 });
 
 const LOOPBACK = '127.0.0.1';
@@ -47,6 +51,7 @@ export class NodeLocalEndpoint implements IApiEndpoint {
   /** `node-local`. */
   public readonly name = 'node-local';
   private readonly props: NodeLocalEndpointProps;
+  private readonly publicEndpoint: KeepalivedEndpoint | undefined;
 
   /**
    * @throws KV12xx for invalid props, KV6201 for a port that is already in use, KV6202 for an address instead of a
@@ -54,32 +59,38 @@ export class NodeLocalEndpoint implements IApiEndpoint {
    */
   public constructor(props: NodeLocalEndpointProps) {
     this.props = checkProps('', PROPS, props, validateEndpoint);
+    this.publicEndpoint = publicEndpointOf(this.props);
   }
 
   /**
    * An haproxy part for every host, and the public endpoint.
    *
-   * @throws KV2201 for a master without a fixed address, and any error of the public endpoint.
+   * @throws KV2201 for a master without a fixed address, KV6202 if it needs a name, KV6203 if a host's system has no
+   * default source of haproxy, and any error of the public endpoint.
    */
   public bindEndpoint(context: ClusterContext, plan: HostPlan): EndpointPlan {
-    const { name, port, programs, public: open } = this.props;
+    const outside = this.publicEndpoint?._props();
+    const filled = fillEndpoint(context, this.props, { name: outside?.name, port: outside?.port, ca: context.caFile });
+    const { name, port, programs } = filled;
     const servers = apiServersOf(context, plan, 'the list of servers of haproxy');
-    const people = open?._bind(context, plan, programs);
-    const ofPeople = new Map((people?.parts ?? []).map(({ host, parts }) => [host, parts]));
+    const open = this.publicEndpoint?._bind(context, plan, filled);
+    const ofHolders = new Map((open?.parts ?? []).map(({ host, parts }) => [host, parts]));
     const { haproxy } = withClusterPath(
       context,
-      () => new ApiServerBalancer({ servers, port, bind: LOOPBACK, ...givenOptions(this.props) }),
+      () => new ApiServerBalancer({ servers, port, bind: LOOPBACK, ...givenOptions(filled) }),
     );
-    if (ofPeople.size === 0) reportOnce(context, haproxy);
+    if (ofHolders.size === 0) reportOnce(context, haproxy);
+    const partsFrom = onceFor((source: BalancerPrograms) => [
+      markSameOnAllHosts(new HaproxyService({ haproxy, programs: source })._quiet()),
+    ]);
     // A host that can hold the virtual address already has an haproxy that listens on all its addresses, including
     // loopback.
-    const own = [markSameOnAllHosts(new HaproxyService({ haproxy, programs })._quiet())];
     const parts = plan.hosts.map((host): HostParts => ({
       host: host.name,
-      parts: ofPeople.get(host.name) ?? own,
+      parts: ofHolders.get(host.name) ?? partsFrom(programs ?? defaultPrograms(context, host, 'haproxy')),
     }));
-    const sans = [...new Set([...(people?.certSans ?? [name]), LOOPBACK])];
-    const steps = people?.steps === undefined ? {} : { steps: people.steps };
+    const sans = [...new Set([...(open?.certSans ?? [name]), LOOPBACK])];
+    const steps = open?.steps === undefined ? {} : { steps: open.steps };
     return {
       host: name,
       port,
@@ -87,18 +98,25 @@ export class NodeLocalEndpoint implements IApiEndpoint {
       address: LOOPBACK,
       parts,
       ...steps,
-      ...(people?.virtualIp && { virtualIp: people.virtualIp }),
+      ...(open?.virtualIp && { virtualIp: open.virtualIp }),
     };
   }
 
   /** Each node has its own path to the API servers. */
   public describe(): ClusterDescription {
-    return { route: { ...this.props.public?.describe().route, nodeLocal: true } };
+    return { route: { ...this.publicEndpoint?.describe().route, nodeLocal: true } };
   }
 }
 
+function publicEndpointOf(props: NodeLocalEndpointProps): KeepalivedEndpoint | undefined {
+  const { public: given } = props;
+  if (given === undefined || KeepalivedEndpoint.isKeepalivedEndpoint(given)) return given;
+  return new KeepalivedEndpoint({ ...given, ...givenOptions(props), on: 'masters' });
+}
+
 function validateEndpoint(props: NodeLocalEndpointProps): readonly Diagnostic[] {
-  const { name, port, public: open } = props;
+  const outside = KeepalivedEndpoint.isKeepalivedEndpoint(props.public) ? props.public._props() : undefined;
+  const { name = outside?.name, port = outside?.port } = props;
   const problems = [...validateName(props)];
   if (port === API_SERVER_PORT) {
     const more = { given: String(port) };
@@ -106,10 +124,9 @@ function validateEndpoint(props: NodeLocalEndpointProps): readonly Diagnostic[] 
       problem(BALANCER.portTaken, 'port', 'the port is already used by the API server on each master', more),
     );
   }
-  const people = open?._props();
   for (const [key, own, other] of [
-    ['name', name, people?.name],
-    ['port', port, people?.port],
+    ['name', name, outside?.name],
+    ['port', port, outside?.port],
   ] as const) {
     if (other === undefined || other === own) continue;
     const more = { given: String(other), allowed: String(own) };

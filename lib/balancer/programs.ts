@@ -56,7 +56,7 @@ const EXTENSIONS = object<BalancerExtensions>({
 
 const MARK = Symbol.for('kvorum/BalancerPrograms');
 
-/** Where haproxy and keepalived on the machines come from. There is no default, because machine images differ. */
+/** Where haproxy and keepalived on the machines come from. */
 export class BalancerPrograms {
   /** The machine image contains them, as packages with the units haproxy.service and keepalived.service. */
   public static inImage(): BalancerPrograms {

@@ -107,7 +107,7 @@ export const LIBVIRT = {
     explanation:
       'The network interface of every machine is called lan0, whatever the image and the machine type. keepalived ' +
       'does not start with an interface that does not exist.',
-    fix: 'set interface: LibvirtHosts.INTERFACE',
+    fix: 'remove interface, so that each master finds its own',
     source: 'keepalived',
   }),
 } as const;

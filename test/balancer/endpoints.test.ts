@@ -108,7 +108,6 @@ describe('KeepalivedEndpoint', () => {
   it.each([
     ['an address for a name', () => keepalived({ name: '10.150.0.160' }), ['KV6202 name']],
     ['no name', () => keepalived({ name: 'Api_Lab' }), ['KV1206 name']],
-    ['no interface', () => keepalived({ interface: undefined }), ['KV6103 interface']],
     ['an interface of servers', () => onServers({ interface: 'eth0' }), ['KV6103 interface']],
     ['the port of the API server', () => keepalived({ port: 6443 }), ['KV6201 port']],
     ['another place', () => keepalived({ on: 'workers' as never }), ['KV1203 on']],
@@ -228,8 +227,10 @@ describe('NodeLocalEndpoint', () => {
   });
 
   it.each([
-    ['no programs', { programs: undefined }, ['KV1202 programs']],
     ['the port of the API server', { port: 6443 }, ['KV6201 port']],
+    ['that port from the public endpoint', { port: undefined, public: onServers({ port: 6443 }) }, ['KV6201 port']],
+    ['a name as the virtual IP', { public: { virtualIp: 'api' } }, ['KV1206 public.virtualIp']],
+    ['an empty interface', { public: { virtualIp: '10.150.0.160', interface: '' } }, ['KV1206 public.interface']],
     ['another port for people', { public: keepalived({ port: 9443 }) }, ['KV6205 public.port']],
     ['another name for people', { public: keepalived({ name: 'api.example.com' }) }, ['KV6205 public.name']],
     ['something else for people', { public: new ExternalEndpoint({ name: NAME, port: 8443 }) }, ['KV1203 public']],

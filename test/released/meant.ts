@@ -104,6 +104,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'The program lists the versions of etcd that the library knows.',
   },
   {
+    difference: /^pages\/api-endpoint-3\.ts: error: line 1 "KV6103 KV6201 KV6202" -> "KV6201 KV6202"$/,
+    why: 'The program is still rejected, but masters can now find their interface.',
+  },
+  {
     difference: /^pages\/dhctl-yandex-cloud-3\.ts: error: /,
     why: 'The program is still refused. Host bits (KV3626) can be acknowledged now, so they are reported later, by the synth.',
   },

@@ -4,6 +4,7 @@ import type { Fields } from '../../core/schema/fields-at';
 import { itemsAt } from '../../core/schema/fields-at';
 import type { AnySchema, ObjectSchema } from '../../core/schema/schema';
 import { object } from '../../core/schema/schema';
+import { INCLUDE_INTERFACE } from '../keepalived/found-interface';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
 import { ConfigNotes, splitConfigLines } from './config-notes';
@@ -42,10 +43,7 @@ export function readKeepalived(text: string): KeepalivedReading {
   const fields = readFields(KEEPALIVED_FILE, statements, '', notes);
   const props = { ...fields, vrrp_instance: itemsAt(fields, 'vrrp_instance') } as ExistingKeepalivedProps;
   // Other files, conditions and variables may supply whatever seems to be missing.
-  const directives = lines.filter(
-    ({ words }) =>
-      /^(?:[@~]|include)/.test(words[0]!) || (words[0] !== 'auth_pass' && words.some((word) => word.startsWith('$'))),
-  );
+  const directives = lines.filter((line) => isDirective(line) && !includesInterface(line));
   for (const line of directives) for (const noted of [notes.unfit, notes.unknown]) noted.push(line);
   if (directives.length > 0 || notes.problems.some(({ type }) => type.level === 'error'))
     return { props, notes, scripts, isSound: false };
@@ -53,6 +51,17 @@ export function readKeepalived(text: string): KeepalivedReading {
   for (const found of problems.length > 0 ? problems : validateHost(props))
     notes.problems.push(notes.placed(asInUse(found)));
   return { props, notes, scripts, isSound: problems.length === 0 };
+}
+
+function isDirective({ words }: ConfigLine): boolean {
+  return (
+    /^(?:[@~]|include)/.test(words[0]!) || (words[0] !== 'auth_pass' && words.some((word) => word.startsWith('$')))
+  );
+}
+
+/** Whether the line includes the file that kvorum's hosts write. It only names the interface, so the rest can be checked. */
+function includesInterface({ words }: ConfigLine): boolean {
+  return words.join(' ') === INCLUDE_INTERFACE;
 }
 
 function scriptOf({ words: [keyword = '', ...command] }: Statement): readonly string[] {
@@ -101,6 +110,10 @@ function readFields(
   const keywords = Object.keys(table).filter((key) => key !== 'name' && key !== 'extra');
   const passed = 'extra' in table ? PASSED_KEYWORDS : [];
   for (const statement of statements) {
+    if (includesInterface(statement)) {
+      notes.unfit.push(statement);
+      continue;
+    }
     const {
       words: [keyword = '', ...rest],
       block = [],

@@ -12,6 +12,7 @@ import { PROPS } from './tables';
 import { validateConfiguration } from './validate';
 import { effectiveOptions } from './validate-server';
 
+const ALL_ADDRESSES = ['', '*', '0.0.0.0'];
 const MARK = Symbol.for('kvorum/Haproxy');
 
 /**
@@ -65,6 +66,20 @@ export class Haproxy {
   public _binds(): readonly string[] {
     const { frontends, stats } = this.props;
     return [...frontends.flatMap(({ bind }) => bind), ...(stats === undefined ? [] : [stats.bind ?? STATS_BIND])];
+  }
+
+  /**
+   * Where the frontends accept clients. One without an address listens on all.
+   *
+   * @internal
+   */
+  public _listeners(): readonly { readonly address?: string; readonly port: number }[] {
+    return this.props.frontends
+      .flatMap(({ bind }) => bind)
+      .map((bind) => {
+        const [address = '', port] = bind.split(':');
+        return { port: Number(port), ...(!ALL_ADDRESSES.includes(address) && { address }) };
+      });
   }
 
   /**

@@ -144,7 +144,7 @@ export class Keepalived {
   /** @internal */
   public readonly _addresses: readonly string[];
   /** @internal */
-  public readonly _interfaces: readonly string[];
+  public readonly _instances: readonly VrrpInstance[];
   private readonly text: string;
 
   /**
@@ -155,7 +155,7 @@ export class Keepalived {
     const given = checkedOnce(PROPS, props, validateKeepalived);
     this.scriptUser = given.global.scriptUser ?? SCRIPT_USER;
     this._addresses = given.instances.flatMap((one) => one.virtualAddresses.map((address) => address.split('/')[0]!));
-    this._interfaces = given.instances.map((instance) => instance._interface);
+    this._instances = given.instances;
     this.text = configurationText(given, this.scriptUser);
     Object.defineProperty(this, MARK, { value: true });
   }

@@ -5,13 +5,12 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
-import { checkProps } from '../../core/schema/props';
 import { decimal, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { Cidr, Ipv4, IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
 import { INTERFACE_PATTERN } from '../../machine/entries/patterns';
 import { HEALTH_PORT } from '../api-server-balancer';
 import { KEEPALIVED } from '../codes';
-import { markOwnProps } from '../own-props';
+import { checkedOnce, markOwnProps } from '../own-props';
 import { NAME_PATTERN, PORT_RANGE } from '../patterns';
 import type { KeepalivedProps } from './keepalived';
 import { Keepalived } from './keepalived';
@@ -111,7 +110,7 @@ export class VirtualAddress {
    * priorities, KV6105 for router ID 51, KV6107 for more than five hosts.
    */
   public constructor(props: VirtualAddressProps) {
-    this.props = checkProps('', PROPS, props, validateAddress);
+    this.props = checkedOnce(PROPS, props, validateAddress);
     const { cluster, address, virtualRouterId = derivedRouterId(cluster, address), hosts } = this.props;
     this.address = address;
     this.virtualRouterId = virtualRouterId;

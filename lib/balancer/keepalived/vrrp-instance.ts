@@ -9,6 +9,7 @@ import { LINE_PATTERN } from '../../systemd/directives';
 import { KEEPALIVED } from '../codes';
 import { checkedOnce } from '../own-props';
 import { NAME_PATTERN } from '../patterns';
+import { FOUND_ON_HOST, INCLUDE_INTERFACE } from './found-interface';
 
 /** Props that every VRRP instance on a host has. */
 export interface VrrpInstanceBase {
@@ -158,6 +159,8 @@ export class VrrpInstance {
   public readonly virtualAddresses: readonly string[];
   /** @internal */
   public readonly _interface: string;
+  /** @internal */
+  public readonly _source: string;
 
   private constructor(
     private readonly props: PreemptingInstanceProps,
@@ -167,6 +170,7 @@ export class VrrpInstance {
     this.virtualRouterId = props.virtualRouterId;
     this.priority = props.priority;
     this._interface = props.interface;
+    this._source = props.unicastSource;
     this.virtualAddresses = [...props.virtualAddresses];
     Object.defineProperty(this, MARK, { value: true });
   }
@@ -181,12 +185,13 @@ export class VrrpInstance {
     const { props } = this;
     const { preemptDelay, advertInterval = ADVERT_INTERVAL, track = [], weights = [] } = props;
     const scripts = [...track, ...weights.map(({ script, weight }) => `${script} weight ${weight}`)];
+    const isFound = props.interface === FOUND_ON_HOST;
     return [
       // The initial state has no effect in keepalived 2: the election decides.
       'state BACKUP',
       ...(this.isStaying ? ['nopreempt'] : []),
       ...(preemptDelay === undefined ? [] : [`preempt_delay ${preemptDelay}`]),
-      `interface ${props.interface}`,
+      isFound ? INCLUDE_INTERFACE : `interface ${props.interface}`,
       `virtual_router_id ${props.virtualRouterId}`,
       `priority ${props.priority}`,
       `advert_int ${advertInterval}`,
@@ -194,7 +199,7 @@ export class VrrpInstance {
       ...renderBlock('unicast_peer', props.unicastPeers),
       ...renderBlock(
         'virtual_ipaddress',
-        props.virtualAddresses.map((address) => `${address}/32 dev ${props.interface}`),
+        props.virtualAddresses.map((address) => (isFound ? `${address}/32` : `${address}/32 dev ${props.interface}`)),
       ),
       ...renderBlock('track_script', scripts),
       ...(props.extra ?? []),
