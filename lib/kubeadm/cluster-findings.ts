@@ -17,6 +17,7 @@ import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
 import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
+import { serviceProxyAdvice } from './network/service-proxy';
 import { podAddressAdvice, podSubnetAdvice } from './network/subnet-sizes';
 import { findPossiblyNewNames } from './validate-cluster';
 
@@ -35,6 +36,7 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
   for (const { type, details } of [
     ...podSubnetAdvice(plan),
     ...podAddressAdvice(plan),
+    ...serviceProxyAdvice(plan.props),
     ...plan.props.runtime._advice(),
     ...imageAdvice(plan),
     ...containerdAdvice(plan.props),

@@ -119,11 +119,16 @@ export class ClusterNetwork {
   }
 
   /**
-   * Whether it is flannel, which calls the standard CNI plugins. Calico and Cilium install all that they need.
+   * Whether it calls the standard CNI plugins. Calico and Cilium install all that they need.
    *
    * @internal
    */
   public get _needsStandardPlugins(): boolean {
+    return this._isFlannel;
+  }
+
+  /** @internal */
+  public get _isFlannel(): boolean {
     return this.path?.includes('flannel') ?? /"type\\?"\s*:\s*\\?"flannel\b/.test(this.text ?? '');
   }
 }

@@ -21,13 +21,32 @@ const WORKLOADS = ['Pod', 'DaemonSet', 'Deployment', 'StatefulSet', 'ReplicaSet'
 
 /** The namespaces in which a valid manifest runs Pods, and those that it creates for an operator's Pods. */
 export function workloadNamespaces(text: string): readonly string[] {
-  return splitDocuments(text).flatMap((document) => namespacesOf(parseYaml(document, { dialect: 'v2' }).root));
+  return objectsOf(text).flatMap(namespacesOf);
 }
 
-function namespacesOf(object: RawNode | undefined): readonly string[] {
-  const kind = scalarText(child(object, 'kind')) ?? '';
+/** A value in a ConfigMap of a valid manifest; undefined if it has no such ConfigMap or key. */
+export function configMapValue(text: string, name: string, key: string): string | undefined {
+  const configMap = objectsOf(text).find(
+    (object) =>
+      scalarText(child(object, 'kind')) === 'ConfigMap' &&
+      scalarText(child(child(object, 'metadata'), 'name')) === name,
+  );
+  return scalarText(child(child(configMap, 'data'), key));
+}
+
+function objectsOf(text: string): readonly RawNode[] {
+  return splitDocuments(text).flatMap((document) => unwrapLists(parseYaml(document, { dialect: 'v2' }).root));
+}
+
+function unwrapLists(object: RawNode | undefined): readonly RawNode[] {
+  if (object === undefined) return [];
   const items = child(object, 'items');
-  if (kind.endsWith('List') && items !== undefined && 'children' in items) return items.children.flatMap(namespacesOf);
+  const isList = scalarText(child(object, 'kind'))?.endsWith('List') === true;
+  return isList && items !== undefined && 'children' in items ? items.children.flatMap(unwrapLists) : [object];
+}
+
+function namespacesOf(object: RawNode): readonly string[] {
+  const kind = scalarText(child(object, 'kind')) ?? '';
   if (kind !== 'Namespace' && !WORKLOADS.includes(kind)) return [];
   const name = scalarText(child(child(object, 'metadata'), kind === 'Namespace' ? 'name' : 'namespace')) ?? 'default';
   // kubectl rejects other names, but in the list of exemptions they would keep the API server from starting.
