@@ -2,7 +2,7 @@ import type { SecretValue } from '../core/secrets/secret-value';
 import type { HostPlan, PlannedHost } from '../roles/plans';
 import type { DistributionInput } from '../roles/roles';
 import type { Hardening } from './hardening/hardening';
-import type { KubeadmProps } from './kubeadm-props';
+import type { FilledKubeadmProps } from './kubeadm-props';
 
 /** A master with its address in the cluster network. */
 export interface Master {
@@ -29,7 +29,7 @@ export interface ClusterLayout {
 
 /** The input of the cluster's configuration files: the program's props, and the plans of the infrastructure and the endpoint. */
 export interface ClusterPlan extends ClusterLayout {
-  readonly props: KubeadmProps;
+  readonly props: FilledKubeadmProps;
   /** Undefined if the cluster is not hardened. */
   readonly hardening?: Hardening | undefined;
   /** The key that still encrypts the running cluster's Secrets, while the program specifies a new one. */

@@ -156,10 +156,18 @@ export interface KubeadmProps {
   readonly phase?: 'bootstrap' | 'steady';
   /** The CAs and keys of the cluster, created by `kvorum secrets init`. */
   readonly secrets: ClusterSecrets;
-  /** Where kubeadm, the kubelet and kubectl come from. */
-  readonly programs: KubernetesPrograms;
-  /** The container runtime. */
-  readonly runtime: ContainerRuntime;
+  /**
+   * Where kubeadm, the kubelet and kubectl come from.
+   *
+   * @default - the image if it contains them; otherwise `release()` on Debian and Ubuntu, and `bakery()` on Flatcar
+   */
+  readonly programs?: KubernetesPrograms;
+  /**
+   * The container runtime.
+   *
+   * @default - the image's CRI-O, or its containerd if the version is known; otherwise `containerdPackage()` on Debian and Ubuntu
+   */
+  readonly runtime?: ContainerRuntime;
   /** The Pod network. */
   readonly network: ClusterNetwork;
   /**
@@ -294,9 +302,9 @@ export interface KubeadmProps {
    */
   readonly imageArchives?: readonly string[];
   /**
-   * An image with a shell and curl, pinned to a version tag or a digest. Required with `etcd.backup`.
+   * An image with a shell and curl, pinned to a version tag or a digest, for `etcd.backup`.
    *
-   * @default - none
+   * @default docker.io/curlimages/curl:8.14.1
    */
   readonly toolImage?: string;
   /**
@@ -338,6 +346,9 @@ export interface KubeadmProps {
   readonly ignorePreflightErrors?: readonly string[];
 }
 
+/** Props with the software that follows from the operating system. */
+export type FilledKubeadmProps = KubeadmProps & Required<Pick<KubeadmProps, 'programs' | 'runtime'>>;
+
 /** The format of a flag name. */
 export const FLAG_NAME = {
   pattern: /^[a-z][a-z0-9-]*$/,
@@ -370,8 +381,8 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
   kubernetesVersion: required(KUBERNETES_VERSION, { change: 'upgrades Kubernetes' }),
   phase: optional(oneOf(['bootstrap', 'steady'])),
   secrets: required(CLUSTER_SECRETS),
-  programs: required(KUBERNETES_PROGRAMS),
-  runtime: required(CONTAINER_RUNTIME),
+  programs: optional(KUBERNETES_PROGRAMS),
+  runtime: optional(CONTAINER_RUNTIME),
   network: required(CLUSTER_NETWORK, { change: 'refused' }),
   hardening: optional(
     either(

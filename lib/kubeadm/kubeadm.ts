@@ -26,6 +26,7 @@ import { limitsAnonymous } from './configuration/api-server';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { etcdQuota } from './configuration/etcd-flags';
+import { withDefaultSoftware } from './default-software';
 import { addEtcdBackup } from './etcd-backup';
 import { hardeningOf } from './hardening/hardening';
 import { addPlannedHosts } from './hardening/kubelet-certificates';
@@ -53,8 +54,8 @@ import { validateCluster } from './validate-cluster';
  */
 export class Kubeadm implements IDistribution {
   /**
-   * The CA file of the cluster on every host, from the first boot on. For the checks of load balancers:
-   * `ca: Kubeadm.CA_FILE`.
+   * The CA file of the cluster on every host, from the first boot on. An endpoint with its own `name` and `programs`
+   * needs `ca: Kubeadm.CA_FILE` to verify the API servers.
    */
   public static readonly CA_FILE = CA_FILE;
 
@@ -64,6 +65,8 @@ export class Kubeadm implements IDistribution {
   public readonly serves: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.backup', 'etcd.external', 'scheduler'];
   /** Nodes may be named after their hosts' fully qualified names. */
   public readonly hostNames = 'subdomain' as const;
+  /** The CA file of the cluster on every host. Endpoints verify the API servers with it. */
+  public readonly caFile: string = CA_FILE;
   private readonly props: KubeadmProps;
 
   /**
@@ -85,7 +88,7 @@ export class Kubeadm implements IDistribution {
     const controlPlane = controlPlaneOf(plan);
     throwIfProblems(context.chart, validateCluster(plan, controlPlane));
     reportCluster(context.chart, plan, controlPlane);
-    addEtcdBackup(context.chart, input, this.props);
+    addEtcdBackup(context.chart, input, plan.props);
     addPlannedHosts(context.chart, plan);
     const ca = this.props.secrets.kubernetesCa.certificate;
     return {
@@ -132,7 +135,10 @@ export class Kubeadm implements IDistribution {
     const plan = {
       ...layout,
       hardening: hardeningOf(context, input, this.props),
-      props: { ...this.props, secrets: requireKnownKeys(given, deployed?.keys, encryptionKeyNumber) },
+      props: {
+        ...withDefaultSoftware(context.chart, this.props, input),
+        secrets: requireKnownKeys(given, deployed?.keys, encryptionKeyNumber),
+      },
     };
     const number = deployed && recordedKeyNumber(deployed);
     if (number === undefined || number === encryptionKeyNumber || encryption === 'none') return plan;

@@ -174,7 +174,6 @@ describe('a cluster is rejected', () => {
       {},
       ['KV6606 extraArgs.apiServer.anonymous-auth'],
     ],
-    ['with a backup and no image for it', kubeadm(), { etcd: { backup: {} } }, ['KV6612 distribution.toolImage']],
     [
       'with a feature gate that its kubeadm does not have, or has locked',
       kubeadm({ featureGates: { EtcdLearnerMode: false, NodeLocalCRISocket: false } }),
