@@ -1,14 +1,7 @@
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
-import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
-import {
-  ClusterNetwork,
-  ClusterSecrets,
-  ContainerRuntime,
-  Kubeadm,
-  KubernetesPrograms,
-  KubernetesVersion,
-} from 'kvorum/kubeadm';
+import { NodeLocalEndpoint } from 'kvorum/balancer';
+import { ClusterNetwork, ClusterSecrets, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 import { BlockDevice, DataDisk, Hostname, HostNetwork, LoginUser, MachineOs, TimeSync } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
 
@@ -25,9 +18,6 @@ const workers = [
   { name: 'worker02', address: '10.150.0.172', mac: '52:54:00:96:00:b2' },
   { name: 'worker03', address: '10.150.0.173', mac: '52:54:00:96:00:b3' },
 ];
-
-/** Each host reaches the API through its own balancer. Clients use the virtual address, which moves between the masters. */
-const api = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE };
 
 /** The parts of every machine, in addition to those of the cluster. */
 function everyMachine(sshKey: string): readonly IMachinePart[] {
@@ -58,7 +48,6 @@ export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
     address,
     parts: [new HostNetwork({ mac, addresses: [`${address}/24`], gateway: '10.150.0.1', dns: ['10.150.0.1'] }), disk],
   });
-  const programs = BalancerPrograms.bakery({ haproxy: { version: '3.2.5' }, keepalived: { version: '2.3.1' } });
   return new MultiMasterCluster(app, 'lab', {
     replicas: 3,
     distribution: new Kubeadm({
@@ -66,8 +55,6 @@ export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
       kubernetesVersion: KubernetesVersion.of('1.35.4'),
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/lab'),
-      programs: KubernetesPrograms.bakery(),
-      runtime: ContainerRuntime.containerd({ version: '2.1' }),
       network: ClusterNetwork.flannel(),
       masterReboots: 'runbook',
     }),
@@ -78,17 +65,8 @@ export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
       masters: masters.map(withNetwork),
       workers: workers.map(withNetwork),
     }),
-    endpoint: new NodeLocalEndpoint({
-      ...api,
-      programs,
-      public: new KeepalivedEndpoint({
-        ...api,
-        virtualIp: '10.150.0.160',
-        on: 'masters',
-        interface: 'eth0',
-        subnet: '10.150.0.0/24',
-      }),
-    }),
+    // Each host reaches the API through its own balancer. Clients use the virtual IP, which moves between the masters.
+    endpoint: new NodeLocalEndpoint({ port: 7445, public: { virtualIp: '10.150.0.160', subnet: '10.150.0.0/24' } }),
     audit: AuditPolicy.recommended(),
   });
 }

@@ -1,14 +1,7 @@
 import { ClusterApp, Findings, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerHosts, KeepalivedEndpoint } from 'kvorum/balancer';
-import {
-  ClusterNetwork,
-  ClusterSecrets,
-  ContainerRuntime,
-  Kubeadm,
-  KubernetesPrograms,
-  KubernetesVersion,
-} from 'kvorum/kubeadm';
+import { ClusterNetwork, ClusterSecrets, ContainerRuntime, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 import { LibvirtHosts } from 'kvorum/libvirt';
 import type { Hypervisor, LibvirtHostsProps } from 'kvorum/libvirt';
 import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
@@ -64,7 +57,6 @@ export function program(app: ClusterApp, hosts = machines, secrets = '~/.kvorum/
       kubernetesVersion: KubernetesVersion.of('1.36.3'),
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory(secrets),
-      programs: KubernetesPrograms.inImage(),
       runtime: ContainerRuntime.crio({ storageDriver: 'btrfs' }),
       network: ClusterNetwork.flannel(),
     }),

@@ -1,14 +1,7 @@
 import { S3Backend } from 'cdktf';
 import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
-import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
-import {
-  ClusterNetwork,
-  ClusterSecrets,
-  ContainerRuntime,
-  Kubeadm,
-  KubernetesPrograms,
-  KubernetesVersion,
-} from 'kvorum/kubeadm';
+import { NodeLocalEndpoint } from 'kvorum/balancer';
+import { ClusterNetwork, ClusterSecrets, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 
@@ -34,8 +27,6 @@ export function program(app: ClusterApp): MultiMasterCluster {
     distribution: new Kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.34.3'),
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/prod'),
-      programs: KubernetesPrograms.release(),
-      runtime: ContainerRuntime.containerdPackage(),
       network: ClusterNetwork.flannel(),
     }),
     infrastructure: new YandexCloud({
@@ -65,10 +56,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
         new S3Backend(stack, { ...state, key: `${stack.node.id}.tfstate` });
       },
     }),
-    endpoint: new NodeLocalEndpoint({
-      ...{ name: 'api.prod.example.org', port: 8443, ca: Kubeadm.CA_FILE },
-      programs: BalancerPrograms.packages(),
-    }),
+    endpoint: new NodeLocalEndpoint({ name: 'api.prod.example.org', port: 7445 }),
   });
   Findings.of(cluster).acknowledge('KV5764', 'the scripts need sudo without a password, and ops logs in only by key');
   return cluster;

@@ -1,6 +1,7 @@
 import { Chart } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 
+import type { AuditPolicy } from '../audit/policy';
 import { pathOf } from '../core/construct-path';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { ErrorCollector } from '../core/errors/error-collector';
@@ -69,6 +70,8 @@ export class MultiMasterCluster extends Chart {
   public readonly distribution: IDistribution;
   /** The infrastructure; undefined if none was set. */
   public readonly infrastructure: IInfrastructure | undefined;
+  /** The audit policy, as in the props; undefined if none was set. */
+  public readonly audit: AuditPolicy | undefined;
   /** Hosts of the cluster, masters first. Empty if a cloud names its machines itself. */
   public readonly hosts: HostPlan;
   /** Name and port of the API; undefined if the distribution provides its own endpoint. */
@@ -90,6 +93,7 @@ export class MultiMasterCluster extends Chart {
     this.replicas = given.replicas;
     const { infrastructure, endpoint, audit, etcd, scheduler } = given;
     this.infrastructure = infrastructure;
+    this.audit = audit;
     const wantsRunbooks = given.runbooks !== false;
     this.context = new OwnedContext(this, given.replicas, wantsRunbooks);
     const taken: object[] = [];

@@ -64,7 +64,7 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
     const output = await reader.follow(TUTORIAL, 'Connect');
     for (const node of NODES) expect(output).toMatch(new RegExp(`^${node} +Ready .* v${CI_RELEASE}`, 'm'));
     expect(modeOf(kubeconfig)).toBe('0600');
-    expect(readFileSync(kubeconfig, 'utf8')).toContain('https://10.0.0.100:8443');
+    expect(readFileSync(kubeconfig, 'utf8')).toContain('https://10.0.0.100:7445');
   });
 
   step('the second backup is verified, and the commit has the lock and no key', async () => {

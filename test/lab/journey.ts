@@ -86,10 +86,19 @@ export class Journey {
   /** Makes the program for Debian download a release from the lab's servers. */
   public useMirrors(release: LabRelease = CI_RELEASE): void {
     const { releaseMirror, registryMirrors } = this.lab.servers;
+    this.edit([/KubernetesVersion\.of\('.*'\)/, `KubernetesVersion.of('${release}')`]);
+    this.useSoftware(
+      `release({ mirror: '${releaseMirror}' })`,
+      `containerdPackage({ mirrors: ${JSON.stringify(registryMirrors)} })`,
+    );
+  }
+
+  /** Replaces the defaults of the operating system with calls of `KubernetesPrograms` and `ContainerRuntime`. */
+  public useSoftware(programs: string, runtime: string): void {
+    const props = `\n      programs: KubernetesPrograms.${programs},\n      runtime: ContainerRuntime.${runtime},`;
     this.edit(
-      [/KubernetesVersion\.of\('.*'\)/, `KubernetesVersion.of('${release}')`],
-      ['KubernetesPrograms.release()', `KubernetesPrograms.release({ mirror: '${releaseMirror}' })`],
-      ['containerdPackage()', `containerdPackage({ mirrors: ${JSON.stringify(registryMirrors)} })`],
+      [/^/, "import { ContainerRuntime, KubernetesPrograms } from 'kvorum/kubeadm';\n"],
+      ['new Kubeadm({', `new Kubeadm({${props}`],
     );
   }
 

@@ -3,7 +3,7 @@ import { KINDS } from '../../deckhouse/kinds';
 import type { Choices } from '../scaffold/choices';
 import { NEW_PROGRAM } from '../scaffold/choices';
 import type { Versions } from '../scaffold/project-files';
-import { projectFiles, synthTest } from '../scaffold/project-files';
+import { projectFiles, SYNTH_TEST } from '../scaffold/project-files';
 import type { Draft } from './draft';
 import { programText } from './expression';
 import type { ImportedProgram } from './imported-program';
@@ -33,7 +33,7 @@ export function importedFiles(
       versions,
     ),
     'cluster.ts': programText(draft.paragraphs),
-    'main.test.ts': synthTest(['cluster']),
+    'main.test.ts': SYNTH_TEST,
     'README.md': renderReadme(draft),
     ...Object.fromEntries(draft.files),
     ...(lock !== undefined && { 'kvorum.lock.json': lock }),

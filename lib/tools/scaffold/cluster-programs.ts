@@ -7,32 +7,30 @@ import type { Part } from './program-part';
 /** `cluster.ts`: the cluster that the choices describe. */
 export function clusterProgram(choices: Choices): string {
   const parts = choices.distribution === 'kubeadm' ? kubeadmParts(choices) : deckhouseParts(choices);
-  const own = { kvorum: ['MultiMasterCluster'], 'kvorum/audit': ['AuditPolicy'] };
+  const own = { kvorum: ['MultiMasterCluster', 'type ClusterApp'], 'kvorum/audit': ['AuditPolicy'] };
   const above = parts.flatMap((part) => part.above ?? []);
-  const after = parts.flatMap((part) => part.after ?? []).join('');
-  return `${renderImports([own, ...parts.map((part) => part.imports)])}
-/** The audit policy of the API servers. */
-export const audit = AuditPolicy.recommended();
-${above.map((text) => `\n${text}`).join('')}
+  return `${renderImports([own, ...parts.map((part) => part.imports)])}${above.map((text) => `\n${text}`).join('')}
 /** The cluster. Replace the example values with yours: errors say which ones cannot work, and how to fix them. */
-export function cluster(app: ClusterApp): MultiMasterCluster {
-  ${after === '' ? 'return' : `const ${clusterVariable(choices)} =`} new MultiMasterCluster(app, '${choices.cluster}', {
-    replicas: ${choices.masters},
-    audit,
-${parts.map(({ code }) => indent(code, 4)).join('')}  });
-${after === '' ? '' : indent(`${after}return ${clusterVariable(choices)};\n`, 2)}}
+${renderFunction(choices, parts)}`;
+}
+
+function renderFunction(choices: Choices, parts: readonly Part[]): string {
+  const construct = `new MultiMasterCluster(app, '${choices.cluster}', {
+  replicas: ${choices.masters},
+  audit: AuditPolicy.recommended(),
+${parts.map(({ code }) => indent(code, 2)).join('')}});
 `;
+  const after = parts.flatMap((part) => part.after ?? []).join('');
+  const head = 'export const cluster = (app: ClusterApp): MultiMasterCluster =>';
+  if (after === '') return `${head}\n${indent(construct, 2)}`;
+  const variable = clusterVariable(choices);
+  return `${head} {\n${indent(`const ${variable} = ${construct}${after}return ${variable};\n`, 2)}};\n`;
 }
 
 function renderImports(all: readonly Part['imports'][]): string {
   const modules = [...new Set(all.flatMap(Object.keys))].sort();
-  const lines = modules.map((module) => {
-    const names = [...new Set(all.flatMap((part) => part[module] ?? []))].sort();
-    const line = importLine(names, module);
-    return line.length <= 121 ? line : `import {\n${names.map((name) => `  ${name},\n`).join('')}} from '${module}';\n`;
-  });
-  const at = modules.indexOf('kvorum') + 1;
-  return lines.toSpliced(at, 0, importLine(['ClusterApp'], 'kvorum', 'type ')).join('');
+  const namesOf = (module: string): readonly string[] => [...new Set(all.flatMap((part) => part[module] ?? []))].sort();
+  return modules.map((module) => importLine(namesOf(module), module)).join('');
 }
 
 /** An import statement for names from a module. */

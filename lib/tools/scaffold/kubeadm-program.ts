@@ -4,12 +4,9 @@ import { clusterVariable, needsSshKey } from './choices';
 import type { Part } from './program-part';
 import { login, numbers, quoteItems, sshPublicKey } from './program-part';
 
-/** An operating system with its public image, and where its hosts get their software. All values are expressions or names. */
+/** An operating system with its public image. All values are expressions or names. */
 interface System {
   readonly os: string;
-  readonly kubernetes: string;
-  readonly runtime: string;
-  readonly balancers: string;
   /** The directory of its cloud image, the image, and the file with its checksum. */
   readonly image: readonly [directory: string, file: string, checksums: string];
   /** Its image family in Yandex Cloud. Undefined if the cloud has no public image of it. */
@@ -18,21 +15,13 @@ interface System {
   readonly props?: string;
 }
 
-const PACKAGES = {
-  kubernetes: 'KubernetesPrograms.release()',
-  runtime: 'ContainerRuntime.containerdPackage()',
-  balancers: 'BalancerPrograms.packages()',
-};
-
 const SYSTEMS: Readonly<Record<Choices['os'], System>> = {
   debian: {
-    ...PACKAGES,
     os: "MachineOs.debian({ release: '13' })",
     image: ['https://cloud.debian.org/images/cloud/trixie/latest', 'debian-13-genericcloud-amd64.qcow2', 'SHA512SUMS'],
     family: 'debian-13',
   },
   ubuntu: {
-    ...PACKAGES,
     os: "MachineOs.ubuntu({ release: '24.04' })",
     image: [
       'https://cloud-images.ubuntu.com/releases/noble/release',
@@ -43,9 +32,6 @@ const SYSTEMS: Readonly<Record<Choices['os'], System>> = {
   },
   flatcar: {
     os: "MachineOs.flatcar({ release: '4593.2.5' })",
-    kubernetes: 'KubernetesPrograms.bakery()',
-    runtime: "ContainerRuntime.containerd({ version: '2.1' })",
-    balancers: "BalancerPrograms.bakery({ haproxy: { version: '3.2.5' }, keepalived: { version: '2.3.1' } })",
     image: [
       'https://stable.release.flatcar-linux.net/amd64-usr/4593.2.5',
       'flatcar_production_qemu_image.img',
@@ -63,26 +49,19 @@ export function kubeadmParts(choices: Choices): readonly Part[] {
 }
 
 function distribution({ release, os }: Choices): Part {
-  const { kubernetes, runtime, props = '' } = SYSTEMS[os];
+  const { props = '' } = SYSTEMS[os];
   return {
-    imports: {
-      'kvorum/kubeadm': [
-        ...['ClusterNetwork', 'ClusterSecrets', 'ContainerRuntime', 'Kubeadm', 'KubernetesPrograms'],
-        'KubernetesVersion',
-      ],
-    },
+    imports: { 'kvorum/kubeadm': ['ClusterNetwork', 'ClusterSecrets', 'Kubeadm', 'KubernetesVersion'] },
     code: `distribution: new Kubeadm({
   kubernetesVersion: KubernetesVersion.of('${release}'),
   // Create them with \`npx kvorum secrets init secrets\`.
   secrets: ClusterSecrets.fromDirectory('secrets'),
-  programs: ${kubernetes},
-  runtime: ${runtime},
   network: ClusterNetwork.flannel({ podSubnet: '10.244.0.0/16' }),
   // The CIS benchmark, verified kubelets, Pod Security baseline, and automatic certificate renewal.
   hardening: true,
-${props}  // For the etcd backups: any image with a shell and curl.
-  toolImage: 'docker.io/curlimages/curl:8.14.1',
-}),
+  // /etc/hosts lists only the masters and the host itself, so a new worker changes no other host.
+  hostsFile: 'masters',
+${props}}),
 // A snapshot every six hours, on the masters. Add offCluster to copy them to another place, too.
 // A backup must leave 17 % of the disk free, because the kubelet evicts Pods below 15 %.
 etcd: { backup: { minimumFree: 17 } },
@@ -231,33 +210,15 @@ const state = {
 }
 
 /** Nodes reach the API through their own haproxy. Clients get a virtual IP, or the cloud's load balancer. */
-function endpoint({ cluster, os, infrastructure: machines }: Choices): Part {
-  const above = `/** The name and port of the API, and where its balancers come from. */
-const api = {
-  name: 'api.${cluster}.internal',
-  port: 8443,
-  ca: Kubeadm.CA_FILE,
-  programs: ${SYSTEMS[os].balancers},
-};
-`;
-  const names = ['BalancerPrograms', 'NodeLocalEndpoint'];
-  if (machines === 'yandex') {
-    return { imports: { 'kvorum/balancer': names }, above, code: 'endpoint: new NodeLocalEndpoint(api),\n' };
-  }
+function endpoint({ infrastructure: machines }: Choices): Part {
+  const imports = { 'kvorum/balancer': ['NodeLocalEndpoint'] };
+  const about = '// Each node reaches the API through its own haproxy. The port cannot change later.';
+  if (machines === 'yandex') return { imports, code: `${about}\nendpoint: new NodeLocalEndpoint({ port: 7445 }),\n` };
   return {
-    imports: { 'kvorum/balancer': [...names, 'KeepalivedEndpoint'] },
-    above,
-    code: `endpoint: new NodeLocalEndpoint({
-  ...api,
-  // The address for kubectl: a free one in the masters' subnet. It moves if a master fails.
-  public: new KeepalivedEndpoint({
-    ...api,
-    on: 'masters',
-    interface: ${machines === 'libvirt' ? 'LibvirtHosts.INTERFACE' : "'eth0'"},
-    subnet: '10.0.0.0/24',
-    virtualIp: '10.0.0.100',
-  }),
-}),
+    imports,
+    code: `${about}
+// kubectl uses the virtual IP: a free address in the masters' subnet, which moves if a master fails.
+endpoint: new NodeLocalEndpoint({ port: 7445, public: { virtualIp: '10.0.0.100', subnet: '10.0.0.0/24' } }),
 `,
   };
 }

@@ -50,9 +50,9 @@ const { enableCompileCache } = nodeModule as { enableCompileCache?: (folder: str
 enableCompileCache?.('node_modules/.cache/compiled');
 `;
 
-/** The test that every program gets. `names` are its imports from cluster.ts. */
-export const synthTest = (names: readonly string[]): string => `${importLine(['ClusterApp'], 'kvorum')}
-import { ${names.join(', ')} } from './cluster.js';
+/** The test that every program gets. */
+export const SYNTH_TEST = `${importLine(['ClusterApp'], 'kvorum')}
+import { cluster } from './cluster.js';
 
 test('the cluster has no errors, and secrets are only in secret files', () => {
   const app = ClusterApp.forTesting();
@@ -63,10 +63,11 @@ test('the cluster has no errors, and secrets are only in secret files', () => {
 });
 `;
 
-const TEST = `${synthTest(['audit', 'cluster'])}
+const TEST = `${SYNTH_TEST}
 // evaluate() decides as the API server does.
 test.each(['create', 'update', 'delete'])('requests to %s a Secret are logged without its content', (verb) => {
-  expect(audit.evaluate({ verb, resource: 'secrets', namespace: 'shop' }).level).toBe('Metadata');
+  const { audit } = cluster(ClusterApp.forTesting());
+  expect(audit?.evaluate({ verb, resource: 'secrets', namespace: 'shop' }).level).toBe('Metadata');
 });
 `;
 

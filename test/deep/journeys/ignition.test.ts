@@ -40,11 +40,11 @@ describeConformance('the journey "ignition"', { judges: labJudges() }, () => {
     await journey.init(`--os flatcar --release ${CI_RELEASE} --ssh-key ${lab.ssh.publicKey}`);
     const mirror = `mirror: '${bakeryOf(lab)}'`;
     const containerd = JSON.stringify({ version: CONTAINERD, mirrors: lab.servers.registryMirrors });
+    const balancers = `haproxy: { version: '3.2.5', ${mirror} }, keepalived: { version: '2.3.1', ${mirror} }`;
+    journey.useSoftware(`bakery({ ${mirror} })`, `containerd(${containerd})`);
     journey.edit(
-      ['haproxy: {', `haproxy: { ${mirror},`],
-      ['keepalived: {', `keepalived: { ${mirror},`],
-      ['KubernetesPrograms.bakery()', `KubernetesPrograms.bakery({ ${mirror} })`],
-      [/containerd\(.*\)/, `containerd(${containerd})`],
+      [/^/, "import { BalancerPrograms } from 'kvorum/balancer';\n"],
+      ['new NodeLocalEndpoint({', `new NodeLocalEndpoint({ programs: BalancerPrograms.bakery({ ${balancers} }),`],
       ['flatcar({', `flatcar({ contains: { containerd: '${CONTAINERD}' },`],
       ...NODES.map((name) => [`52:54:00:00:00:${NUMBERS[name]}`, macOf(addressOf(name))] as const),
     );
