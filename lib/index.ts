@@ -16,6 +16,7 @@ export type {
   DistributionInput,
   DistributionPlan,
   EndpointPlan,
+  EndpointService,
   EtcdBackupOptions,
   EtcdOptions,
   ExistingHost,

@@ -49,11 +49,11 @@ export type { BalancerExtensions, BalancerImages } from './programs';
 // Endpoints.
 export { BalancerHosts } from './balancer-hosts';
 export type { BalancerHost } from './balancer-hosts';
-export type { BalancerOptions, EndpointProps } from './endpoint-props';
+export type { BalancerEndpointProps, BalancerOptions, EndpointProps } from './endpoint-props';
 export { ExternalEndpoint } from './external-endpoint';
 export type { ExternalEndpointProps } from './external-endpoint';
 export { KeepalivedEndpoint } from './keepalived-endpoint';
-export type { KeepalivedEndpointProps } from './keepalived-endpoint';
+export type { KeepalivedEndpointProps, VirtualIpOptions } from './keepalived-endpoint';
 export { NodeLocalEndpoint } from './node-local-endpoint';
 export type { NodeLocalEndpointProps } from './node-local-endpoint';
 

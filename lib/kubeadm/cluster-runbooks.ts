@@ -13,7 +13,7 @@ import type { RunbookHost } from '../runbooks/host';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { createRejection, isRefusal } from '../runbooks/refusal';
-import { balancerFiles } from './balancers';
+import { balancersOfMasters } from './balancers';
 import { installedControlPlane, recordedFiles } from './changes/accepted-control-plane';
 import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './changes/anonymous-requests';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
@@ -33,7 +33,6 @@ import { PATCHES } from './hosts/paths';
 import { applyScriptPath } from './installer/apply-script';
 import { usesInstaller } from './installer/installed-hosts';
 import { KubernetesVersion } from './kubernetes/kubernetes-version';
-import type { KubeadmRunbooksProps } from './runbooks/cluster';
 import { hardenCluster } from './runbooks/hardening/harden-cluster';
 import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
@@ -310,18 +309,6 @@ function hostsThatMove({ hosts }: ClusterLayout, deployed: ClusterRecord): reado
   return hostsInOtherZones(deployed.hosts, Object.fromEntries(wanted));
 }
 
-/** The load balancers that the endpoint puts on the masters. */
-function balancersOf(plan: ClusterLayout): Pick<KubeadmRunbooksProps, 'balancers' | 'virtualIp' | 'virtualIpPort'> {
-  const files = balancerFiles(plan).filter(({ host }) => host === plan.firstMaster.name);
-  const balancers = files.map(({ name }) => (name === 'haproxy.cfg' ? 'haproxy' : 'keepalived'));
-  const keepalived = files.find(({ name }) => name === 'keepalived.conf');
-  const virtualIp = /virtual_ipaddress \{\s+([\d.]+)/.exec(keepalived?.text ?? '')?.[1];
-  if (virtualIp === undefined) return { balancers };
-  const haproxy = files.find(({ name }) => name === 'haproxy.cfg');
-  const port = /^frontend kube-apiserver\n +bind :(\d+)$/m.exec(haproxy?.text ?? '')?.[1];
-  return { balancers, virtualIp, ...(port === undefined ? {} : { virtualIpPort: Number(port) }) };
-}
-
 function runbooksOf(
   plan: ClusterPlan | ExistingPlan,
   joins: 'boot' | 'kubeadm',
@@ -348,7 +335,7 @@ function runbooksOf(
     tokenExpires: own !== undefined && own.props.phase !== 'bootstrap' && own.props.acceptJoins !== true,
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
-    ...balancersOf(plan),
+    ...balancersOfMasters(plan),
     ...(typeof own?.props.kubeProxy === 'string' && { kubeProxyMode: own.props.kubeProxy }),
     ...('secrets' in props ? {} : deployedFolders(props, deployed)),
   });

@@ -44,7 +44,6 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...hosts.flatMap(validateLabel),
     ...hosts.flatMap(validateZone),
     ...validateEtcd(input.etcd?.external?.version),
-    ...validateBackup(input, props.toolImage),
     ...(input.etcd?.external !== undefined && props.etcdClient === undefined
       ? [
           problem(

@@ -24,6 +24,8 @@ import type { IInfrastructure } from './roles';
 export class ExistingHosts implements IInfrastructure {
   /** `existing hosts`. */
   public readonly name = 'existing hosts';
+  /** The machines already exist. */
+  public readonly createsMachines: boolean = false;
 
   public constructor(private readonly props: ExistingHostsProps) {}
 

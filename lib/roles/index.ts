@@ -8,6 +8,7 @@ export type {
   ConfiguredHost,
   DistributionPlan,
   EndpointPlan,
+  EndpointService,
   HostMachine,
   HostParts,
   HostPlan,

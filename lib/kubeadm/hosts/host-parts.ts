@@ -97,9 +97,9 @@ export function createSharedHostParts(plan: ClusterPlan, controlPlane: ControlPl
 
 /** The units other than the runtime that pull images or download files. */
 function proxyClients(plan: ClusterPlan): readonly string[] {
-  const ofBalancers = balancerServices(plan).flatMap(({ program, programs: { _source } }) => {
-    if (_source === 'bakery') return [DOWNLOAD_UNIT];
-    return _source === 'container' ? [`${program}.service`] : [];
+  const ofBalancers = balancerServices(plan).flatMap(({ program, source }) => {
+    if (source === 'bakery') return [DOWNLOAD_UNIT];
+    return source === 'container' ? [`${program}.service`] : [];
   });
   return [...new Set([...(plan.props.programs._source === 'image' ? [] : [DOWNLOAD_UNIT]), ...ofBalancers])];
 }

@@ -5,7 +5,7 @@ import type { MachineOs } from '../../machine/config/machine-os';
 import { isVersionAtLeast } from '../../machine/schema/ignition-release';
 import type { ClusterPlan } from '../cluster-plan';
 import { HOST } from '../host-codes';
-import type { KubeadmProps } from '../kubeadm-props';
+import type { FilledKubeadmProps } from '../kubeadm-props';
 import { supportedContainerd } from '../runtime/containerd-support';
 import type { ImageNeed } from './image-needs';
 import { imageNeeds } from './image-needs';
@@ -47,13 +47,16 @@ function isSameVersion(one: string, other: string): boolean {
 }
 
 /** Warns about a Kubernetes version that the library does not know yet. */
-export function versionAdvice({ kubernetesVersion: { minor, knownMinor } }: KubeadmProps): readonly Diagnostic[] {
+export function versionAdvice({ kubernetesVersion: { minor, knownMinor } }: FilledKubeadmProps): readonly Diagnostic[] {
   const message = `Kubernetes 1.${minor} is treated like 1.${knownMinor}, the newest version that this version of kvorum knows`;
   return minor === knownMinor ? [] : [problem(HOST.newerVersion, 'distribution.kubernetesVersion', message)];
 }
 
 /** Warns about a downloaded containerd that upstream does not list for the cluster's Kubernetes version. */
-export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: KubeadmProps): readonly Diagnostic[] {
+export function containerdAdvice({
+  runtime: { _source },
+  kubernetesVersion,
+}: FilledKubeadmProps): readonly Diagnostic[] {
   const listed = supportedContainerd(kubernetesVersion);
   if (_source.type !== 'release' || listed.length === 0) return [];
   const { version } = _source.options.containerd;
@@ -66,7 +69,7 @@ export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: Ku
 
 /** Warns about hosts on which CRI-O would not find the filesystem for its btrfs driver. */
 export function btrfsAdvice(
-  { runtime: { _source } }: KubeadmProps,
+  { runtime: { _source } }: FilledKubeadmProps,
   machines: readonly MachineConfig[],
 ): readonly Diagnostic[] {
   if (_source.type !== 'crio' || _source.options.storageDriver !== 'btrfs') return [];

@@ -2,7 +2,7 @@ import type { MachineOs } from '../../machine/config/machine-os';
 import type { BalancerService } from '../balancers';
 import { balancerServices } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
-import type { KubeadmProps } from '../kubeadm-props';
+import type { FilledKubeadmProps } from '../kubeadm-props';
 import { CRIO_PLUGINS, PLUGINS } from '../runtime/runtime-files';
 
 /** Software that a program expects in a host image. */
@@ -45,7 +45,7 @@ function bySystem(os: MachineOs, installer: string, flatcar: string, other: stri
   return os.variant === 'flatcar' ? flatcar : other;
 }
 
-function kubernetesNeeds({ programs, kubernetesVersion }: KubeadmProps, os: MachineOs): readonly ImageNeed[] {
+function kubernetesNeeds({ programs, kubernetesVersion }: FilledKubeadmProps, os: MachineOs): readonly ImageNeed[] {
   if (programs._source !== 'image') return [];
   return [
     {
@@ -59,7 +59,7 @@ function kubernetesNeeds({ programs, kubernetesVersion }: KubeadmProps, os: Mach
 }
 
 function runtimeNeeds(
-  { runtime: { _source: source }, imageArchives }: KubeadmProps,
+  { runtime: { _source: source }, imageArchives }: FilledKubeadmProps,
   os: MachineOs,
 ): readonly ImageNeed[] {
   const property = 'distribution.runtime';
@@ -82,7 +82,7 @@ function runtimeNeeds(
   ];
 }
 
-function pluginNeeds({ network, programs, runtime: { _source: source } }: KubeadmProps): readonly ImageNeed[] {
+function pluginNeeds({ network, programs, runtime: { _source: source } }: FilledKubeadmProps): readonly ImageNeed[] {
   // The bakery's Kubernetes extension, the usual source for `sysext`, copies the plugins to /opt/cni/bin.
   const areInstalled =
     programs._source === 'bakery' ||
@@ -101,12 +101,12 @@ function pluginNeeds({ network, programs, runtime: { _source: source } }: Kubead
   ];
 }
 
-function balancerNeeds({ program, programs }: BalancerService, os: MachineOs): readonly ImageNeed[] {
+function balancerNeeds({ program, source }: BalancerService, os: MachineOs): readonly ImageNeed[] {
   const property = 'endpoint.programs';
-  if (programs._source === 'container' && os.images === 'podman') {
+  if (source === 'container' && os.images === 'podman') {
     return [{ item: 'podman', name: 'podman', property, alternative: 'run the balancer on other servers' }];
   }
-  if (programs._source !== 'image') return [];
+  if (source !== 'image') return [];
   const alternative = `use BalancerPrograms.${bySystem(os, 'packages', 'bakery', 'container')}()`;
   return [{ item: program, name: program, property, alternative }];
 }

@@ -1,10 +1,12 @@
 import { toPrintable } from '../../core/errors/printable';
 import { withValues } from '../../core/output/bash-source';
 import { quoteBashWord } from '../../core/output/bash-word';
+import { createsMachines as infrastructureCreatesMachines } from '../../roles/former-strategies';
 import type { PlannedHost } from '../../roles/plans';
 import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import { LIST_BUDGETS } from '../../runbooks/steps/drain';
+import { endpointServices, installerItems } from '../balancers';
 import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { workersOf } from '../cluster-plan';
@@ -37,7 +39,7 @@ export function applyScriptPath(layout: ClusterLayout): string {
 
 /** Whether the infrastructure creates and starts the machines. */
 export function createsMachines({ input }: ClusterLayout): boolean {
-  return (input.infrastructure?.name ?? 'existing hosts') !== 'existing hosts';
+  return infrastructureCreatesMachines(input.infrastructure);
 }
 
 /** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers if they have any, and joins or updates them. */
@@ -68,6 +70,7 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `(${hosts.map((host) => `[${host.name}]=${quoteBashWord(value(host) ?? '')}`).join(' ')})`;
   const joinUnits = JOIN_UNITS.flatMap((unit) => [`/etc/systemd/system/${unit}`, `unit ${unit}`]);
   const hasInstaller = usesInstaller(plan);
+  const holders = endpointServices(plan).filter(({ holdsVirtualIp }) => holdsVirtualIp === true);
   return [
     `cluster_directory=${createsMachines(plan) ? '..' : '.'}`,
     `boot_seconds=${createsMachines(plan) && props.phase !== 'steady' ? BOOT_SECONDS : 0}`,
@@ -90,6 +93,9 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `encryption_file=${ENCRYPTION_FILE}`,
     `control_plane_files=${array([...new Set([ENCRYPTION_FILE, ...componentFiles(controlPlane).map(({ path }) => path)])])}`,
     `later_files=${array(filesOfLaterVersions(props))}`,
+    `endpoint_items=${array(installerItems(endpointServices(plan)))}`,
+    `virtual_ip_items=${array(installerItems(holders))}`,
+    `virtual_ip_units=${array([...new Set(holders.flatMap(({ unit }) => unit ?? []))])}`,
     `join_units=${array(JOIN_UNITS)}`,
     `join_items=${array([...JOIN_FILES, ...joinUnits])}`,
   ];

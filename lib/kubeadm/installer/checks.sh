@@ -19,7 +19,7 @@ stop_on_problems() {
 
 inspect() {
   local in_time=(timeout "$(answer_limit 180)")
-  call "$1" inspect_host "$has_installer" "$(answer_limit 300)" > "$work/$1.facts"
+  call "$1" inspect_host "$has_installer" "$(answer_limit 300)" "${virtual_ip_units[@]}" > "$work/$1.facts"
 }
 
 # fact HOST NAME: what the inspection of a host printed under a name.

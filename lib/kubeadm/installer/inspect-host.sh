@@ -1,4 +1,4 @@
-# inspect_host HAS_INSTALLER SECONDS: runs on a host as root, and changes nothing. Each line is the name of a fact and its value:
+# inspect_host HAS_INSTALLER SECONDS VIRTUAL_IP_UNIT...: runs on a host as root, and changes nothing. Each line is a fact and its value:
 # `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
 #   joining   an earlier run has begun to join it
@@ -30,7 +30,7 @@ inspect_host() {
       [ "size:$(stat -c %s "$found" 2> /dev/null)" = "$size" ] || echo 'binaries replaced'
     done
     if [ -e /var/lib/kvorum/updating ]; then echo 'update unfinished'; fi
-    if systemctl is-active --quiet keepalived; then echo 'keepalived running'; fi
+    if [ $# -gt 2 ] && systemctl is-active --quiet "${@:3}"; then echo 'virtual-ip running'; fi
     [ -e /etc/kubernetes/admin.conf ] || return 0
     sed -n 's|^ *image: .*/kube-apiserver:|apiserver |p' /etc/kubernetes/manifests/kube-apiserver.yaml
     if kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s get --raw /readyz &> /dev/null; then echo 'api ready'; fi

@@ -43,22 +43,26 @@ step_join() {
   check_version_for_join
   stop_on_problems
   if [ ${#new[@]} = 0 ] || $only_check; then return; fi
-  # A keepalived that its peers do not know yet would take the virtual address, too. The step `balancers` starts it.
-  not_yet+=('/etc/keepalived/*' 'unit keepalived.service')
+  # A master that its peers do not know yet would take the virtual IP, too. The step `balancers` starts that service.
+  not_yet+=("${virtual_ip_items[@]}")
   join_hosts "${new[@]}"
 }
 
 # Tells the balancers and hosts files about the masters. That restarts nothing that etcd or an API server needs.
 step_balancers() {
   local host members=() running=() stopped=()
-  selection=('--only=/etc/'{haproxy/\*,keepalived/\*,hosts,cloud/templates/\*} '--only=unit '{haproxy,keepalived}.service)
+  selection=("${endpoint_items[@]/#/--only=}" '--only=/etc/'{hosts,cloud/templates/\*})
   inspect_hosts "${selected[@]}"
   for host in "${selected[@]}"; do
     if [ "${state[$host]}" = member ]; then members+=("$host"); else echo "warning: $host is ${state[$host]}: run apply.sh once it is back" >&2; fi
   done
   compare_hosts "${members[@]}"
   for host in "${changed[@]}"; do
-    if grep -q '^/etc/keepalived/' "$work/$host.items" && [ -z "$(fact "$host" keepalived)" ]; then stopped+=("$host"); else running+=("$host"); fi
+    if [ -z "$(fact "$host" virtual-ip)" ] && grep -qxFf <(printf '%s\n' "${virtual_ip_items[@]}") "$work/$host.items"; then
+      stopped+=("$host")
+    else
+      running+=("$host")
+    fi
   done
   deliver_in_turn "${running[@]}" "${stopped[@]}"
 }

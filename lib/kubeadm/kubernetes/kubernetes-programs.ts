@@ -97,7 +97,7 @@ type Source =
   | { readonly type: 'release'; readonly options: KubernetesReleaseOptions }
   | { readonly type: 'bakery'; readonly options: ReleaseSource };
 
-/** Where kubeadm, the kubelet and kubectl on the hosts come from. There is no default, because host images differ. */
+/** Where kubeadm, the kubelet and kubectl on the hosts come from. */
 export class KubernetesPrograms {
   /**
    * The host image has them in /usr/bin, with the kubelet unit and the drop-in of the kubeadm package. No public image has a
@@ -297,7 +297,7 @@ function kubeletUnit(directory: string, os: MachineOs): SystemdUnit {
     },
     service: {
       EnvironmentFile: ['-/var/lib/kubelet/kubeadm-flags.env', '-/etc/default/kubelet'],
-      ...(directory === IN_OPT && os.name === 'Fedora CoreOS' && { ExecStartPre: [relabel] }),
+      ...(directory === IN_OPT && os._traits.enforcesSelinux && { ExecStartPre: [relabel] }),
       ExecStart: [
         SystemdCommand.of(
           [

@@ -397,7 +397,7 @@ describe('runbook steps', () => {
 
   it('balancers starts the new keepalived last, delivers nothing else, and skips hosts that are down', () => {
     for (const name of ['m1', 'm2'] as const) differ(name, '/etc/keepalived/keepalived.conf', '/etc/containerd/x');
-    expect(step(['member', 'member; keepalived running', 'member', 'down'], 'balancers')).toMatchObject({
+    expect(step(['member', 'member; virtual-ip running', 'member', 'down'], 'balancers')).toMatchObject({
       status: 0,
       steps: 'install m2, install m1',
       stderr: expect.stringContaining('warning: w1 is unreachable'),
