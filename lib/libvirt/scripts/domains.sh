@@ -119,7 +119,7 @@ start() {
 }
 # shut_down HOST HYPERVISOR: asks the machine to shut down. Its power is never cut.
 shut_down() {
-  local end=$((SECONDS + ${timeout:-300})) ask=$SECONDS state
+  local end=$((SECONDS + shutdown_seconds)) ask=$SECONDS state
   mark "$1" "$2" changing
   while :; do
     state=$(power_of "$1" "$2")
