@@ -459,8 +459,14 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
   maxUnavailable: optional(integer({ min: 1, max: 1000, unit: 'workers' })),
   skipChecks: optional(list(oneOf(HOST_CHECKS), { unique: true })),
   ignorePreflightErrors: optional(
-    list(text({ pattern: /^[A-Za-z][\w.-]*$/, form: 'the name of a preflight check, for example NumCPU' }), {
-      unique: true,
-    }),
+    list(
+      text({
+        pattern: /^(?![Aa][Ll]{2}$)[A-Za-z][\w.-]*$/,
+        form: 'the name of a single preflight check, for example NumCPU',
+      }),
+      {
+        unique: true,
+      },
+    ),
   ),
 });

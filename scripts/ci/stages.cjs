@@ -48,7 +48,7 @@ const SLOW_TESTS = [
 ];
 
 const REAL_PROGRAMS = [
-  'conformance/(kubeadm/config-validate|machine/machine-hosts)',
+  'conformance/(kubeadm/config-validate|kubeadm/host-checks/host-checks|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh)',
   'conformance/etcd/etcd-backup',

@@ -1,6 +1,7 @@
 import { ExistingHosts, MultiMasterCluster } from 'kvorum';
 import type { ClusterApp, ExistingHostsProps, Replicas } from 'kvorum';
 import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
+import type { KeepalivedEndpointProps } from 'kvorum/balancer';
 import {
   ClusterNetwork,
   ClusterSecrets,
@@ -18,6 +19,7 @@ export function debianCluster(
   props: Partial<KubeadmProps> = {},
   hosts: Partial<ExistingHostsProps> = {},
   replicas: Replicas = 3,
+  place: Partial<KeepalivedEndpointProps> = {},
 ): MultiMasterCluster {
   const api = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE, programs: BalancerPrograms.packages() };
   const virtualAddress = {
@@ -43,6 +45,9 @@ export function debianCluster(
       workers: [{ name: 'w1', address: '10.77.0.21' }],
       ...hosts,
     }),
-    endpoint: new NodeLocalEndpoint({ ...api, public: new KeepalivedEndpoint({ ...api, ...virtualAddress }) }),
+    endpoint: new NodeLocalEndpoint({
+      ...api,
+      public: new KeepalivedEndpoint({ ...api, ...virtualAddress, ...place }),
+    }),
   });
 }

@@ -93,6 +93,7 @@ report_findings() {
   while read -r kind subject message <&3; do
     case $kind in
       fail | warn) add_finding "$1" "$kind" "$subject" "$message" ;;
+      note) echo "$1: $message" ;;
       containerd) report_containerd "$1" "$subject" ;;
       virtual-ip) report_virtual_ip "$1" "$subject" "$message" ;;
       before) started=$subject ;;

@@ -60,7 +60,7 @@ export function hostProfiles(plan: ClusterPlan): ReadonlyMap<string, HostProfile
       cgroups: needsCgroupV2(props, host),
       clock: true,
       address: hasInstaller,
-      interface: holdsVirtualIp && virtualIp.interface !== undefined,
+      interface: holdsVirtualIp,
       'virtual-ip': holdsVirtualIp,
       ports: hasInstaller,
       firewall: true,
@@ -91,7 +91,7 @@ function isSkipped(props: KubeadmProps, check: HostCheck): boolean {
 
 /** kubeadm compares the names in lower case. */
 function isIgnored({ ignorePreflightErrors = [] }: KubeadmProps, name: string): boolean {
-  return ignorePreflightErrors.some((given) => ['all', name.toLowerCase()].includes(given.toLowerCase()));
+  return ignorePreflightErrors.some((given) => given.toLowerCase() === name.toLowerCase());
 }
 
 function needsCgroupV2(props: KubeadmProps, host: PlannedHost): boolean {

@@ -10,9 +10,22 @@ is_in_subnet() {
   ((((a[0] ^ b[0]) << 24 | (a[1] ^ b[1]) << 16 | (a[2] ^ b[2]) << 8 | (a[3] ^ b[3])) >> (32 - ${b[4]:-32}) == 0))
 }
 
+# examine_found_interface NAME ADDRESS/LENGTH: keepalived takes the interface that has the host's address.
+examine_found_interface() {
+  [[ -n $1 && $host_state = empty ]] || return 0
+  # A network may route an address from elsewhere to its hosts, so this is no proof.
+  if [[ $2 = */* && $2 != */32 ]] && ! is_in_subnet "$virtual_ip" "$2"; then
+    report warn "the virtual IP $virtual_ip is not in the subnet of its address $2 on $1, so clients may not reach it. Correct \`virtualIp\`"
+  elif ip -o -4 address show scope global | awk -v own="$1" '$2 != own { found = 1 } END { exit !found }'; then
+    report note "it has several interfaces, and will hold the virtual IP on $1"
+  fi
+  return 0
+}
+
 examine_interface() {
   local given=$virtual_ip_interface right cidr has_subnet=false advice
-  read -r _ right _ < <(ip -o address show to "$own_address")
+  read -r _ right _ cidr _ < <(ip -o address show to "$own_address")
+  if [ -z "$given" ]; then examine_found_interface "$right" "$cidr" && return; fi
   advice="its address is on ${right:-no interface}. Correct \`interface\`, or remove it, so that each host finds its own"
   ip link show dev "$given" &> /dev/null || { report_problem "it has no interface $given for the virtual IP; $advice" && return; }
   while read -r _ _ _ cidr _; do

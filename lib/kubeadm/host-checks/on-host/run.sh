@@ -1,4 +1,4 @@
-# A check is a function `examine_NAME`. It prints lines: `fail NAME MESSAGE`, `warn NAME MESSAGE`, or a fact for host-checks.sh.
+# A check is a function `examine_NAME`. It prints lines: `fail`, `warn` or `note` with its NAME and a message, or a fact for host-checks.sh.
 
 # run_checks HAS_INSTALLER STATE ADDRESS CHECKS PEER...: runs those of the checks that the host's profile has, side by side.
 run_checks() {

@@ -88,6 +88,17 @@ describeConformance('the host checks', { judges: ['nft', 'curl', 'openssl', 'she
     expect(text.match(/its address is on lan/g)).toHaveLength(3);
   });
 
+  it('name the interface that keepalived will find, on a master that has several', async () => {
+    const script = `on m1 'ip link add nat type veth; ip address add 10.0.2.15/24 dev nat'
+      on m2 'ip address flush dev eth0; ip address add 10.77.0.12/26 dev eth0'; check_hosts`;
+    const { code, stdout } = await hosts.run(script, {}, {}, { interface: undefined });
+    expect([code, ...stdout.trimEnd().split('\n')]).toEqual([
+      0,
+      'm1: it has several interfaces, and will hold the virtual IP on eth0',
+      expect.stringMatching(/^warning: m2: the virtual IP 10\.77\.0\.100 is not in the subnet of .*\/26 on eth0/),
+    ]);
+  });
+
   it('report ports in use, except by the haproxy of an interrupted run', async () => {
     const { found, text } = await check(
       `listen m1 2379 etcd; listen m1 10257 other; listen m2 8443 haproxy; listen w1 8443 nginx; listen w1 2379 etcd; check_hosts`,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 import type { ExistingHostsProps } from 'kvorum';
+import type { KeepalivedEndpointProps } from 'kvorum/balancer';
 import { ClusterSecrets, ContainerRuntime, KubernetesPrograms } from 'kvorum/kubeadm';
 import type { ContainerRuntimeOptions, KubeadmProps, RegistryMirror } from 'kvorum/kubeadm';
 
@@ -47,6 +48,7 @@ export class MockHosts {
     script: string,
     props: Partial<KubeadmProps> = {},
     hosts: Partial<ExistingHostsProps> = {},
+    place: Partial<KeepalivedEndpointProps> = {},
   ): Promise<Outcome> {
     const output = this.path(`synth-${++this.runs}`);
     writeFileSync(this.path('requests'), '');
@@ -56,7 +58,7 @@ export class MockHosts {
       programs: KubernetesPrograms.release({ mirror: 'http://10.77.0.1/release' }),
       runtime: ContainerRuntime.containerdPackage(mirrors()),
     };
-    debianCluster(app, { ...usual, ...props }, hosts);
+    debianCluster(app, { ...usual, ...props }, hosts, 3, place);
     app.synth();
     rmSync(this.path('out'), { force: true });
     symlinkSync(join(output, 'out'), this.path('out'));
