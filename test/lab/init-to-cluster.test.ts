@@ -1,5 +1,5 @@
 /**
- * What a new user does, with the packed package: the commands of the first tutorial, on unmodified Debian hosts.
+ * What a new user does, with the packed package: the commands of the first tutorial, on Debian hosts, one of them used.
  * Each test starts where the one before has ended.
  */
 import { existsSync, readFileSync, renameSync } from 'node:fs';
@@ -14,13 +14,14 @@ import { modeOf, pathsBelow } from '../support/folders';
 import { inSequence } from '../support/steps';
 import { expectHardened } from './hardening';
 import { PRINT_STATE } from './host-state';
-import { Journey, MASTERS, TUTORIAL } from './journey';
+import { Journey, MASTERS, TUTORIAL, VIRTUAL_IP } from './journey';
 import { labJudges } from './releases';
 import { deployEcho, waitForTraffic } from './traffic';
 
 jest.setTimeout(1_200_000);
 
 const NODES = [...MASTERS, 'worker-0'];
+const USED = 'master-1';
 
 describeConformance('the program from kvorum init on stock Debian', { judges: labJudges() }, () => {
   const journey = new Journey('init');
@@ -34,7 +35,8 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
 
   beforeAll(async () => {
     await journey.start();
-    await journey.boot(...NODES);
+    await journey.bootUsed(USED);
+    await journey.boot(...NODES.filter((name) => name !== USED));
     reader = journey.reader;
     ({ home, project } = reader);
   });
@@ -46,6 +48,10 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
     const commands = blocksOf(readme).flatMap(({ text }) => text.trim().split('\n'));
     expect(commands.filter((line) => !commandsOf(TUTORIAL).includes(line))).toEqual(['git add kvorum.lock.json']);
     journey.useMirrors();
+    journey.edit(
+      ['{ MachineOs }', '{ MachineOs, TimeSync }'],
+      ["'10.0.0.11'", "'10.0.0.11', parts: [new TimeSync({ servers: ['10.0.0.1'] })]"],
+    );
   });
 
   step('kvorum apply asks, creates the cluster, and leaves a verified backup and a lock', async () => {
@@ -82,6 +88,15 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
 
   step('is hardened: file permissions, flags, verified kubelets, seccomp and Pod Security', async () => {
     await expectHardened(lab, kubeconfig, { masters: MASTERS, workers: ['worker-0'] });
+  });
+
+  step('the used host keeps chrony, has got CA certificates, and only one master has the virtual IP', async () => {
+    const used = lab.host(USED);
+    expect(await used.exec('chronyc -n sources')).toContain('10.0.0.1');
+    expect(await used.exec('cat /etc/ssl/certs/ca-certificates.crt')).toContain('BEGIN CERTIFICATE');
+    expect(await used.exec('cat /etc/keepalived/interface.conf')).toBe('interface enp2s0\n');
+    const addresses = await lab.execOn(MASTERS, `ip -oneline address show to ${VIRTUAL_IP}`);
+    expect(addresses.filter((line) => line !== '')).toHaveLength(1);
   });
 
   step('CoreDNS runs on two nodes', async () => {

@@ -72,6 +72,11 @@ export class Journey {
     await this.lab.addStockHosts(Object.fromEntries(Object.entries(NUMBERS).filter(([name]) => names.includes(name))));
   }
 
+  /** Boots a host that somebody has set up by hand. */
+  public async bootUsed(name: keyof typeof NUMBERS): Promise<void> {
+    await this.lab.addStockHosts({ [name]: NUMBERS[name] }, { isUsed: true });
+  }
+
   /** Creates the program and the keys as the tutorial does, with more options for `kvorum init`. */
   public async init(options = ''): Promise<void> {
     await this.reader.follow(TUTORIAL, 'Create the program', (text) => text.replace('--yes', `--yes ${options}`));
