@@ -146,6 +146,14 @@ const GROUPS = {
     row('kubeadm cluster of 1,000 hosts / 100', thousand, hundred, 'at most 11');
   },
 
+  installer() {
+    const { hundred, thousand } = measure(
+      { hundred: run('kubeadm', 97, 'installer'), thousand: run('kubeadm', 997, 'installer') },
+      few,
+    );
+    row('kubeadm cluster of 1,000 Debian hosts / 100', thousand, hundred, 'at most 11');
+  },
+
   runbooks() {
     for (const count of [1, 30]) {
       const { full, without } = measure(

@@ -1,4 +1,5 @@
 // A kubeadm cluster with three masters, without runbooks: kubeadm.cjs WORKERS, which writes its files into the current folder.
+// kubeadm.cjs WORKERS installer has Debian hosts, with the options that `kvorum init` writes.
 // kubeadm.cjs configs FOLDER only transpiles the Butane configs of such a folder, and writes both files of each.
 const { execFileSync } = require('node:child_process');
 const { mkdirSync, readdirSync, readFileSync, writeFileSync } = require('node:fs');
@@ -7,9 +8,9 @@ const { join } = require('node:path');
 const { Butane } = require('../../build/machine');
 const { cpuOf, print } = require('./program.cjs');
 
-const [what, folder] = process.argv.slice(2);
+const [what, option] = process.argv.slice(2);
 
-function transpileAll() {
+function transpileAll(folder) {
   const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.bu'));
   const texts = files.map((name) => readFileSync(join(folder, name), 'utf8'));
   return cpuOf(() => {
@@ -23,7 +24,7 @@ function transpileAll() {
   });
 }
 
-function synth(workers) {
+function synth(workers, hasInstaller) {
   const { ClusterApp, ExistingHosts, MultiMasterCluster } = require('../../build');
   const { BalancerPrograms, NodeLocalEndpoint } = require('../../build/balancer');
   const kubeadm = require('../../build/kubeadm');
@@ -38,25 +39,25 @@ function synth(workers) {
       runbooks: false,
       distribution: new Kubeadm({
         kubernetesVersion: KubernetesVersion.of('1.36.3'),
-        phase: 'bootstrap',
         secrets: ClusterSecrets.fromDirectory('secrets'),
-        programs: KubernetesPrograms.inImage(),
-        runtime: ContainerRuntime.crio(),
+        programs: hasInstaller ? KubernetesPrograms.release() : KubernetesPrograms.inImage(),
+        runtime: hasInstaller ? ContainerRuntime.containerdPackage() : ContainerRuntime.crio(),
+        ...(hasInstaller ? { hostsFile: 'masters', hardening: true } : { phase: 'bootstrap' }),
         network: ClusterNetwork.none({ podSubnet: '10.244.0.0/16' }),
       }),
       infrastructure: new ExistingHosts({
-        os: MachineOs.altContainer(),
+        os: hasInstaller ? MachineOs.debian({ release: '13' }) : MachineOs.altContainer(),
         parts: [new TimeSync({ servers: ['ntp.example.org'] })],
         masters: [1, 2, 3].map((i) => ({ name: `master${i}`, address: address(i) })),
         workers: Array.from({ length: workers }, (_, i) => ({ name: `worker${i}`, address: address(i + 10) })),
       }),
       endpoint: new NodeLocalEndpoint({
         ...{ name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE },
-        programs: BalancerPrograms.inImage(),
+        programs: hasInstaller ? BalancerPrograms.packages() : BalancerPrograms.inImage(),
       }),
     });
     app.synth();
   });
 }
 
-print({ cpu: what === 'configs' ? transpileAll() : synth(Number(what)) });
+print({ cpu: what === 'configs' ? transpileAll(option) : synth(Number(what), option === 'installer') });

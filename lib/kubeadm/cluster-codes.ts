@@ -330,4 +330,49 @@ export const CLUSTER = {
     fix: 'give every host a fixed address, and MachineOs.debian() or MachineOs.ubuntu()',
     source: 'kvorum',
   }),
+  oidcWithOwnFile: defineFinding('kubeadm', {
+    code: 'KV6637',
+    level: 'error',
+    title: '`oidc` is combined with an authentication file of the program',
+    explanation:
+      'The API server reads only one AuthenticationConfiguration, and `oidc` is written into that of kvorum.',
+    fix: 'remove the file, or leave `oidc` out and add the issuer to `jwt` in the file',
+    source: 'kube-apiserver',
+  }),
+  containerdSettings: defineFinding('kubeadm', {
+    code: 'KV6638',
+    level: 'error',
+    title: "a host's containerd settings cannot work",
+    explanation: 'The container runtime would ignore them, or would not start containers with them.',
+    fix: 'change the setting that the message names',
+    source: 'containerd',
+  }),
+  overwrittenConfig: defineFinding('kubeadm', {
+    code: 'KV6639',
+    level: 'warning',
+    title: "the program's containerd config is overwritten",
+    explanation: 'A packaged containerd gets the generated config for its version before each start.',
+    fix:
+      'remove the file, and set `containerd` of the host or its group. With that option, the host also imports ' +
+      '/etc/containerd/conf.d/*.toml',
+    source: 'kvorum',
+  }),
+  unreadDropIn: defineFinding('kubeadm', {
+    code: 'KV6640',
+    level: 'warning',
+    title: "a host's containerd config does not import a drop-in file",
+    explanation: 'Only hosts that have the option `containerd` import /etc/containerd/conf.d/*.toml.',
+    fix: 'set `containerd: {}` for the host or its group',
+    source: 'kvorum',
+  }),
+  replacingDropIn: defineFinding('kubeadm', {
+    code: 'KV6641',
+    level: 'warning',
+    title: 'a drop-in file discards the CRI settings of containerd',
+    explanation:
+      "In containerd 1.x, an imported file replaces a plugin's whole section. The cgroup driver, the pause image and " +
+      'the registry mirrors are lost unless the file repeats them.',
+    fix: 'move the settings to `containerd.runtimes` or `containerd.config` of the host or its group',
+    source: 'containerd',
+  }),
 } as const;

@@ -3,7 +3,7 @@ import { seedNetwork } from '../machine/cloud-init/netplan';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { BlockDevice } from '../machine/entries/block-device';
-import { CONTAINER_FILESYSTEM_SETTING, DataDisk } from '../machine/parts/data-disk';
+import { CONTAINER_DIRECTORY_SETTING, CONTAINER_FILESYSTEM_SETTING, DataDisk } from '../machine/parts/data-disk';
 import { Hostname } from '../machine/parts/hostname';
 import { HostNetwork } from '../machine/parts/network/host-network';
 import { SystemdCommand } from '../systemd/command';
@@ -75,7 +75,7 @@ export function guestParts({ role, address, mac, parts }: Domain, settings: Sett
 export function containerDisk(config: MachineConfig): IMachinePart {
   const [unit, mountPoint] = config._hasUnit('crio.service')
     ? ['crio.service', '/var/lib/containers']
-    : ['containerd.service', '/var/lib/containerd'];
+    : ['containerd.service', config._setting(CONTAINER_DIRECTORY_SETTING) ?? '/var/lib/containerd'];
   const name = SERIALS.containers;
   return new DataDisk({
     name,

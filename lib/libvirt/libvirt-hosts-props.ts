@@ -1,17 +1,5 @@
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
-import {
-  exactlyOneOf,
-  flag,
-  integer,
-  jsonObject,
-  list,
-  map,
-  object,
-  oneOf,
-  optional,
-  required,
-  text,
-} from '../core/schema/schema';
+import { exactlyOneOf, flag, integer, list, map, object, oneOf, optional, required, text } from '../core/schema/schema';
 import { IP_FORM } from '../core/values/host';
 import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import type { IMachinePart } from '../machine/config/machine';
@@ -19,7 +7,7 @@ import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-schemas';
 import { INTERFACE_PATTERN, MAC_PATTERN } from '../machine/entries/patterns';
 import type { NodeOptions } from '../topology/host';
-import { TAINTS } from '../topology/taints';
+import { NODE_OPTIONS } from '../topology/node-options';
 
 /** An operating system image in the qcow2 format, plain or compressed with xz, gzip or bzip2. */
 export interface LibvirtImage {
@@ -85,7 +73,7 @@ export interface Hypervisor {
   readonly state?: 'active' | 'leaving' | 'lost';
 }
 
-/** What nodes get when they join. A change applies only to new machines. */
+/** The settings of nodes. Labels and taints apply only when a node joins. */
 export interface LibvirtNodeOptions extends NodeOptions {
   /**
    * Labels of the node.
@@ -142,7 +130,7 @@ export interface LibvirtMasters extends LibvirtMachines {
   readonly etcdDiskSize?: number;
 }
 
-/** Settings of a single host. Its `labels` and `kubelet` add to those of its role, and its `taints` replace them. */
+/** Settings of a single host. Its `taints` replace those of its role, and its other node options add to them. */
 export interface LibvirtHostOptions extends LibvirtNodeOptions {
   /**
    * The name of its hypervisor.
@@ -277,7 +265,7 @@ const SERIAL = {
   form: 'at most 20 lower-case letters, digits and hyphens; not root, etcd or containers, and not ending in -part1',
 };
 
-const NODE = { labels: optional(map(text())), taints: optional(TAINTS), kubelet: optional(jsonObject()) };
+const NODE = { labels: optional(map(text())), ...NODE_OPTIONS };
 
 const MACHINES = {
   ...NODE,

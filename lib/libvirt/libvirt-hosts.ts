@@ -18,6 +18,7 @@ import type { ClusterChoice, IInfrastructure } from '../roles/roles';
 import { runbookName } from '../roles/runbook-hosts';
 import type { ClusterStep } from '../topology/cluster-step';
 import { HostAddress } from '../topology/host-address';
+import { mergeNodeOptions } from '../topology/node-options';
 import { bootNotes } from './boot-notes';
 import { describeDomains, waitingDomains } from './changes/describe-domains';
 import type { Domain } from './domain';
@@ -160,11 +161,7 @@ export class LibvirtHosts implements IInfrastructure {
 /** A node's options. Unset options are left out, so that the lock does not record them. */
 function nodeOptions(ofRole: LibvirtNodeOptions, own: LibvirtNodeOptions): LibvirtNodeOptions {
   const taints = own.taints ?? ofRole.taints;
-  return {
-    ...((ofRole.labels ?? own.labels) && { labels: { ...ofRole.labels, ...own.labels } }),
-    ...((ofRole.kubelet ?? own.kubelet) && { kubelet: { ...ofRole.kubelet, ...own.kubelet } }),
-    ...(taints && { taints }),
-  };
+  return { ...mergeNodeOptions(ofRole, own), ...(taints && { taints }) };
 }
 
 function steps(folder: string, { os }: Settings): MachinePlan {

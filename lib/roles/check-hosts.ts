@@ -1,5 +1,7 @@
 import type { IConstruct } from 'constructs';
 
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
@@ -11,6 +13,7 @@ import { notOfHosts } from '../core/values/ip';
 import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/values/labels';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host } from '../topology/host';
+import { NODE_OPTIONS } from '../topology/node-options';
 import type { HostTaint } from '../topology/taints';
 import { TAINTS } from '../topology/taints';
 import type { ClusterContext } from './cluster-context';
@@ -38,6 +41,8 @@ export interface HostFields {
   readonly labels?: unknown;
   readonly taints?: unknown;
   readonly kubelet?: unknown;
+  readonly packages?: unknown;
+  readonly containerd?: unknown;
   readonly bootstrapped?: unknown;
 }
 
@@ -64,20 +69,26 @@ export function checkHostFields(fields: HostFields, at: string, problems: HostPr
     report('bootstrapped', 'the value has the wrong type', bootstrapped, 'true or false');
   }
   if (labels !== undefined) checkLabels(labels, report);
-  if (taints !== undefined) checkTaints(taints, `${at}.taints`, problems);
+  const ofSchemas = [
+    ...(taints === undefined ? [] : validateTaints(taints, `${at}.taints`)),
+    ...(['packages', 'containerd'] as const).flatMap((key) =>
+      fields[key] === undefined ? [] : checkSchema(NODE_OPTIONS[key].shape, fields[key], `${at}.${key}`, ANY_TARGET),
+    ),
+  ];
+  for (const { type, details } of ofSchemas) problems.add(type, details);
   if (kubelet !== undefined && !isPlain(kubelet)) {
     report('kubelet', 'the settings are not an object', kubelet, 'fields of a KubeletConfiguration');
   }
 }
 
-function checkTaints(taints: unknown, property: string, problems: HostProblems): void {
+/** Reports invalid and repeated taints. */
+export function validateTaints(taints: unknown, property: string): readonly Diagnostic[] {
   const wrong = checkSchema(TAINTS, taints, property, ANY_TARGET);
-  for (const { type, details } of wrong) problems.add(type, details);
-  if (wrong.length > 0 || !Array.isArray(taints)) return;
+  if (wrong.length > 0 || !Array.isArray(taints)) return wrong;
   const names = (taints as readonly HostTaint[]).map(({ key, effect }) => `${key}:${effect}`);
   const given = names.find((name, i) => names.indexOf(name) < i);
-  if (given !== undefined)
-    problems.add(TOPOLOGY.badHost, { message: 'two taints have the same key and effect', property, given });
+  if (given === undefined) return [];
+  return [problem(TOPOLOGY.badHost, property, 'two taints have the same key and effect', { given })];
 }
 
 /** Whether a value is a valid node label value. */

@@ -2,7 +2,7 @@ import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import type { MachinePlatform } from '../machine/config/platform';
 import type { NodeOptions, SshAccess } from '../topology/host';
-import type { HostGroup } from './host-group';
+import type { HostGroup, KubeadmHostGroup } from './host-group';
 
 /** An existing host. */
 export interface ExistingHost extends NodeOptions {
@@ -91,12 +91,12 @@ export interface ExistingHostsProps {
    */
   readonly installerSsh?: SshAccess;
   /**
-   * Options for all hosts of a group, by the name of the group: labels, taints, disruptions, kubelet options, SSH
-   * access. For distributions with node groups, such as Deckhouse.
+   * Options for all hosts of a group, by the name of the group: labels, taints and kubelet settings. `Kubeadm` also takes
+   * packages and containerd settings; Deckhouse takes the fields of a NodeGroup, and SSH access.
    *
    * @default - nothing
    */
-  readonly groups?: Readonly<Record<string, HostGroup>>;
+  readonly groups?: Readonly<Record<string, HostGroup | KubeadmHostGroup>>;
   /**
    * The operating system of all hosts, for distributions that write machine configs.
    *

@@ -11,6 +11,7 @@ import type { MachinePlatform } from '../machine/config/platform';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host, HostRole } from '../topology/host';
 import { HostAddress } from '../topology/host-address';
+import { NODE_OPTIONS } from '../topology/node-options';
 import { tolerated } from '../topology/quorum';
 import { checkGroups } from './check-groups';
 import { checkAddress, checkHostFields, checkMasterCount, checkUnique, HostProblems } from './check-hosts';
@@ -109,7 +110,17 @@ function readHosts(
 }
 
 // Only workers have groups of their own.
-const FIELDS = ['name', 'address', 'zone', 'labels', 'taints', 'kubelet', 'bootstrapped', 'ssh', 'os', 'parts'];
+const FIELDS = [
+  'name',
+  'address',
+  'zone',
+  'labels',
+  ...Object.keys(NODE_OPTIONS),
+  'bootstrapped',
+  'ssh',
+  'os',
+  'parts',
+];
 const WORKER_FIELDS = [...FIELDS, 'group'];
 // The fields that have a different form in a planned host.
 const OWN_FIELDS = ['address', 'os', 'parts'];

@@ -1,8 +1,18 @@
 import type { LabelSelector } from '../deckhouse/kinds/node-group-instances';
 import type { NodeGroupTraits } from '../deckhouse/kinds/node-group-spec';
-import type { SshAccess } from '../topology/host';
+import type { NodeOptions, SshAccess } from '../topology/host';
 
-/** Options for all hosts of a node group. For distributions with node groups, such as Deckhouse. */
+/** Options for all hosts of a group in a `Kubeadm` cluster. A host's own options add to them, and its values win. */
+export interface KubeadmHostGroup extends NodeOptions {
+  /**
+   * Labels of the nodes. A node gets them when it joins; for a running one, `kvorum apply` prints the kubectl command.
+   *
+   * @default - none
+   */
+  readonly labels?: Readonly<Record<string, string>>;
+}
+
+/** Options for all hosts of a node group in a Deckhouse cluster. */
 export interface HostGroup extends NodeGroupTraits {
   /**
    * SSH access to the hosts of the group.

@@ -1,11 +1,15 @@
 import type { SecretValue } from '../core/secrets/secret-value';
+import type { ContainerdSettings } from './containerd-settings';
 import type { HostAddress } from './host-address';
 import type { HostTaint } from './taints';
 
 /** The role of a host in the cluster. */
 export type HostRole = 'master' | 'worker' | 'arbiter';
 
-/** The settings that a host's node gets when it joins a `Kubeadm` cluster. A change applies only to new machines. */
+/**
+ * The settings of a node in a `Kubeadm` cluster. On Debian and Ubuntu, `kvorum apply` delivers a change, except to taints.
+ * Otherwise it applies only to new machines.
+ */
 export interface NodeOptions {
   /**
    * Taints of the node. A master also keeps the control plane taint.
@@ -20,6 +24,19 @@ export interface NodeOptions {
    * @default - those of all hosts
    */
   readonly kubelet?: Readonly<Record<string, unknown>>;
+  /**
+   * Packages to install from the host's apt sources. One that leaves the list stays installed. On a system that boots from
+   * Ignition, the synth fails with KV5651.
+   *
+   * @default - none
+   */
+  readonly packages?: readonly string[];
+  /**
+   * Additions to the containerd configuration: other runtimes, the data folder. With CRI-O, the synth fails with KV6638.
+   *
+   * @default - none
+   */
+  readonly containerd?: ContainerdSettings;
 }
 
 /** A host of a cluster: an existing machine, or a planned one. */

@@ -1,4 +1,5 @@
 import type { FindingDetails } from '../core/errors/error';
+import { withoutAbsent } from '../core/schema/fields-at';
 import { BlockDevice } from '../machine/entries/block-device';
 import { DataDisk } from '../machine/parts/data-disk';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -72,7 +73,8 @@ export function plannedMachines(
   ): readonly PlannedMachine[] => {
     const names = Array.from({ length: count }, (_, i) => `${role}-${i}`);
     const dealt = assignZones(names, zones, deployed);
-    const { taints, kubelet } = own;
+    const { nodeLabels: labels, taints, kubelet, packages, containerd } = own;
+    const options = withoutAbsent({ labels, taints, kubelet, packages, containerd });
     const disks = role === 'master' ? [ETCD_DISK] : [];
     const platform = os.setup === 'ignition' ? ({ platform: 'yandex' } as const) : {};
     const machine = { os, ...platform, parts: [...disks, ...parts, ...(own.parts ?? [])] };
@@ -86,8 +88,7 @@ export function plannedMachines(
           address: HostAddress.fixed(address),
           zone: subnet.zone,
           machine,
-          ...(taints && { taints }),
-          ...(kubelet && { kubelet }),
+          ...options,
         },
         subnet,
         address,

@@ -8,7 +8,6 @@ import {
   flag,
   instance,
   integer,
-  jsonObject,
   list,
   map,
   object,
@@ -22,7 +21,7 @@ import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-schemas';
 import type { NodeOptions } from '../topology/host';
-import { TAINTS } from '../topology/taints';
+import { NODE_OPTIONS } from '../topology/node-options';
 import type { YandexPlatform } from './facts/platforms';
 import { YANDEX_PLATFORMS } from './facts/platforms';
 import type { YandexQuotas } from './facts/quotas';
@@ -85,6 +84,12 @@ export interface YandexMachines extends NodeOptions {
    * @default - none
    */
   readonly serviceAccountId?: string;
+  /**
+   * Labels of the Kubernetes nodes. A node gets them when it joins.
+   *
+   * @default - none
+   */
+  readonly nodeLabels?: Readonly<Record<string, string>>;
 }
 
 /** The masters: as many as `replicas` of the cluster. */
@@ -242,8 +247,8 @@ const MACHINES: FieldsOf<YandexMachines> = {
   publicAddresses: optional(either(flag(), list(text(IPV4_FORM), { unique: true }))),
   allow: optional(list(RULE)),
   serviceAccountId: MACHINE_FIELDS.serviceAccountId,
-  taints: optional(TAINTS),
-  kubelet: optional(jsonObject()),
+  nodeLabels: optional(map(text())),
+  ...NODE_OPTIONS,
 };
 
 /** Whether the network is an existing one. */

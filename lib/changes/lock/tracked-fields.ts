@@ -49,7 +49,17 @@ export const OF_VERSION_1: TrackedFields = {
 
 /** Props that have been tracked since they were introduced. If an older record lacks one, the cluster does not set it. */
 const ALWAYS_TRACKED: TrackedFields = {
-  kubeadm: ['anonymousRequests', 'auditLog', 'certSANs', 'encryptionKeyNumber', 'folders', 'hardening'],
+  kubeadm: [
+    'anonymousRequests',
+    'auditLog',
+    'certSANs',
+    'encryptionKeyNumber',
+    'fileContents',
+    'folders',
+    'hardening',
+    'oidc',
+  ],
+  machine: ['containerd', 'labels', 'taints'],
 };
 
 /** Fields that are tracked only if a record lists them. Some releases left out secrets without saying so. */
@@ -92,7 +102,7 @@ export function isTracked(
   const steps = splitPath(property);
   let longest = -1;
   let isIn = false;
-  for (const row of [...rows, ...(ALWAYS_TRACKED[object] ?? []), ...(NOT_IMPLIED[object] ?? [])]) {
+  for (const row of [...rows, ...(ALWAYS_TRACKED[kindOf(object)] ?? []), ...(NOT_IMPLIED[object] ?? [])]) {
     const isOut = row.startsWith('!');
     const wanted = row === '*' ? [] : splitPath(isOut ? row.slice(1) : row);
     if (wanted.length <= longest || !wanted.every((step, i) => (step === '*' ? i < steps.length : step === steps[i])))

@@ -4,6 +4,7 @@ import type { ClusterContext } from '../../roles/cluster-context';
 import { TOPOLOGY } from '../../topology/codes';
 import type { Host } from '../../topology/host';
 import { groupOf } from '../../topology/host';
+import { givenNodeOptions } from '../../topology/node-options';
 
 /**
  * The cluster's hosts, with the first master marked as joined because dhctl sets it up. If the program sets this for
@@ -30,7 +31,13 @@ export function dhctlHost(hosts: readonly Host[], firstMaster: Host | undefined)
 export function rejectHostSettings({ chart }: ClusterContext, hosts: readonly Host[], errors: ErrorCollector): void {
   for (const host of hosts) {
     const { name, labels = {} } = host;
-    for (const option of (['taints', 'kubelet'] as const).filter((key) => host[key] !== undefined)) {
+    for (const option of givenNodeOptions(host)) {
+      if (option === 'packages' || option === 'containerd') {
+        const message = `the host ${name} has \`${option}\`, which is only for Kubeadm`;
+        const fix = 'leave it out, and add a NodeGroupConfiguration for its group';
+        errors.add(new KvorumError(TOPOLOGY.badHost, chart, { message, property: 'infrastructure', fix }));
+        continue;
+      }
       const message = `the host ${name} has \`${option}\`, which Deckhouse sets for groups of nodes`;
       const fix = `set it for its group: groups: { ${groupOf(host)}: { ${option}: ... } } next to the hosts`;
       errors.add(new KvorumError(TOPOLOGY.badHost, chart, { message, property: 'infrastructure', fix }));

@@ -5,6 +5,7 @@ import { Duration } from '../../core/values/duration';
 import type { NodeOptions } from '../../topology/host';
 import { CLUSTER } from '../cluster-codes';
 import type { ClusterPlan } from '../cluster-plan';
+import { hostsWithDistinct, optionPath } from '../hosts/host-groups';
 import type { KubeadmProps } from '../kubeadm-props';
 import { KUBELET_FIELDS, KUBELET_FIELDS_SINCE } from './kubelet-fields';
 import type { KubeletValues } from './kubelet-values';
@@ -98,13 +99,12 @@ export function enforcedCgroups({
 }
 
 /** Reports settings that a kubelet would ignore or exit with. A problem that several hosts share is reported once. */
-export function validateKubelet({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
+export function validateKubelet({ props, hosts, input }: ClusterPlan): readonly Diagnostic[] {
   const { minor } = props.kubernetesVersion;
   const ofAll = props.kubelet === undefined ? 'distribution.extraArgs.kubelet' : 'distribution.kubelet';
   const common = validateField(props.kubelet ?? {}, ofAll, minor);
-  const different = new Map([...hosts].reverse().map((host) => [JSON.stringify(host.kubelet), host]));
-  const own = [...different.values()].flatMap((host) => {
-    const at = host.kubelet === undefined ? ofAll : `infrastructure.${host.name}.kubelet`;
+  const own = hostsWithDistinct(hosts, 'kubelet').flatMap((host) => {
+    const at = host.kubelet === undefined ? ofAll : optionPath(input.hosts, host, 'kubelet');
     const wrong = validateField(host.kubelet ?? {}, at, minor);
     if (common.length + wrong.length > 0) return wrong;
     const settings = kubeletSettings(props, host);

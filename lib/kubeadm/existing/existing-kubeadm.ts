@@ -14,6 +14,7 @@ import type { ClusterChoice, DistributionInput, IDistribution } from '../../role
 import type { RunbookFile } from '../../runbooks/file';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
+import { givenNodeOptions } from '../../topology/node-options';
 import { CLUSTER } from '../cluster-codes';
 import { layoutOf } from '../cluster-layout';
 import { API_SERVER_PORT } from '../cluster-plan';
@@ -128,13 +129,12 @@ function collectProblems(plan: ExistingPlan): readonly Diagnostic[] {
     ),
     ...validateGate(props),
     ...validateEtcdFlag(Object.fromEntries(ofEtcd), 'distribution.localEtcd.extraArgs'),
-    ...plan.hosts
-      .filter(({ taints, kubelet }) => (taints ?? kubelet) !== undefined)
-      .map(({ name }) =>
-        problem(CLUSTER.idleOption, 'infrastructure', `\`taints\` and \`kubelet\` of ${name} need a machine config`, {
-          fix: 'leave them out',
-        }),
-      ),
+    ...plan.hosts.flatMap((host) => {
+      const options = givenNodeOptions(host).map((name) => `\`${name}\``);
+      if (options.length === 0) return [];
+      const message = `without a machine config, ${host.name} cannot get ${options.join(', ')}`;
+      return [problem(CLUSTER.idleOption, 'infrastructure', message, { fix: 'leave them out' })];
+    }),
     ...validateBackup(input, props.toolImage),
     ...(isMounted
       ? []

@@ -3,6 +3,7 @@ import type { Construct } from 'constructs';
 
 import { withValues } from '../../core/output/bash-source';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
+import type { PlannedHost } from '../../roles/plans';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { ClusterPlan } from '../cluster-plan';
@@ -31,7 +32,7 @@ export class KubeletApproval implements IMachinePart {
       config_map: CONFIG_MAP,
     });
     machine.addFile({ path: SCRIPT, contents: script, mode: 0o644, overwrite: true });
-    machine.addFile({ path: HOSTS_FILE, contents: renderHosts(this.plan), mode: 0o644, overwrite: true });
+    machine.addFile({ path: HOSTS_FILE, contents: renderHosts(hostsInFile(this.plan)), mode: 0o644, overwrite: true });
     machine.addUnit(
       new SystemdUnit({
         name: `${NAME}.service`,
@@ -66,10 +67,16 @@ export function addPlannedHosts(chart: Construct, plan: ClusterPlan): void {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: CONFIG_MAP, namespace: 'kube-system' },
-    data: { hosts: renderHosts(plan) },
+    data: { hosts: renderHosts(plan.hosts) },
   });
 }
 
-function renderHosts({ hosts }: ClusterPlan): string {
+/** A master that boots from Ignition reads the ConfigMap, so a new worker need not change its config. */
+function hostsInFile(plan: ClusterPlan): readonly PlannedHost[] {
+  const listsWorkers = plan.props.hostsFile !== 'masters' || usesInstaller(plan);
+  return listsWorkers ? plan.hosts : plan.hosts.filter(({ role }) => role === 'master');
+}
+
+function renderHosts(hosts: readonly PlannedHost[]): string {
   return hosts.map(({ name, address }) => `${name} ${address.ifFixed ?? ''}\n`).join('');
 }

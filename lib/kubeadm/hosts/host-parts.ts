@@ -1,12 +1,14 @@
-import type { IMachinePart } from '../../machine/config/machine';
+import type { IMachinePart, MachineHostsEntry } from '../../machine/config/machine';
 import { markSameOnAllHosts } from '../../machine/config/shared-parts';
 import { DOWNLOAD_UNIT } from '../../machine/downloads/downloads';
+import { requestPackages } from '../../machine/installer/requests';
 import { HostsEntries } from '../../machine/parts/hosts-entries';
 import { ImageArchives } from '../../machine/parts/image-archives';
 import { KernelModules } from '../../machine/parts/kernel-modules';
 import { KernelParameters } from '../../machine/parts/kernel-parameters';
 import { LoginEnvironment } from '../../machine/parts/login-environment';
 import type { PlannedHost } from '../../roles/plans';
+import type { ContainerdSettings } from '../../topology/containerd-settings';
 import { balancerServices } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
@@ -27,7 +29,10 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
   const isMaster = host.role === 'master';
   const isFirst = isMaster && host.name === plan.firstMaster.name && phase === 'bootstrap';
   return [
+    ...shared.ofRuntime(host.containerd),
     ...shared.ofAll,
+    ...ownHostsEntry(plan, host),
+    ...packageParts(host),
     ...(imageArchives === undefined
       ? []
       : [
@@ -45,6 +50,26 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
   ];
 }
 
+/** The hosts whose names and addresses every host gets. */
+function listedHosts({ props, hosts }: ClusterPlan): readonly PlannedHost[] {
+  return props.hostsFile === 'masters' ? hosts.filter(({ role }) => role === 'master') : hosts;
+}
+
+function hostsEntry({ name, address }: PlannedHost): readonly MachineHostsEntry[] {
+  return address.ifFixed === undefined ? [] : [{ address: address.ifFixed, names: [name] }];
+}
+
+/** kubeadm and sudo look up the host's own name. */
+function ownHostsEntry({ props }: ClusterPlan, host: PlannedHost): readonly IMachinePart[] {
+  const entries = props.hostsFile === 'masters' && host.role !== 'master' ? hostsEntry(host) : [];
+  return entries.length === 0 ? [] : [new HostsEntries({ name: 'own-hosts-entry', entries })];
+}
+
+function packageParts({ packages = [] }: PlannedHost): readonly IMachinePart[] {
+  if (packages.length === 0) return [];
+  return [{ name: 'node-packages', bind: (machine) => requestPackages(machine, '`packages`', packages) }];
+}
+
 const KERNEL: readonly IMachinePart[] = [
   new KernelModules({ name: 'kubernetes-modules', modules: ['overlay', 'br_netfilter'] }),
   new KernelParameters({ name: 'kubernetes-parameters', parameters: POD_TRAFFIC_PARAMETERS }),
@@ -58,6 +83,8 @@ const ADMINISTRATOR = new LoginEnvironment({
 
 /** The parts that hosts share, so that thousands of workers cost little more than one. */
 export interface SharedHostParts {
+  /** The container runtime, which hosts with equal settings share. */
+  readonly ofRuntime: (containerd: ContainerdSettings | undefined) => readonly IMachinePart[];
   readonly ofAll: readonly IMachinePart[];
   readonly ofMasters: readonly IMachinePart[];
   readonly ofWorkers: readonly IMachinePart[];
@@ -65,21 +92,12 @@ export interface SharedHostParts {
 
 /** Creates the parts that hosts share. */
 export function createSharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): SharedHostParts {
-  const { kubernetesVersion, runtime, programs, imageRepository } = plan.props;
-  const entries = plan.hosts.flatMap(({ name, address }) =>
-    address.ifFixed === undefined ? [] : [{ address: address.ifFixed, names: [name] }],
-  );
-  const version = {
-    version: kubernetesVersion,
-    noProxy: addressesWithoutProxy(plan),
-    proxyClients: proxyClients(plan),
-  };
+  const { kubernetesVersion, programs } = plan.props;
   const ofAll = [
-    ...runtime._parts({ ...version, ...(imageRepository === undefined ? {} : { imageRepository }) }),
     ...programs._parts(kubernetesVersion),
     ...KERNEL,
     ...(usesInstaller(plan) ? [NO_UNATTENDED_RESTARTS] : []),
-    new HostsEntries({ name: 'cluster-hosts', entries }),
+    new HostsEntries({ name: 'cluster-hosts', entries: listedHosts(plan).flatMap(hostsEntry) }),
     recordScript(programs.directory),
   ];
   const ofMasters = [
@@ -89,9 +107,27 @@ export function createSharedHostParts(plan: ClusterPlan, controlPlane: ControlPl
   ];
   const ofWorkers = [new NodeFiles({ plan, isMaster: false, files: [] })];
   return {
+    ofRuntime: sharedRuntimeParts(plan),
     ofAll: ofAll.map(markSameOnAllHosts),
     ofMasters: ofMasters.map(markSameOnAllHosts),
     ofWorkers: ofWorkers.map(markSameOnAllHosts),
+  };
+}
+
+function sharedRuntimeParts(plan: ClusterPlan): SharedHostParts['ofRuntime'] {
+  const { kubernetesVersion, runtime, imageRepository } = plan.props;
+  const input = {
+    version: kubernetesVersion,
+    noProxy: addressesWithoutProxy(plan),
+    proxyClients: proxyClients(plan),
+    ...(imageRepository !== undefined && { imageRepository }),
+  };
+  const known = new Map<string, readonly IMachinePart[]>();
+  return (containerd) => {
+    const key = JSON.stringify(containerd ?? null);
+    const parts = known.get(key) ?? runtime._parts({ ...input, containerd }).map(markSameOnAllHosts);
+    known.set(key, parts);
+    return parts;
   };
 }
 
@@ -104,10 +140,14 @@ function proxyClients(plan: ClusterPlan): readonly string[] {
   return [...new Set([...(plan.props.programs._source === 'image' ? [] : [DOWNLOAD_UNIT]), ...ofBalancers])];
 }
 
-/** The destinations that bypass the proxy: everything inside the cluster. */
-function addressesWithoutProxy({ props, hosts, endpoint }: ClusterPlan): readonly string[] {
+/** The destinations that bypass the proxy: the endpoint, the listed hosts, Services and Pods. */
+function addressesWithoutProxy(plan: ClusterPlan): readonly string[] {
+  const { props, endpoint } = plan;
   const { serviceSubnet = SERVICE_SUBNET, dnsDomain = DNS_DOMAIN, network } = props;
-  const own = hosts.flatMap(({ name, address }) => [name, ...(address.ifFixed === undefined ? [] : [address.ifFixed])]);
+  const own = listedHosts(plan).flatMap(({ name, address }) => [
+    name,
+    ...(address.ifFixed === undefined ? [] : [address.ifFixed]),
+  ]);
   const subnets = [serviceSubnet, ...(network.podSubnet === undefined ? [] : [network.podSubnet])];
   return [...new Set(['localhost', '127.0.0.1', endpoint.host, ...own, ...subnets, '.svc', `.${dnsDomain}`])];
 }

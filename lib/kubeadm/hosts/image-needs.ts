@@ -3,7 +3,7 @@ import type { BalancerService } from '../balancers';
 import { balancerServices } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
 import type { FilledKubeadmProps } from '../kubeadm-props';
-import { CRIO_PLUGINS, PLUGINS } from '../runtime/runtime-files';
+import { CRIO_PLUGINS, PLUGINS } from '../runtime/cni-paths';
 
 /** Software that a program expects in a host image. */
 export interface ImageNeed {

@@ -38,8 +38,13 @@ export class NodeFiles implements IMachinePart {
     if (!isMaster) return;
     for (const [path, secret] of masterSecrets(plan))
       write(path, secret, /\.(crt|pub)$/.test(path) ? READABLE : OWNER_ONLY);
-    for (const { path, content } of files) write(path, content, typeof content === 'string' ? READABLE : OWNER_ONLY);
+    for (const { path, content } of files) write(path, content, componentFileMode(content));
   }
+}
+
+/** The mode of a control plane component's file. Only root can read a secret. */
+export function componentFileMode(content: string | SecretValue): number {
+  return typeof content === 'string' ? READABLE : OWNER_ONLY;
 }
 
 /** The folder in which kubeadm keeps certificates. */

@@ -8,12 +8,14 @@ import type { MachineOs } from '../../machine/config/machine-os';
 import { addDownloads, DOWNLOAD_UNIT } from '../../machine/downloads/downloads';
 import type { MachineFile, MachineLink } from '../../machine/entries/files';
 import { requestPackages, requestProxy } from '../../machine/installer/requests';
-import { CONTAINER_FILESYSTEM_SETTING } from '../../machine/parts/data-disk';
+import { CONTAINER_DIRECTORY_SETTING, CONTAINER_FILESYSTEM_SETTING } from '../../machine/parts/data-disk';
 import { isVersionAtLeast } from '../../machine/schema/ignition-release';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
+import type { ContainerdSettings } from '../../topology/containerd-settings';
 import { HOST } from '../host-codes';
 import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
+import { ownDataDirectory } from './containerd-config';
 import { containerdDownloads, containerdUnit, toolDownloads } from './runtime-downloads';
 import { containerdFiles, crioFiles, packagedContainerdFiles, SELECT_CONFIG } from './runtime-files';
 import type {
@@ -42,6 +44,12 @@ export interface RuntimeInput {
    * @default - none
    */
   readonly proxyClients?: readonly string[];
+  /**
+   * The host's additions to the containerd configuration.
+   *
+   * @default - none
+   */
+  readonly containerd?: ContainerdSettings | undefined;
 }
 
 // Traffic to these addresses does not leave the host.
@@ -152,6 +160,17 @@ export class ContainerRuntime {
     });
   }
 
+  /**
+   * Whether a host with this operating system runs containerd 1.x, or might.
+   *
+   * @internal
+   */
+  public _mayBeContainerd1(os: MachineOs): boolean {
+    const source = this._source;
+    if (source.type === 'containerd') return oldestVersion(source.options.version, os).startsWith('1.');
+    return source.type === 'release' ? source.options.containerd.version.startsWith('1.') : source.type === 'package';
+  }
+
   private bind(machine: IMachine, input: RuntimeInput): void {
     const source = this._source;
     for (const file of this.files(machine.os, input)) {
@@ -184,20 +203,31 @@ export class ContainerRuntime {
         service: { ...(Environment && { Environment }), ExecStartPre },
       }),
     );
+    const dataDirectory = ownDataDirectory(input.containerd);
+    if (dataDirectory !== undefined) {
+      machine.claimSetting(CONTAINER_DIRECTORY_SETTING, dataDirectory);
+      // apply.sh recognizes a changed folder by this drop-in.
+      machine.addDropIn(
+        new SystemdDropIn({ of: this.unit, name: '60-data-directory', unit: { RequiresMountsFor: [dataDirectory] } }),
+      );
+    }
   }
 
-  private files(os: MachineOs, { version, imageRepository }: RuntimeInput): readonly (MachineFile | MachineLink)[] {
+  private files(
+    os: MachineOs,
+    { version, imageRepository, containerd }: RuntimeInput,
+  ): readonly (MachineFile | MachineLink)[] {
     const pause = version.images(imageRepository).find((image) => image.includes('/pause:')) ?? version.pauseImage;
     const { type, options } = this._source;
     switch (type) {
       case 'crio':
         return crioFiles(options, pause);
       case 'containerd':
-        return containerdFiles({ ...options, version: oldestVersion(options.version, os) }, pause);
+        return containerdFiles({ ...options, version: oldestVersion(options.version, os) }, pause, containerd);
       case 'package':
-        return packagedContainerdFiles(options, pause);
+        return packagedContainerdFiles(options, pause, containerd);
       case 'release':
-        return containerdFiles({ ...options, version: options.containerd.version }, pause);
+        return containerdFiles({ ...options, version: options.containerd.version }, pause, containerd);
     }
   }
 

@@ -4,7 +4,7 @@ import type { ReleaseDownload } from '../../machine/downloads/release';
 import { releaseDownloads } from '../../machine/downloads/release';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
-import { PLUGINS } from './runtime-files';
+import { PLUGINS } from './cni-paths';
 import type { ContainerdReleaseOptions, RuntimeTools } from './runtime-options';
 
 /** The downloads of the CNI plugins and crictl, if the options ask for them. */

@@ -3,7 +3,10 @@ import { extractCertificates, isCertificates } from '../../core/values/certifica
 import { withoutByteOrderMark } from '../../core/values/saved-text';
 import { FileText } from '../../machine/entries/file-text';
 import type { MachineFile, MachineLink } from '../../machine/entries/files';
+import type { ContainerdSettings } from '../../topology/containerd-settings';
 import selectConfig from '../installer/select-containerd-config.sh';
+import { CRIO_PLUGINS, NETWORKS, PLUGINS } from './cni-paths';
+import { CONTAINERD_CONFIG, containerdConfig, REGISTRIES } from './containerd-config';
 import type {
   ContainerdOptions,
   ContainerRuntimeOptions,
@@ -12,11 +15,6 @@ import type {
   RegistryMirror,
 } from './runtime-options';
 
-/** Where Pod networks put their plugins. /usr is read-only on the hosts. */
-export const PLUGINS = '/opt/cni/bin';
-/** Where CRI-O also looks for plugins by default. */
-export const CRIO_PLUGINS = '/usr/libexec/cni';
-const NETWORKS = '/etc/cni/net.d';
 const CRIO_LOGINS = '/etc/crio/auth.json';
 const STORAGE_PATHS = { runroot: '/run/containers/storage', graphroot: '/var/lib/containers/storage' };
 
@@ -63,11 +61,12 @@ export function crioFiles(options: CrioOptions, pauseImage: string): readonly (M
 }
 
 /** The files of containerd. */
-export function containerdFiles({ version, mirrors }: ContainerdOptions, pauseImage: string): readonly MachineFile[] {
-  return [
-    file('/etc/containerd/config.toml', containerdConfig(version, pauseImage)),
-    ...containerdMirrorFiles(mirrors),
-  ];
+export function containerdFiles(
+  { version, mirrors }: ContainerdOptions,
+  pauseImage: string,
+  settings?: ContainerdSettings,
+): readonly MachineFile[] {
+  return [file(CONTAINERD_CONFIG, containerdConfig(version, pauseImage, settings)), ...containerdMirrorFiles(mirrors)];
 }
 
 /** The script that gives a packaged containerd the config for its version. */
@@ -77,11 +76,12 @@ export const SELECT_CONFIG = '/etc/kvorum/containerd/select-config.sh';
 export function packagedContainerdFiles(
   { mirrors }: ContainerRuntimeOptions,
   pauseImage: string,
+  settings?: ContainerdSettings,
 ): readonly MachineFile[] {
   const versions = { '1': '1.7', '2.0': '2.0', '2': '2.1' };
   return [
     ...Object.entries(versions).map(([name, version]) =>
-      file(`/etc/kvorum/containerd/config-${name}.toml`, containerdConfig(version, pauseImage)),
+      file(`/etc/kvorum/containerd/config-${name}.toml`, containerdConfig(version, pauseImage, settings)),
     ),
     { path: SELECT_CONFIG, overwrite: true, contents: selectConfig, mode: 0o755 },
     ...containerdMirrorFiles(mirrors),
@@ -96,32 +96,6 @@ function containerdMirrorFiles(mirrors: readonly RegistryMirror[] = []): readonl
   );
   const cas = mirrors.flatMap(({ mirror, ca = '' }) => (isCertificates(ca) ? [caFile(containerdCa(mirror), ca)] : []));
   return [...hosts, ...cas];
-}
-
-const REGISTRIES = '/etc/containerd/certs.d';
-
-function containerdConfig(version: string, pauseImage: string): Readonly<Record<string, unknown>> {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  const containerd = {
-    runtimes: { runc: { runtime_type: 'io.containerd.runc.v2', options: { SystemdCgroup: true } } },
-  };
-  const registry = { config_path: REGISTRIES };
-  if (major === 1) {
-    const cni = { bin_dir: PLUGINS, conf_dir: NETWORKS };
-    return {
-      version: 2,
-      plugins: { 'io.containerd.grpc.v1.cri': { sandbox_image: pauseImage, cni, containerd, registry } },
-    };
-  }
-  // bin_dirs exists since 2.1, and 2.4 no longer reads bin_dir.
-  const cni = { ...(major === 2 && minor === 0 ? { bin_dir: PLUGINS } : { bin_dirs: [PLUGINS] }), conf_dir: NETWORKS };
-  return {
-    version: 3,
-    plugins: {
-      'io.containerd.cri.v1.images': { pinned_images: { sandbox: pauseImage }, registry },
-      'io.containerd.cri.v1.runtime': { cni, containerd },
-    },
-  };
 }
 
 /** containerd requests `/v2/` on a host, unless the URL has its own path. */

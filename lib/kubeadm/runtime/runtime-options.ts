@@ -50,7 +50,7 @@ export interface RuntimeProxy {
   /**
    * Hosts, domains and subnets to reach without the proxy, in addition to those of the cluster.
    *
-   * @default - only the hosts, the subnets and the endpoint of the cluster
+   * @default - only the hosts of `hostsFile`, the subnets and the endpoint of the cluster
    */
   readonly noProxy?: readonly string[];
 }

@@ -29,6 +29,9 @@ export interface DataDiskBinding {
 /** The setting with which a container runtime claims the filesystem that its storage needs, such as `btrfs`. */
 export const CONTAINER_FILESYSTEM_SETTING = 'the filesystem for container storage';
 
+/** The setting with which a container runtime claims the folder of its storage, if that is not its default one. */
+export const CONTAINER_DIRECTORY_SETTING = 'the folder for container storage';
+
 /** Props of `DataDisk`. */
 export interface DataDiskProps {
   /** The disk, or a volume such as the `device` of a LuksVolume. It is wiped on first boot. */

@@ -1,0 +1,191 @@
+/** Groups of hosts in a kubeadm cluster, and the containerd settings of hosts. */
+import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
+import type { ExistingHostsProps, ExistingWorker, KubeadmHostGroup } from 'kvorum';
+import { ContainerRuntime } from 'kvorum/kubeadm';
+import type { KubeadmProps } from 'kvorum/kubeadm';
+
+import type { Program } from '../../cluster/changed-programs';
+import { adopted, changed, outputOf } from '../../cluster/changed-programs';
+import { textOf, unitOf } from '../../machine/machines';
+import { refusals } from '../../support/errors';
+import { foundOf } from '../../support/findings';
+import { freshFolder } from '../../support/folders';
+import { silentStderr } from '../../support/stderr';
+import { hosts, kubeadm, lab, MASTERS } from '../clusters';
+import { debianCluster } from '../debian-cluster';
+
+silentStderr();
+const folder = freshFolder();
+const CONFIG = '/etc/kvorum/containerd/config-1.toml';
+const PLAIN = { name: 'w1', address: '10.77.0.21' };
+const MEMBER = { name: 'gpu-0', address: '10.77.0.30', group: 'gpu' };
+const GPU: KubeadmHostGroup = {
+  labels: { gpu: 'a100' },
+  taints: [{ key: 'gpu', value: 'true', effect: 'NoSchedule' }],
+  kubelet: { maxPods: 30 },
+  packages: ['nvidia-container-toolkit'],
+  containerd: { runtimes: { nvidia: { binary: '/usr/bin/nvidia-container-runtime' } }, dataDirectory: '/data/cri' },
+};
+
+function withGroup(gpu: object, own: Partial<ExistingWorker> = {}): Partial<ExistingHostsProps> {
+  return { workers: [PLAIN, { ...MEMBER, ...own }], groups: { gpu } };
+}
+const clusterOf = (change: Partial<ExistingHostsProps>, props: Partial<KubeadmProps> = {}): MultiMasterCluster =>
+  debianCluster(ClusterApp.forTesting(), props, change);
+
+describe('the options of a group', () => {
+  test('reach its hosts', () => {
+    const config = clusterOf(withGroup(GPU)).machine('gpu-0').toButane();
+    expect(textOf(config, '/etc/kvorum/kubeadm.yaml')).toMatch(/key: gpu[^]*value: gpu=a100/);
+    expect(textOf(config, '/etc/kvorum/patches/kubeletconfiguration-settings+merge.json')).toContain('"maxPods": 30');
+    expect(textOf(config, '/etc/kvorum/installer/packages/nvidia-container-toolkit')).toBe('');
+    for (const format of ['1', '2.0', '2']) {
+      expect(textOf(config, `/etc/kvorum/containerd/config-${format}.toml`)).toMatch(
+        /^root = "\/data\/cri"$[^]*runtimes\.nvidia\.options\]\nSystemdCgroup = true\nBinaryName/m,
+      );
+    }
+    expect(JSON.stringify(unitOf(config, 'containerd.service'))).toContain('RequiresMountsFor=/data/cri');
+  });
+
+  test('leave other hosts as they are', () => {
+    const [plain, grouped] = [{ workers: [PLAIN, MEMBER] }, withGroup(GPU)].map((change) => clusterOf(change));
+    for (const name of ['m2', 'w1']) expect(grouped!.machine(name).toButane()).toEqual(plain!.machine(name).toButane());
+    expect(textOf(plain!.machine('gpu-0').toButane(), CONFIG)).not.toContain('imports');
+  });
+
+  test("are merged with a host's own, whose values win", () => {
+    const own: Partial<ExistingWorker> = {
+      labels: { gpu: 'h100' },
+      taints: [{ key: 'gpu', value: 'own', effect: 'NoSchedule' }],
+      kubelet: { podPidsLimit: 4096 },
+      packages: ['runsc'],
+      containerd: { runtimes: { gvisor: { type: 'io.containerd.runsc.v1' } } },
+    };
+    const text = JSON.stringify(clusterOf(withGroup(GPU, own)).machine('gpu-0').toButane());
+    const expected = ['gpu=h100', 'value: own', 'maxPods', 'podPidsLimit', 'packages/runsc', 'packages/nvidia'];
+    for (const part of [...expected, 'runtimes.nvidia', 'runtimes.gvisor']) expect(text).toContain(part);
+    expect(text).not.toMatch(/a100|value: \\"true/);
+  });
+
+  test.each<readonly [object, string, string]>([
+    [{ disruptions: { approvalMode: 'Manual' } }, 'KV1201', 'disruptions'],
+    [{ joinBy: 'script' }, 'KV1201', 'joinBy'],
+    [{ kubelet: { rootDir: '/data' } }, 'KV1201', 'kubelet.rootDir'],
+    [{ packages: ['a; reboot'] }, 'KV12', 'packages[0]'],
+    [{ taints: [...GPU.taints!, ...GPU.taints!] }, 'KV2004', 'taints'],
+    [{ containerd: { defaultRuntime: 'nvidia' } }, 'KV6638', 'containerd.defaultRuntime'],
+    [{ containerd: { config: { root: '/data' } } }, 'KV6638', 'containerd.config.root'],
+    [{ containerd: { config: { disabled_plugins: [null] } } }, 'KV1203', 'containerd.config.disabled_plugins[0]'],
+    [
+      { containerd: { runtimes: { a: { type: 'io.containerd.runsc.v1', binary: '/a' } } } },
+      'KV6638',
+      'containerd.runtimes.a.binary',
+    ],
+  ])('%j is rejected', (group, code, property) => {
+    const errors = refusals(() => clusterOf(withGroup(group)));
+    expect(errors).toEqual([expect.stringContaining(code)]);
+    expect(errors[0]).toContain(`infrastructure.groups.gpu.${property}`);
+  });
+
+  test.each([
+    [{ containerd: {} }, 'KV6638'],
+    [{ packages: ['runsc'] }, 'KV5651'],
+  ])('%j is rejected with CRI-O and Ignition', (group, code) => {
+    const app = ClusterApp.forTesting();
+    const synth = (): void => {
+      lab(app, kubeadm(), { infrastructure: hosts(withGroup(group)) });
+      app.synth();
+    };
+    expect(synth).toThrow(code);
+  });
+
+  test.each([
+    withGroup({ packages: ['runsc'] }),
+    withGroup({ containerd: {} }),
+    withGroup({}, { packages: ['runsc'] }),
+    withGroup({}, { containerd: {} }),
+  ])('Deckhouse rejects those of kubeadm: %#', (change) => {
+    const infrastructure = new ExistingHosts({ masters: MASTERS, ...change });
+    const create = (): unknown => new MultiMasterCluster(ClusterApp.forTesting(), 'a', { replicas: 3, infrastructure });
+    expect(create).toThrow(/packages|containerd/);
+  });
+});
+
+describe("the program's own containerd files", () => {
+  const DROP_IN = '/etc/containerd/conf.d/own.toml';
+  const OF_CRI = 'version = 2\n[plugins."io.containerd.grpc.v1.cri"]\nenable_cdi = true\n';
+  const download = { version: '2.1.4' };
+  const runtime = ContainerRuntime.containerdRelease({ containerd: download, runc: download, cniPlugins: download });
+
+  test.each<readonly [string, string, string, Partial<KubeadmProps>, readonly string[]]>([
+    ['w1', '/etc/containerd/config.toml', 'version = 2\n', {}, ['KV6639']],
+    ['w1', DROP_IN, 'version = 2\n', {}, ['KV6640']],
+    ['gpu-0', DROP_IN, 'version = 2\n', {}, []],
+    ['gpu-0', DROP_IN, OF_CRI, {}, ['KV6641']],
+    ['gpu-0', DROP_IN, OF_CRI, { runtime }, []],
+  ])('%s %s: case %#', (host, path, contents, props, expected) => {
+    const app = ClusterApp.forTesting();
+    debianCluster(app, props, withGroup({ containerd: {} }))
+      .machine(host)
+      .addFile({ path, contents });
+    app.synth();
+    expect(['KV6639', 'KV6640', 'KV6641'].filter((code) => foundOf(app, code).length > 0)).toEqual(expected);
+  });
+});
+
+describe('in a running cluster', () => {
+  const program =
+    (change: Partial<ExistingHostsProps>): Program =>
+    (app) =>
+      void debianCluster(app, { phase: 'steady', hostsFile: 'masters' }, change);
+  const change = (to: Partial<ExistingHostsProps>, from = withGroup(GPU)) =>
+    changed(program(to), adopted(program(from), folder()));
+  const commandsOf = ({ app }: { readonly app: ClusterApp }): readonly string[] => {
+    const { changes } = JSON.parse(outputOf(app, 'lab/plan.json')) as { changes: { command?: string[] }[] };
+    return changes.flatMap(({ command }) => command?.join(' ') ?? []);
+  };
+
+  test('apply.sh delivers kubelet settings, packages and runtimes to the hosts of the group', () => {
+    const containerd = { ...GPU.containerd, defaultRuntime: 'nvidia' };
+    const { text } = change(withGroup({ ...GPU, kubelet: { maxPods: 40 }, packages: ['runsc'], containerd }));
+    expect(text).toMatch(/machine gpu-0 .*apply\.sh delivers it.*config-1\.toml.*packages\/runsc.*settings\+merge/);
+    expect(text).not.toMatch(/w1|m1|kubectl/);
+  });
+
+  test('labels and taints are left to kubectl', () => {
+    const result = change(withGroup({ ...GPU, labels: { accelerator: 'a100' }, taints: [] }));
+    expect(result.text).toMatch(/gpu-0 +labels .*a running node needs kubectl/);
+    expect(commandsOf(result)).toEqual([
+      'kubectl label node gpu-0 --overwrite accelerator=a100 gpu-',
+      'kubectl taint node gpu-0 --overwrite gpu:NoSchedule-',
+    ]);
+  });
+
+  test('a host that leaves its group keeps its own labels', () => {
+    const labels = { rack: 'a' };
+    const result = change({ workers: [PLAIN, { ...MEMBER, labels }] }, withGroup({ labels: GPU.labels }, { labels }));
+    expect(commandsOf(result)).toEqual(['kubectl label node gpu-0 --overwrite gpu-']);
+  });
+
+  test('a running host that enters a group needs its labels', () => {
+    const result = change(withGroup({ labels: GPU.labels }), { workers: [PLAIN, MEMBER] });
+    expect(commandsOf(result)).toEqual(['kubectl label node gpu-0 --overwrite gpu=a100']);
+  });
+
+  test('a new host gets everything when it joins', () => {
+    const result = change(withGroup(GPU), { workers: [PLAIN] });
+    expect([result.code, commandsOf(result)]).toEqual([2, []]);
+  });
+
+  test.each([
+    ['changed', withGroup({ containerd: { dataDirectory: '/srv/cri' } }), withGroup(GPU)],
+    ['removed', withGroup({}), withGroup(GPU)],
+    ['added', withGroup(GPU), { workers: [PLAIN, MEMBER] }],
+  ])('a data folder cannot be %s', (_, to, from) => {
+    expect(change(to, from)).toMatchObject({ code: 1, text: expect.stringContaining('lose its running containers') });
+  });
+
+  test('the default data folder can be written out', () => {
+    expect(change(withGroup({ containerd: { dataDirectory: '/var/lib/containerd' } }), withGroup({})).code).toBe(2);
+  });
+});
