@@ -14,13 +14,14 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { createRejection, isRefusal } from '../runbooks/refusal';
 import { balancersOfMasters } from './balancers';
-import { installedControlPlane, recordedFiles } from './changes/accepted-control-plane';
+import { installedControlPlane } from './changes/accepted-control-plane';
 import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './changes/anonymous-requests';
+import { changedFiles } from './changes/changed-files';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
 import { hostsInOtherZones } from './changes/moved-hosts';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
-import { limitsAnonymous } from './configuration/api-server';
+import { limitsAnonymous } from './configuration/authentication';
 import { clusterConfiguration, controlPlaneOf } from './configuration/cluster-configuration';
 import { labelsAndTaints } from './configuration/node-configuration';
 import type { ExistingPlan } from './existing/configuration';
@@ -37,7 +38,7 @@ import { hardenCluster } from './runbooks/hardening/harden-cluster';
 import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from './runbooks/reconfigure-control-plane';
-import type { LaterFile } from './runbooks/steps/later-files';
+import type { NewFile } from './runbooks/steps/new-files';
 
 /**
  * The runbooks of a cluster. An external etcd has its own runbooks.
@@ -79,7 +80,7 @@ export function changePlans(
     plans.length === 0 &&
     limitsAnonymous(plan.props) &&
     mayLackAnonymousLimit(deployed) &&
-    changedSettings(describeCluster(plan), deployed).length === 0;
+    changedSettings(describeCluster(plan, deployed), deployed).length === 0;
   return addsFlag ? [runbooks.reconfigureControlPlane(programSettings(plan))] : plans;
 }
 
@@ -165,11 +166,14 @@ function upgradePlans(
 }
 
 /**
- * Settings that reach running masters through manifests, certificates and the audit policy. Others need files with
- * secrets, or new machines.
+ * Settings that reach running masters through manifests, certificates and the audit policy. Others need files, or
+ * new machines.
  */
 const IN_MANIFESTS =
   /^kubeadm (audit|auditLog|certSANs|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
+
+/** Settings that reach running masters through the API server's files. */
+const IN_FILES = /^kubeadm (files|fileContents|oidc)\b/;
 
 function settingsPlans(
   plan: ClusterPlan,
@@ -178,27 +182,12 @@ function settingsPlans(
 ): readonly (Plan | Refusal)[] {
   return reconfigurePlans(
     plan,
-    describeCluster(plan),
+    describeCluster(plan, deployed),
     programSettings(plan),
     deployed,
     runbooks,
-    newFiles(plan, deployed),
+    changedFiles(plan, deployed),
   );
-}
-
-/** The flags whose files hold no credentials, so that a runbook can contain them. */
-const PUBLIC_FILE_FLAGS = ['authentication-config', 'oidc-ca-file'];
-
-/** The entries of `files` that the masters lack. Undefined if a runbook cannot deliver all of them. */
-function newFiles({ props: { files = [] } }: ClusterPlan, deployed: ClusterRecord): readonly LaterFile[] | undefined {
-  const known = recordedFiles(deployed).map(({ path }) => path);
-  const added = files.filter(({ path }) => !known.includes(path));
-  const deliverable = added.flatMap(({ flag = '', path, content }, i) =>
-    PUBLIC_FILE_FLAGS.includes(flag) && typeof content === 'string'
-      ? [{ path, content, variable: `file_${i + 1}` }]
-      : [],
-  );
-  return deliverable.length === added.length ? deliverable : undefined;
 }
 
 function programSettings(plan: ClusterPlan): ReconfigureControlPlaneProps {
@@ -216,7 +205,7 @@ function hardeningPlans(
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] | undefined {
-  const { fields = {}, tracked } = describeCluster(plan);
+  const { fields = {}, tracked } = describeCluster(plan, deployed);
   const changed = changedFields(deployed, { fields, tracked }).filter((key) => key !== ANONYMOUS_FIELD);
   if (!changed.some((key) => key.startsWith(HARDENING_FIELD))) return undefined;
   // The comparison with the lock rejects turning it off.
@@ -251,11 +240,10 @@ function reconfigurePlans(
   settings: ReconfigureControlPlaneProps,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
-  files?: readonly LaterFile[],
+  files?: readonly NewFile[],
 ): readonly (Plan | Refusal)[] {
   const changed = changedSettings(description, deployed);
-  const canApply = (key: string): boolean =>
-    IN_MANIFESTS.test(key) || (files !== undefined && /^kubeadm files\b/.test(key));
+  const canApply = (key: string): boolean => IN_MANIFESTS.test(key) || (files !== undefined && IN_FILES.test(key));
   if (changed.length === 0 || !changed.every(canApply)) return [];
   // The settings include the external etcd members, whose change has its own order of steps.
   if (etcdPlans(plan, deployed, runbooks).length > 0) return [];

@@ -12,6 +12,7 @@ import { TOPOLOGY } from '../topology/codes';
 import { CLUSTER } from './cluster-codes';
 import type { ClusterPlan } from './cluster-plan';
 import { validateApiServerFile } from './configuration/api-server-files';
+import { validateOidc } from './configuration/authentication';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { SERVICE_SUBNET } from './configuration/cluster-configuration';
 import { findUnknownEtcdFlags, validateEtcdFlag } from './configuration/etcd-flags';
@@ -19,10 +20,12 @@ import { validateKubelet } from './configuration/kubelet-settings';
 import { validateFlag } from './configuration/owned-flags';
 import { validateUnknownFlag } from './configuration/unknown-flags';
 import { validateHardening } from './hardening/validate';
+import { validateGroups } from './hosts/host-groups';
 import { validateInstalledHosts } from './installer/installed-hosts';
 import type { KubeadmProps } from './kubeadm-props';
 import { OLDEST_EXTERNAL_ETCD } from './kubernetes/kubernetes-facts';
 import { validateNodeMask, validateSubnetSize } from './network/subnet-sizes';
+import { validateContainerd } from './runtime/validate-containerd';
 
 /** Reports everything that kubeadm would reject too late, or would accept although it breaks the cluster. */
 export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): readonly Diagnostic[] {
@@ -36,7 +39,10 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...validateSubnetSize(props),
     ...validateNodeMask(props),
     ...(input.etcd?.external === undefined ? validateEtcdFlag(props.extraArgs?.etcd ?? {}, ETCD_FLAGS) : []),
+    ...validateOidc(props),
+    ...validateGroups(input.hosts),
     ...validateKubelet(plan),
+    ...validateContainerd(plan),
     ...validateHardening(plan),
     ...idleOptions(plan),
     ...validateInstalledHosts(plan),

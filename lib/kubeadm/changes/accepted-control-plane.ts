@@ -10,10 +10,11 @@ import { clusterConfiguration, controlPlaneOf } from '../configuration/cluster-c
 import { fileFlag, mergeSettings } from '../configuration/component';
 import { SCHEDULER_FILE, SCHEDULER_VOLUME } from '../configuration/kube-scheduler-configuration';
 import { PATCHES } from '../hosts/paths';
-import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
+import type { KubeadmProps } from '../kubeadm-props';
 import { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import type { AcceptedSettings, InstalledControlPlane } from '../runbooks/steps/accepted-settings';
 import { HARDENING_FIELD, recordedServers } from './describe-cluster';
+import { recordedFiles, recordedProp } from './recorded-props';
 
 /**
  * The control plane without the changes that are not accepted yet.
@@ -96,23 +97,5 @@ const RECORDED_PROPS: readonly (keyof KubeadmProps)[] = [
   'folders',
   'kubeProxy',
   'nodeFailure',
+  'oidc',
 ];
-
-/** The lock has one field for a prop, or one for each of its properties. */
-function recordedProp({ fields }: ClusterRecord, name: string): unknown {
-  const prefix = `kubeadm ${name}.`;
-  const properties = Object.entries(fields)
-    .filter(([key]) => key.startsWith(prefix))
-    .map(([key, { value }]) => [key.slice(prefix.length), value] as const);
-  return properties.length > 0 ? Object.fromEntries(properties) : fields[`kubeadm ${name}`]?.value;
-}
-
-/** The `files` of a deployed cluster, without their contents. */
-export function recordedFiles(deployed: ClusterRecord): readonly ApiServerFile[] {
-  const files: ApiServerFile[] = [];
-  for (;;) {
-    const file = recordedProp(deployed, `files[${files.length}]`) as Omit<ApiServerFile, 'content'> | undefined;
-    if (file === undefined) return files;
-    files.push({ ...file, content: '' });
-  }
-}

@@ -8,7 +8,9 @@ import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { usesInstaller } from '../installer/installed-hosts';
 import { KUBEADM_PROPS } from '../kubeadm-props';
 import { recordedNetwork } from '../network/recorded-network';
+import { fileContentFields } from './changed-files';
 import { INSTALLER_FIELD } from './machine-config-effects';
+import { nodeFields } from './node-settings';
 
 /**
  * The property prefix for external etcd members; the member's URL follows it. With one property per member, a plan
@@ -28,8 +30,12 @@ export function recordedKeyNumber({ fields }: ClusterRecord): number | undefined
   return Number(fields['kubeadm encryptionKeyNumber']?.value ?? 1);
 }
 
-/** Describes a kubeadm cluster: its version, and the values that cannot simply be changed once it runs. */
-export function describeCluster(plan: ClusterPlan): ClusterDescription {
+/**
+ * Describes a kubeadm cluster: its version, and the values that cannot simply be changed once it runs.
+ *
+ * @param deployed The cluster in the lock.
+ */
+export function describeCluster(plan: ClusterPlan, deployed: ClusterRecord | undefined): ClusterDescription {
   const { kubernetesVersion, network, certSANs = [] } = plan.props;
   const given = {
     ...plan.props,
@@ -40,7 +46,12 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
   const ofSchema = describeBySchema(plan, KUBEADM_PROPS, given);
   const description = {
     ...ofSchema,
-    fields: { ...ofSchema.fields, ...hardeningFields(plan) },
+    fields: {
+      ...ofSchema.fields,
+      ...hardeningFields(plan),
+      ...fileContentFields(plan, deployed),
+      ...nodeFields(plan, deployed),
+    },
     _network: recordedNetwork(network),
   };
   if (!usesInstaller(plan)) return description;

@@ -1,13 +1,16 @@
 import { needsRunbook } from '../../changes/compare/field-effects';
-import type { PlatformRules, Records } from '../../changes/compare/platform-rules';
+import type { PlatformRules, Records, RowDelivery } from '../../changes/compare/platform-rules';
 import { changedFields } from '../../changes/compare/recorded-fields';
 import { kindOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
 import { listLeavingWorkers } from '../../changes/rows/hosts';
 import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
+import { digestOf } from '../../core/digest';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { machineConfigEffect } from './machine-config-effects';
 import { hostsInOtherZones } from './moved-hosts';
+import { nodeRowDelivery, reviseNodeRows } from './node-settings';
 import { reviseUpgradeRows } from './upgrade-rows';
 
 const SETTINGS_FILE = /^file\/.*\/kubeadm\/[^/]+\.yaml$/;
@@ -24,14 +27,24 @@ export const KUBEADM_RULES = {
     'is set when the cluster is made': needsRunbook('reconfigure-control-plane'),
   },
   diffHosts,
-  reviseFields: reviseUpgradeRows,
+  reviseFields: (rows, records) => reviseNodeRows(reviseUpgradeRows(rows.map(withShortCa), records), records),
   presenceEffect: (key, { after }) =>
     kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
   machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),
-  // The files of an existing cluster repeat its settings, whose own rows say what delivers them.
-  delivery: ({ target }, { before, after }) =>
-    SETTINGS_FILE.test(target.name) && changedFields(before, after).length > 0 ? { delivery: 'none' } : undefined,
+  delivery: (row, records) => nodeRowDelivery(row) ?? settingsFileDelivery(row, records),
 } satisfies PlatformRules;
+
+/** PEM text does not fit into a row, and all certificates begin alike. */
+function withShortCa(row: DraftRow): DraftRow {
+  if (row.property !== 'oidc.ca') return row;
+  const shorten = (pem: unknown): unknown => (typeof pem === 'string' ? digestOf(pem, 12) : pem);
+  return withoutAbsent({ ...row, before: shorten(row.before), after: shorten(row.after) });
+}
+
+/** The files of an existing cluster repeat its settings, whose own rows say what delivers them. */
+function settingsFileDelivery({ target }: DraftRow, { before, after }: Records): RowDelivery | undefined {
+  return SETTINGS_FILE.test(target.name) && changedFields(before, after).length > 0 ? { delivery: 'none' } : undefined;
+}
 
 /** Lists hosts that move to another zone, where their disks cannot follow, and workers that are removed. */
 function diffHosts(records: Records): readonly DraftRow[] {

@@ -7,11 +7,11 @@ import type { SecretValue } from '../../core/secrets/secret-value';
 import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
+import { AUTHENTICATION_FLAG } from './authentication';
 import type { ComponentSettings } from './component';
 import { STABLE_SINCE, validateLateFormat } from './late-formats';
 import { validateMissingFlag } from './missing-flags';
 
-const AUTHENTICATION = 'authentication-config';
 /** The paths that the kubelet and joining hosts request without credentials. */
 const PROBED = ['/livez', '/readyz'];
 const OPEN_PROBES = 'anonymous: { enabled: true, conditions: [{ path: /livez }, { path: /readyz }] }';
@@ -67,11 +67,11 @@ export function validateApiServerFile(
       ? [excluded(property, 'authorization-config', 'leave the flag out, and list the authorizers in that file')]
       : [];
   const ofFiles = files.flatMap(({ flag = '', content }, i) => {
-    if (flag.startsWith('oidc-') && has(AUTHENTICATION)) {
-      const fix = `put the CA into issuer.certificateAuthority of your own file for ${AUTHENTICATION}`;
-      return [excluded(`files[${i}].flag`, AUTHENTICATION, fix)];
+    if (flag.startsWith('oidc-') && has(AUTHENTICATION_FLAG)) {
+      const fix = `set oidc.ca, or put the CA into issuer.certificateAuthority of your own file for ${AUTHENTICATION_FLAG}`;
+      return [excluded(`files[${i}].flag`, AUTHENTICATION_FLAG, fix)];
     }
-    const closed = flag === AUTHENTICATION && typeof content === 'string' ? closedProbes(content) : [];
+    const closed = flag === AUTHENTICATION_FLAG && typeof content === 'string' ? closedProbes(content) : [];
     if (closed.length === 0) return ofAuthorization(flag, `files[${i}].flag`);
     const message = `probes of ${closed.join(' and ')} would get 401, because the file does not allow them anonymously`;
     return [problem(CLUSTER.anonymous, `distribution.files[${i}].content`, message, { fix: `write ${OPEN_PROBES}` })];
@@ -98,7 +98,7 @@ function validateVersion(
 
 /** A file's content. Secret content can only be checked when it is read. */
 export function checkedContent({ flag, content }: ApiServerFile): string | SecretValue {
-  if (flag !== AUTHENTICATION || typeof content === 'string') return content;
+  if (flag !== AUTHENTICATION_FLAG || typeof content === 'string') return content;
   return content.checked((text) =>
     closedProbes(text).length === 0 ? undefined : 'a file that allows anonymous health probes (KV6606)',
   );

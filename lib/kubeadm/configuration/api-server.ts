@@ -1,15 +1,12 @@
 import { digestOf } from '../../core/digest';
-import { toYaml } from '../../core/output/yaml';
 import type { ClusterPlan } from '../cluster-plan';
 import type { KubeadmProps } from '../kubeadm-props';
-import { LIMITED_ANONYMOUS } from '../kubernetes/kubernetes-facts';
 import { checkedContent } from './api-server-files';
+import { AUTHENTICATION_FLAG, authenticationFile, limitsAnonymous } from './authentication';
 import type { ComponentSettings, HostPathMount } from './component';
 import { fileFlag, mergeSettings, plainFlags } from './component';
 import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
-const ANONYMOUS_FILE = '/etc/kubernetes/authentication/config.yaml';
-const HEALTH_PAGES = ['/livez', '/readyz', '/healthz'];
 /** Longer than two load balancer checks, so that the balancer stops sending requests before the server closes its port. */
 const DRAIN = '10s';
 const DEFAULT_EVICTION = '5m';
@@ -19,27 +16,24 @@ export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
   const { props, input } = plan;
   const { encryption = 'secretbox', nodeFailure, auditLog } = props;
   const { audit } = input;
+  const authentication = authenticationFile(props);
   return mergeSettings([
     plainFlags({ 'shutdown-delay-duration': DRAIN, ...tolerations(nodeFailure?.evictAfter) }),
     ...(audit === undefined ? [] : [auditSettings(audit.forApiServer(auditLog))]),
     ...(encryption === 'none'
       ? []
       : [fileFlag('encryption-provider-config', 'encryption', ENCRYPTION_FILE, encryptionConfiguration(plan))]),
-    ...(limitsAnonymous(props)
-      ? [fileFlag('authentication-config', 'authentication', ANONYMOUS_FILE, renderAnonymousFile())]
-      : []),
+    ...(authentication === undefined
+      ? []
+      : [fileFlag(AUTHENTICATION_FLAG, 'authentication', authentication.path, authentication.content)]),
     ownSettings(props),
   ]);
 }
 
-/** Whether the library gives the API servers a file that limits anonymous requests. */
-export function limitsAnonymous({ files = [], kubernetesVersion }: KubeadmProps): boolean {
-  return kubernetesVersion.isAtLeast(LIMITED_ANONYMOUS) && !files.some(({ flag }) => flag === 'authentication-config');
-}
-
 /** The API server files that a cluster lacks if it was created with an earlier Kubernetes version. */
 export function laterFiles(props: KubeadmProps): readonly { readonly path: string; readonly content: string }[] {
-  return limitsAnonymous(props) ? [{ path: ANONYMOUS_FILE, content: renderAnonymousFile() }] : [];
+  const file = authenticationFile(props);
+  return file !== undefined && limitsAnonymous(props) ? [file] : [];
 }
 
 /** The paths of `laterFiles`. */
@@ -79,13 +73,4 @@ function ownSettings({ files = [], folders = [] }: KubeadmProps): ComponentSetti
     ...files.map((file) => fileFlag(file.flag, file.flag ?? nameOf(file.path), file.path, checkedContent(file))),
     { flags: [], mounts, files: [] },
   ]);
-}
-
-/** Load balancers and joining hosts check health without credentials. All other anonymous requests are rejected. */
-function renderAnonymousFile(): string {
-  return toYaml({
-    apiVersion: 'apiserver.config.k8s.io/v1',
-    kind: 'AuthenticationConfiguration',
-    anonymous: { enabled: true, conditions: HEALTH_PAGES.map((path) => ({ path })) },
-  });
 }

@@ -66,7 +66,7 @@ export function validateFlag(extraArgs: KubeadmExtraArgs, controlPlane: ControlP
         ];
       }
       if (component === 'apiServer' && limitsAnonymous && /^(?:anonymous-auth$|oidc-)/.test(name)) {
-        const fix = 'leave the flag out, and add your own file for authentication-config in files';
+        const fix = 'leave the flag out, and set `oidc` or add your own file for authentication-config in files';
         return [
           problem(
             CLUSTER.ownedFlag,

@@ -1,5 +1,7 @@
-# The settings that an interrupted run has replaced.
-read_replaced() {
+opening() {
+  # It tells the masters a repeated step from a new run.
+  run_id=$$-$(date +%s)
+  # The settings that an interrupted run has replaced.
   replaced=$(cat ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml 2> /dev/null || true)
 }
 
@@ -64,6 +66,9 @@ do_keep_configuration() {
   wanted=$(awk -v version="$version" '/^kubernetesVersion: / { $2 = version } 1' <<< "$configuration")
   mkdir -p ~/.kvorum
   echo "$current" > ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml
+  # @store_wanted@
+}
+store_wanted() {
   new=$(kube -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/dev/stdin --dry-run=client -o yaml <<< "$wanted")
   kube replace -f - <<< "$new"
 }
@@ -81,13 +86,16 @@ HOST
 }
 do_apply_settings() {
   on "$1" << 'HOST'
+# @stop_after_rollback@
 # @write_policy@
 # @new_manifests@
 while read -r file; do
-  if [ ! -e "$file" ]; then echo "$host lacks $file, which the new manifests mount. Restore the file first" >&2 && exit 1; fi
+  if [ -e "$file" ] || [[ " ${new_files[*]-}" = *" $file:"* ]]; then continue; fi
+  echo "$host lacks $file, which the new manifests mount. Restore the file first" >&2 && exit 1
 done < <(awk '/^ *path: / { path = $NF } /^ *type: File$/ { print path }' "$new"/kube-*.yaml)
 # @hand_over@
 mkdir -p /var/lib/kvorum/manifests-before
+# @restart_with_rollback@
 for pod in kube-scheduler kube-controller-manager kube-apiserver; do
   if has_settings "$pod"; then continue; fi
   manifest=/etc/kubernetes/manifests/$pod.yaml
@@ -101,12 +109,23 @@ done
 rm -f /var/lib/kvorum/confirmed-edits
 HOST
 }
+# Joins and upgrades read the ConfigMap, so it must not keep settings that have failed. The journal tells whether this change has stored them.
+restore_configuration() {
+  if awk '$1 == "END" { stored = 0 } $2 == "begins" && $3 == "configuration" { stored = 1 } END { exit !stored }' "$journal" &&
+    wanted=$(cat ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml); then
+    {
+      # @store_wanted@
+    } >> "$log" && tell '      The ConfigMap kubeadm-config has its previous settings again.'
+  fi
+  tell '      Masters that were done before this one keep the new settings.'
+  return 1
+}
 
 write_policy() {
+  rm -f @copy@
   if [ "$(cat @path@ || true)" != "$policy" ]; then
     mkdir -p @folder@
-    (umask 077 && echo "$policy" > @path@.part)
-    mv @path@.part @path@
+    (umask 077 && echo "$policy" > @copy@)
   fi
 }
 unless_policy() {
@@ -127,6 +146,7 @@ new_manifests() {
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
   # kubeadm 1.31 writes them to a subfolder.
   find "$new" -mindepth 2 -name 'kube-*.yaml' -exec mv {} "$new" ';'
+  # @new_files@
   # has_settings POD: whether it was started with the new manifest, and after each file that this one names.
   has_settings() {
     local file pid running
@@ -136,7 +156,7 @@ new_manifests() {
     while read -r file; do
       if [ "$running" -gt $(($(date +%s) - $(stat -c %Y "$file"))) ]; then return 1; fi
     done < <(sed -n 's/^ *path: \(\/etc\/kubernetes\/.*\.yaml\)$/\1/p' "$new/$1.yaml")
-    # @after_policy@
+    # @check_new_files@
   }
 }
 find_stored_settings() {
@@ -149,10 +169,6 @@ this_host() {
 }
 with_patches() {
     echo "patches: {directory: @folder@}"
-}
-# A policy may be mounted with its folder, so that the manifest does not name the file.
-after_policy() {
-    if [ "$1" = kube-apiserver ] && [ "$running" -gt $(($(date +%s) - $(stat -c %Y @path@))) ]; then return 1; fi
 }
 
 # The API server presents a certificate with the new names

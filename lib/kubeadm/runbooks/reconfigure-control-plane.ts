@@ -15,8 +15,11 @@ import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './reconfigure-control-plane.sh';
+import { ROLLBACK_SECONDS, rollbackLines, WITHOUT_ROLLBACK } from './steps/api-server-rollback';
 import type { LaterFile } from './steps/later-files';
 import { addLaterFiles } from './steps/later-files';
+import type { NewFile } from './steps/new-files';
+import { copyNewFiles, WAITING_FILES, waitingPath } from './steps/new-files';
 
 const BASH = new BashFile(source);
 
@@ -75,24 +78,32 @@ export interface Reconfiguration {
   readonly restarts: readonly Step[];
 }
 
+/** The API server files that a reconfiguration delivers. */
+export interface ReconfiguredFiles {
+  /** Those that masters may lack after an upgrade. */
+  readonly later: readonly LaterFile[];
+  /** Those that the program adds or edits. */
+  readonly changed: readonly NewFile[];
+}
+
 /** Changes the control plane settings of a kubeadm cluster, one master at a time. */
 export function reconfigureControlPlane(
   cluster: KubeadmRunbookCluster,
   props: ReconfigureControlPlaneProps,
-  laterFiles: readonly LaterFile[] = [],
+  { later, changed }: ReconfiguredFiles,
 ): Procedure {
-  const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props);
-  const contents = laterFiles.flatMap(({ variable, content }) =>
-    variable === undefined ? [] : [[variable, content] as const],
-  );
+  const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props, changed);
+  const unchanged = later.filter(({ path }) => !changed.some((file) => file.path === path));
+  const copies = copyNewFiles(cluster, changed, unchanged.length + 1);
   return {
     name: 'reconfigure-control-plane',
     purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
     notFor: text('To change the version, use `upgrade-kubernetes`. If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(ONLY_ACCESS),
-    opening: [opening, ...contents.map(([name, content]) => `${name}=${quoteBashWord(content)}`)].join('\n'),
-    variables: [...variables, ...contents.map(([name]) => name)],
-    steps: [...checks, ...addLaterFiles(cluster, laterFiles), store, ...restarts],
+    options: copies.options,
+    opening: `${opening}\n${copies.opening}`.trimEnd(),
+    variables,
+    steps: [...checks, ...addLaterFiles(cluster, unchanged), ...copies.steps, store, ...restarts],
   };
 }
 
@@ -100,14 +111,15 @@ export function reconfigureControlPlane(
 export function reconfigurationOf(
   cluster: KubeadmRunbookCluster,
   { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
+  files: readonly NewFile[] = [],
 ): Reconfiguration {
   return {
     opening: [
-      BASH.lines('read_replaced'),
+      BASH.lines('opening'),
       `configuration=${quoteBashWord(configuration.trimEnd())}`,
       ...(auditPolicy === undefined ? [] : [`policy=${quoteBashWord(auditPolicy.content.trimEnd())}`]),
     ].join('\n'),
-    variables: ['configuration', 'replaced', ...(auditPolicy === undefined ? [] : ['policy'])],
+    variables: ['configuration', 'replaced', 'run_id', ...(auditPolicy === undefined ? [] : ['policy'])],
     checks: [
       checkMembers(cluster),
       findTools(['serving']),
@@ -118,7 +130,7 @@ export function reconfigurationOf(
     store: keepConfiguration(),
     restarts: cluster.masters.flatMap((host) => [
       checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
-      applySettings(cluster, host, { policy: auditPolicy?.path, patches }),
+      applySettingsOrRollBack(cluster, host, { auditPolicy, patches }, files),
       ...(newCertificates ? [certificateNames(cluster, host)] : []),
       checkMasterHealth(cluster, host),
     ]),
@@ -154,7 +166,7 @@ function confirmEdits({ name }: RunbookHost, patches: string | undefined): Step 
 /** Stores the new settings in the cluster. They have no effect until manifests are generated from them. */
 function keepConfiguration(): Step {
   return {
-    ...BASH.step('keep_configuration'),
+    ...BASH.step('keep_configuration', { store_wanted: BASH.lines('store_wanted') }),
     id: 'configuration',
     title: text('The cluster has the new kubeadm settings'),
     hosts: ['workstation'],
@@ -173,32 +185,64 @@ function keepConfiguration(): Step {
 
 /** What a master's new manifests are made from. */
 export interface ManifestSources {
-  /** The path of the new audit policy, if there is one. */
-  readonly policy?: string | undefined;
   /** The folder with kubeadm patches. */
   readonly patches: string | undefined;
   /** Code for a master that sets `settings` to the `ClusterConfiguration`. By default it reads the ConfigMap. */
   readonly findSettings?: string;
 }
 
+/** Like `applySettings`, with new files. An API server that does not become ready is rolled back, and the script stops. */
+function applySettingsOrRollBack(
+  cluster: KubeadmRunbookCluster,
+  host: RunbookHost,
+  { auditPolicy, patches }: Pick<ReconfigureControlPlaneProps, 'auditPolicy' | 'patches'>,
+  files: readonly NewFile[],
+): Step {
+  const policy = auditPolicy && { path: auditPolicy.path, mode: 0o600, source: 'audit-policy' };
+  const ofPolicy = policy && { path: policy.path, copy: waitingPath(policy), folder: WAITING_FILES };
+  const step = applySettings(
+    cluster,
+    host,
+    { patches },
+    {
+      ...rollbackLines(policy === undefined ? files : [...files, policy]),
+      write_policy: ofPolicy === undefined ? '' : BASH.lines('write_policy', ofPolicy),
+      unless_policy: ofPolicy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
+    },
+  );
+  return {
+    ...step,
+    seconds: step.seconds + ROLLBACK_SECONDS,
+    fallback: BASH.lines('restore_configuration', { store_wanted: BASH.lines('store_wanted') }),
+    messages: [
+      text('      The ConfigMap kubeadm-config has its previous settings again.'),
+      text('      Masters that were done before this one keep the new settings.'),
+    ],
+    back: text(
+      'an API server that does not become ready is rolled back automatically; the old manifests are also in /var/lib/kvorum/manifests-before',
+    ),
+  };
+}
+
 /**
  * Restarts a master's components with the new settings, one at a time. Its etcd is not touched. Old manifests are not
  * moved to the folder for stopped manifests, because a recovery would start the API server from them.
+ *
+ * @param lines The lines that deliver files and roll back.
  */
 export function applySettings(
   cluster: KubeadmRunbookCluster,
   { name }: RunbookHost,
-  { policy, patches, findSettings = BASH.lines('find_stored_settings') }: ManifestSources,
+  { patches, findSettings = BASH.lines('find_stored_settings') }: ManifestSources,
+  lines = { ...WITHOUT_ROLLBACK, write_policy: '', unless_policy: '' },
 ): Step {
-  const ofPolicy = { path: policy ?? '', folder: policy?.replace(/\/[^/]*$/, '') ?? '' };
   return {
     ...BASH.step('apply_settings', {
-      write_policy: policy === undefined ? '' : BASH.lines('write_policy', ofPolicy),
-      unless_policy: policy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
+      ...lines,
       new_manifests: BASH.lines('new_manifests', {
+        ...lines,
         this_host: BASH.lines('this_host'),
         find_settings: findSettings,
-        after_policy: policy === undefined ? '' : BASH.lines('after_policy', { path: policy }),
         patches: patchLines(patches),
       }),
       hand_over: handOver(cluster),

@@ -50,6 +50,8 @@ export class ApiServer {
    * @param options.crds the folder of CRDs to load, see `loadCrds`. Default: none.
    * @param options.etcdFlags the server's flags for an etcd that runs already. Default: an own one is started.
    * @param options.clientCa the file of a CA whose client certificates it accepts. Default: only tokens.
+   * @param options.flags more flags of the server. Default: none.
+   * @param options.binary the server's binary. Default: that of the CI release.
    * @throws when a program ends early or is not ready in time; the error holds the end of its log.
    */
   public static async start(
@@ -57,12 +59,14 @@ export class ApiServer {
       readonly crds?: string;
       readonly etcdFlags?: readonly string[];
       readonly clientCa?: string | undefined;
+      readonly flags?: readonly string[];
+      readonly binary?: Judge;
     } = {},
   ): Promise<ApiServer> {
     for (let attempt = 1; ; attempt += 1) {
       const server = new ApiServer(await freePorts(3), options.etcdFlags);
       try {
-        await server.boot(options.clientCa);
+        await server.boot(options.clientCa, options.flags, options.binary);
         if (options.crds !== undefined) {
           await server.loadCrds(options.crds);
         }
@@ -110,6 +114,18 @@ export class ApiServer {
     const wait = ['wait', '--for=condition=Established', '--timeout=30s', 'crd', '--all'];
     await until(`the CRDs of ${folder} are served`, async () => (await this.kubectl(wait)).accepted);
     this.resources.clear();
+  }
+
+  /** Sends a request with another bearer token, or anonymously. */
+  public requestAs(token: string | undefined, path: string, body?: object): Promise<Response> {
+    const url = `https://127.0.0.1:${this.ports[2]}${path}`;
+    return request({
+      url,
+      method: body === undefined ? 'GET' : 'POST',
+      ca: readFileSync(this.certificate),
+      token,
+      body,
+    });
   }
 
   /** The bearer token of another user. */
@@ -195,11 +211,15 @@ export class ApiServer {
     await this.programs.stop();
   }
 
-  private async boot(clientCa: string | undefined): Promise<void> {
+  private async boot(
+    clientCa: string | undefined,
+    flags: readonly string[] = [],
+    binary: Judge = 'kube-apiserver',
+  ): Promise<void> {
     const [etcd, peers, api] = this.ports.map((port) => `127.0.0.1:${port}`) as [string, string, string];
     const config = this.writeConfig(api);
     if (this.etcdFlags === undefined) await this.bootEtcd(etcd, peers);
-    this.keep('kube-apiserver', [
+    this.keep(binary, [
       ...(this.etcdFlags ?? [`--etcd-servers=http://${etcd}`]),
       '--allow-privileged',
       `--cert-dir=${join(this.folder, 'tls')}`,
@@ -210,8 +230,9 @@ export class ApiServer {
       ...(clientCa === undefined ? [] : [`--client-ca-file=${clientCa}`]),
       // It waits for a token of a default account, which only a controller manager would make.
       '--disable-admission-plugins=ServiceAccount',
+      ...flags,
     ]);
-    await this.until('kube-apiserver', () => this.send('GET', '/readyz'));
+    await this.until(binary, () => this.send('GET', '/readyz'));
   }
 
   private async bootEtcd(etcd: string, peers: string): Promise<void> {

@@ -2,19 +2,16 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { ClusterApp, SecretValue } from 'kvorum';
+import { ClusterApp } from 'kvorum';
 import { AuditPolicy, AuditRule } from 'kvorum/audit';
-import { EtcdVersion } from 'kvorum/etcd';
 import { KubernetesVersion } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import type { Plan } from 'kvorum/operations';
 import { Operation } from 'kvorum/operations';
 
-import { KubeadmRunbooks } from '../../../lib/kubeadm/runbooks/kubeadm-runbooks';
 import type { ChangeResult, Program } from '../../cluster/changed-programs';
 import { adopted, changed, outputOf } from '../../cluster/changed-programs';
-import { StubHosts } from '../../runbooks/scripts/stub-hosts';
-import { deckhouseShape, hosts, kubeadmShape, mastersAlone } from '../../runbooks/shapes';
+import { deckhouseShape, kubeadmShape, mastersAlone } from '../../runbooks/shapes';
 import { refusals } from '../../support/errors';
 import { foundOf } from '../../support/findings';
 import { freshFolder } from '../../support/folders';
@@ -104,51 +101,4 @@ test('the runbook requires a kubeadm cluster and its configuration', () => {
   expect(refusals(() => Operation.reconfigureControlPlane({ configuration: 'kind: Pod' }))).toEqual([
     expect.stringContaining('configuration'),
   ]);
-});
-
-describe('a new entry in files', () => {
-  const path = '/etc/kubernetes/oidc/config.yaml';
-  const content =
-    "apiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\njwt: [] # it's $(false)\n";
-  const oidc = { flag: 'authentication-config', path, content };
-
-  test('for OIDC reaches the masters before the settings that mount it', async () => {
-    const script = outputOf(change(program({ files: [oidc] })).app, RUNBOOK);
-    expect(script).toContain(`hostPath: ${path}`);
-    expect(script).toMatch(/step file-1 [^]*step configuration /);
-
-    const runbooks = new KubeadmRunbooks({
-      name: 'prod',
-      masters: hosts(3),
-      kubernetes: '1.34',
-      etcd: EtcdVersion.V3_6,
-      endpoint: 'api.example.org:8443',
-    });
-    const text = `${content}HOST\n`;
-    const plan = runbooks._reconfigureWithFiles({ configuration: CONFIGURATION }, [
-      { path, content: text, variable: 'file_1' },
-    ]);
-    const world = new StubHosts(hosts(3));
-    try {
-      world.override('kubectl', `*'get configmap kubeadm-config'*) printf '${CONFIGURATION}' ;;`);
-      world.override('kubeadm', `'init phase control-plane all --dry-run '*) ;;`);
-      world.write('10.0.0.2', path.slice(1), 'an earlier attempt');
-      expect(await world.run((plan as Plan).script(), ['--until', 'file-1'])).toMatchObject({ code: 0, stderr: '' });
-      expect(world.addresses.map((address) => world.read(address, path.slice(1)))).toEqual([text, text, text]);
-    } finally {
-      await world.end();
-    }
-  });
-
-  test('is delivered again under a new path', () => {
-    const moved = program({ files: [{ ...oidc, path: `${path}.2` }] });
-    expect(outputOf(change(moved, program({ files: [oidc] })).app, RUNBOOK)).toContain(`${path}.2.part`);
-  });
-
-  test.each([
-    { ...oidc, content: SecretValue.fromEnv('OIDC') },
-    { flag: 'token-auth-file', path, content: 'a,b,c' },
-  ])('gets no script if it may have credentials: $flag', (file) => {
-    expect(existsSync(join(change(program({ files: [file] })).app.kvorumOutdir, RUNBOOK))).toBe(false);
-  });
 });

@@ -1,7 +1,7 @@
 # The masters have the file {path}
 is_later_file() {
   on "$1" << 'HOST'
-# @check@
+answer test -s @path@
 HOST
 }
 do_later_file() {
@@ -12,11 +12,4 @@ chmod 644 @path@.part
 sync @path@.part
 mv @path@.part @path@
 HOST
-}
-
-file_exists() {
-  answer test -s @path@
-}
-file_has_content() {
-  answer test "$(cat @path@ 2> /dev/null)" = "$(printf %s @content@)"
 }

@@ -9,37 +9,24 @@ import source from './later-files.sh';
 
 const BASH = new BashFile(source);
 
-/** An API server file that a master lacks if it joined with an earlier Kubernetes version or program. It has no secrets. */
+/** An API server file that a master lacks if it joined with an earlier Kubernetes version. It has no secrets. */
 export interface LaterFile {
   readonly path: string;
   readonly content: string;
-  /**
-   * For a file of the program, the script's variable that has its content. Such a file replaces one with other content,
-   * which a failed attempt may have left.
-   */
-  readonly variable?: string;
 }
 
 /** Adds the missing files, before a manifest mounts them. */
 export function addLaterFiles({ masterNames }: KubeadmRunbookCluster, files: readonly LaterFile[]): readonly Step[] {
-  return files.map(({ path, content, variable }, i) => {
-    const values = {
-      path,
-      folder: dirname(path),
-      content: variable === undefined ? quoteBashWord(content) : `"$${variable}"`,
-    };
-    const check = BASH.lines(variable === undefined ? 'file_exists' : 'file_has_content', values);
-    return {
-      ...BASH.step('later_file', { ...values, check }),
-      id: `file-${i + 1}`,
-      kind: `later_file_${i + 1}`,
-      title: text('The masters have the file {path}', { path }),
-      hosts: masterNames,
-      expect: text('The file exists on each master.'),
-      look: `cat ${path}`,
-      seconds: 60,
-      back: text('nothing was restarted yet'),
-      effects: [],
-    };
-  });
+  return files.map(({ path, content }, i) => ({
+    ...BASH.step('later_file', { path, folder: dirname(path), content: quoteBashWord(content) }),
+    id: `file-${i + 1}`,
+    kind: `later_file_${i + 1}`,
+    title: text('The masters have the file {path}', { path }),
+    hosts: masterNames,
+    expect: text('The file exists on each master.'),
+    look: `cat ${path}`,
+    seconds: 60,
+    back: text('nothing was restarted yet'),
+    effects: [],
+  }));
 }

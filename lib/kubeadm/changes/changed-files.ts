@@ -1,0 +1,106 @@
+import { basename } from 'node:path/posix';
+
+import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
+import { isSame } from '../../changes/lock/lock-text';
+import { entryDigest } from '../../changes/rows/machine-configs';
+import { digestOf } from '../../core/digest';
+import { propertyPath } from '../../core/errors/format';
+import type { SecretValue } from '../../core/secrets/secret-value';
+import type { ClusterPlan } from '../cluster-plan';
+import { checkedContent } from '../configuration/api-server-files';
+import { authenticationFile } from '../configuration/authentication';
+import type { OidcOptions } from '../configuration/oidc';
+import { componentFileMode } from '../hosts/node-files';
+import type { ApiServerFile } from '../kubeadm-props';
+import type { NewFile } from '../runbooks/steps/new-files';
+import { recordedFiles, recordedProp } from './recorded-props';
+
+/**
+ * The flags for keys and for the CAs of the cluster's own components. An API server with other ones still becomes ready,
+ * so no rollback would notice that data is unreadable or that credentials are invalid.
+ */
+const KEY_FLAG =
+  /^(?:encryption-provider-config|(?:requestheader-)?client-ca-file|kubelet-c(?:ertificate|lient)-.+|(?:etcd|tls|proxy-client|service-account)-.*file)$/;
+const KEY_PATH = /^\/etc\/(?:kubernetes|kvorum)\/pki\/(?:ca|sa|front-proxy-ca|etcd\/ca)\.\w+$/;
+
+function holdsKeys({ flag = '', path }: ApiServerFile, { props }: ClusterPlan): boolean {
+  const flags = Object.entries(props.extraArgs?.apiServer ?? {}).flatMap(([name, value]) =>
+    value === path ? name : [],
+  );
+  return KEY_PATH.test(path) || [flag, ...flags].some((name) => KEY_FLAG.test(name));
+}
+
+/** The string is stored in locks. */
+function contentKey({ path }: ApiServerFile): string {
+  return `kubeadm ${propertyPath('fileContents', path)}`;
+}
+
+/** A plan reads no secrets, so it sees only where a secret comes from. */
+function contentDigest({ content }: ApiServerFile): string {
+  return digestOf(typeof content === 'string' ? content : content.placeholder, 12);
+}
+
+/** The fields with which a plan notices an edited entry of `files`. */
+export function fileContentFields(
+  plan: ClusterPlan,
+  deployed: ClusterRecord | undefined,
+): Record<string, RecordedField> {
+  const isRecorded = (file: ApiServerFile): boolean =>
+    !holdsKeys(file, plan) && (deployed === undefined || !isUnchangedWithoutField(file, plan, deployed));
+  return Object.fromEntries(
+    (plan.props.files ?? [])
+      .filter(isRecorded)
+      .map((file) => [contentKey(file), { value: contentDigest(file), change: 'is set when the cluster is made' }]),
+  );
+}
+
+/**
+ * Locks up to 0.3.0 have a file's content only in the digest of its machine config entry. Such a file gets its field with
+ * its first change, because a new field asks for the runbook.
+ */
+function isUnchangedWithoutField(file: ApiServerFile, { masters }: ClusterPlan, deployed: ClusterRecord): boolean {
+  if (Object.hasOwn(deployed.fields, contentKey(file)) || !isSameEntry(file, deployed)) return false;
+  const { path, content } = file;
+  if (typeof content !== 'string') return true;
+  // The entry as those locks have hashed it, in this order.
+  const entry = { path, mode: componentFileMode(content), overwrite: true, contents: { inline: content } };
+  const recorded = masters.flatMap(({ name }) => entryDigest(deployed.machines?.[path], name) ?? []);
+  return recorded.length === 0 || recorded.includes(digestOf(JSON.stringify(entry), 8));
+}
+
+function isSameEntry({ path, flag, revision }: ApiServerFile, deployed: ClusterRecord): boolean {
+  return recordedFiles(deployed).some((one) => one.path === path && one.flag === flag && one.revision === revision);
+}
+
+/** A file that running masters lack, or have with other content. */
+export interface ChangedFile extends NewFile {
+  readonly content: string | SecretValue;
+}
+
+/** The files that `reconfigure-control-plane` delivers. Undefined if a file with keys has changed, which is left to the operator. */
+export function changedFiles(plan: ClusterPlan, deployed: ClusterRecord): readonly ChangedFile[] | undefined {
+  const { files = [] } = plan.props;
+  const digests = fileContentFields(plan, deployed);
+  const isEdited = (file: ApiServerFile): boolean =>
+    digests[contentKey(file)]?.value !== deployed.fields[contentKey(file)]?.value;
+  const changed = files.filter((file) => !isSameEntry(file, deployed) || isEdited(file));
+  const removed = recordedFiles(deployed).filter(({ path }) => !files.some((file) => file.path === path));
+  if ([...changed, ...removed].some((file) => holdsKeys(file, plan))) return undefined;
+  // Our own file may also take the place of one of the program.
+  const authentication =
+    changed.length + removed.length > 0 || hasOtherOidc(plan, deployed) ? authenticationFile(plan.props) : undefined;
+  return [...changed, ...(authentication === undefined ? [] : [authentication])].map((file: ApiServerFile) => {
+    const name = `${digestOf(`${file.path} ${contentDigest(file)} ${file.revision}`, 8)}-${basename(file.path)}`;
+    return {
+      path: file.path,
+      content: checkedContent(file),
+      mode: componentFileMode(file.content),
+      source: `hosts/${plan.firstMaster.name}/api-server-files/${name}`,
+    };
+  });
+}
+
+function hasOtherOidc({ props }: ClusterPlan, deployed: ClusterRecord): boolean {
+  const recorded = recordedProp(deployed, 'oidc') as OidcOptions | undefined;
+  return !isSame(authenticationFile({ ...props, oidc: recorded }), authenticationFile(props));
+}

@@ -1,0 +1,67 @@
+import { basename } from 'node:path/posix';
+
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Step } from '../../../runbooks/step';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import bash from './new-files.sh';
+
+const BASH = new BashFile(bash);
+
+/** The folder in which new files wait on a master. A running API server must not see them, because it reloads some. */
+export const WAITING_FILES = '/var/lib/kvorum/new-files';
+
+/** A file that an API server gets while it is stopped. It may be a secret, so no script contains it. */
+export interface NewFile {
+  /** Its path on the masters. */
+  readonly path: string;
+  readonly mode: number;
+  /** The path of its content in the cluster's output folder. */
+  readonly source: string;
+}
+
+/** The path at which a file waits on a master. */
+export function waitingPath({ source }: Pick<NewFile, 'source'>): string {
+  return `${WAITING_FILES}/${basename(source)}`;
+}
+
+/**
+ * The parts of a procedure that copy new files to `WAITING_FILES`.
+ *
+ * @param firstId The number in the ID of the first step.
+ */
+export function copyNewFiles(
+  { masterNames }: KubeadmRunbookCluster,
+  files: readonly NewFile[],
+  firstId: number,
+): Required<Pick<Procedure, 'options' | 'opening' | 'steps'>> {
+  const numbered = files.map((file, i) => ({ ...file, id: `file-${firstId + i}`, variable: `file_${firstId + i}` }));
+  const sources = numbered.map(({ variable }) => `"$${variable}"`).join(' ');
+  return {
+    options: numbered.map(({ id, variable, path, source }) => ({
+      name: id,
+      variable,
+      type: 'file',
+      help: text('the new content of {path} (default: {source} in the output)', { path, source }),
+      otherwise: `$(dirname "$0")/../${source}`,
+    })),
+    opening: files.length === 0 ? '' : BASH.lines('reject_preview', { sources }),
+    steps: numbered.map(({ id, variable, ...file }): Step => {
+      const { path } = file;
+      return {
+        ...BASH.step('new_file', { path, copy: waitingPath(file), source: `$${variable}` }),
+        id,
+        kind: `new_${variable}`,
+        title: text('The masters have a copy of the new {path}', { path }),
+        hosts: masterNames,
+        expect: text('The file exists on each master.'),
+        look: `ls -l ${WAITING_FILES}`,
+        seconds: 60,
+        back: text('nothing was restarted yet'),
+        effects: [],
+        isHarmless: true,
+      };
+    }),
+  };
+}

@@ -1,0 +1,129 @@
+/** `reconfigure-control-plane` gives new files to one API server at a time, and rolls back one that does not return. */
+import { readdirSync, statSync } from 'node:fs';
+
+import { EtcdVersion } from 'kvorum/etcd';
+import type { Plan } from 'kvorum/operations';
+
+import { KubeadmRunbooks } from '../../../lib/kubeadm/runbooks/kubeadm-runbooks';
+import type { Outcome } from '../../judges/run';
+import { hosts } from '../shapes';
+import { onlySteps } from './only-steps';
+import { StubHosts } from './stub-hosts';
+
+const EDITED = 'etc/kubernetes/authentication/config.yaml';
+const ADDED = 'etc/kubernetes/tokens/tokens.csv';
+const POLICY = 'etc/kubernetes/audit/policy.yaml';
+const MANIFEST = 'etc/kubernetes/manifests/kube-apiserver.yaml';
+const PASSWORD = "hunter22,it's $(false)\nHOST\n\n";
+const settings = (level: number): string => `kubernetesVersion: v1.34.4\nlevel: ${level}`;
+const OLD = ['old', undefined, 'old policy\n', 'level: 2\n'];
+const NEW = ['new', PASSWORD, 'new policy\n', 'level: 4\n'];
+
+const cluster = { name: 'prod', kubernetes: '1.34', etcd: EtcdVersion.V3_6, endpoint: 'api.example.org:8443' };
+const plan = new KubeadmRunbooks({ ...cluster, masters: hosts(3) })._reconfigureWithFiles(
+  { configuration: settings(4), auditPolicy: { path: `/${POLICY}`, content: 'new policy' } },
+  [
+    { path: `/${EDITED}`, mode: 0o644, source: 'config.yaml' },
+    { path: `/${ADDED}`, mode: 0o600, source: 'tokens.csv' },
+  ],
+) as Plan;
+const script = onlySteps(plan.script(), /^(?:file-|configuration|settings-)/);
+let world: StubHosts;
+
+function run(content = 'new', tokens = PASSWORD): Promise<Outcome> {
+  world.keep('config.yaml', content);
+  world.keep('tokens.csv', tokens);
+  return world.run(script, ['--file-1', world.path('config.yaml'), '--file-2', world.path('tokens.csv')]);
+}
+const stateOf = (address: string): readonly (string | undefined)[] =>
+  [EDITED, ADDED, POLICY, MANIFEST].map((path) => world.read(address, path));
+const stops = (): readonly string[] => world.changes.filter((line) => line.includes('stops'));
+
+beforeEach(() => {
+  world = new StubHosts(hosts(3));
+  world.keep('stored', settings(2));
+  world.override(
+    'kubectl',
+    `*'get configmap kubeadm-config'*) cat "$LAB/stored" ;;
+    *'create configmap kubeadm-config'*) cat ;;
+    *'replace -f -') cat > "$LAB/stored" ;;`,
+  );
+  world.override(
+    'kubeadm',
+    `'init phase control-plane all --dry-run '*) cd "$KUBEADM_INIT_DRYRUN_DIR"
+      grep '^level' kubeadm.conf > kube-apiserver.yaml && touch kube-scheduler.yaml kube-controller-manager.yaml ;;`,
+  );
+  // A component runs while it has a manifest. The log has the file as it was when the API server stopped.
+  world.override(
+    'pgrep',
+    `'-f ^kube-apiserver ') [ -e "$DISK/${MANIFEST}" ] || { echo "$ADDRESS stops with $(cat "$DISK/${EDITED}")" >> "$LAB/changes"; exit 1; } ;;
+    '-o -f ^kube-'*) pod=\${3#^} && [ -e "$DISK/etc/kubernetes/manifests/\${pod% }.yaml" ] && echo 100 ;;`,
+  );
+  world.override('ps', `'-o etimes= -p 100') echo 0 ;;`);
+  world.override(
+    'curl',
+    `*:6443/readyz) [ -e "$DISK/${MANIFEST}" ] && ! grep -qxE "broken|broken on $ADDRESS" "$DISK/${EDITED}" ;;`,
+  );
+  for (const address of world.addresses) {
+    world.write(address, EDITED, 'old');
+    world.write(address, POLICY, 'old policy\n');
+    world.write(address, MANIFEST, 'level: 2\n');
+    for (const pod of ['scheduler', 'controller-manager'])
+      world.write(address, `etc/kubernetes/manifests/kube-${pod}.yaml`);
+  }
+});
+afterEach(() => world.end());
+
+test('each API server gets the files while it is stopped, and a second run restarts nothing', async () => {
+  const { code, stdout, stderr } = await run();
+  expect([code, stderr]).toEqual([0, '']);
+  expect(world.addresses.map(stateOf)).toEqual([NEW, NEW, NEW]);
+  expect(statSync(world.path(`disks/10.0.0.1/${ADDED}`)).mode & 0o777).toBe(0o600);
+  expect(readdirSync(world.path('disks/10.0.0.1/var/lib/kvorum')).sort()).toEqual(['format', 'manifests-before']);
+  expect([stdout, world.find('runbook.log'), world.find('runbook.journal')].join()).not.toContain('hunter22');
+
+  expect(await run()).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing in the cluster') });
+  expect(stops()).toEqual(world.addresses.map((address) => `${address} stops with old`));
+});
+
+test('an API server that does not return is rolled back once, and a corrected file is delivered', async () => {
+  const { code, stderr } = await run('broken');
+  expect([code, stderr]).toEqual([
+    20,
+    expect.stringMatching(/master-1 was not ready.*rolled back, and is ready again/),
+  ]);
+  expect(world.addresses.map(stateOf)).toEqual([OLD, OLD, OLD]);
+  expect(stops()).toEqual(['10.0.0.1 stops with old', '10.0.0.1 stops with broken']);
+  expect(world.find('stored')).toBe(`${settings(2)}\n`);
+
+  expect(await run()).toMatchObject({ code: 0 });
+  expect(world.addresses.map(stateOf)).toEqual([NEW, NEW, NEW]);
+  expect(world.find('stored')).toBe(`${settings(4)}\n`);
+});
+
+test('after an interrupted run, the rollback returns to the files that have worked', async () => {
+  const saved = (path: string): string =>
+    `var/lib/kvorum/previous-api-server/files${world.path(`disks/10.0.0.1/${path}`)}`;
+  world.write('10.0.0.1', saved(EDITED), 'old');
+  world.write('10.0.0.1', saved(MANIFEST), 'level: 2\n');
+  world.write('10.0.0.1', EDITED, 'broken');
+  world.write('10.0.0.1', MANIFEST, 'level: 4\n');
+  expect(await run('broken')).toMatchObject({ code: 20 });
+  expect(stateOf('10.0.0.1')).toEqual(OLD);
+});
+
+test('settings that an earlier change has replaced do not come back', async () => {
+  world.keep('stored', settings(4));
+  world.keep('home/.kvorum/prod-ClusterConfiguration.yaml', settings(1));
+  expect(await run('broken on 10.0.0.2')).toMatchObject({ code: 20 });
+  expect(world.addresses.map((address) => world.read(address, EDITED))).toEqual(['broken on 10.0.0.2', 'old', 'old']);
+  expect(world.find('stored')).toBe(settings(4));
+});
+
+test('the placeholder of a preview is not delivered', async () => {
+  expect(await run('new', '<secret:env:TOKENS>')).toMatchObject({
+    code: 10,
+    stderr: expect.stringContaining('preview'),
+  });
+  expect(world.changes).toEqual([]);
+});
