@@ -46,8 +46,9 @@ export interface ContainerdSettings {
    */
   readonly dataDirectory?: string;
   /**
-   * Other settings of config.toml, merged into the generated ones. They are written as they are, so use the plugin names
-   * of the host's containerd version. `version`, `root` and `imports` are rejected (KV6638).
+   * Other settings of config.toml, merged into the generated ones. containerd 1.x and 2.x have different CRI plugins:
+   * with `containerdPackage()`, give the settings for each version that the hosts may get. `version`, `root` and `imports` are
+   * rejected (KV6638).
    *
    * @default - none
    */

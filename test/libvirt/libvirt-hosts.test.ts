@@ -62,6 +62,14 @@ describe('hosts', () => {
       { path: '/var/lib/containerd' },
     ]);
   });
+
+  it('have their container disk at the data folder of containerd', () => {
+    const distribution = kubeadm({ runtime: ContainerRuntime.containerd({ version: '1.7.20' }) });
+    const props = { ...workers({}), hosts: { worker02: { containerd: { dataDirectory: '/var/data' } } } };
+    const cluster = clusterOf(props, { distribution, runbooks: false });
+    const disks = ['worker01', 'worker02'].map((name) => cluster.machine(name).toButane().storage?.filesystems);
+    expect(disks).toMatchObject([[{ path: '/var/lib/containerd' }], [{ path: '/var/data' }]]);
+  });
 });
 
 it.each<[string, Props]>([

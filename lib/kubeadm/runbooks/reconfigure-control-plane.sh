@@ -66,9 +66,6 @@ do_keep_configuration() {
   wanted=$(awk -v version="$version" '/^kubernetesVersion: / { $2 = version } 1' <<< "$configuration")
   mkdir -p ~/.kvorum
   echo "$current" > ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml
-  # @store_wanted@
-}
-store_wanted() {
   new=$(kube -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/dev/stdin --dry-run=client -o yaml <<< "$wanted")
   kube replace -f - <<< "$new"
 }
@@ -109,15 +106,23 @@ done
 rm -f /var/lib/kvorum/confirmed-edits
 HOST
 }
-# Joins and upgrades read the ConfigMap, so it must not keep settings that have failed. The journal tells whether this change has stored them.
-restore_configuration() {
-  if awk '$1 == "END" { stored = 0 } $2 == "begins" && $3 == "configuration" { stored = 1 } END { exit !stored }' "$journal" &&
-    wanted=$(cat ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml); then
-    {
-      # @store_wanted@
-    } >> "$log" && tell '      The ConfigMap kubeadm-config has its previous settings again.'
+# Ends the script after a failed step. If the first master was rolled back, the whole change is: joins and upgrades must not find its
+# settings in the ConfigMap, and the synth must not keep this script. A later master has a problem of its own, so that run stays open.
+abandon_change() {
+  on "$1" <<< '@is_rolled_back@' 2>> "$log" || return 1
+  history=$(awk '$1 == "END" { lines = ""; next } { lines = lines $0 "\n" } END { printf "%s", lines }' "$journal")
+  if grep -q ' done settings-' <<< "$history"; then
+    tell '      Masters that were done before this one keep the new settings.'
+    return 1
   fi
-  tell '      Masters that were done before this one keep the new settings.'
+  if grep -q ' begins configuration$' <<< "$history"; then
+    saved=~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml
+    old=$(kube -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/dev/stdin --dry-run=client -o yaml < "$saved") || return 1
+    kube replace -f - <<< "$old" >> "$log" || return 1
+    tell '      The ConfigMap kubeadm-config has its previous settings again.'
+  fi
+  # Other runbooks have changed more than the API server by now.
+  if [ "$operation" = reconfigure-control-plane ]; then note 'END rolled-back'; fi
   return 1
 }
 

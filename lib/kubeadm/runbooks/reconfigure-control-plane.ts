@@ -15,7 +15,7 @@ import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './reconfigure-control-plane.sh';
-import { ROLLBACK_SECONDS, rollbackLines, WITHOUT_ROLLBACK } from './steps/api-server-rollback';
+import { IS_ROLLED_BACK, ROLLBACK_SECONDS, rollbackLines, WITHOUT_ROLLBACK } from './steps/api-server-rollback';
 import type { LaterFile } from './steps/later-files';
 import { addLaterFiles } from './steps/later-files';
 import type { NewFile } from './steps/new-files';
@@ -166,7 +166,7 @@ function confirmEdits({ name }: RunbookHost, patches: string | undefined): Step 
 /** Stores the new settings in the cluster. They have no effect until manifests are generated from them. */
 function keepConfiguration(): Step {
   return {
-    ...BASH.step('keep_configuration', { store_wanted: BASH.lines('store_wanted') }),
+    ...BASH.step('keep_configuration'),
     id: 'configuration',
     title: text('The cluster has the new kubeadm settings'),
     hosts: ['workstation'],
@@ -213,7 +213,9 @@ function applySettingsOrRollBack(
   return {
     ...step,
     seconds: step.seconds + ROLLBACK_SECONDS,
-    fallback: BASH.lines('restore_configuration', { store_wanted: BASH.lines('store_wanted') }),
+    fallback: BASH.lines('abandon_change', {
+      is_rolled_back: IS_ROLLED_BACK,
+    }),
     messages: [
       text('      The ConfigMap kubeadm-config has its previous settings again.'),
       text('      Masters that were done before this one keep the new settings.'),

@@ -161,14 +161,14 @@ export class ContainerRuntime {
   }
 
   /**
-   * Whether a host with this operating system runs containerd 1.x, or might.
+   * The containerd version that a host's config is written for. Undefined if only the host knows it, and for CRI-O.
    *
    * @internal
    */
-  public _mayBeContainerd1(os: MachineOs): boolean {
-    const source = this._source;
-    if (source.type === 'containerd') return oldestVersion(source.options.version, os).startsWith('1.');
-    return source.type === 'release' ? source.options.containerd.version.startsWith('1.') : source.type === 'package';
+  public _containerdVersion(os: MachineOs | undefined): string | undefined {
+    const { type, options } = this._source;
+    if (type === 'containerd') return os === undefined ? options.version : oldestVersion(options.version, os);
+    return type === 'release' ? options.containerd.version : undefined;
   }
 
   private bind(machine: IMachine, input: RuntimeInput): void {

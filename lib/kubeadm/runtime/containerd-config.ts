@@ -16,6 +16,10 @@ const DATA_DIRECTORY = '/var/lib/containerd';
 export const RUNC_SHIM = 'io.containerd.runc.v2';
 /** The plugin that has all CRI settings in containerd 1.x. */
 export const CRI_PLUGIN_OF_1 = 'io.containerd.grpc.v1.cri';
+const IMAGES_PLUGIN = 'io.containerd.cri.v1.images';
+const RUNTIME_PLUGIN = 'io.containerd.cri.v1.runtime';
+/** The plugins that have them in 2.x. */
+export const CRI_PLUGINS_OF_2: readonly string[] = [IMAGES_PLUGIN, RUNTIME_PLUGIN];
 
 /** A host's folder for images and containers. Undefined if it is containerd's default. */
 export function ownDataDirectory({ dataDirectory }: ContainerdSettings = {}): string | undefined {
@@ -48,8 +52,8 @@ function formatOf(version: string, pauseImage: string, containerd: Table): Table
   return {
     version: 3,
     plugins: {
-      'io.containerd.cri.v1.images': { pinned_images: { sandbox: pauseImage }, registry },
-      'io.containerd.cri.v1.runtime': { cni, containerd },
+      [IMAGES_PLUGIN]: { pinned_images: { sandbox: pauseImage }, registry },
+      [RUNTIME_PLUGIN]: { cni, containerd },
     },
   };
 }

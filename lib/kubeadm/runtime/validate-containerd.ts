@@ -2,6 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { propertyPath } from '../../core/errors/format';
 import { groupBy } from '../../core/group-by';
+import { isPlain } from '../../core/schema/type-guards';
 import type { ButaneFile } from '../../machine/butane/config';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import { renderToml } from '../../machine/entries/toml-text';
@@ -9,7 +10,7 @@ import type { ContainerdSettings } from '../../topology/containerd-settings';
 import { CLUSTER } from '../cluster-codes';
 import type { ClusterPlan } from '../cluster-plan';
 import { hostsWithDistinct, optionPath } from '../hosts/host-groups';
-import { CONTAINERD_CONFIG, CRI_PLUGIN_OF_1, DROP_INS, RUNC_SHIM } from './containerd-config';
+import { CONTAINERD_CONFIG, CRI_PLUGIN_OF_1, CRI_PLUGINS_OF_2, DROP_INS, RUNC_SHIM } from './containerd-config';
 
 /** The keys of config.toml that kvorum writes, with what to do instead. */
 const OWNED_KEYS: Readonly<Record<string, string>> = {
@@ -23,7 +24,10 @@ export function validateContainerd({ props, hosts, input }: ClusterPlan): readon
   return hostsWithDistinct(hosts, 'containerd').flatMap((host) => {
     if (host.containerd === undefined) return [];
     const at = optionPath(input.hosts, host, 'containerd');
-    if (props.runtime._source.type !== 'crio') return validateSettings(host.containerd, at);
+    if (props.runtime._source.type !== 'crio') {
+      const version = props.runtime._containerdVersion(host.machine?.os);
+      return [...validateSettings(host.containerd, at), ...validatePluginNames(host.containerd, version, at)];
+    }
     const fix = 'leave it out and add a file to /etc/crio/crio.conf.d, or use containerd';
     const more = { given: 'CRI-O', allowed: 'containerd', fix };
     return [problem(CLUSTER.containerdSettings, at, 'the container runtime is not containerd', more)];
@@ -56,6 +60,33 @@ function validateSettings(settings: ContainerdSettings, at: string): readonly Di
   return [...problems, ...notToml];
 }
 
+/** The settings that containerd 2.x still reads from the plugin of 1.x. */
+const STREAMING_KEY = /^(?:disable_tcp_service|stream_.+|.+_streaming)$/;
+
+/** Reports CRI settings that are written only for the other major version of containerd, which would ignore them. */
+function validatePluginNames(
+  { config }: ContainerdSettings,
+  version: string | undefined,
+  at: string,
+): readonly Diagnostic[] {
+  const plugins = config?.plugins;
+  if (version === undefined || !isPlain(plugins)) return [];
+  const old = plugins[CRI_PLUGIN_OF_1];
+  const of1 = isPlain(old) && Object.keys(old).some((key) => !STREAMING_KEY.test(key)) ? [CRI_PLUGIN_OF_1] : [];
+  const of2 = CRI_PLUGINS_OF_2.filter((name) => Object.hasOwn(plugins, name));
+  const [read, ignored, allowed] = version.startsWith('1.')
+    ? [of1, of2, [CRI_PLUGIN_OF_1]]
+    : [of2, of1, CRI_PLUGINS_OF_2];
+  if (read.length > 0 || ignored.length === 0) return [];
+  const more = {
+    given: ignored.join(', '),
+    allowed: allowed.join(', '),
+    fix: 'move the settings to an allowed plugin',
+  };
+  const message = `containerd ${version} ignores these CRI settings`;
+  return [problem(CLUSTER.containerdSettings, `${at}.config.plugins`, message, more)];
+}
+
 /** Warns about the program's own containerd files that would be overwritten, be ignored, or discard our settings. */
 export function containerdFileAdvice(plan: ClusterPlan, machines: readonly MachineConfig[]): readonly Diagnostic[] {
   const { runtime } = plan.props;
@@ -68,7 +99,8 @@ export function containerdFileAdvice(plan: ClusterPlan, machines: readonly Machi
     }
     if (!path.startsWith(`${DROP_INS}/`) || !path.endsWith('.toml')) return undefined;
     if (!importing.has(host)) return problem(CLUSTER.unreadDropIn, 'infrastructure', `${path} is not imported`);
-    if (!runtime._mayBeContainerd1(os) || contents?.inline?.includes(CRI_PLUGIN_OF_1) !== true) return undefined;
+    const mayBe1 = runtime._containerdVersion(os)?.startsWith('1.') ?? true;
+    if (!mayBe1 || contents?.inline?.includes(CRI_PLUGIN_OF_1) !== true) return undefined;
     const message = `on containerd 1.x, ${path} replaces all settings of the CRI plugin`;
     return problem(CLUSTER.replacingDropIn, 'infrastructure', message);
   };

@@ -7,10 +7,11 @@ import type { KubeadmProps } from 'kvorum/kubeadm';
 import type { Program } from '../../cluster/changed-programs';
 import { adopted, changed, outputOf } from '../../cluster/changed-programs';
 import { textOf, unitOf } from '../../machine/machines';
-import { refusals } from '../../support/errors';
+import { codesOf, refusals } from '../../support/errors';
 import { foundOf } from '../../support/findings';
 import { freshFolder } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
+import { cluster as cloudCluster, PROPS } from '../../yandex/cloud-cluster';
 import { hosts, kubeadm, lab, MASTERS } from '../clusters';
 import { debianCluster } from '../debian-cluster';
 
@@ -109,6 +110,25 @@ describe('the options of a group', () => {
     const create = (): unknown => new MultiMasterCluster(ClusterApp.forTesting(), 'a', { replicas: 3, infrastructure });
     expect(create).toThrow(/packages|containerd/);
   });
+});
+
+test.each([
+  ['1.7.28', { 'io.containerd.grpc.v1.cri': { enable_cdi: true } }, []],
+  ['1.7.28', { 'io.containerd.cri.v1.runtime': { enable_cdi: true } }, ['KV6638']],
+  ['2.1.4', { 'io.containerd.grpc.v1.cri': { enable_cdi: true } }, ['KV6638']],
+  ['2.1.4', { 'io.containerd.grpc.v1.cri': { stream_idle_timeout: '1h' } }, []],
+  ['2.1.4', { 'io.containerd.cri.v1.runtime': { enable_cdi: true } }, []],
+])('containerd %s with the plugins %j gives the errors %j', (version, plugins, codes) => {
+  const runtime = ContainerRuntime.containerd({ version });
+  expect(codesOf(() => clusterOf(withGroup({ containerd: { config: { plugins } } }), { runtime }))).toEqual(codes);
+});
+
+test('in Yandex Cloud, the workers take the same options', () => {
+  const workers = { ...PROPS.workers!, nodeLabels: GPU.labels, kubelet: GPU.kubelet };
+  const cluster = cloudCluster(ClusterApp.forTesting(), { workers });
+  const [worker, master] = ['worker-1', 'master-1'].map((name) => JSON.stringify(cluster.machine(name).toButane()));
+  expect(worker).toMatch(/maxPods[^]*gpu=a100/);
+  expect(master).not.toMatch(/maxPods|a100/);
 });
 
 describe("the program's own containerd files", () => {

@@ -4,6 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { EtcdVersion } from 'kvorum/etcd';
 import type { Plan } from 'kvorum/operations';
 
+import { isOpenRun } from '../../../lib/changes/journal';
 import { KubeadmRunbooks } from '../../../lib/kubeadm/runbooks/kubeadm-runbooks';
 import type { Outcome } from '../../judges/run';
 import { hosts } from '../shapes';
@@ -95,6 +96,8 @@ test('an API server that does not return is rolled back once, and a corrected fi
   expect(world.addresses.map(stateOf)).toEqual([OLD, OLD, OLD]);
   expect(stops()).toEqual(['10.0.0.1 stops with old', '10.0.0.1 stops with broken']);
   expect(world.find('stored')).toBe(`${settings(2)}\n`);
+  // The synth would keep the script of an open run.
+  expect(isOpenRun(world.find('runbook.journal')!)).toBe(false);
 
   expect(await run()).toMatchObject({ code: 0 });
   expect(world.addresses.map(stateOf)).toEqual([NEW, NEW, NEW]);
@@ -115,9 +118,14 @@ test('after an interrupted run, the rollback returns to the files that have work
 test('settings that an earlier change has replaced do not come back', async () => {
   world.keep('stored', settings(4));
   world.keep('home/.kvorum/prod-ClusterConfiguration.yaml', settings(1));
+  expect(await run('broken')).toMatchObject({ code: 20 });
+  expect(world.find('stored')).toBe(settings(4));
+});
+
+test('if a later master fails, only that one is rolled back, and the run stays open', async () => {
   expect(await run('broken on 10.0.0.2')).toMatchObject({ code: 20 });
   expect(world.addresses.map((address) => world.read(address, EDITED))).toEqual(['broken on 10.0.0.2', 'old', 'old']);
-  expect(world.find('stored')).toBe(settings(4));
+  expect([world.find('stored'), isOpenRun(world.find('runbook.journal')!)]).toEqual([`${settings(4)}\n`, true]);
 });
 
 test('the placeholder of a preview is not delivered', async () => {

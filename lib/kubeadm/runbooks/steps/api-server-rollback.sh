@@ -74,6 +74,10 @@ stop_after_rollback() {
   if [ -n "${run_id-}" ] && grep -qsxF "$run_id" @rolled_back@; then tail -n 1 @rolled_back@ >&2 && exit 1; fi
 }
 
+is_rolled_back() {
+  grep -qsxF "$run_id" @rolled_back@ && test ! -e @previous@
+}
+
 # Lines for has_settings. A file may be mounted with its folder, so that the manifest does not name it.
 check_new_files() {
     if [ "$1" != kube-apiserver ]; then return 0; fi

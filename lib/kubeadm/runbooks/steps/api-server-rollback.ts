@@ -22,6 +22,9 @@ const VALUES = {
   return_seconds: RETURN_SECONDS,
 };
 
+/** A command for a master. It succeeds if this run has rolled back its API server, and that is ready again. */
+export const IS_ROLLED_BACK = BASH.lines('is_rolled_back', VALUES);
+
 /** The lines with which `apply_settings` gives an API server new files, and rolls it back if it does not become ready. */
 export function rollbackLines(files: readonly NewFile[]): typeof WITHOUT_ROLLBACK {
   const entries = files.map((file) => `${file.path}:${file.mode.toString(8)}:${waitingPath(file)}`);
