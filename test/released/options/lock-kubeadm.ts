@@ -21,6 +21,19 @@ const hosts = (network: string): ExistingHosts =>
     workers: [{ name: 'worker-0', address: `${network}.30` }],
   });
 
+const ca = `-----BEGIN CERTIFICATE-----
+MIIBizCCATGgAwIBAgIUVfeio66w185AXuM/2xu5iWu0G7gwCgYIKoZIzj0EAwIw
+GjEYMBYGA1UEAwwPc3NvLmV4YW1wbGUub3JnMCAXDTI2MTIzMDAwMzYyOFoYDzIx
+MjYxMjA2MDAzNjI4WjAaMRgwFgYDVQQDDA9zc28uZXhhbXBsZS5vcmcwWTATBgcq
+hkjOPQIBBggqhkjOPQMBBwNCAAQbao5n6m62CXEbpLfIQykOHYqYutHk0y/gKMP2
+Icz311BJZg/IG1H6VGn6ec41+fDJVDQREHWGxIQs7OP+EWZco1MwUTAdBgNVHQ4E
+FgQU0ZiTb58dgnmVJ0Xvbb3q459cFY0wHwYDVR0jBBgwFoAU0ZiTb58dgnmVJ0Xv
+bb3q459cFY0wDwYDVR0TAQH/BAUwAwEB/zAKBggqhkjOPQQDAgNIADBFAiEAisMx
+XzTzYX+BqgNAxjzNLmG4zJ0q3zSzZ4AEoqvA12UCIHtn1iLttvw2no4DOtXsUjs/
+BN+TnRfP06cAv8hicSIM
+-----END CERTIFICATE-----
+`;
+
 const app = new ClusterApp();
 new MultiMasterCluster(app, 'stacked', {
   replicas: 3,
@@ -39,7 +52,7 @@ new MultiMasterCluster(app, 'stacked', {
         path: '/etc/kubernetes/admission.yaml',
         content: 'apiVersion: apiserver.config.k8s.io/v1\nkind: AdmissionConfiguration\nplugins: []\n',
       },
-      { flag: 'token-auth-file', path: '/etc/kubernetes/tokens.csv', content: SecretValue.fromEnv('TOKENS') },
+      { flag: 'token-auth-file', path: '/etc/kubernetes/tokens.csv', content: SecretValue.fromEnv('TOKENS'), revision: 2 },
     ],
     extraArgs: {
       apiServer: { 'event-ttl': '2h' },
@@ -54,6 +67,16 @@ new MultiMasterCluster(app, 'stacked', {
     certSANs: ['k8s.example.org', 'api.example.com'],
     auditLog: { maxAge: 7, maxBackups: 3, maxSize: 50 },
     hardening: true,
+    oidc: {
+      issuerUrl: 'https://sso.example.org',
+      clientId: 'kubernetes',
+      usernameClaim: 'email',
+      usernamePrefix: 'user:',
+      groupsClaim: 'roles',
+      groupsPrefix: 'role:',
+      requiredClaims: { hd: 'example.org' },
+      ca,
+    },
   }),
   infrastructure: hosts('10.0.0'),
   endpoint: new NodeLocalEndpoint({ name: 'api.example.org', port: 8443, ca: Kubeadm.CA_FILE, programs: BalancerPrograms.inImage() }),
@@ -66,6 +89,7 @@ new MultiMasterCluster(app, 'external', {
     secrets: ClusterSecrets.fromDirectory('secrets/external'),
     kubeProxy: false,
     encryption: 'none',
+    oidc: { issuerUrl: 'https://sso.example.org', audiences: ['cli', 'dashboard'] },
     etcdClient: { ca: SecretValue.fromEnv('CA'), certificate: SecretValue.fromEnv('CRT'), key: SecretValue.fromEnv('KEY') },
   }),
   infrastructure: hosts('10.0.1'),
