@@ -1,5 +1,4 @@
 import { BashFile } from '../../../runbooks/bash-file';
-import { STATE } from '../../hosts/paths';
 import source from './api-server-rollback.sh';
 import type { NewFile } from './new-files';
 import { WAITING_FILES, waitingPath } from './new-files';
@@ -14,9 +13,9 @@ const RETURN_SECONDS = 300;
 export const ROLLBACK_SECONDS = START_SECONDS + RETURN_SECONDS;
 
 const VALUES = {
-  previous: `${STATE}/previous-api-server`,
-  rolled_back: `${STATE}/rolled-back`,
-  failed_log: `${STATE}/failed-api-server.log`,
+  previous: '/var/lib/kvorum/previous-api-server',
+  rolled_back: '/var/lib/kvorum/rolled-back',
+  failed_log: '/var/lib/kvorum/failed-api-server.log',
   waiting: WAITING_FILES,
   start_seconds: START_SECONDS,
   return_seconds: RETURN_SECONDS,
