@@ -30,6 +30,7 @@ export type {
   IApiEndpoint,
   IDistribution,
   IInfrastructure,
+  KubeadmHostGroup,
   MachineInput,
   MachinePlan,
   PlannedHost,
@@ -40,6 +41,8 @@ export { HostAddress } from './topology';
 export type {
   ClusterLogin,
   ClusterStep,
+  ContainerdRuntime,
+  ContainerdSettings,
   Host,
   HostLogin,
   HostRole,

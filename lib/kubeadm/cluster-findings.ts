@@ -19,6 +19,7 @@ import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
 import { serviceProxyAdvice } from './network/service-proxy';
 import { podAddressAdvice, podSubnetAdvice } from './network/subnet-sizes';
+import { containerdFileAdvice } from './runtime/validate-containerd';
 import { findPossiblyNewNames } from './validate-cluster';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
@@ -59,7 +60,8 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
 }
 
 /** Runs at synth, because parts can be added to the machines until then. */
-function checkMachines(chart: Construct, { props, hosts }: ClusterPlan): readonly Finding[] {
+function checkMachines(chart: Construct, plan: ClusterPlan): readonly Finding[] {
+  const { props, hosts } = plan;
   const machines = chart.node.findAll().filter((one): one is MachineConfig => one instanceof MachineConfig);
   const byName = new Map(hosts.map((host) => [host.name, host]));
   const masters = machines.filter(({ host }) => byName.get(host)?.role === 'master');
@@ -71,6 +73,7 @@ function checkMachines(chart: Construct, { props, hosts }: ClusterPlan): readonl
     ...unsetClocks(machines),
     ...rebootAdvice(masters),
     ...btrfsAdvice(props, machines),
+    ...containerdFileAdvice(plan, machines),
     ...auditDiskAdvice(props.auditLog ?? {}, masters),
     ...new Map(needs.map((need) => [need.details.message, need])).values(),
   ].map((found) => ({ ...found, scope: chart }));

@@ -47,6 +47,13 @@ export interface ApiServerFile {
   readonly path: string;
   /** The content. If it is a secret, only root can read the file. */
   readonly content: string | SecretValue;
+  /**
+   * Raise this number when the value of a secret `content` has changed. A plan reads no secrets, so it needs the number to see
+   * the change.
+   *
+   * @default - none
+   */
+  readonly revision?: number;
 }
 
 /** How much of the audit log each master keeps. It takes up to `maxSize` times (`maxBackups` + 1) of its disk. */
@@ -243,7 +250,8 @@ export interface KubeadmProps {
   readonly nodeFailure?: NodeFailure;
   /**
    * Additional files for the API server: admission, authentication, authorization, and the kubeconfigs of their webhooks.
-   * From 1.34 on, the CA of an OIDC provider goes into `issuer.certificateAuthority` of the file for `authentication-config`.
+   * In a running cluster, `kvorum apply` delivers a change to one master at a time, except to encryption configs and the cluster's
+   * keys and CAs.
    *
    * @default - none
    */
@@ -321,7 +329,8 @@ export interface KubeadmProps {
    */
   readonly oidc?: OidcOptions;
   /**
-   * Which hosts are listed in /etc/hosts. With `masters`, a host lists the masters and itself, so a new worker changes no other host.
+   * Which hosts are listed in /etc/hosts and bypass the runtime's proxy. With `masters`, a host lists the masters and, in /etc/hosts,
+   * itself. A new worker then changes no other worker, and restarts nothing. Kubernetes reaches kubelets by their addresses.
    *
    * @default 'all'
    */
@@ -421,6 +430,7 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
         flag: optional(text(FLAG_NAME)),
         path: required(text(PLAIN_PATH_PATTERN)),
         content: required(secret()),
+        revision: optional(integer({ min: 1 })),
       }),
     ),
     SET_ONCE,

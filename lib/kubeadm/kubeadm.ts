@@ -17,12 +17,13 @@ import { isRefusal } from '../runbooks/refusal';
 import { balancerFiles, withVerifiableCa } from './balancers';
 import { renderBootGuide } from './boot-guide';
 import { mayLackAnonymousLimit, SETS_ANONYMOUS_LIMIT, withAnonymousLimit } from './changes/anonymous-requests';
+import { changedFiles } from './changes/changed-files';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { reportCluster } from './cluster-findings';
 import { layoutOf } from './cluster-layout';
 import type { ClusterPlan } from './cluster-plan';
 import { changePlans, clusterRunbooks } from './cluster-runbooks';
-import { limitsAnonymous } from './configuration/api-server';
+import { limitsAnonymous } from './configuration/authentication';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { etcdQuota } from './configuration/etcd-flags';
@@ -30,6 +31,7 @@ import { withDefaultSoftware } from './default-software';
 import { addEtcdBackup } from './etcd-backup';
 import { hardeningOf } from './hardening/hardening';
 import { addPlannedHosts } from './hardening/kubelet-certificates';
+import { hostsWithGroupOptions } from './hosts/host-groups';
 import { createSharedHostParts, hostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
@@ -67,6 +69,8 @@ export class Kubeadm implements IDistribution {
   public readonly hostNames = 'subdomain' as const;
   /** The CA file of the cluster on every host. Endpoints verify the API servers with it. */
   public readonly caFile: string = CA_FILE;
+  /** Hosts get the options of their groups. */
+  public readonly hostGroups = true;
   private readonly props: KubeadmProps;
 
   /**
@@ -116,7 +120,10 @@ export class Kubeadm implements IDistribution {
     const { deployed } = context;
     const plan = this.planOf(context, input);
     const keyNumbers = [this.props.encryptionKeyNumber ?? 1, plan.formerKey?.number ?? 1];
-    const description = { ...describeCluster(plan), _normalize: withStandardSource(this.props.secrets, keyNumbers) };
+    const description = {
+      ...describeCluster(plan, deployed),
+      _normalize: withStandardSource(this.props.secrets, keyNumbers),
+    };
     if (!limitsAnonymous(this.props)) return description;
     const isPostponed =
       deployed !== undefined &&
@@ -134,6 +141,7 @@ export class Kubeadm implements IDistribution {
     const given = withVerifiableCa(this.props.secrets, layout);
     const plan = {
       ...layout,
+      hosts: hostsWithGroupOptions(input.hosts),
       hardening: hardeningOf(context, input, this.props),
       props: {
         ...withDefaultSoftware(context.chart, this.props, input),
@@ -157,6 +165,13 @@ export class Kubeadm implements IDistribution {
     if (plan.formerKey !== undefined) {
       // The runbook reads the key from this file, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
+    }
+    for (const [i, { source, content }] of (
+      (context.deployed && changedFiles(plan, context.deployed)) ??
+      []
+    ).entries()) {
+      // The runbook reconfigure-control-plane copies it to the masters. Even plain text may hold credentials.
+      new OutputFile(files, `changed-file-${i}`, { path: `${context.folder}/${source}`, content, mode: 0o600 });
     }
     for (const [name, content] of creationFiles(plan, controlPlane, context.deployed !== undefined)) {
       new OutputFile(files, `create-${name}`, { path: `${context.folder}/create/${name}`, content });

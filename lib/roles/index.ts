@@ -3,7 +3,7 @@ export type { ClusterDescription } from './cluster-description';
 export type { ClusterOption, ClusterOptions, EtcdBackupOptions, EtcdOptions } from './cluster-options';
 export { ExistingHosts } from './existing-hosts';
 export type { ExistingHost, ExistingHostsProps, ExistingWorker } from './existing-hosts-props';
-export type { HostGroup } from './host-group';
+export type { HostGroup, KubeadmHostGroup } from './host-group';
 export type {
   ConfiguredHost,
   DistributionPlan,

@@ -1,4 +1,5 @@
 export type { ClusterStep, StepCondition, StepDelivery, StepFile, StepPlace, StepWord } from './cluster-step';
+export type { ContainerdRuntime, ContainerdSettings } from './containerd-settings';
 export { HostAddress } from './host-address';
 export type { HostAddressState } from './host-address';
 export { groupOf } from './host';

@@ -54,7 +54,10 @@ const SUITES = {
   objects: {
     tests: ['conformance/(deckhouse|audit|cli|changes|examples|gitops|saved-secrets)', 'deep/api-server-judge'],
   },
-  kubeadm: { tests: ['conformance/(kubeadm|balancer)'], judges: ['kubeadm-1.35', 'kubeadm-1.36'] },
+  kubeadm: {
+    tests: ['conformance/(kubeadm|balancer)'],
+    judges: ['kubeadm-1.35', 'kubeadm-1.36', 'kube-apiserver-1.33'],
+  },
   machine: { tests: ['conformance/(machine|butane|ignition|yaml)'] },
   etcd: { tests: ['conformance/etcd', 'deep/etcd-.*'] },
   runbooks: {

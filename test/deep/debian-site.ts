@@ -29,7 +29,7 @@ export interface Settings {
   readonly release: LabRelease;
   readonly masters: 1 | 3;
   readonly workers: readonly HostName[];
-  readonly kubeadm: Pick<KubeadmProps, 'phase' | 'kubelet' | 'hardening'>;
+  readonly kubeadm: Pick<KubeadmProps, 'phase' | 'kubelet' | 'hardening' | 'oidc' | 'files'>;
   readonly checksums?: KubernetesReleaseOptions['amd64'];
   readonly stats?: HaproxyStats;
 }

@@ -60,11 +60,13 @@ check_protected() {
     elif [ "$item" = "$encryption_file" ]; then
       problems+=("$host: $item differs. Use the runbook rotate-encryption-key, or restore the cluster's key in the program")
     elif contains "$item" "${control_plane_files[@]}"; then
-      problems+=("$host: $item differs. Use the runbook reconfigure-control-plane. An edited entry of \`files\` needs a new \`path\`")
+      problems+=("$host: $item differs. Run \`kvorum apply\`, which uses the runbook reconfigure-control-plane. If the value of a secret in \`files\` has changed, raise its \`revision\` first")
     elif contains "$item" "${binaries[@]}"; then
       problems+=("$host: $item differs. Use the runbook upgrade-kubernetes, or repair-host if the file is damaged")
     elif [[ $item = /etc/kvorum/pki/* || $item = /etc/kubernetes/pki/* ]]; then
       problems+=("$host: $item differs. The keys of a running cluster cannot change: restore the secrets that it was created with")
+    elif [ "$item" = /etc/systemd/system/containerd.service.d/60-data-directory.conf ]; then
+      problems+=("$host: $item differs, and containerd would lose its running containers with another dataDirectory. Revert it, or replace the host. If the file is damaged, use the runbook repair-host")
     elif [[ $item = /etc/systemd/system/*.mount ]]; then
       problems+=("$host: $item differs, and a new mount would hide data. Use the runbook rebuild-masters, or replace the worker")
     fi

@@ -40,7 +40,7 @@ import { restoreAdminAccess } from './repairs/restore-admin-access';
 import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
 import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
 import type { InstalledControlPlane } from './steps/accepted-settings';
-import type { LaterFile } from './steps/later-files';
+import type { NewFile } from './steps/new-files';
 import { withAcceptedSettings } from './steps/accepted-settings';
 import { withInstaller } from './steps/installer-steps';
 import { withoutMembers } from './steps/masters-alone';
@@ -230,16 +230,16 @@ export class KubeadmRunbooks extends Runbooks {
   }
 
   /**
-   * Like `reconfigureControlPlane`, for settings that mount new files.
+   * Like `reconfigureControlPlane`, with new or edited files of the API server.
    *
    * @internal
    */
-  public _reconfigureWithFiles(props: ReconfigureControlPlaneProps, files: readonly LaterFile[]): Plan | Refusal {
+  public _reconfigureWithFiles(props: ReconfigureControlPlaneProps, changed: readonly NewFile[]): Plan | Refusal {
     return this._plan(
-      reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), [
-        ...(this._controlPlane?.laterFiles ?? []),
-        ...files,
-      ]),
+      reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), {
+        later: this._controlPlane?.laterFiles ?? [],
+        changed,
+      }),
     );
   }
 

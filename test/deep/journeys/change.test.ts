@@ -97,15 +97,13 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
     expect((await state()).trim()).toBe(`leaver\n${original}`);
   });
 
-  step('adds the OIDC file of the manual', async () => {
+  step('adds OIDC as the manual does', async () => {
     const { text } = blocksOf(textOf('how-to/access.md')).find((block) => block.text.includes('const oidc'))!;
     write(join(journey.reader.project, 'oidc.ts'), text);
-    journey.edit(
-      [/^/, "import { oidc } from './oidc';\n"],
-      ['hardening: true,', 'hardening: true,\n      files: [oidc],'],
-    );
+    journey.edit([/^/, "import { oidc } from './oidc';\n"], ['hardening: true,', 'hardening: true,\n      oidc,']);
     await journey.reader.type("npx kvorum apply\ngit add .\ngit commit -m 'Add OIDC'");
-    expect(await lab.host('master-0').exec('pgrep -a kube-apiserver')).toContain('=/etc/kubernetes/oidc/config.yaml');
+    const mounted = 'cat /proc/$(pgrep -ox kube-apiserver)/root/etc/kubernetes/authentication/config.yaml';
+    expect(await lab.host('master-0').exec(mounted)).toContain('sso.example.org');
     await journey.expectWorking(MORE_NODES);
   });
 

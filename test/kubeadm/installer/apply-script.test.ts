@@ -315,6 +315,7 @@ describe('members', () => {
     ['/etc/kubernetes/authentication/config.yaml', 'reconfigure-control-plane'],
     ['/usr/local/bin/kubelet', 'upgrade-kubernetes'],
     ['/etc/systemd/system/var-lib-etcd.mount', 'rebuild-masters'],
+    ['/etc/systemd/system/containerd.service.d/60-data-directory.conf', 'running containers'],
   ])('never get another %s', (path, advice) => {
     differ('w1', HAPROXY);
     differ('m2', path);

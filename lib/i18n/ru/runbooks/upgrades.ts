@@ -18,6 +18,15 @@ export const UPGRADES: RunbookCatalogue = {
     'Control plane на хосте работает с настройками программы',
   'Only components whose manifests differed have restarted.':
     'Перезапущены только компоненты, манифесты которых отличались.',
+  'The masters have a copy of the new {path}': 'На master-узлах есть копия нового файла {path}',
+  'the new content of {path} (default: {source} in the output)':
+    'новое содержимое {path} (по умолчанию {source} в выходном каталоге)',
+  '      The ConfigMap kubeadm-config has its previous settings again.':
+    '      В ConfigMap kubeadm-config возвращены прежние настройки.',
+  '      Masters that were done before this one keep the new settings.':
+    '      На master-узлах, обработанных до этого, остаются новые настройки.',
+  'an API server that does not become ready is rolled back automatically; the old manifests are also in /var/lib/kvorum/manifests-before':
+    'если API-сервер не становится готовым, изменение откатывается автоматически; старые манифесты также лежат в /var/lib/kvorum/manifests-before',
   'The masters have the file {path}': 'На master-узлах есть файл {path}',
   'The file exists on each master.': 'Файл есть на каждом master-узле.',
   'warning: the PodDisruptionBudget %s will block the drain of %s: it requires %s of %s Pods. Add a replica.':
