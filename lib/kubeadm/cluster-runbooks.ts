@@ -144,11 +144,12 @@ function versionPlans(
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
-  const { kubernetesVersion, programs, coreDns } = props;
+  const { kubernetesVersion, programs, coreDns, ignorePreflightErrors = [], maxUnavailable = 1 } = props;
   // Only packages and images write to /usr/bin.
   const folder = programs.directory === '/usr/bin' ? {} : { programs: programs.directory };
-  const checks = coreDns === false ? WITHOUT_COREDNS : {};
-  return upgradePlans({ to: kubernetesVersion.version, patches: PATCHES, ...folder, ...checks }, deployed, runbooks);
+  const ignored = [...(coreDns === false ? WITHOUT_COREDNS.ignorePreflightErrors : []), ...ignorePreflightErrors];
+  const upgrade = { to: kubernetesVersion.version, patches: PATCHES, ignorePreflightErrors: ignored, maxUnavailable };
+  return upgradePlans({ ...upgrade, ...folder }, deployed, runbooks);
 }
 
 /** kubeadm checks the CoreDNS version even if it has not installed CoreDNS. */

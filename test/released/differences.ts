@@ -19,9 +19,22 @@ export function differencesOf(before: Written, now: Written): readonly string[] 
     if (name.endsWith('report.json')) return goneFields(name, old, text);
     const found = /\.(ya?ml|json|bu|ign)( \d+)?$/.test(name)
       ? objectDifferences(old, text)
-      : lineDifferences(withoutInstallerCode(name, old), withoutInstallerCode(name, text));
+      : scriptDifferences(name, old, text);
     return found.map((difference) => `${name}: ${difference}`);
   });
+}
+
+/** An installer's first line always differs, because it stands for its code. So every line that it gains or loses is reported. */
+function scriptDifferences(name: string, old: string, text: string): readonly string[] {
+  const [before, now] = [withoutInstallerCode(name, old), withoutInstallerCode(name, text)];
+  const [[oldCode = '', ...oldLines], [code = '', ...lines]] = [before.split('\n'), now.split('\n')];
+  if (before === old || oldLines.length === lines.length) return lineDifferences(before, now);
+  const [had, has] = [new Set(oldLines), new Set(lines)];
+  return [
+    ...lineDifferences(oldCode, code),
+    ...oldLines.filter((line) => !has.has(line)).map((line) => `${short(line)} is gone`),
+    ...lines.filter((line) => !had.has(line)).map((line) => `${short(line)} is new`),
+  ];
 }
 
 /** A report may get more fields. */

@@ -258,6 +258,7 @@ export function applySettings(
     back: text(
       'move the old manifests from /var/lib/kvorum/manifests-before back to /etc/kubernetes/manifests; the other masters work meanwhile',
     ),
+    changesHost: true,
     effects: [
       { type: 'hand over', host: name },
       { type: 'restart', host: name },

@@ -142,6 +142,7 @@ function labelZone(host: RunbookHost, zone: string): Step {
     look: 'kubectl get nodes -L topology.kubernetes.io/zone',
     seconds: 120,
     back: text('run the same commands with the name of the old hypervisor'),
+    changesHost: true,
     effects: [],
   };
 }

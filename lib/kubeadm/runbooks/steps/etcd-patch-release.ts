@@ -45,6 +45,7 @@ export function raiseEtcdPatch(cluster: KubeadmRunbookCluster, next: EtcdVersion
     look: 'etcdctl endpoint status --cluster -w table',
     seconds: 300,
     back,
+    changesHost: true,
     effects: [
       { type: 'hand over', host },
       { type: 'upgrade', part: 'etcd', host },

@@ -27,6 +27,7 @@ export function addLaterFiles({ masterNames }: KubeadmRunbookCluster, files: rea
     look: `cat ${path}`,
     seconds: 60,
     back: text('nothing was restarted yet'),
+    changesHost: true,
     effects: [],
   }));
 }
