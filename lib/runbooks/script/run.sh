@@ -137,14 +137,18 @@ wait_for_jobs() {
 }
 # run KIND HOST...: does it on these hosts, in parallel unless its kind runs on one host at a time.
 run() {
-  local kind=$1 host status=0 started=0 in_time=()
+  local kind=$1 host job status=0 running=() in_time=()
   shift
-  for host; do
-    "do_$kind" "$host" >> "$log" 2>&1 &
-    case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; esac
-    if ((++started % MAX_PARALLEL == 0)); then wait_for_jobs || status=1; fi
+  while [ $# != 0 ]; do
+    for host in "${@:1:MAX_PARALLEL}"; do
+      "do_$kind" "$host" >> "$log" 2>&1 &
+      case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; *) running+=($!) ;; esac
+      shift
+    done
+    # `jobs` no longer lists a job that has ended early, but `wait` still knows its exit code.
+    for job in "${running[@]}"; do wait "$job" || status=1; done
+    running=()
   done
-  wait_for_jobs || status=1
   return "$status"
 }
 # confirm PHRASE: the operator types it, or the run ends.

@@ -61,6 +61,9 @@ budgets() {
           tell 'warning: the PodDisruptionBudget %s will block the drain of %s: its Pods have no other node to run on. Add a node.' "$namespace/$name" "${closed##* }"
         elif [ "$allowed" = 0 ]; then
           tell 'warning: the PodDisruptionBudget %s will block the drain of %s: only %s of %s Pods are healthy. Fix the others.' "$namespace/$name" "${closed##* }" "$healthy" "$expected"
+        elif @has_batches@ && [[ $closed = *' '* ]]; then
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s, unless its Pods fit on the other nodes. If they do not, lower maxUnavailable.' "$namespace/$name" "$closed"
+          break
         else
           continue
         fi

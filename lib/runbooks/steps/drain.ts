@@ -17,13 +17,14 @@ export function withDrainSupport(procedure: Procedure): Procedure {
   const kinds = new Set(steps.filter(({ isDrain }) => isDrain).map(({ kind }) => kind));
   if (kinds.size === 0) return procedure;
   const messages = extractBashMessages(source);
+  const hasBatches = steps.some(({ isDrain, hosts }) => isDrain === true && hosts.length > 1);
   const drains = closedNodes(steps).map((nodes) => quoteExpanding(nodes.join(' ')));
   return {
     ...procedure,
     opening: [
       ...(opening === '' ? [] : [opening]),
       BASH.lines('draining', { kinds: quoteBashWord([...kinds].join(' ')) }),
-      BASH.lines('budgets', { list_budgets: LIST_BUDGETS, drains: drains.join(' ') }),
+      BASH.lines('budgets', { list_budgets: LIST_BUDGETS, has_batches: String(hasBatches), drains: drains.join(' ') }),
     ].join('\n'),
     steps: steps.map((step) => (step.isDrain === true ? { ...step, messages } : step)),
   };

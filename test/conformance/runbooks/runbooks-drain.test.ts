@@ -138,7 +138,7 @@ describeConformance('a planned drain', { judges: apiServerJudges }, () => {
   });
 
   test('of a batch waits for a budget whose Pods are on both nodes, and an interruption reverts both', async () => {
-    const [first, second, budget] = workload('web') as any[];
+    const [first, second, budget] = workload('web', { spec: TOLERANT }) as any[];
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'worker-1' } };
     await createWithStatus(server, [
       node,
@@ -149,6 +149,7 @@ describeConformance('a planned drain', { judges: apiServerJudges }, () => {
     const interrupt = { after: 'evicting the Pod', line: '', meanwhile: () => world.signal('SIGINT') };
     const { code, stdout } = await world.run(onlySteps(BATCH, /^drain-worker/), [], interrupt);
     expect([code, stdout.match(/worker-\d(?= is uncordoned)/g)]).toEqual([30, ['worker-0', 'worker-1']]);
+    expect(stdout).toMatch(/default\/web will block the drain of worker-0 worker-1, .*lower maxUnavailable/);
     const evicted = await mustKubectl(server, 'get pods -o jsonpath={.items[*].metadata.deletionTimestamp}');
     expect(evicted.match(/Z/g)).toHaveLength(1);
     expect(await mustKubectl(server, 'get nodes -o jsonpath={.items[*].spec.unschedulable}')).toBe('');

@@ -29,6 +29,8 @@ export const UPGRADES: RunbookCatalogue = {
     'если API-сервер не становится готовым, изменение откатывается автоматически; старые манифесты также лежат в /var/lib/kvorum/manifests-before',
   'The masters have the file {path}': 'На master-узлах есть файл {path}',
   'The file exists on each master.': 'Файл есть на каждом master-узле.',
+  'warning: the PodDisruptionBudget %s will block the drain of %s, unless its Pods fit on the other nodes. If they do not, lower maxUnavailable.':
+    'предупреждение: PodDisruptionBudget %s заблокирует drain узлов %s, если его поды не поместятся на остальных узлах. В этом случае уменьшите maxUnavailable.',
   'warning: the PodDisruptionBudget %s will block the drain of %s: it requires %s of %s Pods. Add a replica.':
     'предупреждение: PodDisruptionBudget %s заблокирует drain узла %s: он требует %s из %s подов. Добавьте реплику.',
   'warning: the PodDisruptionBudget %s will block the drain of %s: its Pods have no other node to run on. Add a node.':
