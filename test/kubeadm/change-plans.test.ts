@@ -47,6 +47,15 @@ test('kubeadm does not require CoreDNS if the cluster has none', () => {
   expect(outputOf(app, 'lab/runbooks/upgrade-kubernetes.sh')).toContain('CoreDNSMigration');
 });
 
+test("the upgrade has the program's maxUnavailable and ignored preflight errors", () => {
+  const props = { maxUnavailable: 2, ignorePreflightErrors: ['SystemVerification'] };
+  const lock = adopted(ofKubeadm(3, { ...version('1.35.0'), ...props }), folder());
+  const { app } = changed(ofKubeadm(3, { ...version('1.36.3'), ...props }), lock);
+  expect(outputOf(app, 'lab/runbooks/upgrade-kubernetes.sh')).toMatch(
+    /the workers, 2 at a time[^]*--ignore-preflight-errors=SystemVerification\n/,
+  );
+});
+
 test('a new version and more masters: a runbook each', () => {
   const lock = adopted(ofKubeadm(1, version('1.35.0')), folder());
   const { app } = changed(ofKubeadm(3, version('1.36.3')), lock);

@@ -50,7 +50,7 @@ export async function createStockDisk(lab: Lab, host: Host, options: StockOption
     routes: [{ to: '0.0.0.0/0', via: gateway }],
     nameservers: { addresses: [gateway] },
   };
-  const ethernets = options.isUsed === true ? usedEthernets(host.address) : { eth0 };
+  const ethernets = options.isUsed === true ? usedEthernets(host.address, gateway) : { eth0 };
   const seed = join(host.disk, 'var/lib/cloud/seed/nocloud');
   write(join(seed, 'meta-data'), JSON.stringify({ 'instance-id': host.namespace, 'local-hostname': host.name }));
   write(join(seed, 'network-config'), JSON.stringify({ version: 2, ethernets }));

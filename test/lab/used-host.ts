@@ -8,9 +8,9 @@ import type { Host } from './host';
 export const USED_CARDS = ['enp2s0', 'enp1s0'] as const;
 
 /** Its netplan. As in a VM behind NAT, the default route is on the card that the cluster does not use. */
-export function usedEthernets(address: string): object {
+export function usedEthernets(address: string, nameserver: string): object {
   return {
-    [USED_CARDS[0]]: { addresses: [`${address}/24`] },
+    [USED_CARDS[0]]: { addresses: [`${address}/24`], nameservers: { addresses: [nameserver] } },
     [USED_CARDS[1]]: { addresses: ['192.168.122.15/24'], routes: [{ to: '0.0.0.0/0', via: '192.168.122.1' }] },
   };
 }

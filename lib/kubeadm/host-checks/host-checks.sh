@@ -111,9 +111,9 @@ report_clock() {
 
 # report_containerd HOST VERSION: warns once of each version that containerd does not list for this Kubernetes.
 report_containerd() {
-  local minimum
-  [[ ${#supported_containerd[@]} != 0 && $2 =~ ^[0-9]+\.[0-9]+\.[0-9]+$ && ! -e $work/containerd-$2 ]] || return 0
-  touch "$work/containerd-$2"
+  local minimum mark=${KVORUM_RUN_FOLDER:-$work}/containerd-$2
+  [[ ${#supported_containerd[@]} != 0 && $2 =~ ^[0-9]+\.[0-9]+\.[0-9]+$ && ! -e $mark ]] || return 0
+  touch "$mark"
   for minimum in "${supported_containerd[@]}"; do
     if [ "${2%.*}" = "${minimum%.*}" ] && [ "${2##*.}" -ge "${minimum##*.}" ]; then return; fi
   done

@@ -18,8 +18,10 @@ stop_on_problems() {
 }
 
 inspect() {
-  local in_time=(timeout "$(answer_limit 180)")
-  call "$1" inspect_host "$has_installer" "$(answer_limit 300)" "${virtual_ip_units[@]}" > "$work/$1.facts"
+  local seconds
+  seconds=$(answer_limit 180)
+  local in_time=(timeout $((seconds + 30)))
+  call "$1" inspect_host "$has_installer" "$seconds" "${virtual_ip_units[@]}" > "$work/$1.facts"
 }
 
 # fact HOST NAME: what the inspection of a host printed under a name.

@@ -9,7 +9,12 @@ inspect_host() {
   set +eo pipefail
   # sshd answers before cloud-init has finished. Exit code 2 means that it has finished with warnings.
   if command -v cloud-init > /dev/null && [ ! -e /var/lib/kvorum/member ]; then
-    timeout "$2" cloud-init status --wait > /dev/null 2>&1 || [ $? = 2 ] || echo 'warning cloud-init has not finished without errors'
+    timeout "$2" cloud-init status --wait > /dev/null 2>&1
+    case $? in
+      0 | 2) ;;
+      124) echo "problem cloud-init is still running after $2 s. Run the same command again" ;;
+      *) echo 'warning cloud-init has not finished without errors' ;;
+    esac
   fi
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
 

@@ -9,7 +9,7 @@ install() { run_installer "$1" install "${not_yet[@]/#/--skip=}"; }
 
 # join_cluster SECONDS DISCOVERY: runs on a host. It prints each new failure of kubeadm, and returns 124 when the time is up.
 join_cluster() {
-  local discovery=$2 unit failure shown='' next_look=0
+  local discovery=$2 unit failure shown='' next_look=0 is_overdue=false
   # The end of the last failed attempt's output, if there is one.
   print_failure() {
     local units=(kvorum-init.service kvorum-join.service)
@@ -28,6 +28,12 @@ join_cluster() {
         printf '%s\n' 'kubeadm has failed, and is tried again until you fix the cause:' "$failure"
         shown=${failure//[0-9]/}
       fi
+    fi
+    # With a long --wait, kubeadm may not fail for an hour.
+    if ((SECONDS > 300)) && [ -z "$shown" ] && ! $is_overdue; then
+      echo 'kubeadm is still running. Its log ends with:'
+      journalctl --unit kvorum-init --unit kvorum-join --unit kubelet --lines 8 --output cat --no-pager | sed 's/^/  /' || true
+      is_overdue=true
     fi
     if ((SECONDS > $1)); then
       [ -n "$shown" ] || journalctl --unit kvorum-init --unit kvorum-join --lines 8 --output cat --no-pager
@@ -128,6 +134,10 @@ wait_until_ready() {
     fi
     sleep 1
   done
-  if $has_coredns; then spread_coredns || time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."; fi
+  if $has_coredns && ! spread_coredns; then
+    kube --namespace kube-system get pods --selector k8s-app=kube-dns --output wide >&2 || true
+    kube --namespace kube-system logs --selector k8s-app=kube-dns --tail 2 --prefix >&2 || true
+    time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."
+  fi
   echo "The nodes are Ready ($SECONDS s). BOOT.md has the next steps."
 }

@@ -33,13 +33,16 @@ in_parallel() {
 }
 
 # call_unclaimed FOLDER FUNCTION HOST...: a process takes the next host that no other has taken, so a slow host holds up no others.
+# With `stops_at_failure` it takes none after a failure, so a step that fails everywhere ends after ten hosts.
 call_unclaimed() {
-  local host
+  local host code
   set +e
   for host in "${@:3}"; do
     if [ -e "$1/$host" ] || ! mkdir "$1/$host" 2> /dev/null; then continue; fi
     (set -e && "$2" "$host") > "$work/$host.$2" 2>&1
-    echo $? > "$work/$host.$2.code"
+    code=$?
+    echo "$code" > "$work/$host.$2.code"
+    [ "$code" = 0 ] || ! ${stops_at_failure:-false} || return 0
   done
 }
 
@@ -60,9 +63,11 @@ last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${addre
 
 # run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one. The exit code 124 is a timeout.
 run_step() {
-  local host failed=() late=()
+  local host failed=() late=() stops_at_failure=true
+  for host in "${@:3}"; do [ ! -e "$work/$host.$1.code" ] || rm "$work/$host.$1.code"; done
   in_parallel "$1" "${@:3}"
   for host in "${@:3}"; do
+    [ -e "$work/$host.$1.code" ] || continue
     if succeeded "$1" "$host"; then echo "$host: $2 ($SECONDS s)" && continue; fi
     sed "s/^/$host: /" "$work/$host.$1" >&2
     if [ "$(< "$work/$host.$1.code")" = 124 ]; then late+=("$host"); else failed+=("$host"); fi

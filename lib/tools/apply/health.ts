@@ -77,7 +77,7 @@ function hasOnlyBackupProblems(outcome: Outcome | undefined): boolean {
  * @returns The script's exit code. 0 if the cluster has no runbooks, or if only its scheduled backups have problems.
  */
 export async function reportStatus(run: ApplyRun): Promise<number | null> {
-  const seconds = run.hasStarted ? run.waitLimit(SETTLE_SECONDS) : 0;
+  const seconds = run.hasStarted ? Math.min(SETTLE_SECONDS, run.waitLimit()) : 0;
   const deadline = Date.now() + seconds * 1000;
   for (let attempt = 0; ; attempt++) {
     const outcome = await askStatus(run);

@@ -90,6 +90,14 @@ it('installs 100 workers ten at a time, and a slow one holds up no other', async
   );
 });
 
+it('gives up on a step that fails everywhere after ten hosts', async () => {
+  setState('member', Object.keys(MASTERS));
+  setState('empty', workers(15));
+  put('install.hook', 'exit 1');
+  expect(await apply(workers(15))).toMatchObject({ code: 1, text: expect.stringContaining('"install" failed on w1 ') });
+  expect(read('log')).toHaveLength(10);
+});
+
 describe('an update with maxUnavailable: 3', () => {
   /** The hosts that were updated together. The mock logs each request for the budgets, which precedes a batch. */
   async function update(names: readonly string[]) {

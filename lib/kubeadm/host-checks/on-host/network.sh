@@ -83,8 +83,8 @@ examine_peer() {
   [ -n "$results" ] || return 0
   while read -r port _; do blocked+=${blocked:+,}$port; done <<< "$results"
   read -r _ reason <<< "$results"
-  report "$4" "it cannot connect to $1 at TCP port $blocked ($reason). Open the firewall, for example on $1:" \
-    "ufw allow proto tcp from $own_address to any port $blocked"
+  report "$4" "it cannot connect to $1 at TCP port $blocked ($reason). The Pod network and VRRP need" \
+    "more than TCP, so open the firewall for all traffic between the hosts, for example on $1: ufw allow from $own_address"
 }
 
 examine_firewall() {

@@ -19,8 +19,15 @@ start_checks() {
 # report LEVEL MESSAGE...
 report() { echo "$1 $check ${*:2}"; }
 
-# report_problem MESSAGE...: a member works already, so its problems must not block an update.
-report_problem() { if [ "$host_state" = member ]; then report warn "$@"; else report fail "$@"; fi; }
+# report_problem MESSAGE...: a member works already, so its problems must not block an update. Neither must files with which it has
+# worked block its return, after a runbook has removed it from the cluster.
+report_problem() {
+  if [[ $host_state = member || (-e /var/lib/kvorum/delivered/list && $check =~ ^(sysctl|leftovers)$) ]]; then
+    report warn "$@"
+  else
+    report fail "$@"
+  fi
+}
 
 # is_delivered PATH: whether the installer has written the file.
 is_delivered() { grep -qsxF "$1" /var/lib/kvorum/{installed,changed}-files; }

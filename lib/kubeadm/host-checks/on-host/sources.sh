@@ -16,6 +16,8 @@ request() {
     [567]/* | 28/* | 35/* | 5[26]/*) verdict=fail ;;
     60/* | 77/*) reason='it does not trust the certificate yet' ;;
   esac
+  # The name of a private server may be among the hosts entries, which are installed later.
+  if [[ $code = 6 && ! $1 =~ ^https://([^/]+\.)?(k8s\.io|ghcr\.io|docker\.io|quay\.io|github\.com)/ ]]; then verdict=warn; fi
 }
 
 examine_downloads() {

@@ -99,6 +99,17 @@ describeConformance('the host checks', { judges: ['nft', 'curl', 'openssl', 'she
     ]);
   });
 
+  it('let a former member return with the files that it has worked with', async () => {
+    const override = (host: string) => `put ${host} /etc/sysctl.d/99-cis.conf net.ipv4.ip_forward=0`;
+    const script = `${override('m2')}; ${override('m3')}; put m2 /var/lib/kvorum/delivered/list 'format 1'; check_hosts`;
+    expect((await check(script)).found).toEqual(['error m3 sysctl', 'warning m2 sysctl']);
+  });
+
+  it('only warn about the name of a mirror, which hosts entries may provide', async () => {
+    const { code, found } = await check('check_hosts w1', { runtime: packaged({ mirror: 'mirror.example.org' }) });
+    expect([code, ...found]).toEqual([0, 'warning w1 registry', 'warning w1 registry']);
+  });
+
   it('report ports in use, except by the haproxy of an interrupted run', async () => {
     const { found, text } = await check(
       `listen m1 2379 etcd; listen m1 10257 other; listen m2 8443 haproxy; listen w1 8443 nginx; listen w1 2379 etcd; check_hosts`,
@@ -121,7 +132,7 @@ describeConformance('the host checks', { judges: ['nft', 'curl', 'openssl', 'she
         'error: m3: it cannot connect to m2 at TCP port 2379,2380 (no answer)',
         'error: w1: it cannot connect to m3 at TCP port 6443 (no answer)',
       ]);
-      expect(text).toContain('on m2: ufw allow proto tcp from 10.77.0.11 to any port 2379,2380');
+      expect(text).toMatch(/to m2 at TCP port 2379,2380 .* on m2: ufw allow from 10\.77\.0\.11 /);
     });
 
     it('are probed from one member for a new worker, and not on a master that is down', async () => {
