@@ -21,7 +21,8 @@ describeConformance(`the program from kvorum init, with ${RELEASE}`, { judges: l
 
   step('has that version', async () => {
     await journey.start([RELEASE]);
-    await journey.boot(...NODES);
+    await journey.bootUsed('master-1');
+    await journey.boot(...NODES.filter((name) => name !== 'master-1'));
     await journey.init();
     expect(readFileSync(journey.reader.program, 'utf8')).toContain(`'${RELEASE}'`);
   });

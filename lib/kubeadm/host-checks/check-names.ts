@@ -1,5 +1,25 @@
-/** The checks that `apply.sh` runs before it changes a host. */
-export const HOST_CHECKS = [
+/** The name of a check that `apply.sh` runs before it changes a host. */
+export type HostCheck =
+  | 'system'
+  | 'cpu'
+  | 'memory'
+  | 'cgroups'
+  | 'clock'
+  | 'address'
+  | 'interface'
+  | 'virtual-ip'
+  | 'ports'
+  | 'firewall'
+  | 'registry'
+  | 'downloads'
+  | 'apt'
+  | 'docker'
+  | 'containerd'
+  | 'leftovers'
+  | 'sysctl';
+
+/** All of them. */
+export const HOST_CHECKS: readonly HostCheck[] = [
   'system',
   'cpu',
   'memory',
@@ -17,7 +37,4 @@ export const HOST_CHECKS = [
   'containerd',
   'leftovers',
   'sysctl',
-] as const;
-
-/** The name of a check that `apply.sh` runs before it changes a host. */
-export type HostCheck = (typeof HOST_CHECKS)[number];
+];

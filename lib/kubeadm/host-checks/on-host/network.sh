@@ -2,7 +2,7 @@ examine_address() {
   [ -n "$(ip -o address show to "$own_address")" ] || report_problem "it does not have the address $own_address. Correct \`address\`"
 }
 
-# is_in_subnet ADDRESS OTHER_ADDRESS/LENGTH
+# is_in_subnet ADDRESS OTHER_ADDRESS/LENGTH: whether both are in one subnet of that prefix length.
 is_in_subnet() {
   local a b
   IFS=. read -ra a <<< "$1"
