@@ -40,7 +40,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 folder=${KVORUM_STACKS:-$here/../../cdktf.out/stacks}
 tf=${TF:-terraform}
 ca=${KVORUM_CA:-$here/ca.crt}
-limit=${KVORUM_LIMIT:-900}
+limit=${KVORUM_LIMIT:-$((${KVORUM_WAIT:-0} > 900 ? KVORUM_WAIT : 900))}
 read -ra reach <<< "${KVORUM_REACH:-}"
 read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
 only=

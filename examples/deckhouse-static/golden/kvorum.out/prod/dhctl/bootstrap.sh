@@ -46,8 +46,14 @@ is_openssh=''
 if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
 if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
 connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+
+# at_least SECONDS: a time limit, unless KVORUM_WAIT allows more. `kvorum apply --wait` sets that variable.
+at_least() { if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]] && ((KVORUM_WAIT > $1)); then echo "$KVORUM_WAIT"; else echo "$1"; fi; }
+# answer_limit SECONDS: the same for the answer to one question, but at most ten minutes: a hung host must not stall everything.
+answer_limit() { if (($(at_least "$1") > 600)); then echo 600; else at_least "$1"; fi; }
 # A hung host accepts a command and never answers. Callers empty this for work that may take long.
 in_time=(timeout 60)
+if [ -n "${KVORUM_WAIT-}" ]; then in_time=(timeout "$(answer_limit 60)"); fi
 
 # macOS has no `timeout`. Like that program, this ends the command's whole process group, and returns 124.
 if ! command -v timeout > /dev/null; then

@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=078a6fd7b9cb8976
+plan=7c0354d5ef305fee
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -271,8 +271,14 @@ is_openssh=''
 if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
 if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
 connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+
+# at_least SECONDS: a time limit, unless KVORUM_WAIT allows more. `kvorum apply --wait` sets that variable.
+at_least() { if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]] && ((KVORUM_WAIT > $1)); then echo "$KVORUM_WAIT"; else echo "$1"; fi; }
+# answer_limit SECONDS: the same for the answer to one question, but at most ten minutes: a hung host must not stall everything.
+answer_limit() { if (($(at_least "$1") > 600)); then echo 600; else at_least "$1"; fi; }
 # A hung host accepts a command and never answers. Callers empty this for work that may take long.
 in_time=(timeout 60)
+if [ -n "${KVORUM_WAIT-}" ]; then in_time=(timeout "$(answer_limit 60)"); fi
 
 # macOS has no `timeout`. Like that program, this ends the command's whole process group, and returns 124.
 if ! command -v timeout > /dev/null; then
@@ -644,7 +650,7 @@ in_russian() {
     'The host is a master') printf '%s\n' 'Хост стал master-узлом' ;;
     'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
-    'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'investigate this master before you touch another one: journalctl -u kubelet, ls /var/log/containers') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, ls /var/log/containers' ;;
     'kubectl leads to another cluster: its identity is %s, but the lock has %s. Switch the context, or run: %s') printf '%s\n' 'kubectl обращается к другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Переключите контекст или выполните: %s' ;;
     '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s') printf '%s\n' '%s принадлежит другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Проверьте сеть и адреса в программе. Если кластер пересоздан намеренно, задайте %s' ;;
     'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.') printf '%s\n' 'предупреждение: база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Чтобы сначала уменьшить её, остановите этот скрипт и запустите %s. Пока один из master-узлов потерян, вместо этого выполните «etcdctl defrag» на участниках по очереди: на это время участник перестаёт отвечать.' ;;
@@ -750,6 +756,9 @@ hold() {
 
 # --- steps
 
+# By default, the sshd of a jump host drops connections once more than 10 are logging in.
+readonly MAX_PARALLEL=10
+
 # ask KIND HOST: yes, yes: REMARK, no, or no: REASON. Everything else is not an answer.
 ask() {
   local answer status
@@ -762,10 +771,13 @@ ask() {
 }
 # look KIND HOST...: sets undone to the hosts on which it is not done, unclear to those that do not say, reason, and remark.
 look() {
-  local kind=$1 host answer
+  local kind=$1 host answer started=0
   shift
   undone='' unclear='' reason='' remark=''
-  for host; do ask "$kind" "$host" > "$work/answer-$host" & done
+  for host; do
+    ask "$kind" "$host" > "$work/answer-$host" &
+    if ((++started % MAX_PARALLEL == 0)); then wait_for_jobs; fi
+  done
   wait_for_jobs
   for host; do
     answer=$(cat "$work/answer-$host")
@@ -784,15 +796,20 @@ wait_for_jobs() {
   for job in $(jobs -p); do wait "$job" || status=1; done
   return "$status"
 }
-# run KIND HOST...: does it on these hosts, on all at once where nothing speaks against it.
+# run KIND HOST...: does it on these hosts, in parallel unless its kind runs on one host at a time.
 run() {
-  local kind=$1 host status=0 in_time=()
+  local kind=$1 host job status=0 running=() in_time=()
   shift
-  for host; do
-    "do_$kind" "$host" >> "$log" 2>&1 &
-    case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; esac
+  while [ $# != 0 ]; do
+    for host in "${@:1:MAX_PARALLEL}"; do
+      "do_$kind" "$host" >> "$log" 2>&1 &
+      case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; *) running+=($!) ;; esac
+      shift
+    done
+    # `jobs` no longer lists a job that has ended early, but `wait` still knows its exit code.
+    for job in "${running[@]}"; do wait "$job" || status=1; done
+    running=()
   done
-  wait_for_jobs || status=1
   return "$status"
 }
 # confirm PHRASE: the operator types it, or the run ends.
@@ -829,6 +846,7 @@ step() {
   local repeats=0 next_report=0 log_size output interacts=''
   if [ -n "$again" ] || [[ " $skipped " = *" $id "* ]]; then return; fi
   read -ra hosts <<< "$4"
+  if [ -n "${KVORUM_WAIT-}" ]; then limit=$(at_least "$limit"); fi
   title=$(in_language "$5")
   current="$id, $title" way_back=$(in_language "$6")
   if [ -n "$is_interactive" ] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
@@ -1170,9 +1188,7 @@ do_clear_host() {
 about "$1"
 on "$1" << 'HOST'
 if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
-for unit in kvorum-init kvorum-join; do
-  if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
-done
+for unit in kvorum-init kvorum-join; do if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi; done
 # Without this phase kubeadm leaves the data of etcd alone: it would delete the last copy, too.
 if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member; fi
 mkdir -p /var/lib/etcd-old
@@ -1213,16 +1229,16 @@ echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, context
 HOST
 )
 on "$1" << 'HOST'
-if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 if [ -e /var/lib/kvorum/member ]; then return; fi
-(umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
-if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then
-for unit in kvorum-init kvorum-join; do
-  if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
-done
+if [ -n "$discovery" ]; then
+  (umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
+  # An attempt that has no credentials yet would wait for minutes with its old token.
+  if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then
+    for unit in kvorum-init kvorum-join; do if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi; done
+  fi
 fi
-for unit in kvorum-init kvorum-join; do
-  if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl start --no-block "$unit"; fi
+for unit in kvorum-init kvorum-join kvorum-network; do
+  if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl enable --quiet --now --no-block "$unit.service"; fi
 done
 HOST
 }
@@ -1385,7 +1401,7 @@ step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the
 step clear clear_host 180 "$dead" 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
 step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
-step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, ls /var/log/containers'
 }
 unused=$(on serving 2> /dev/null << 'HOST' || true
 # unused_space SIZE USED: for a large database that is mostly unused, its size in MB and the unused percentage. The arguments are bytes.

@@ -353,7 +353,7 @@ start() {
 }
 # shut_down HOST HYPERVISOR: asks the machine to shut down. Its power is never cut.
 shut_down() {
-  local end=$((SECONDS + ${timeout:-300})) ask=$SECONDS state
+  local end=$((SECONDS + shutdown_seconds)) ask=$SECONDS state
   mark "$1" "$2" changing
   while :; do
     state=$(power_of "$1" "$2")
@@ -621,7 +621,7 @@ plan_erase() {
 # await_kubelet HOST: a kubelet listens only on a host that has joined, so any answer shows that Ignition is done.
 await_kubelet() {
   until curl --silent --insecure --noproxy '*' --max-time 5 --output /dev/null "https://${address[$1]}:10250/healthz"; do
-    if [ "$SECONDS" -ge "${timeout:-1800}" ]; then
+    if [ "$SECONDS" -ge "$join_seconds" ]; then
       fail "the kubelet of $1 does not answer at ${address[$1]}:10250. See BOOT.md. If the node is Ready, add --force"
     fi
     sleep 2
@@ -658,6 +658,9 @@ while [ $# -gt 0 ]; do
   shift
 done
 if [[ ! $timeout =~ ^([1-9][0-9]{0,5})?$ ]]; then fail '--timeout takes a number of seconds'; fi
+# `kvorum apply --wait` only raises the usual limits.
+given_wait=${KVORUM_WAIT:-0}
+shutdown_seconds=${timeout:-$((given_wait > 300 ? given_wait : 300))} join_seconds=${timeout:-$((given_wait > 1800 ? given_wait : 1800))}
 
 # --- the run
 

@@ -43,7 +43,7 @@ run_kubeadm() {
 [ ! -e /var/lib/kvorum/begun-join ] || exec /bin/sh /etc/kvorum/join.sh
 if [ ! -e /var/lib/kvorum/begun-init ]; then
   for round in 1 2 3; do
-    for server in https://api.prod.example.org:8443 https://10.10.128.11:6443 https://10.10.192.12:6443; do
+    for server in https://api.prod.example.org:7445 https://10.10.128.11:6443 https://10.10.192.12:6443; do
       if ready "$server"; then
         echo "$server answers: this host joins the cluster"
         exec /bin/sh /etc/kvorum/join.sh
@@ -68,13 +68,6 @@ elif [ -e /var/lib/etcd/member ]; then
   exit 1
 fi
 cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/
-# The kubelet refuses to start on a host with swap, unless it is told that it is meant.
-rm -f /etc/kvorum/patches/kubeletconfiguration+merge.yaml
-for unit in /etc/systemd/system/*.swap; do
-  [ ! -e "$unit" ] || echo 'failSwapOn: false' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
-done
-# Swap in zram or from /etc/fstab has no unit there.
-! grep -qs '^/' /proc/swaps || echo 'failSwapOn: false' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
 # This patch is for a member that has data. The first one could not start with it.
 [ -d /var/lib/etcd/member/wal ] || rm -f /etc/kvorum/patches/etcd-existing+json.json
 # One CoreDNS Pod waits for a second node. Otherwise both would start on the first one, and stay there.

@@ -26,7 +26,7 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 clusterName: prod
 kubernetesVersion: v1.34.3
-controlPlaneEndpoint: api.prod.example.org:8443
+controlPlaneEndpoint: api.prod.example.org:7445
 networking:
   podSubnet: 10.244.0.0/16
   serviceSubnet: 10.96.0.0/12

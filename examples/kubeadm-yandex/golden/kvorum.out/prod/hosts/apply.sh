@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Sets up the hosts of the cluster prod. Written by kvorum: change the program.
 #
-#   apply.sh [--create-cluster] [--check] [--accept-host-keys] [HOST...]
+#   apply.sh [--create-cluster] [--check] [--accept-host-keys] [--wait SECONDS] [HOST...]
 #
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
-# workers. Then it updates the hosts that have joined earlier, one at a time. You can interrupt it and run it again.
-# Hosts without an installer are only checked and joined.
+# workers. Then it updates the hosts that have joined earlier: `maxUnavailable` workers at a time, then the masters one at a time.
+# You can interrupt it and run it again. Hosts without an installer are only checked and joined.
 #
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
@@ -15,6 +15,8 @@
 #   --check-boot         only check that each host has booted: its sshd answers
 #   --check-host-keys    only check the SSH keys of the hosts, and ask about new ones
 #   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
+#   --wait SECONDS       how long a host may take to boot (300), join (900), become Ready (600), or work after an update (180).
+#                        KVORUM_WAIT does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
 #
 # It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
@@ -24,19 +26,22 @@
 set -euo pipefail
 ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 404)) || { echo 'apply.sh needs bash 4.4 or later' >&2 && exit 1; }
 
-declare -A address system
+declare -A address
 cluster_directory=..
 boot_seconds=300
 has_installer=true
 masters=(master-0 master-1 master-2)
 workers=(worker-0 worker-1 worker-2)
 address=([master-0]=10.10.0.10 [master-1]=10.10.128.11 [master-2]=10.10.192.12 [worker-0]=10.10.0.20 [worker-1]=10.10.128.21 [worker-2]=10.10.192.22)
-system=([master-0]='debian 13' [master-1]='debian 13' [master-2]='debian 13' [worker-0]='debian 13' [worker-1]='debian 13' [worker-2]='debian 13')
-master_ports=(6443 10257 10259 2379 2380)
 phase=none
 init_file=/etc/kvorum/init.yaml
+kubeadm_files=(/etc/kvorum/kubeadm.yaml /etc/kvorum/join.yaml /etc/kvorum/init.yaml)
+swap_patch=/etc/kvorum/patches/kubeletconfiguration-os+merge.json
+max_unavailable=1
+pulls_images=true
+pull_options=(--kubernetes-version=v1.34.3 --image-repository=registry.k8s.io --cri-socket=unix:///var/run/containerd/containerd.sock)
+worker_images=(registry.k8s.io/kube-proxy:v1.34.3 registry.k8s.io/pause:3.10.1)
 version=v1.34.3
-supported_containerd=(1.6.39 1.7.28 2.0.6 2.1.3)
 accept_joins=false
 has_network=true
 network_path=''
@@ -45,6 +50,9 @@ binary_directory=/usr/local/bin
 encryption_file=/etc/kubernetes/encryption/config.yaml
 control_plane_files=(/etc/kubernetes/encryption/config.yaml /etc/kubernetes/authentication/config.yaml)
 later_files=(/etc/kubernetes/authentication/config.yaml)
+endpoint_items=(/etc/haproxy/haproxy.cfg 'unit haproxy.service')
+virtual_ip_items=()
+virtual_ip_units=()
 join_units=(kvorum-init.service kvorum-join.service kvorum-network.service)
 join_items=(/etc/kvorum/kubeadm.yaml /etc/kvorum/join.yaml /etc/kvorum/discovery.conf /etc/kvorum/network.yaml /etc/kvorum/init.sh /etc/kvorum/join.sh /etc/systemd/system/kvorum-init.service 'unit kvorum-init.service' /etc/systemd/system/kvorum-join.service 'unit kvorum-join.service' /etc/systemd/system/kvorum-network.service 'unit kvorum-network.service')
 
@@ -72,8 +80,14 @@ is_openssh=''
 if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
 if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
 connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+
+# at_least SECONDS: a time limit, unless KVORUM_WAIT allows more. `kvorum apply --wait` sets that variable.
+at_least() { if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]] && ((KVORUM_WAIT > $1)); then echo "$KVORUM_WAIT"; else echo "$1"; fi; }
+# answer_limit SECONDS: the same for the answer to one question, but at most ten minutes: a hung host must not stall everything.
+answer_limit() { if (($(at_least "$1") > 600)); then echo 600; else at_least "$1"; fi; }
 # A hung host accepts a command and never answers. Callers empty this for work that may take long.
 in_time=(timeout 60)
+if [ -n "${KVORUM_WAIT-}" ]; then in_time=(timeout "$(answer_limit 60)"); fi
 
 # macOS has no `timeout`. Like that program, this ends the command's whole process group, and returns 124.
 if ! command -v timeout > /dev/null; then
@@ -255,36 +269,64 @@ kube() { call "$control" run_kubectl "$@"; }
 
 # in_parallel FUNCTION HOST...: each call prints to $work/HOST.FUNCTION, and leaves its exit code in $work/HOST.FUNCTION.code.
 in_parallel() {
-  local host running=()
-  for host in "${@:2}"; do
-    (
-      set +e
-      (set -e && "$1" "$host") > "$work/$host.$1" 2>&1 < /dev/null
-      echo $? > "$work/$host.$1.code"
-    ) &
+  local claims running=()
+  [ $# != 1 ] || return 0
+  claims=$(mktemp -d "$work/claims.XXXXXX")
+  while ((${#running[@]} < MAX_PARALLEL && ${#running[@]} < $# - 1)); do
+    call_unclaimed "$claims" "$@" < /dev/null &
     running+=($!)
-    if [ ${#running[@]} = $MAX_PARALLEL ]; then wait "${running[@]}" && running=(); fi
   done
-  [ ${#running[@]} = 0 ] || wait "${running[@]}"
+  wait "${running[@]}"
 }
+
+# call_unclaimed FOLDER FUNCTION HOST...: a process takes the next host that no other has taken, so a slow host holds up no others.
+# With `stops_at_failure` it takes none after a failure, so a step that fails everywhere ends after ten hosts.
+call_unclaimed() {
+  local host code
+  set +e
+  for host in "${@:3}"; do
+    if [ -e "$1/$host" ] || ! mkdir "$1/$host" 2> /dev/null; then continue; fi
+    (set -e && "$2" "$host") > "$work/$host.$2" 2>&1
+    code=$?
+    echo "$code" > "$work/$host.$2.code"
+    [ "$code" = 0 ] || ! ${stops_at_failure:-false} || return 0
+  done
+}
+
+# The output of a step is shown when it has failed. This is for what the operator must see before.
+exec {terminal}>&1
+# show_now HOST: prints standard input. A runbook logs this script's output, and passes its terminal in KVORUM_TERMINAL_FD.
+show_now() {
+  local line
+  while IFS= read -r line; do
+    echo "$1: $line" >&"$terminal"
+    if [ -n "${KVORUM_TERMINAL_FD-}" ]; then echo "      $1: $line" 1>&"$KVORUM_TERMINAL_FD"; fi
+  done
+}
+
 succeeded() { [ "$(< "$work/$2.$1.code")" = 0 ]; }
 # last_line FUNCTION HOST: why the call failed.
 last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${address[$2]}"; }
 
-# run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one.
+# run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one. The exit code 124 is a timeout.
 run_step() {
-  local host failed=()
+  local host failed=() late=() stops_at_failure=true
+  for host in "${@:3}"; do [ ! -e "$work/$host.$1.code" ] || rm "$work/$host.$1.code"; done
   in_parallel "$1" "${@:3}"
   for host in "${@:3}"; do
+    [ -e "$work/$host.$1.code" ] || continue
     if succeeded "$1" "$host"; then echo "$host: $2 ($SECONDS s)" && continue; fi
     sed "s/^/$host: /" "$work/$host.$1" >&2
-    failed+=("$host")
+    if [ "$(< "$work/$host.$1.code")" = 124 ]; then late+=("$host"); else failed+=("$host"); fi
   done
-  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run the same command again."
+  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}${late:+, and timed out on ${late[*]}}. Fix the cause, and run the same command again."
+  [ ${#late[@]} = 0 ] || time_out "The step \"$1\" timed out on ${late[*]}."
 }
 
+time_out() { fail "$* Fix the cause, or allow more time with --wait SECONDS, and run the same command again."; }
+
 connect() {
-  local in_time=(timeout 60)
+  local in_time=(timeout "$(answer_limit 60)")
   run_ssh "${address[$1]}" true -v -o "StrictHostKeyChecking=${2:-yes}"
 }
 # With a jump host, the last key is that of the target.
@@ -334,27 +376,24 @@ verify_host_keys() {
   done
 }
 
-# inspect_host ADDRESS SYSTEM INTERFACE PORT...: runs on a host as root, and changes nothing. Each line is the name of a fact and its value:
-# `time`, `state`, versions, and any number of `problem` and `warning`. The state is one of:
+# inspect_host HAS_INSTALLER SECONDS VIRTUAL_IP_UNIT...: runs on a host as root, and changes nothing. Each line is a fact and its value:
+# `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
 #   joining   an earlier run has begun to join it
 #   empty     it has nothing of a cluster
 #   foreign   it has the remains of another cluster
-# SYSTEM is empty for a host without an installer.
 inspect_host() {
-  local address=$1 system=$2 interface=$3 found port size
+  local has_installer=$1 found size
   set +eo pipefail
   # sshd answers before cloud-init has finished. Exit code 2 means that it has finished with warnings.
   if command -v cloud-init > /dev/null && [ ! -e /var/lib/kvorum/member ]; then
-    timeout 300 cloud-init status --wait > /dev/null 2>&1 || [ $? = 2 ] || echo 'warning cloud-init has not finished without errors'
+    timeout "$2" cloud-init status --wait > /dev/null 2>&1
+    case $? in
+      0 | 2) ;;
+      124) echo "problem cloud-init is still running after $2 s. Run the same command again" ;;
+      *) echo 'warning cloud-init has not finished without errors' ;;
+    esac
   fi
-  echo "time $(date +%s)"
-  if command -v containerd > /dev/null; then
-    found=$(containerd --version)
-  else
-    found=$(apt-cache policy containerd 2> /dev/null | grep Candidate:)
-  fi
-  if [[ $found =~ [\ v]([0-9]+\.[0-9]+\.[0-9]+) ]]; then echo "containerd ${BASH_REMATCH[1]}"; fi
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
 
   if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
@@ -374,7 +413,7 @@ inspect_host() {
       [ "size:$(stat -c %s "$found" 2> /dev/null)" = "$size" ] || echo 'binaries replaced'
     done
     if [ -e /var/lib/kvorum/updating ]; then echo 'update unfinished'; fi
-    if systemctl is-active --quiet keepalived; then echo 'keepalived running'; fi
+    if [ $# -gt 2 ] && systemctl is-active --quiet "${@:3}"; then echo 'virtual-ip running'; fi
     [ -e /etc/kubernetes/admin.conf ] || return 0
     sed -n 's|^ *image: .*/kube-apiserver:|apiserver |p' /etc/kubernetes/manifests/kube-apiserver.yaml
     if kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s get --raw /readyz &> /dev/null; then echo 'api ready'; fi
@@ -387,32 +426,14 @@ inspect_host() {
   else
     echo 'state empty'
   fi
-  if [ -z "$system" ]; then
+  if ! $has_installer; then
     [ -e /etc/kvorum/join.sh ] || { echo 'problem it has not booted with its machine config' && return; }
     echo "ca $(tr -d '[:space:]' < /etc/kvorum/pki/ca.crt | sha256sum | cut -d ' ' -f 1)"
-    return
   fi
-
-  # shellcheck disable=SC1091 # the file is on the host
-  found=$(. /etc/os-release && echo "$ID ${VERSION_ID:-}")
-  [ "$found" = "$system" ] || echo "problem it runs $found, but the program says $system. Correct \`os\`"
-  found=$(uname -m)
-  [[ $found = x86_64 || $found = aarch64 ]] || echo "problem its architecture is $found. Only amd64 and arm64 are supported"
-  [[ $(ip -o address) = *" $address/"* ]] || echo "problem it does not have the address $address. Correct \`address\`"
-  if [ -n "$interface" ] && ! ip link show dev "$interface" &> /dev/null; then
-    found=$(ip -o address show to "$address" | cut -d ' ' -f 2)
-    echo "problem it has no interface $interface for the virtual IP; its address is on ${found:-none}. Correct \`interface\`"
-  fi
-  [ "$(wc -l < /proc/swaps)" -le 1 ] || echo 'problem swap is on, so the kubelet would exit. Turn it off, also in /etc/fstab'
-  [ "$(timedatectl show --property NTPSynchronized --value 2> /dev/null)" = yes ] || echo 'warning its clock is not synchronized'
-  for port in "${@:4}"; do
-    [ -z "$(ss -Hlnt "sport = :$port")" ] || echo "problem port $port is in use. \`ss -lntp\` shows by which process"
-  done
 }
 
 # --- checks
 
-readonly MAX_CLOCK_SKEW=60
 declare -A state
 problems=()
 
@@ -431,14 +452,10 @@ stop_on_problems() {
 }
 
 inspect() {
-  local ports=(10250) interface in_time=(timeout 180)
-  if is_master "$1"; then ports+=("${master_ports[@]}"); fi
-  interface=$(awk '$1 == "interface" { print $2; exit }' "hosts/$1/keepalived.conf" 2> /dev/null || true)
-  {
-    echo "before $(date +%s)"
-    call "$1" inspect_host "${address[$1]}" "${system[$1]}" "$interface" "${ports[@]}"
-    echo "after $(date +%s)"
-  } > "$work/$1.facts"
+  local seconds
+  seconds=$(answer_limit 180)
+  local in_time=(timeout $((seconds + 30)))
+  call "$1" inspect_host "$has_installer" "$seconds" "${virtual_ip_units[@]}" > "$work/$1.facts"
 }
 
 # fact HOST NAME: what the inspection of a host printed under a name.
@@ -474,32 +491,26 @@ check_reachable() {
   return 1
 }
 
-check_host() {
-  local host=$1 line time
-  check_reachable "$host" || return 0
-  while read -r line; do problems+=("$host: $line"); done < <(fact "$host" problem)
-  fact "$host" warning | sed "s/^/warning: $host: /"
-  time=$(fact "$host" time)
-  [[ $time =~ ^[0-9]+$ ]] || time=0
-  if ((time < $(fact "$host" before) - MAX_CLOCK_SKEW || time > $(fact "$host" after) + MAX_CLOCK_SKEW)); then
-    problems+=("$host: its clock differs from this machine's by more than $MAX_CLOCK_SKEW s, so certificates may be rejected")
-  fi
+# check_state HOST: reports what the inspection has found.
+check_state() {
+  local line
+  check_reachable "$1" || return 0
+  while read -r line; do problems+=("$1: $line"); done < <(fact "$1" problem)
+  fact "$1" warning | sed "s/^/warning: $1: /"
 }
 
-# check_containerd HOST...: warns once of each version that containerd does not list for this Kubernetes.
-check_containerd() {
-  local host found minimum
-  [ ${#supported_containerd[@]} != 0 ] || return 0
-  for host; do
-    found=$(fact "$host" containerd)
-    [[ $found =~ ^[0-9]+\.[0-9]+\.[0-9]+$ && ! -e $work/containerd-$found ]] || continue
-    touch "$work/containerd-$found"
-    for minimum in "${supported_containerd[@]}"; do
-      if [ "${found%.*}" = "${minimum%.*}" ] && [ "${found##*.}" -ge "${minimum##*.}" ]; then continue 2; fi
-    done
-    echo "warning: $host: containerd $found is not listed for Kubernetes $version; ${supported_containerd[*]} and their later patches are." \
-      'ContainerRuntime.containerdRelease() installs one of them'
-  done
+# is_validated HOST: `kvorum apply` starts this script several times, and has a folder in which a run marks the hosts that have passed.
+# A host that was checked as a member, and has been reinstalled since, is checked again.
+is_validated() { [ -n "${KVORUM_RUN_FOLDER-}" ] && [[ -e $KVORUM_RUN_FOLDER/$1.empty || -e $KVORUM_RUN_FOLDER/$1.${state[$1]-} ]]; }
+
+# validate_once HOST...
+validate_once() {
+  local host unchecked=() known=${#problems[@]}
+  for host; do is_validated "$host" || unchecked+=("$host"); done
+  [ ${#unchecked[@]} != 0 ] || return 0
+  validate_hosts "${unchecked[@]}"
+  [[ -n ${KVORUM_RUN_FOLDER-} && ${#problems[@]} = "$known" ]] || return 0
+  for host in "${unchecked[@]}"; do : > "$KVORUM_RUN_FOLDER/$host.${state[$host]}"; done
 }
 
 # Sets `is_creating`: whether this run creates the cluster, or continues to create it.
@@ -560,41 +571,648 @@ check_version_for_join() {
   problems+=("new hosts would get Kubernetes $version, but $control runs $(fact "$control" apiserver). Run the runbook upgrade-kubernetes first, or correct the program")
 }
 
+declare -A check_profile=([master-0]=0 [master-1]=0 [master-2]=0 [worker-0]=1 [worker-1]=1 [worker-2]=1)
+kubelet_port=10250
+ports_for_nodes=6443
+ports_for_masters=2379,2380,10250
+virtual_ip=
+virtual_ip_hosts=()
+supported_containerd=(1.6.39 1.7.28 2.0.6 2.1.3)
+
+# examine_host PROFILE ARGUMENT...: runs on a host as root, and changes nothing. It contains all that it needs there.
+# shellcheck disable=SC2317 # the checks are called by their names
+examine_host() {
+virtual_ip= virtual_ip_port=
+virtual_ip_interface=''
+kubelet_binary=/usr/local/bin/kubelet
+own_cni_config=10-flannel.conflist
+removed_cni_configs=(10-containerd-net.conflist 10-crio-bridge.conf 10-crio-bridge.conflist 11-crio-ipv4-bridge.conflist 87-podman-bridge.conflist 100-crio-bridge.conf 100-crio-bridge.conflist)
+proxy_url='' without_proxy=localhost,127.0.0.1
+registry_probes=('registry.k8s.io/kube-apiserver:v1.34.3 true https://registry.k8s.io/v2/kube-apiserver/manifests/v1.34.3' 'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3 true https://ghcr.io/v2/flannel-io/flannel-cni-plugin/manifests/v1.9.1-flannel3')
+declare -A mirror_ca=()
+download_probes=('amd64 /usr/local/bin/kubeadm https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm' 'arm64 /usr/local/bin/kubeadm https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm')
+case $1 in
+  0) enabled_checks=(system cpu memory clock address ports firewall registry downloads apt docker containerd leftovers sysctl)
+    expected_system='debian 13'
+    free_ports=(10250 6443 10257 10259 2379 2380)
+    balancer_port=7445
+    kernel_parameters=(net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1) ;;
+  1) enabled_checks=(system clock address ports firewall registry downloads apt docker containerd leftovers sysctl)
+    expected_system='debian 13'
+    free_ports=(10250)
+    balancer_port=7445
+    kernel_parameters=(net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1) ;;
+esac
+
+# A check is a function `examine_NAME`. It prints lines: `fail`, `warn` or `note` with its NAME and a message, or a fact for host-checks.sh.
+
+# run_checks HAS_INSTALLER STATE ADDRESS CHECKS PEER...: runs those of the checks that the host's profile has, side by side.
+run_checks() {
+  local is_installed_host=$1 host_state=$2 own_address=$3 wanted=" $4 " peers=("${@:5}")
+  set +eo pipefail
+  shopt -s nullglob
+  start_checks | sort
+}
+
+start_checks() {
+  local check
+  for check in "${enabled_checks[@]}"; do
+    if [[ $wanted = *" $check "* ]]; then "examine_${check//-/_}" & fi
+  done
+  wait
+}
+
+# report LEVEL MESSAGE...
+report() { echo "$1 $check ${*:2}"; }
+
+# report_problem MESSAGE...: a member works already, so its problems must not block an update. Neither must files with which it has
+# worked block its return, after a runbook has removed it from the cluster.
+report_problem() {
+  if [[ $host_state = member || (-e /var/lib/kvorum/delivered/list && $check =~ ^(sysctl|leftovers)$) ]]; then
+    report warn "$@"
+  else
+    report fail "$@"
+  fi
+}
+
+# is_delivered PATH: whether the installer has written the file.
+is_delivered() { grep -qsxF "$1" /var/lib/kvorum/{installed,changed}-files; }
+
+examine_system() {
+  local found
+  # shellcheck disable=SC1091 # the file is on the host
+  found=$(. /etc/os-release && echo "$ID ${VERSION_ID:-}")
+  [ "$found" = "$expected_system" ] || report_problem "it runs $found, but the program says $expected_system. Correct \`os\`"
+  found=$(uname -m)
+  [[ $found = x86_64 || $found = aarch64 ]] || report_problem "its architecture is $found. Only amd64 and arm64 are supported"
+}
+
+examine_cpu() {
+  [ "$(nproc)" != 1 ] || report_problem "it has 1 CPU, but kubeadm requires 2 on a master. Add one, or set ignorePreflightErrors: ['NumCPU']"
+}
+
+examine_memory() {
+  local kibibytes minimum=1700
+  read -r _ kibibytes _ < <(grep '^MemTotal:' /proc/meminfo) || return 0
+  ((kibibytes / 1024 >= minimum)) ||
+    report_problem "it has $((kibibytes / 1024)) MiB of memory, but kubeadm requires $minimum on a master." \
+      "Add some, or set ignorePreflightErrors: ['Mem']"
+}
+
+examine_cgroups() {
+  [ -e /sys/fs/cgroup/cgroup.controllers ] ||
+    report_problem 'it has cgroup v1, on which its kubelet does not start. Boot it with the kernel argument systemd.unified_cgroup_hierarchy=1,' \
+      "or set kubelet: { failCgroupV1: false } and ignorePreflightErrors: ['SystemVerification']"
+}
+
+examine_clock() {
+  echo "time $(date +%s)"
+  [[ $is_installed_host = true && $host_state = empty ]] || return 0
+  [ "$(timedatectl show --property NTPSynchronized --value 2> /dev/null)" = yes ] ||
+    report warn "its clock is not synchronized. Run \`timedatectl set-ntp true\`, or add a TimeSync to the hosts' \`parts\`"
+}
+
+examine_address() {
+  [ -n "$(ip -o address show to "$own_address")" ] || report_problem "it does not have the address $own_address. Correct \`address\`"
+}
+
+# is_in_subnet ADDRESS OTHER_ADDRESS/LENGTH
+is_in_subnet() {
+  local a b
+  IFS=. read -ra a <<< "$1"
+  IFS=./ read -ra b <<< "$2"
+  ((((a[0] ^ b[0]) << 24 | (a[1] ^ b[1]) << 16 | (a[2] ^ b[2]) << 8 | (a[3] ^ b[3])) >> (32 - ${b[4]:-32}) == 0))
+}
+
+# examine_found_interface NAME ADDRESS/LENGTH: keepalived takes the interface that has the host's address.
+examine_found_interface() {
+  [[ -n $1 && $host_state = empty ]] || return 0
+  # A network may route an address from elsewhere to its hosts, so this is no proof.
+  if [[ $2 = */* && $2 != */32 ]] && ! is_in_subnet "$virtual_ip" "$2"; then
+    report warn "the virtual IP $virtual_ip is not in the subnet of its address $2 on $1, so clients may not reach it. Correct \`virtualIp\`"
+  elif ip -o -4 address show scope global | awk -v own="$1" '$2 != own { found = 1 } END { exit !found }'; then
+    report note "it has several interfaces, and will hold the virtual IP on $1"
+  fi
+  return 0
+}
+
+examine_interface() {
+  local given=$virtual_ip_interface right cidr has_subnet=false advice
+  read -r _ right _ cidr _ < <(ip -o address show to "$own_address")
+  if [ -z "$given" ]; then examine_found_interface "$right" "$cidr" && return; fi
+  advice="its address is on ${right:-no interface}. Correct \`interface\`, or remove it, so that each host finds its own"
+  ip link show dev "$given" &> /dev/null || { report_problem "it has no interface $given for the virtual IP; $advice" && return; }
+  while read -r _ _ _ cidr _; do
+    [ "${cidr%/*}" != "$own_address" ] || return 0
+    if [ "${cidr%/*}" != "$virtual_ip" ] && is_in_subnet "$virtual_ip" "$cidr"; then has_subnet=true; fi
+  done < <(ip -o -4 address show dev "$given")
+  if $has_subnet; then
+    report warn "keepalived may not receive the other masters' VRRP advertisements on $given; $advice"
+  else
+    report_problem "$given is not in the subnet of the virtual IP $virtual_ip, so every master would take that address; $advice"
+  fi
+}
+
+examine_ports() {
+  local port listener process
+  for port in "${free_ports[@]}" ${balancer_port:+"$balancer_port"}; do
+    listener=$(ss -Hlntp "sport = :$port")
+    [ -n "$listener" ] || continue
+    process='another process'
+    if [[ $listener =~ \(\(\"([^\"]+)\",pid=([0-9]+) ]]; then process="${BASH_REMATCH[1]} (PID ${BASH_REMATCH[2]})"; fi
+    if [ "$port" != "$balancer_port" ]; then
+      report_problem "port $port is in use by $process. Stop it: \`systemctl status PID\` shows its unit"
+    elif [[ $process != 'haproxy '* ]]; then
+      # An interrupted run leaves haproxy running, and the installer replaces its config.
+      report_problem "port $port is in use by $process. Stop it, or change the endpoint's \`port\`"
+    fi
+  done
+}
+
+# try_port SECONDS ADDRESS PORT: succeeds if the address accepts or refuses a connection, which both show that packets pass. Otherwise
+# it prints the reason.
+try_port() {
+  local error
+  # shellcheck disable=SC2016 # the inner shell expands them
+  error=$(timeout "$1" bash -c ': < "/dev/tcp/$0/$1"' "$2" "$3" 2>&1) && return
+  [[ $error != *'Connection refused'* ]] || return 0
+  error=${error##*: }
+  echo "${error:-no answer}"
+  return 1
+}
+
+# list_blocked_ports ADDRESS PORTS: prints `PORT REASON` for each.
+list_blocked_ports() {
+  local port reason
+  for port in ${2//,/ }; do
+    { reason=$(try_port 5 "$1" "$port") || echo "$port $reason"; } &
+  done
+  wait
+}
+
+# examine_peer NAME ADDRESS PORTS LEVEL
+examine_peer() {
+  local port reason results blocked=''
+  results=$(list_blocked_ports "$2" "$3" | sort -n)
+  [ -n "$results" ] || return 0
+  while read -r port _; do blocked+=${blocked:+,}$port; done <<< "$results"
+  read -r _ reason <<< "$results"
+  report "$4" "it cannot connect to $1 at TCP port $blocked ($reason). The Pod network and VRRP need" \
+    "more than TCP, so open the firewall for all traffic between the hosts, for example on $1: ufw allow from $own_address"
+}
+
+examine_firewall() {
+  local peer fields count=0
+  for peer in "${peers[@]}"; do
+    read -ra fields <<< "$peer"
+    examine_peer "${fields[@]}" &
+    ((++count % 100)) || wait
+  done
+  wait
+}
+
+examine_virtual_ip() {
+  local level=fail neighbor responder='another machine'
+  # A free address never answers, so the first attempt is short.
+  if ! try_port 1 "$virtual_ip" "$virtual_ip_port" > /dev/null; then
+    [[ $(ip neighbour show to "$virtual_ip") = *REACHABLE* ]] || return 0
+    # Some networks answer ARP requests for every address, so such an answer alone is no proof.
+    try_port 5 "$virtual_ip" "$virtual_ip_port" > /dev/null || level=warn
+  fi
+  neighbor=$(ip neighbour show to "$virtual_ip")
+  if [[ $neighbor =~ lladdr\ ([0-9a-f:]+) ]]; then responder="the machine with the MAC address ${BASH_REMATCH[1]}"; fi
+  [ -z "$(ip -o address show to "$virtual_ip")" ] || responder='this host'
+  echo "virtual-ip $level $responder"
+}
+
+# list_config_files DIRECTORY...: the *.conf files in the order in which systemd reads them. A file hides those of the same name in
+# later directories.
+list_config_files() {
+  local directory file
+  for directory; do
+    for file in "$directory"/*.conf; do echo "${file##*/}/$file"; done
+  done | sort --stable --unique --field-separator=/ --key=1,1 | cut -d / -f 2-
+}
+
+examine_sysctl() {
+  local file name value parameter
+  local -A last_value=() last_file=()
+  while IFS= read -r file; do
+    # The program's own files, 90-kube*.conf, win over earlier ones, and may not be there yet.
+    [[ ${file##*/} > 90-kube && -r $file ]] || continue
+    while IFS='=' read -r name value; do
+      name=${name#-} name=${name//\//.}
+      [ "$name" != net.ipv4.conf.all.forwarding ] || name=net.ipv4.ip_forward
+      last_value[$name]=$value last_file[$name]=$file
+    done < <(tr -d '[:blank:]\r' < "$file" | grep -E '^-?[a-z][^=]*=')
+  done < <(list_config_files {/etc,/run,/usr/local/lib,/usr/lib}/sysctl.d)
+  for parameter in "${kernel_parameters[@]}"; do
+    name=${parameter%=*}
+    [ "${last_value[$name]:-${parameter#*=}}" != "${parameter#*=}" ] || continue
+    file=$(readlink -f "${last_file[$name]}")
+    report_problem "$file sets $name=${last_value[$name]} at the next boot, but Kubernetes needs ${parameter#*=}. Remove that line, or run:" \
+      "echo $parameter >> /etc/sysctl.d/zz-kubernetes.conf"
+  done
+}
+
+examine_leftovers() {
+  examine_kubelet_drop_ins
+  # Once a host has begun to join, the rest may belong to its own Pod network.
+  [[ $host_state != member && $host_state != joining ]] || return 0
+  examine_cni_configs
+  if ip link show dev cni0 &> /dev/null; then
+    report warn 'it has the bridge cni0 of an earlier Pod network, whose subnet may differ. Run: ip link delete cni0'
+  fi
+}
+
+examine_kubelet_drop_ins() {
+  local file program
+  while IFS= read -r file; do
+    program=$(sed -n 's/^ExecStart=\([^ ]\{1,\}\).*/\1/p' "$file" | tail -n 1)
+    if [[ -z $program || $program = "$kubelet_binary" ]] || is_delivered "$file"; then continue; fi
+    report_problem "$file starts $program instead of $kubelet_binary. Disable it:" \
+      "mkdir -p /etc/systemd/system/kubelet.service.d && ln -sf /dev/null /etc/systemd/system/kubelet.service.d/${file##*/} && systemctl daemon-reload"
+  done < <(list_config_files {/etc,/run,/usr/local/lib,/usr/lib}/systemd/system/kubelet.service.d)
+}
+
+# The runtime uses the first config in alphabetical order, and `kubeadm reset` removes none.
+examine_cni_configs() {
+  local file name
+  for file in /etc/cni/net.d/*.{conf,conflist,json}; do
+    name=${file##*/}
+    if [[ " $own_cni_config ${removed_cni_configs[*]} " = *" $name "* ]] || is_delivered "$file"; then continue; fi
+    if [[ $name < $own_cni_config ]]; then
+      report_problem "Pods would use $file instead of the cluster's Pod network. If nothing needs it, run: rm $file"
+    else
+      report warn "Pods may use $file. Unless it belongs to the cluster's Pod network, run: rm $file"
+    fi
+  done
+}
+
+examine_docker() {
+  [ "$(dpkg-query --show --showformat '${db:Status-Status}' containerd.io 2> /dev/null)" != installed ] ||
+    report_problem "Docker's package containerd.io conflicts with the distribution's containerd. If nothing needs Docker, run:" \
+      'apt-get remove containerd.io'
+}
+
+examine_containerd() {
+  local found
+  if command -v containerd > /dev/null; then
+    found=$(containerd --version)
+  else
+    found=$(apt-cache policy containerd 2> /dev/null | grep Candidate:)
+  fi
+  if [[ $found =~ [\ v]([0-9]+\.[0-9]+\.[0-9]+) ]]; then echo "containerd ${BASH_REMATCH[1]}"; fi
+}
+
+use_proxy() { [ -z "$proxy_url" ] || export http_proxy=$proxy_url https_proxy=$proxy_url no_proxy=$without_proxy; }
+
+# request URL OPTION...: sets http_status, `reason`, and `verdict`: `pass`, `fail`, or `warn` if the result is inconclusive.
+request() {
+  local output code
+  http_status='' verdict=warn reason='curl is not installed yet'
+  command -v curl > /dev/null || return 0
+  output=$(curl --fail --silent --location --globoff --connect-timeout 10 --max-time 20 --output /dev/null \
+    --write-out '%{http_code} %{errormsg}' "${@:2}" "$1" 2> /dev/null)
+  code=$?
+  read -r http_status reason <<< "$output"
+  case $code/$http_status in
+    0/* | 28/20[06]) verdict=pass ;;
+    22/40[134] | 22/410) verdict=fail reason="HTTP status $http_status" ;;
+    # No name resolution, connection, TLS handshake or answer.
+    [567]/* | 28/* | 35/* | 5[26]/*) verdict=fail ;;
+    60/* | 77/*) reason='it does not trust the certificate yet' ;;
+  esac
+  # The name of a private server may be among the hosts entries, which are installed later.
+  if [[ $code = 6 && ! $1 =~ ^https://([^/]+\.)?(k8s\.io|ghcr\.io|docker\.io|quay\.io|github\.com)/ ]]; then verdict=warn; fi
+}
+
+examine_downloads() {
+  local probe architecture target url own=amd64
+  [ "$(uname -m)" != aarch64 ] || own=arm64
+  use_proxy
+  for probe in "${download_probes[@]}"; do
+    read -r architecture target url <<< "$probe"
+    if [[ $architecture = any || $architecture = "$own" ]]; then examine_download "$target" "$url" & fi
+  done
+  wait
+}
+
+# examine_download TARGET URL
+examine_download() {
+  request "$2" --range 0-1
+  # The installer keeps a file that has the program's checksum.
+  if [[ $verdict = fail && -f $1 ]]; then verdict=warn; fi
+  case $verdict in
+    warn) report warn "cannot confirm that it can download $2: $reason" ;;
+    fail) report_problem "it cannot download $2: $reason. Check the version, allow the connection, or set a \`mirror\` or the runtime's \`proxy\`" ;;
+  esac
+}
+
+examine_registry() {
+  local probe fields
+  # The runtime does not have the variables of a login.
+  unset http_proxy https_proxy all_proxy no_proxy HTTPS_PROXY ALL_PROXY NO_PROXY
+  use_proxy
+  for probe in "${registry_probes[@]}"; do
+    read -ra fields <<< "$probe"
+    examine_image "${fields[@]}" &
+  done
+  wait
+}
+
+# request_manifest URL
+request_manifest() {
+  local server=${1#*://} ca types
+  printf -v types '%s+json, ' application/vnd.oci.image.{index,manifest}.v1 application/vnd.docker.distribution.manifest.{list.v2,v2}
+  local options=(--head --header "Accept: $types*/*")
+  ca=${mirror_ca[${server%%/*}]:-}
+  if [[ -n $ca && $ca != /* ]]; then
+    request "$1" "${options[@]}" --cacert <(echo "$ca")
+  else
+    # The installer may not have delivered the file yet.
+    [ ! -f "$ca" ] || options+=(--cacert "$ca")
+    request "$1" "${options[@]}"
+  fi
+  # Most registries ask even anonymous clients to get a token first.
+  [ "$http_status" != 401 ] || verdict=pass
+}
+
+# has_own_source REGISTRY: whether the host may have images, mirrors or a proxy that the program does not know.
+has_own_source() {
+  local file
+  $is_installed_host || return 0
+  for file in /etc/containerd/certs.d/{"$1",_default}/hosts.toml /etc/systemd/system/containerd.service.d/*.conf; do
+    if grep -qsiE '^ *\[host\.|_proxy=' "$file" && ! is_delivered "$file"; then return; fi
+  done
+  timeout 10 ctr --namespace k8s.io images list --quiet 2> /dev/null | grep -q "^$1/"
+}
+
+# examine_image IMAGE IS_REQUIRED URL...
+examine_image() {
+  local url server reasons='' is_certain=$2
+  for url in "${@:3}"; do
+    request_manifest "$url"
+    [ "$verdict" != pass ] || return 0
+    [ "$verdict" = fail ] || is_certain=false
+    server=${url#*://}
+    reasons+="${reasons:+; }${server%%/*}: $reason"
+  done
+  if $is_certain && ! has_own_source "${1%%/*}"; then
+    report_problem "it cannot pull $1 ($reasons). Check the version, allow the connection, or set the runtime's \`mirrors\` or \`proxy\`"
+  else
+    report warn "cannot confirm that it can pull $1 ($reasons)"
+  fi
+}
+
+# An update of only the Release files, in a temporary directory and without hooks, fails for the same sources as the installer's.
+examine_apt() {
+  local directory output code lists=(/var/lib/apt/lists/*Release*)
+  local advice="Correct or remove that source in /etc/apt/sources.list or /etc/apt/sources.list.d, until \`apt-get update\` succeeds"
+  directory=$(mktemp -d) && chmod 755 "$directory" && mkdir -p "$directory/lists/partial" || return 0
+  # With an earlier Release file, apt only warns about a source that it can no longer verify.
+  [ ${#lists[@]} = 0 ] || cp -p "${lists[@]}" "$directory/lists"
+  printf '%s\n' '#clear Acquire::IndexTargets;' '#clear APT::Update;' "Dir::State::Lists \"$directory/lists\";" "Dir::Cache \"$directory\";" \
+    'Acquire::Retries "0";' 'Acquire::http::Timeout "10";' > "$directory/config"
+  use_proxy
+  output=$(timeout 60 apt-get --quiet --config-file "$directory/config" update 2>&1)
+  code=$?
+  rm -rf "$directory"
+  if [ "$code" = 100 ]; then
+    output=$(grep -m 1 '^E: ' <<< "$output")
+    report_problem "apt-get update fails: ${output#E: } $advice"
+  elif [ "$code" != 0 ]; then
+    report warn "apt-get update did not finish: exit code $code"
+  elif output=$(grep -m 1 '^W: Failed to fetch ' <<< "$output"); then
+    report warn "apt-get update cannot reach a source: ${output#W: Failed to fetch }"
+  fi
+}
+
+run_checks "${@:2}"
+}
+
+# --- whether hosts are fit for Kubernetes
+
+readonly MAX_CLOCK_SKEW=60
+# Every run checks the members, so their checks use no network.
+readonly MEMBER_CHECKS='clock cpu memory cgroups interface leftovers sysctl'
+readonly JOINING_CHECKS="$MEMBER_CHECKS firewall registry downloads apt docker containerd"
+readonly EMPTY_CHECKS="$JOINING_CHECKS system address ports"
+
+# validate_hosts HOST...: prints warnings, and adds to `problems`. It needs their states from `inspect_hosts`, and changes nothing.
+validate_hosts() {
+  local host examined=() new_hosts=() witness='' has_members=false
+  local -A checks_of=()
+  for host in "${masters[@]}"; do
+    if [[ ${state[$host]:-} = member ]] && ! $has_members; then witness=$host has_members=true; fi
+    if [[ ${state[$host]:-} = empty || ${state[$host]:-} = joining ]]; then witness=${witness:-$host}; fi
+  done
+  for host; do
+    case ${state[$host]} in
+      unreachable) continue ;;
+      member) checks_of[$host]=$MEMBER_CHECKS ;;
+      joining) checks_of[$host]=$JOINING_CHECKS new_hosts+=("$host") ;;
+      *) checks_of[$host]=$EMPTY_CHECKS new_hosts+=("$host") ;;
+    esac
+    examined+=("$host")
+  done
+  # One master, the witness, connects to the new hosts. So the number of probes is linear in the number of hosts.
+  if [[ -n $witness && ${#new_hosts[@]} != 0 ]]; then
+    [ -n "${checks_of[$witness]:-}" ] || examined+=("$witness")
+    checks_of[$witness]+=' firewall'
+    $has_members || checks_of[$witness]+=' virtual-ip'
+  fi
+  in_parallel examine "${examined[@]}"
+  for host in "${examined[@]}"; do
+    if succeeded examine "$host"; then
+      report_findings "$host"
+    else
+      problems+=("$host: cannot run the checks: $(last_line examine "$host")")
+    fi
+  done
+}
+
+# validate_installed_hosts HOST...: prints the warnings that only an installation reveals. apt does not know the version of containerd
+# before its first update. It must also work if `validate_hosts` ran in an earlier process.
+validate_installed_hosts() {
+  local host new_hosts=() witness=''
+  local -A checks_of=()
+  [ ${#supported_containerd[@]} != 0 ] || return 0
+  for host; do checks_of[$host]=containerd; done
+  in_parallel examine "$@"
+  for host; do report_findings "$host"; done
+}
+
+# examine HOST: runs the checks that the caller has put into `checks_of`.
+examine() {
+  local in_time=(timeout "$(answer_limit 180)") findings=$work/$1.findings peers=() missing
+  if [[ ${checks_of[$1]} = *firewall* ]]; then mapfile -t peers < <(list_peers "$1"); fi
+  {
+    echo "before $(date +%s)"
+    call "$1" examine_host "${check_profile[$1]}" "$has_installer" "${state[$1]}" "${address[$1]}" "${checks_of[$1]}" "${peers[@]}"
+    echo "after $(date +%s)"
+  } > "$findings"
+  # The installer does not run apt on a host that has all its packages.
+  if grep -qE '^(fail|warn) apt ' "$findings" && missing=$(run_installer "$1" diff '--only=package *') && [[ $missing != *'package '* ]]; then
+    grep -vE '^(fail|warn) apt ' "$findings" > "$findings.new" && mv "$findings.new" "$findings"
+  fi
+}
+
+# list_peers HOST: prints `NAME ADDRESS PORTS LEVEL` for each host that it must reach. A master that was not inspected may be down.
+list_peers() {
+  local peer ports=$ports_for_nodes
+  if is_master "$1"; then ports+=,$ports_for_masters; fi
+  for peer in "${masters[@]}"; do
+    [ "$peer" != "$1" ] || continue
+    case ${state[$1]}/${state[$peer]:-unknown} in
+      */unreachable | member/member | member/unknown) ;;
+      */unknown) echo "$peer ${address[$peer]} $ports warn" ;;
+      *) echo "$peer ${address[$peer]} $ports fail" ;;
+    esac
+  done
+  [ "$1" = "$witness" ] || return 0
+  for peer in "${new_hosts[@]}"; do is_master "$peer" || echo "$peer ${address[$peer]} $kubelet_port fail"; done
+}
+
+# add_finding HOST LEVEL CHECK MESSAGE
+add_finding() {
+  local text="$1: $4 [skipChecks: $3]"
+  if [ "$2" = fail ]; then problems+=("$text"); else echo "warning: $text"; fi
+}
+
+# report_findings HOST: interprets what `examine` has written.
+report_findings() {
+  local kind subject message started='' host_time=''
+  while read -r kind subject message <&3; do
+    case $kind in
+      fail | warn) add_finding "$1" "$kind" "$subject" "$message" ;;
+      note) echo "$1: $message" ;;
+      containerd) report_containerd "$1" "$subject" ;;
+      virtual-ip) report_virtual_ip "$1" "$subject" "$message" ;;
+      before) started=$subject ;;
+      time) host_time=$subject ;;
+      after) [ -z "$host_time" ] || report_clock "$1" "$host_time" "$started" "$subject" ;;
+    esac
+  done 3< "$work/$1.findings"
+}
+
+# report_clock HOST TIME EARLIEST LATEST
+report_clock() {
+  if [[ $2 =~ ^[0-9]+$ ]] && (($2 >= $3 - MAX_CLOCK_SKEW && $2 <= $4 + MAX_CLOCK_SKEW)); then return; fi
+  add_finding "$1" fail clock "its clock differs from this machine's by more than $MAX_CLOCK_SKEW s, so certificates may be rejected. Run \`timedatectl set-ntp true\` on the one that is wrong"
+}
+
+# report_containerd HOST VERSION: warns once of each version that containerd does not list for this Kubernetes.
+report_containerd() {
+  local minimum mark=${KVORUM_RUN_FOLDER:-$work}/containerd-$2
+  [[ ${#supported_containerd[@]} != 0 && $2 =~ ^[0-9]+\.[0-9]+\.[0-9]+$ && ! -e $mark ]] || return 0
+  touch "$mark"
+  for minimum in "${supported_containerd[@]}"; do
+    if [ "${2%.*}" = "${minimum%.*}" ] && [ "${2##*.}" -ge "${minimum##*.}" ]; then return; fi
+  done
+  add_finding "$1" warn containerd "containerd $2 is not listed for Kubernetes $version; ${supported_containerd[*]} and their later patches are. ContainerRuntime.containerdRelease() installs one of them"
+}
+
+# holds_virtual_ip ADDRESS: runs on a host, and prints `yes` if it has the address and has been set up.
+holds_virtual_ip() { if [[ -e /etc/kvorum && -n $(ip -o address show to "$1") ]]; then echo yes; fi; }
+
+find_holder() {
+  local in_time=(timeout "$(answer_limit 60)")
+  call "$1" holds_virtual_ip "$virtual_ip"
+}
+
+# report_virtual_ip HOST LEVEL RESPONDER: the address answers. That is right if a master took it during an interrupted run.
+report_virtual_ip() {
+  local holder level=$2
+  in_parallel find_holder "${virtual_ip_hosts[@]}"
+  for holder in "${virtual_ip_hosts[@]}"; do
+    if grep -qx yes "$work/$holder.find_holder"; then return; fi
+    succeeded find_holder "$holder" || level=warn
+  done
+  add_finding "$1" "$level" virtual-ip "the virtual IP $virtual_ip is already used by $3. Set \`virtualIp\` to a free address, or remove it there"
+}
+
 # --- new hosts
 
-readonly JOIN_SECONDS=900 READY_SECONDS=600
 # The items that the installer leaves out on new hosts.
 not_yet=("${join_units[@]/#/unit }")
-token=
+# The kubeconfig with which hosts join. It contains a bootstrap token.
+discovery=
 
 install() { run_installer "$1" install "${not_yet[@]/#/--skip=}"; }
 
-# join_cluster SECONDS TOKEN UNIT...: runs on a host. The units try until they succeed, also after a reboot.
+# join_cluster SECONDS DISCOVERY: runs on a host. It prints each new failure of kubeadm, and returns 124 when the time is up.
 join_cluster() {
-  local unit discovery
-  [ ! -e /var/lib/kvorum/member ] || return 0
-  if [ -n "$2" ]; then
-    discovery=$(sed '/^ *token: /s/token: .*/token: @token@/' /etc/kvorum/discovery.conf)
-    printf '%s\n' "${discovery/@token@/$2}" > /etc/kvorum/discovery.conf
-    # An attempt that has not got in yet would wait for minutes with its old token.
-    compgen -G '/etc/kubernetes/*kubelet.conf' > /dev/null || systemctl stop kvorum-join.service 2> /dev/null || true
+  local discovery=$2 unit failure shown='' next_look=0 is_overdue=false
+  # The end of the last failed attempt's output, if there is one.
+  print_failure() {
+    local units=(kvorum-init.service kvorum-join.service)
+    [[ $(systemctl show --property NRestarts,SubState "${units[@]}") =~ NRestarts=[1-9]|SubState=auto-restart ]] || return 0
+    journalctl --boot "${units[@]/#/--unit=}" --lines 200 --output cat --no-pager | awk '
+      /Main process exited/ { end = count }
+      !/^To see the stack trace|^$/ { line[++count] = $0 }
+      END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
+  }
+  if [ -e /var/lib/kvorum/member ]; then return; fi
+  if [ -n "$discovery" ]; then
+    (umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
+    # An attempt that has no credentials yet would wait for minutes with its old token.
+    if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then
+      for unit in kvorum-init kvorum-join; do if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi; done
+    fi
   fi
-  for unit in "${@:3}"; do
-    if [ -e "/etc/systemd/system/$unit" ]; then systemctl enable --quiet --now --no-block "$unit"; fi
+  for unit in kvorum-init kvorum-join kvorum-network; do
+    if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl enable --quiet --now --no-block "$unit.service"; fi
   done
   while [ ! -e /var/lib/kvorum/member ]; do
+    if ((SECONDS >= next_look)); then
+      failure=$(print_failure || true) next_look=$((SECONDS + 2))
+      # Times and process IDs do not make it another failure.
+      if [[ -n $failure && ${failure//[0-9]/} != "$shown" ]]; then
+        printf '%s\n' 'kubeadm has failed, and is tried again until you fix the cause:' "$failure"
+        shown=${failure//[0-9]/}
+      fi
+    fi
+    # With a long --wait, kubeadm may not fail for an hour.
+    if ((SECONDS > 300)) && [ -z "$shown" ] && ! $is_overdue; then
+      echo 'kubeadm is still running. Its log ends with:'
+      journalctl --unit kvorum-init --unit kvorum-join --unit kubelet --lines 8 --output cat --no-pager | sed 's/^/  /' || true
+      is_overdue=true
+    fi
     if ((SECONDS > $1)); then
-      journalctl --unit kvorum-init --unit kvorum-join --lines 15 --output cat --no-pager
-      return 1
+      [ -n "$shown" ] || journalctl --unit kvorum-init --unit kvorum-join --lines 8 --output cat --no-pager
+      echo "it has not joined within $1 s, and keeps trying. Its log: journalctl --unit kvorum-init --unit kvorum-join" >&2
+      return 124
     fi
     sleep 0.5
   done
   rm -f /etc/kvorum/discovery.conf
 }
-join() { call "$1" join_cluster "$JOIN_SECONDS" "$token" "${join_units[@]}"; }
 
-# create_token MINUTES: runs on a master. The token expires even if this script is killed.
-create_token() { echo "token $(kubeadm token create --kubeconfig=/etc/kubernetes/admin.conf "--ttl=$1m" --description=apply.sh)"; }
+# raise_kubeadm_timeouts SECONDS FILE...: runs on a host that has not joined. kubeadm has no flag for its time limits.
+raise_kubeadm_timeouts() {
+  local file limits="timeouts: {controlPlaneComponentHealthCheck: $1s, kubeletHealthCheck: $1s, etcdAPICall: $1s, tlsBootstrap: $1s}"
+  for file in "${@:2}"; do
+    if [ -e "$file" ]; then sed -i -E "/^timeouts: /d; /^kind: (Init|Join)Configuration\$/a $limits" "$file"; fi
+  done
+}
+
+join() {
+  # kubeadm's own limits are at most five minutes.
+  if ((${KVORUM_WAIT:-0} > 300)); then call "$1" raise_kubeadm_timeouts "$KVORUM_WAIT" "${kubeadm_files[@]}"; fi
+  call "$1" join_cluster "$join_seconds" "$discovery" | show_now "$1"
+}
+
+# create_discovery MINUTES: runs on a master. The token expires even if this script is killed.
+create_discovery() {
+  export KUBECONFIG=/etc/kubernetes/admin.conf
+  token=$(kubeadm token create "--ttl=$1m" --description=apply.sh)
+  server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
+  ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
+  clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
+  users="[{name: u, user: {token: $token}}]"
+  echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
+}
 
 # delete_token [ID [all]]: runs on a master. The default is the program's token, which `kubeadm init` has created. With `all`, it
 # also deletes the tokens of interrupted runs.
@@ -609,32 +1227,29 @@ delete_token() {
 }
 
 install_hosts() {
-  local host unknown=()
   run_step install installed "$@"
-  # apt does not know the version of containerd before its first update.
-  for host; do [ -n "$(fact "$host" containerd)" ] || unknown+=("$host"); done
-  in_parallel inspect "${unknown[@]}"
-  check_containerd "${unknown[@]}"
+  validate_installed_hosts "$@"
 }
 
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
 join_hosts() {
-  local host new_workers=() scope=own
+  local host token new_workers=() scope=own
   if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
     create_cluster "$@"
     shift
   fi
   [ $# != 0 ] || return 0
-  token=$(call "$control" create_token $((60 + $#)) | sed -n 's/^token //p') || true
-  [[ $token =~ ^[a-z0-9]{6}\.[a-z0-9]{16}$ ]] || fail "$control: cannot create a bootstrap token. See runbooks/status.sh"
+  discovery=$(call "$control" create_discovery $((60 + $# + ${KVORUM_WAIT:-0} / 60))) || true
+  [[ $discovery =~ token:\ ([a-z0-9]{6})\.[a-z0-9]{16} ]] || fail "$control: cannot create a bootstrap token. See runbooks/status.sh"
+  token=${BASH_REMATCH[1]}
   for host; do
     if is_master "$host"; then run_step join joined "$host"; else new_workers+=("$host"); fi
   done
   run_step join joined "${new_workers[@]}"
   # Another run may be joining the hosts that this one leaves out.
   if [ ${#selected[@]} = ${#hosts[@]} ]; then scope=all; fi
-  retry call "$control" delete_token "${token%.*}" "$scope" || echo "warning: the bootstrap token ${token%.*} is valid until it expires"
+  retry call "$control" delete_token "$token" "$scope" || echo "warning: the bootstrap token $token is valid until it expires"
 }
 
 # retry COMMAND...: the API can be away for a moment after etcd has gained a member.
@@ -645,29 +1260,34 @@ spread_coredns() {
   local nodes
   # In other clusters, the second Pod waits for a second node.
   if [ "${selected[*]}" = "${masters[0]}" ] && ((${#hosts[@]} > 1)); then return; fi
-  kube --namespace kube-system rollout status deployment/coredns "--timeout=${READY_SECONDS}s" > /dev/null || return
+  kube --namespace kube-system rollout status deployment/coredns "--timeout=${ready_seconds}s" > /dev/null || return
   nodes=$(kube --namespace kube-system get pods --selector k8s-app=kube-dns --output 'jsonpath={range .items[*]}{.spec.nodeName}{"\n"}{end}') || return
   ((${#hosts[@]} > 1 && $(sort -u <<< "$nodes" | wc -l) == 1)) || return 0
   kube --namespace kube-system rollout restart deployment/coredns > /dev/null &&
-    kube --namespace kube-system rollout status deployment/coredns "--timeout=${READY_SECONDS}s" > /dev/null
+    kube --namespace kube-system rollout status deployment/coredns "--timeout=${ready_seconds}s" > /dev/null
 }
 
 # wait_until_ready HOST...
 wait_until_ready() {
-  local error deadline=$((SECONDS + READY_SECONDS))
+  local error deadline=$((SECONDS + ready_seconds))
   if ! $has_network; then
     echo 'The hosts have joined. They become Ready once you have installed a Pod network.'
     return
   fi
   # kubeadm join can end before the kubelet has registered its Node, and kubectl does not wait for a missing object.
-  until error=$(kube wait --for=condition=Ready "--timeout=${READY_SECONDS}s" "${@/#/node/}" 2>&1 > /dev/null); do
+  until error=$(kube wait --for=condition=Ready "--timeout=${ready_seconds}s" "${@/#/node/}" 2>&1 > /dev/null); do
     if [[ $error != *'(NotFound)'* ]] || ((SECONDS > deadline)); then
       echo "$error" >&2
+      [[ $error != *'timed out'* && $error != *'(NotFound)'* ]] || time_out "Not all nodes became Ready within $ready_seconds s: see BOOT.md."
       fail 'Not all nodes became Ready: see BOOT.md.'
     fi
     sleep 1
   done
-  if $has_coredns; then spread_coredns || fail 'CoreDNS did not become ready: see BOOT.md.'; fi
+  if $has_coredns && ! spread_coredns; then
+    kube --namespace kube-system get pods --selector k8s-app=kube-dns --output wide >&2 || true
+    kube --namespace kube-system logs --selector k8s-app=kube-dns --tail 2 --prefix >&2 || true
+    time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."
+  fi
   echo "The nodes are Ready ($SECONDS s). BOOT.md has the next steps."
 }
 
@@ -704,10 +1324,27 @@ init() {
 stop_waiting() { compgen -G '/var/lib/kvorum/begun-*' > /dev/null || systemctl stop kvorum-join.service; }
 pause() { call "$1" stop_waiting; }
 
+# start_pulling_control_plane OPTION...: runs on a master. Nothing waits for these units, because a join pulls whatever is missing.
+start_pulling_control_plane() { systemd-run --quiet --collect --no-block "$(command -v kubeadm)" config images pull "$@"; }
+
+# start_pulling IMAGE...: runs on a worker, which needs only some of the images that kubeadm would pull.
+start_pulling() {
+  local image pull=(ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d)
+  if command -v crictl > /dev/null; then pull=(crictl pull); fi
+  for image; do systemd-run --quiet --collect --no-block --property=StandardOutput=null "$(command -v "${pull[0]}")" "${pull[@]:1}" "$image"; done
+}
+
+pull_images() {
+  local in_time=(timeout 60)
+  if is_master "$1"; then call "$1" start_pulling_control_plane "${pull_options[@]}"; else call "$1" start_pulling "${worker_images[@]}"; fi
+}
+
 # create_cluster FIRST_MASTER OTHER_HOST...
 create_cluster() {
   $has_installer || run_step pause 'waits for its turn' "${@:2}"
+  if $pulls_images; then in_parallel pull_images "${@:2}" & fi
   run_step init 'created the cluster' "$1"
+  wait
   control=$1
   [ "$phase" != none ] || apply_network
 }
@@ -734,9 +1371,68 @@ finish_creation() {
   call "${masters[0]}" remove_init_files "$init_file"
 }
 
+# --- which workers are updated together
+#
+# An update evicts no Pod, but a bad one can take down all Pods of a host. So the hosts of a batch never have more of a
+# PodDisruptionBudget's Pods than it allows to be down. One host is always allowed.
+
+# list_budgets OPTION...: namespace, name, expected, required and healthy Pods, allowed disruptions, and the label selector.
+# shellcheck disable=SC2016 # Go templates have variables of their own
+list_budgets() {
+  local template='{{range .items}}{{if .status.expectedPods}}{{.metadata.namespace}} {{.metadata.name}} '
+  template+='{{with .status}}{{.expectedPods}} {{.desiredHealthy}} {{.currentHealthy}} {{.disruptionsAllowed}}{{end}} '
+  template+='{{range $key, $value := .spec.selector.matchLabels}},{{$key}}={{$value}}{{end}}'
+  template+='{{range .spec.selector.matchExpressions}},{{if eq .operator "DoesNotExist"}}!{{end}}{{.key}}'
+  template+='{{if .values}} {{if eq .operator "NotIn"}}not{{end}}in ({{range $i, $value := .values}}{{if $i}},{{end}}{{$value}}{{end}}){{end}}'
+  template+='{{end}}{{"\n"}}{{end}}{{end}}'
+  kube get poddisruptionbudgets "$@" -o "go-template=$template" | sed 's/ ,/ /'
+}
+# list_pods NAMESPACE SELECTOR: node|name|owner|node selector|tolerations, of those that a drain evicts. A toleration is a pattern for taints.
+# shellcheck disable=SC2016 # Go templates have variables of their own
+list_pods() {
+  local template='{{range .items}}{{if not .metadata.deletionTimestamp}}{{.spec.nodeName}}|{{.metadata.name}}|{{range .metadata.ownerReferences}}{{.kind}}{{end}}|'
+  template+='{{range $key, $value := .spec.nodeSelector}},{{$key}}={{$value}}{{end}}|{{range .spec.tolerations}}'
+  template+='{{or .key "*"}}={{if eq (or .operator "") "Exists"}}*{{else}}{{or .value ""}}{{end}}:{{or .effect "*"}} {{end}}{{"\n"}}{{end}}{{end}}'
+  kube get pods -n "$1" "--selector=$2" --field-selector=status.phase=Running -o "go-template=$template" < /dev/null |
+    awk -F '|' '$3 != "DaemonSet" && $3 != "Node"'
+}
+
+# Prints `BUDGET ALLOWED_DISRUPTIONS NODE` for each Pod that has a budget.
+list_protected_pods() {
+  local budgets namespace name allowed selector
+  budgets=$(list_budgets --all-namespaces) || return 1
+  while read -r namespace name _ _ _ allowed selector; do
+    [ -n "$name" ] || continue
+    list_pods "$namespace" "$selector" | awk -F '|' -v budget="$namespace/$name $allowed" '{ print budget, $1 }' || return 1
+  done <<< "$budgets"
+}
+
+# choose_batch WORKER...: sets `batch` to the first one, and to as many others as `maxUnavailable` and the budgets allow.
+choose_batch() {
+  local pods
+  batch=("$1")
+  ((max_unavailable > 1 && $# > 1)) || return 0
+  if ! pods=$(list_protected_pods); then
+    echo "warning: the PodDisruptionBudgets could not be read, so $1 is updated alone"
+    return
+  fi
+  mapfile -t batch < <(awk -v limit="$max_unavailable" -v names="$*" '
+    NF == 3 { allowed[$1] = $2; pods[$3, $1]++ }
+    END {
+      count = split(names, worker, " ")
+      for (i = 1; i <= count && size < limit; i++) {
+        fits = 1
+        for (budget in allowed) if (pods[worker[i], budget] && down[budget] + pods[worker[i], budget] > allowed[budget]) fits = 0
+        if (!fits && size) continue
+        print worker[i]
+        size++
+        for (budget in allowed) down[budget] += pods[worker[i], budget]
+      }
+    }' <<< "$pods")
+}
+
 # --- hosts that have joined
 
-readonly HEALTHY_SECONDS=180
 key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
 # The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
 # A host may have got its keys with other line ends.
@@ -797,11 +1493,13 @@ check_protected() {
     elif [ "$item" = "$encryption_file" ]; then
       problems+=("$host: $item differs. Use the runbook rotate-encryption-key, or restore the cluster's key in the program")
     elif contains "$item" "${control_plane_files[@]}"; then
-      problems+=("$host: $item differs. Use the runbook reconfigure-control-plane. An edited entry of \`files\` needs a new \`path\`")
+      problems+=("$host: $item differs. Run \`kvorum apply\`, which uses the runbook reconfigure-control-plane. If the value of a secret in \`files\` has changed, raise its \`revision\` first")
     elif contains "$item" "${binaries[@]}"; then
       problems+=("$host: $item differs. Use the runbook upgrade-kubernetes, or repair-host if the file is damaged")
     elif [[ $item = /etc/kvorum/pki/* || $item = /etc/kubernetes/pki/* ]]; then
       problems+=("$host: $item differs. The keys of a running cluster cannot change: restore the secrets that it was created with")
+    elif [ "$item" = /etc/systemd/system/containerd.service.d/60-data-directory.conf ]; then
+      problems+=("$host: $item differs, and containerd would lose its running containers with another dataDirectory. Revert it, or replace the host. If the file is damaged, use the runbook repair-host")
     elif [[ $item = /etc/systemd/system/*.mount ]]; then
       problems+=("$host: $item differs, and a new mount would hide data. Use the runbook rebuild-masters, or replace the worker")
     fi
@@ -817,18 +1515,19 @@ check_protected() {
 # plan_updates HOST...: sets `changed` to the members to update, in order. A host that an earlier run left unfinished comes first,
 # because it may be down. Workers come before masters, so that a bad setting does not reach the control plane.
 plan_updates() {
-  local host runbook unfinished=() other_workers=() other_masters=()
+  local host runbook
+  unfinished_hosts=() changed_workers=() changed_masters=()
   compare_hosts "$@"
   for host; do
     sed -n "s/^warning: /warning: $host: /p" "$work/$host.compare"
     check_protected "$host"
     if [ -n "$(fact "$host" update)" ]; then
-      unfinished+=("$host")
-    elif contains "$host" "${changed[@]}"; then
-      if is_master "$host"; then other_masters+=("$host"); else other_workers+=("$host"); fi
+      unfinished_hosts+=("$host")
+    elif [ -s "$work/$host.items" ]; then
+      if is_master "$host"; then changed_masters+=("$host"); else changed_workers+=("$host"); fi
     fi
   done
-  changed=("${unfinished[@]}" "${other_workers[@]}" "${other_masters[@]}")
+  changed=("${unfinished_hosts[@]}" "${changed_workers[@]}" "${changed_masters[@]}")
   [ ${#changed[@]} != 0 ] || return 0
   for runbook in $(pending_runbooks); do
     problems+=("the changes to ${changed[*]} are held back. Run the runbook $runbook first, then \`kvorum accept\` and the synth")
@@ -878,20 +1577,22 @@ check_other_masters() {
 # begin_update ITEM...: runs on a host. The file tells the next run what an interrupted one has left to do.
 begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 
-# finish_update SECONDS NAME ADDRESS: runs on a host. It activates the kubelet's settings, and waits until the host works.
+# finish_update SECONDS NAME ADDRESS SWAP_PATCH: runs on a host. It activates the kubelet's settings, and waits until the host works.
 finish_update() {
   local reason
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
     [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh begin
     kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
     [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh end
-    systemctl restart kubelet.service
+    # The kubelet looks for swap only when it starts.
+    if grep '^/etc/kvorum/patches/' /var/lib/kvorum/updating | grep -vxF "$4" > /dev/null; then systemctl restart kubelet.service; fi
   fi
   find_problem() {
     local unit started renewed
     for unit in containerd kubelet; do
       systemctl is-active --quiet "$unit" || { echo "$unit is not running" && return; }
-      started=$(date +%s --date "$(systemctl show --property ExecMainStartTimestamp --value "$unit")")
+      started=$(systemctl show --timestamp=unix --property ExecMainStartTimestamp --value "$unit")
+      started=${started#@}
       # A bad setting can make it exit some seconds after its start.
       (($(date +%s) - started >= 10)) || { echo "$unit keeps restarting" && return; }
     done
@@ -906,8 +1607,8 @@ finish_update() {
   while reason=$(find_problem "$2" "$3") && [ -n "$reason" ]; do
     if ((SECONDS > $1)); then
       journalctl --unit kubelet --unit containerd --lines 5 --output cat --no-pager
-      echo "after the change, $reason"
-      return 1
+      echo "$1 s after the change, $reason"
+      return 124
     fi
     sleep 1
   done
@@ -929,14 +1630,20 @@ update() {
   for item in "${items[@]}"; do
     if can_add "$1" "$item"; then run_installer "$1" install "--only=$item"; fi
   done
-  call "$1" finish_update "$HEALTHY_SECONDS" "$1" "${address[$1]}"
+  call "$1" finish_update "$healthy_seconds" "$1" "${address[$1]}" "$swap_patch"
 }
 
-# update_members HOST...: one at a time. The first failure stops the run.
+# Updates the hosts that `plan_updates` has found. The first failure stops the run.
 update_members() {
-  local host
+  local host batch
   lock_masters
-  for host; do run_step update updated "$host"; done
+  for host in "${unfinished_hosts[@]}"; do run_step update updated "$host"; done
+  while [ ${#changed_workers[@]} != 0 ]; do
+    choose_batch "${changed_workers[@]}"
+    run_step update updated "${batch[@]}"
+    mapfile -t changed_workers < <(printf '%s\n' "${changed_workers[@]}" | grep -vxF "${batch[@]/#/-e}")
+  done
+  for host in "${changed_masters[@]}"; do run_step update updated "$host"; done
 }
 
 # --- steps of runbooks
@@ -977,28 +1684,33 @@ step_join() {
   mapfile -t used < <(printf '%s\n' "${masters[@]}" "${selected[@]}" | sort -u)
   inspect_hosts "${used[@]}"
   for host in "${selected[@]}"; do
-    [ "${state[$host]}" = member ] || { check_host "$host" && new+=("$host"); }
+    [ "${state[$host]}" = member ] || { check_state "$host" && new+=("$host"); }
   done
+  validate_once "${new[@]}"
   [ -n "$control" ] || problems+=('no reachable master is a member of the cluster')
   check_version_for_join
   stop_on_problems
   if [ ${#new[@]} = 0 ] || $only_check; then return; fi
-  # A keepalived that its peers do not know yet would take the virtual address, too. The step `balancers` starts it.
-  not_yet+=('/etc/keepalived/*' 'unit keepalived.service')
+  # A master that its peers do not know yet would take the virtual IP, too. The step `balancers` starts that service.
+  not_yet+=("${virtual_ip_items[@]}")
   join_hosts "${new[@]}"
 }
 
 # Tells the balancers and hosts files about the masters. That restarts nothing that etcd or an API server needs.
 step_balancers() {
   local host members=() running=() stopped=()
-  selection=('--only=/etc/'{haproxy/\*,keepalived/\*,hosts,cloud/templates/\*} '--only=unit '{haproxy,keepalived}.service)
+  selection=("${endpoint_items[@]/#/--only=}" '--only=/etc/'{hosts,cloud/templates/\*})
   inspect_hosts "${selected[@]}"
   for host in "${selected[@]}"; do
     if [ "${state[$host]}" = member ]; then members+=("$host"); else echo "warning: $host is ${state[$host]}: run apply.sh once it is back" >&2; fi
   done
   compare_hosts "${members[@]}"
   for host in "${changed[@]}"; do
-    if grep -q '^/etc/keepalived/' "$work/$host.items" && [ -z "$(fact "$host" keepalived)" ]; then stopped+=("$host"); else running+=("$host"); fi
+    if [ -z "$(fact "$host" virtual-ip)" ] && grep -qxFf <(printf '%s\n' "${virtual_ip_items[@]}") "$work/$host.items"; then
+      stopped+=("$host")
+    else
+      running+=("$host")
+    fi
   done
   deliver_in_turn "${running[@]}" "${stopped[@]}"
 }
@@ -1063,6 +1775,10 @@ parse_arguments() {
       --check-host-keys) action=check_host_keys ;;
       --check-boot) action=check_boot ;;
       --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
+      --wait)
+        export KVORUM_WAIT=${2:-nothing}
+        [ $# = 1 ] || shift
+        ;;
       --runbook-step)
         $has_installer || reject '--runbook-step is only for hosts with an installer'
         contains "${2:-}" "${RUNBOOK_STEPS[@]}" || reject "--runbook-step needs one of: ${RUNBOOK_STEPS[*]}"
@@ -1077,6 +1793,9 @@ parse_arguments() {
     esac
     shift
   done
+  [[ ${KVORUM_WAIT:-1} =~ ^[1-9][0-9]{0,8}$ ]] || reject "--wait and KVORUM_WAIT need a whole number of seconds, not $KVORUM_WAIT"
+  join_seconds=${KVORUM_WAIT:-900} ready_seconds=${KVORUM_WAIT:-600} healthy_seconds=${KVORUM_WAIT:-180}
+  [ "$boot_seconds" = 0 ] || boot_seconds=${KVORUM_WAIT:-$boot_seconds}
   [[ ${#selected[@]} != 0 || -z $runbook_step || $runbook_step = balancers ]] || reject "the step $runbook_step needs a host"
   [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
 }
@@ -1087,13 +1806,18 @@ check_host_keys() {
 }
 
 check_hosts() {
-  local host
+  local host unchecked=()
+  for host in "${selected[@]}"; do is_validated "$host" || unchecked+=("$host"); done
+  [ ${#unchecked[@]} != 0 ] || return 0
   check_host_keys
   inspect_hosts "${selected[@]}"
-  for host in "${selected[@]}"; do
-    # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
-    if [ -z "$(pending_runbooks)" ]; then check_host "$host"; else check_reachable "$host" || true; fi
-  done
+  # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
+  if [ -n "$(pending_runbooks)" ]; then
+    for host in "${selected[@]}"; do check_reachable "$host" || true; done
+  else
+    for host in "${selected[@]}"; do check_state "$host"; done
+    validate_once "${selected[@]}"
+  fi
   stop_on_problems
 }
 
@@ -1113,13 +1837,13 @@ apply() {
   inspect_hosts "${used[@]}"
   for host in "${used[@]}"; do
     is_selected "$host" || continue
-    check_host "$host"
+    check_state "$host"
     case ${state[$host]} in
       member) members+=("$host") ;;
       empty | joining) new+=("$host") ;;
     esac
   done
-  check_containerd "${new[@]}"
+  validate_once "${selected[@]}"
   check_cluster
   [ ${#new[@]} = 0 ] || check_version_for_join
   if $has_installer; then plan_updates "${members[@]}"; fi
@@ -1135,7 +1859,7 @@ apply() {
 
   if $is_creating && [ "$phase" = none ] && [ -n "$control" ]; then apply_network; fi
   [ ${#new[@]} = 0 ] || join_hosts "${new[@]}"
-  [ ${#changed[@]} = 0 ] || update_members "${changed[@]}"
+  [ ${#changed[@]} = 0 ] || update_members
   if $is_creating; then
     finish_creation
   elif [ ${#new[@]} != 0 ]; then

@@ -24,7 +24,7 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 clusterName: lab
 kubernetesVersion: v1.35.4
-controlPlaneEndpoint: api.lab.internal:8443
+controlPlaneEndpoint: api.lab.internal:7445
 networking:
   podSubnet: 10.244.0.0/16
   serviceSubnet: 10.96.0.0/12

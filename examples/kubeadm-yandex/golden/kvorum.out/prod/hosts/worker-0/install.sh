@@ -22,6 +22,7 @@ readonly PENDING=/var/lib/kvorum/changed-files
 readonly INSTALLED=/var/lib/kvorum/installed-files
 # The previous version of each file that was replaced.
 readonly REPLACED=/var/lib/kvorum/replaced
+readonly APT_LOG=/var/log/kvorum-apt.log APT_LOCK_SECONDS=600
 only=() skip=() loose=() paths=() shows_entries=false entry=
 
 # --- files that leave the program
@@ -140,9 +141,14 @@ retire_old_files() {
   done < <(printf '%s\n' "${!origins[@]}" | grep -vxFf <(printf '%s\n' "${paths[@]}") | sort)
 }
 
-packages=(systemd-timesyncd haproxy containerd containernetworking-plugins conntrack curl iptables)
-enabled_units=(systemd-timesyncd.service haproxy.service containerd.service kubelet.service kvorum-join.service)
+packages=(systemd-timesyncd haproxy containerd containernetworking-plugins ca-certificates curl openssl conntrack iptables)
+enabled_units=(systemd-timesyncd.service chrony.service haproxy.service containerd.service kubelet.service kvorum-join.service)
 disabled_units=()
+
+# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
+choose_alternatives() {
+  if has_package chrony; then skip+=(/etc/systemd/timesyncd.conf.d/10-servers.conf 'package systemd-timesyncd' 'unit systemd-timesyncd.service'); else skip+=(/etc/chrony/conf.d/kvorum.conf 'unit chrony.service'); fi
+}
 
 # A file for each user, with the keys of the last run.
 readonly SSH_KEYS=/var/lib/kvorum/ssh-keys
@@ -320,7 +326,24 @@ put_files() {
   put_text /etc/systemd/timesyncd.conf.d/10-servers.conf 644 root root '[Time]
 NTP=0.debian.pool.ntp.org 1.debian.pool.ntp.org
 '
+  put_text /etc/chrony/conf.d/kvorum.conf 644 root root 'server 0.debian.pool.ntp.org iburst prefer
+server 1.debian.pool.ntp.org iburst prefer
+authselectmode ignore
+'
   put_text /etc/kvorum/installer/packages/systemd-timesyncd 644 root root ''
+  put_text /etc/kvorum/installer/alternatives/chrony.json 644 root root '{
+  "package": "chrony",
+  "ifInstalled": [
+    "/etc/chrony/conf.d/kvorum.conf",
+    "unit chrony.service"
+  ],
+  "otherwise": [
+    "/etc/systemd/timesyncd.conf.d/10-servers.conf",
+    "package systemd-timesyncd",
+    "unit systemd-timesyncd.service"
+  ]
+}
+'
   put_text /etc/sudoers.d/ops 440 root root 'ops ALL=(root) NOPASSWD: ALL
 '
   put_text /etc/haproxy/haproxy.cfg 644 root root 'global
@@ -358,7 +381,7 @@ defaults
     timeout check 5s
 
 frontend kube-apiserver
-    bind 127.0.0.1:8443
+    bind 127.0.0.1:7445
     default_backend api-servers
 
 frontend health
@@ -466,6 +489,9 @@ done
 '
   put_text /etc/kvorum/installer/packages/containerd 644 root root ''
   put_text /etc/kvorum/installer/packages/containernetworking-plugins 644 root root ''
+  put_text /etc/kvorum/installer/packages/ca-certificates 644 root root ''
+  put_text /etc/kvorum/installer/packages/curl 644 root root ''
+  put_text /etc/kvorum/installer/packages/openssl 644 root root ''
   put_text /etc/kvorum/installer/downloads/kubernetes.json 644 root root '[
   {
     "path": "/usr/local/bin/kubeadm",
@@ -500,7 +526,6 @@ done
 ]
 '
   put_text /etc/kvorum/installer/packages/conntrack 644 root root ''
-  put_text /etc/kvorum/installer/packages/curl 644 root root ''
   put_text /etc/kvorum/installer/packages/iptables 644 root root ''
   put_text /etc/modules-load.d/kubernetes-modules.conf 644 root root 'overlay
 br_netfilter
@@ -646,7 +671,7 @@ kind: Config
 clusters:
   - name: prod
     cluster:
-      server: https://api.prod.example.org:8443
+      server: https://api.prod.example.org:7445
       certificate-authority-data: <secret:file:~/.kvorum/prod/pki/ca.crt|base64>
 users:
   - name: joining
@@ -658,6 +683,10 @@ contexts:
       cluster: prod
       user: joining
 current-context: prod
+'
+  put_text /etc/kvorum/patches/kubeletconfiguration-os+merge.json 644 root root '{
+  "failSwapOn": false
+}
 '
   put_text /etc/kvorum/kubeadm.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
@@ -704,8 +733,8 @@ run_kubeadm() {
   rm -f /etc/kvorum/discovery.conf
 }
 
-ready https://api.prod.example.org:8443 || echo '\''waiting for https://api.prod.example.org:8443'\''
-until ready https://api.prod.example.org:8443; do sleep 2; done
+ready https://api.prod.example.org:7445 || echo '\''waiting for https://api.prod.example.org:7445'\''
+until ready https://api.prod.example.org:7445; do sleep 2; done
 
 mkdir -p /var/lib/kvorum
 known=FileAvailable--etc-kubernetes-pki-ca.crt
@@ -719,13 +748,6 @@ if [ -e /var/lib/kvorum/begun-join ]; then
   known=$known,Port-10250
 fi
 cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/
-# The kubelet refuses to start on a host with swap, unless it is told that it is meant.
-rm -f /etc/kvorum/patches/kubeletconfiguration+merge.yaml
-for unit in /etc/systemd/system/*.swap; do
-  [ ! -e "$unit" ] || echo '\''failSwapOn: false'\'' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
-done
-# Swap in zram or from /etc/fstab has no unit there.
-! grep -qs '\''^/'\'' /proc/swaps || echo '\''failSwapOn: false'\'' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
 touch /var/lib/kvorum/begun-join
 sync
 
@@ -929,11 +951,27 @@ record_installed_files() {
   mv "$INSTALLED.new" "$INSTALLED"
 }
 
+has_package() { [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$1" 2> /dev/null)" = installed ]; }
+
+# run_apt ARGUMENT...: waits while another process, such as the daily update, holds one of apt's locks. apt's own option for that
+# covers neither its package lists nor its archives.
+run_apt() {
+  local start deadline=$((SECONDS + APT_LOCK_SECONDS))
+  while true; do
+    start=$(wc -c < "$APT_LOG")
+    # Without --force-confold, dpkg asks about a config file that is already there, and fails.
+    if apt-get --quiet --yes -o Dpkg::Options::=--force-confold "$@" >> "$APT_LOG" 2>&1; then return; fi
+    if [[ $(tail -c "+$((start + 1))" "$APT_LOG") != *'Could not get lock'* ]] || ((SECONDS >= deadline)); then
+      fail "apt-get failed: $(tail -n 5 "$APT_LOG")"
+    fi
+    sleep 2
+  done
+}
+
 install_packages() {
-  local name missing=() log=/var/log/kvorum-apt.log
+  local name missing=()
   for name in "${packages[@]}"; do
-    is_selected "package $name" || continue
-    [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null)" = installed ] || missing+=("$name")
+    if is_selected "package $name" && ! has_package "$name"; then missing+=("$name"); fi
   done
   [ ${#missing[@]} != 0 ] || return 0
   if [ "$mode" = diff ]; then
@@ -941,13 +979,10 @@ install_packages() {
     return
   fi
   echo "installing ${missing[*]}"
-  # Without --force-confold, dpkg asks about a config file that is already there, and fails.
-  local apt=(apt-get --quiet --yes -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold)
-  {
-    # An interrupted run leaves packages half configured. The next command reports whatever this one cannot repair.
-    dpkg --force-confold --configure --pending || true
-    "${apt[@]}" update && "${apt[@]}" install --no-install-recommends --no-remove "${missing[@]}"
-  } > "$log" 2>&1 || fail "apt-get failed: $(tail -n 5 "$log")"
+  # An interrupted run leaves packages half configured. apt reports whatever this command cannot repair.
+  dpkg --force-confold --configure --pending > "$APT_LOG" 2>&1 || true
+  run_apt update
+  run_apt install --no-install-recommends --no-remove "${missing[@]}"
 }
 
 # has_changed PATTERN: whether a pending path begins with the extended regular expression.
@@ -1045,9 +1080,12 @@ main() {
     keep_record
   fi
   read_origins
+  choose_alternatives
   # A mirror may need these certificates.
   put_certificates
-  if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
+  if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/ && has_package ca-certificates; then
+    update-ca-certificates > /dev/null
+  fi
   set_up_host
   install_packages
   put_files
