@@ -24,17 +24,24 @@ export function differencesOf(before: Written, now: Written): readonly string[] 
   });
 }
 
-/** An installer's first line always differs, because it stands for its code. So every line that it gains or loses is reported. */
+/** An installer's first line always differs, because it stands for its code. So every item that it gains or loses is reported. */
 function scriptDifferences(name: string, old: string, text: string): readonly string[] {
   const [before, now] = [withoutInstallerCode(name, old), withoutInstallerCode(name, text)];
-  const [[oldCode = '', ...oldLines], [code = '', ...lines]] = [before.split('\n'), now.split('\n')];
-  if (before === old || oldLines.length === lines.length) return lineDifferences(before, now);
-  const [had, has] = [new Set(oldLines), new Set(lines)];
+  if (before === old || before.split('\n').length === now.split('\n').length) return lineDifferences(before, now);
+  const [[oldCode = '', ...had], [code = '', ...has]] = [installerItems(before), installerItems(now)];
   return [
     ...lineDifferences(oldCode, code),
-    ...oldLines.filter((line) => !has.has(line)).map((line) => `${short(line)} is gone`),
-    ...lines.filter((line) => !had.has(line)).map((line) => `${short(line)} is new`),
+    ...had.filter((item) => !has.includes(item)).map((item) => `${short(item)} is gone`),
+    ...has.filter((item) => !had.includes(item)).map((item) => `${short(item)} is new`),
   ];
+}
+
+/** Its first line, each word of its lists, and each command with its lines. */
+function installerItems(text: string): readonly string[] {
+  return text.split(/(?<=^own text \w+)\n|\n(?= {2}put_|\w+=\(|\w+\(\) \{|\}\n(?!'))/).flatMap((statement) => {
+    const [, list, words] = /^(\w+)=\((.*)\)\n*$/.exec(statement) ?? [];
+    return words?.split(' ').map((word) => `${list}: ${word}`) ?? statement.trim();
+  });
 }
 
 /** A report may get more fields. */

@@ -87,6 +87,21 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'Hosts record what was delivered to them, so that status.sh can compare them with it.',
   },
   {
+    difference:
+      /(\.(bu|ign) 600: \S*|install\.sh 600: "put_text )\/etc\/kvorum\/patches\/kubeletconfiguration-os\+merge\.json .*is new$/,
+    why: 'Swap can return at a reboot, and the kubelet then exited.',
+  },
+  {
+    difference:
+      /install\.sh 600: "(packages: |put_text \/etc\/kvorum\/installer\/packages\/)(ca-certificates|openssl)\b.* is new$/,
+    why: 'A minimal Debian has neither, so downloads and the renewal of certificates failed.',
+  },
+  {
+    difference:
+      /install\.sh 600: "(enabled_units: chrony\.service|put_text \/etc\/(chrony\/conf\.d\/kvorum\.conf|kvorum\/installer\/alternatives\/chrony\.json) ).* is new$/,
+    why: 'On a host that has chrony, apt could not install systemd-timesyncd.',
+  },
+  {
     difference: /\.(bu|ign) 600: \S*kvorum-network\.service\.contents line 10 /,
     why: 'Large CRDs do not fit a client-side apply.',
   },
