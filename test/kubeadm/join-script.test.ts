@@ -1,6 +1,6 @@
 /** join.sh of a worker, run on a host that is a folder, with stubs for curl and kubeadm. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';

@@ -2,8 +2,6 @@
 
 # An installation takes as long as it takes. Only the checks have time limits.
 in_time=()
-# By default, the sshd of a jump host drops connections once more than 10 are logging in.
-readonly MAX_PARALLEL=10
 
 # on HOST ARGUMENT...: runs the bash script on standard input as root.
 on() {

@@ -239,7 +239,6 @@ export class MachineConfig extends Construct implements IMachine {
   /** Declares the value of a setting, so that a part that sets another value is rejected. */
   public claimSetting(setting: string, value: string): void;
   /** @internal */
-   
   public claimSetting(setting: string, fact: MachineFact): void;
   public claimSetting(setting: string, value: string | MachineFact): void {
     this.own((machine) => machine.claimSetting(setting, value));

@@ -122,7 +122,6 @@ export interface IMachine {
    *
    * @internal
    */
-   
   claimSetting(setting: string, fact: MachineFact): void;
   /** Reports a warning, or an error that can be acknowledged, about the machine. */
   addFinding(type: FindingType, details: FindingDetails): void;

@@ -95,9 +95,6 @@ hold() {
 
 # --- steps
 
-# By default, the sshd of a jump host drops connections once more than 10 are logging in.
-readonly MAX_PARALLEL=10
-
 # ask KIND HOST: yes, yes: REMARK, no, or no: REASON. Everything else is not an answer.
 ask() {
   local answer status
@@ -145,7 +142,7 @@ run() {
       case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; *) running+=($!) ;; esac
       shift
     done
-    # `jobs` no longer lists a job that has ended early, but `wait` still knows its exit code.
+    # `jobs` no longer lists a job that has exited early, but `wait` still knows its exit code.
     for job in "${running[@]}"; do wait "$job" || status=1; done
     running=()
   done

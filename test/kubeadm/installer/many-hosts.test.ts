@@ -56,13 +56,18 @@ function setState(state: 'empty' | 'member', names: readonly string[]): void {
 }
 
 /** @param onOutput Gets all output so far. */
-function apply(args: readonly string[], env: object = {}, onOutput = (_: string) => {}) {
+function apply(args: readonly string[], env: object = {}, onOutput?: (text: string) => unknown) {
   const child = spawn(join(output, 'out/lab/apply.sh'), args, {
     env: { PATH: `${__dirname}:${process.env.PATH}`, HOSTS: hosts(), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let text = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => onOutput((text += data)));
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (data) => {
+      text += data;
+      onOutput?.(text);
+    });
+  }
   return new Promise<{ code: number | null; text: string }>((resolve) =>
     child.on('close', (code) => resolve({ code, text })),
   );

@@ -46,6 +46,9 @@ is_openssh=''
 if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
 if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
 connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+# By default, the sshd of a jump host drops connections once more than 10 are logging in.
+# shellcheck disable=SC2034 # not every script works on many hosts
+MAX_PARALLEL=10
 
 # at_least SECONDS: a time limit, unless KVORUM_WAIT allows more. `kvorum apply --wait` sets that variable.
 at_least() { if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]] && ((KVORUM_WAIT > $1)); then echo "$KVORUM_WAIT"; else echo "$1"; fi; }

@@ -271,6 +271,9 @@ is_openssh=''
 if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
 if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
 connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+# By default, the sshd of a jump host drops connections once more than 10 are logging in.
+# shellcheck disable=SC2034 # not every script works on many hosts
+MAX_PARALLEL=10
 
 # at_least SECONDS: a time limit, unless KVORUM_WAIT allows more. `kvorum apply --wait` sets that variable.
 at_least() { if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]] && ((KVORUM_WAIT > $1)); then echo "$KVORUM_WAIT"; else echo "$1"; fi; }
@@ -756,9 +759,6 @@ hold() {
 
 # --- steps
 
-# By default, the sshd of a jump host drops connections once more than 10 are logging in.
-readonly MAX_PARALLEL=10
-
 # ask KIND HOST: yes, yes: REMARK, no, or no: REASON. Everything else is not an answer.
 ask() {
   local answer status
@@ -806,7 +806,7 @@ run() {
       case " $in_turn " in *" $kind "*) wait "$!" || status=1; sleep 1 ;; *) running+=($!) ;; esac
       shift
     done
-    # `jobs` no longer lists a job that has ended early, but `wait` still knows its exit code.
+    # `jobs` no longer lists a job that has exited early, but `wait` still knows its exit code.
     for job in "${running[@]}"; do wait "$job" || status=1; done
     running=()
   done
