@@ -169,6 +169,7 @@ do_put_configuration_back() {
   on "$1" << 'HOST'
 mkdir -p /var/lib/kvorum/before-repair
 if [ -e @path@ ]; then cp -a @path@ "/var/lib/kvorum/before-repair/@name@-$(date +%s)"; fi
+# @prepare@
 # The file keeps its owner and its rights.
 cat /var/lib/kvorum/planned/@name@ > @path@
 if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add @path@; fi
@@ -176,6 +177,12 @@ if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add @p
 systemctl reset-failed @program@ || true
 systemctl restart @program@
 HOST
+}
+
+# A master that booted while the program named its interface has nothing that writes this file, which keepalived.conf may include now.
+write_interface() {
+  interface_file=$(dirname @path@)/interface.conf
+  if [ ! -e "$interface_file" ]; then ip -o address show to "$address" | awk 'NR == 1 { print "interface " $2 }' > "$interface_file"; fi
 }
 
 # Everything on the host answers

@@ -149,8 +149,9 @@ function restoreManifests(lines: Lines, id: string, pods: readonly string[], nee
 
 /** Restores the load balancer file that the program generated for this host. */
 function restoreConfiguration({ program, name, path }: Balancer): Step {
+  const prepare = program === 'keepalived' ? BASH.lines('write_interface', { path }) : '';
   return {
-    ...BASH.step('put_configuration_back', { program, name, path }),
+    ...BASH.step('put_configuration_back', { program, name, path, prepare }),
     id: program,
     kind: `put_${program}_back`,
     title: text('{program} runs with its planned configuration', { program }),
