@@ -70,8 +70,8 @@ export interface Step {
   readonly question: string;
   /**
    * Bash code for the workstation that runs when the commands have failed twice, with their error in `$reason`. If it
-   * succeeds, the script continues without the step; if it also sets `again`, from the first step. If it fails, the
-   * script stops.
+   * succeeds, the script continues without the step; if it also sets `again`, from the first step. If it returns 75,
+   * the commands are repeated. With any other exit code the script stops.
    *
    * @default - the commands are repeated until the time is up
    */

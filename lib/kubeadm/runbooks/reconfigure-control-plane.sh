@@ -109,12 +109,14 @@ HOST
 # Ends the script after a failed step. If the first master was rolled back, the whole change is: joins and upgrades must not find its
 # settings in the ConfigMap, and the synth must not keep this script. A later master has a problem of its own, so that run stays open.
 abandon_change() {
-  on "$1" <<< '@is_rolled_back@' 2>> "$log" || return 1
-  history=$(awk '$1 == "END" { lines = ""; next } { lines = lines $0 "\n" } END { printf "%s", lines }' "$journal")
-  if grep -q ' done settings-' <<< "$history"; then
+  # Any other failure may pass, so the step is tried again.
+  on "$1" <<< '@has_rolled_back@' 2>> "$log" || return 75
+  on "$1" <<< '@rollback_succeeded@' 2>> "$log" || return 1
+  if [ "$1" != "${masters%% *}" ]; then
     tell '      Masters that were done before this one keep the new settings.'
     return 1
   fi
+  history=$(awk '$1 == "END" { lines = ""; next } { lines = lines $0 "\n" } END { printf "%s", lines }' "$journal")
   if grep -q ' begins configuration$' <<< "$history"; then
     saved=~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml
     old=$(kube -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/dev/stdin --dry-run=client -o yaml < "$saved") || return 1

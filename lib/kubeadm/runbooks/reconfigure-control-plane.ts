@@ -15,7 +15,13 @@ import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './reconfigure-control-plane.sh';
-import { IS_ROLLED_BACK, ROLLBACK_SECONDS, rollbackLines, WITHOUT_ROLLBACK } from './steps/api-server-rollback';
+import {
+  ROLLBACK_CHECKS,
+  ROLLBACK_SECONDS,
+  rollbackLines,
+  rollBackInterrupted,
+  WITHOUT_ROLLBACK,
+} from './steps/api-server-rollback';
 import type { LaterFile } from './steps/later-files';
 import { addLaterFiles } from './steps/later-files';
 import type { NewFile } from './steps/new-files';
@@ -94,7 +100,7 @@ export function reconfigureControlPlane(
 ): Procedure {
   const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props, changed);
   const unchanged = later.filter(({ path }) => !changed.some((file) => file.path === path));
-  const copies = copyNewFiles(cluster, changed, unchanged.length + 1);
+  const copies = copyNewFiles(cluster, changed);
   return {
     name: 'reconfigure-control-plane',
     purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
@@ -121,6 +127,8 @@ export function reconfigurationOf(
     ].join('\n'),
     variables: ['configuration', 'replaced', 'run_id', ...(auditPolicy === undefined ? [] : ['policy'])],
     checks: [
+      // The other checks need an API server.
+      ...(cluster.masters.length === 1 ? [rollBackInterrupted(cluster)] : []),
       checkMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
@@ -213,9 +221,7 @@ function applySettingsOrRollBack(
   return {
     ...step,
     seconds: step.seconds + ROLLBACK_SECONDS,
-    fallback: BASH.lines('abandon_change', {
-      is_rolled_back: IS_ROLLED_BACK,
-    }),
+    fallback: BASH.lines('abandon_change', ROLLBACK_CHECKS),
     messages: [
       text('      The ConfigMap kubeadm-config has its previous settings again.'),
       text('      Masters that were done before this one keep the new settings.'),

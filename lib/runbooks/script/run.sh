@@ -241,10 +241,14 @@ step() {
         output=${output:-a command failed without a message}
         failures=$((failures + 1)) reason=${output##*$'\n'}
         if [ "$failures" -gt 1 ] && declare -F "fallback_$kind" > /dev/null; then
-          "fallback_$kind" "${hosts_left[@]}" || give_up 20 "$(tell 'It failed: %s' "$reason")"
-          if [ -n "$again" ]; then return; fi
-          skipped="$skipped $id"
-          break
+          status=0
+          "fallback_$kind" "${hosts_left[@]}" || status=$?
+          if [ "$status" = 0 ]; then
+            if [ -n "$again" ]; then return; fi
+            skipped="$skipped $id"
+            break
+          fi
+          if [ "$status" != 75 ]; then give_up 20 "$(tell 'It failed: %s' "$reason")"; fi
         fi
         # A step that changes nothing does not wait for the cluster to settle.
         if [ "$failures" -gt 1 ] && [ "$is_harmless" = yes ]; then give_up 10 "$(tell 'It failed: %s' "$reason")"; fi

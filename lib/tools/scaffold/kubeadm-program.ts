@@ -59,7 +59,7 @@ function distribution({ release, os }: Choices): Part {
   network: ClusterNetwork.flannel({ podSubnet: '10.244.0.0/16' }),
   // The CIS benchmark, verified kubelets, Pod Security baseline, and automatic certificate renewal.
   hardening: true,
-  // /etc/hosts lists only the masters and the host itself, so a new worker changes no other host.
+  // /etc/hosts lists only the masters and the host itself, so a new worker changes no other worker.
   hostsFile: 'masters',
 ${props}}),
 // A snapshot every six hours, on the masters. Add offCluster to copy them to another place, too.

@@ -1,5 +1,5 @@
 /** `reconfigure-control-plane` gives new files to one API server at a time, and rolls back one that does not return. */
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 
 import { EtcdVersion } from 'kvorum/etcd';
 import type { Plan } from 'kvorum/operations';
@@ -28,7 +28,7 @@ const plan = new KubeadmRunbooks({ ...cluster, masters: hosts(3) })._reconfigure
     { path: `/${ADDED}`, mode: 0o600, source: 'tokens.csv' },
   ],
 ) as Plan;
-const script = onlySteps(plan.script(), /^(?:file-|configuration|settings-)/);
+const script = onlySteps(plan.script(), /^(?:copy-|configuration|settings-)/);
 let world: StubHosts;
 
 function run(content = 'new', tokens = PASSWORD): Promise<Outcome> {
@@ -113,6 +113,32 @@ test('after an interrupted run, the rollback returns to the files that have work
   world.write('10.0.0.1', MANIFEST, 'level: 4\n');
   expect(await run('broken')).toMatchObject({ code: 20 });
   expect(stateOf('10.0.0.1')).toEqual(OLD);
+});
+
+test('a single master that has rebooted without its manifest is rolled back first', async () => {
+  const single = new KubeadmRunbooks({ ...cluster, masters: hosts(1) }).reconfigureControlPlane({
+    configuration: settings(4),
+  }) as Plan;
+  expect(single.steps[0]!.id).toBe('interrupted');
+  const resume = () => world.run(onlySteps(single.script(), /^interrupted/));
+  expect(await resume()).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing in the cluster') });
+
+  const path = world.path(`disks/10.0.0.1/${MANIFEST}`);
+  world.write('10.0.0.1', `var/lib/kvorum/previous-api-server/files${path}`, 'level: 2\n');
+  rmSync(path);
+  expect(await resume()).toMatchObject({ code: 0 });
+  expect(stateOf('10.0.0.1')).toEqual(OLD);
+});
+
+test('a file that has become a secret gets its mode', async () => {
+  for (const address of world.addresses) world.write(address, ADDED, PASSWORD);
+  expect(await run()).toMatchObject({ code: 0 });
+  expect(statSync(world.path(`disks/10.0.0.1/${ADDED}`)).mode & 0o777).toBe(0o600);
+});
+
+test('a step that fails twice for another reason is tried again', async () => {
+  world.override('install', `*) echo >> "$LAB/tries" && [ "$(wc -l < "$LAB/tries")" -gt 2 ] && mkdir -p "$4" ;;`);
+  expect(await run()).toMatchObject({ code: 0, stdout: expect.stringContaining('retrying') });
 });
 
 test('settings that an earlier change has replaced do not come back', async () => {

@@ -18,6 +18,10 @@ export const UPGRADES: RunbookCatalogue = {
     'Control plane на хосте работает с настройками программы',
   'Only components whose manifests differed have restarted.':
     'Перезапущены только компоненты, манифесты которых отличались.',
+  'No interrupted change keeps the API server down': 'Прерванное изменение не мешает API-серверу работать',
+  'The API server is ready. If it was not, it has its previous manifest and files again.':
+    'API-сервер готов. Если он не был готов, ему возвращены прежние манифест и файлы.',
+  'the following steps make the change again': 'следующие шаги снова внесут это изменение',
   'The masters have a copy of the new {path}': 'На master-узлах есть копия нового файла {path}',
   'the new content of {path} (default: {source} in the output)':
     'новое содержимое {path} (по умолчанию {source} в выходном каталоге)',

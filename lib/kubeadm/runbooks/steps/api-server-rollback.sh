@@ -1,5 +1,5 @@
-# Lines for a master: they restart its API server with the new manifest and files, and roll back if it does not become ready.
-restart_with_rollback() {
+# Shell functions for a master.
+functions() {
   manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
   is_ready() { curl --silent --fail --insecure --noproxy '*' --max-time 5 --output /dev/null "https://$address:6443/readyz"; }
   # wait_until_ready SECONDS
@@ -39,7 +39,11 @@ restart_with_rollback() {
     done < <(find @previous@/files -type f -printf '/%P\n')
     put_file "@previous@/files$manifest" "$manifest"
   }
+}
 
+# Lines for a master: they restart its API server with the new manifest and files, and roll back if it does not become ready.
+restart_with_rollback() {
+  # @functions@
   # Files change only while the API server is stopped, so one that is ready works with those on the disk.
   if [ -e "$manifest" ] && is_ready; then rm -rf @previous@; fi
   if ! has_settings kube-apiserver; then
@@ -74,8 +78,27 @@ stop_after_rollback() {
   if [ -n "${run_id-}" ] && grep -qsxF "$run_id" @rolled_back@; then tail -n 1 @rolled_back@ >&2 && exit 1; fi
 }
 
-is_rolled_back() {
-  grep -qsxF "$run_id" @rolled_back@ && test ! -e @previous@
+# Commands for a master, with which a script tells a rollback from other failures.
+has_rolled_back() {
+  grep -qsxF "$run_id" @rolled_back@
+}
+rollback_succeeded() {
+  test ! -e @previous@
+}
+
+# No interrupted change keeps the API server down
+is_roll_back_interrupted() {
+  on "$1" << 'HOST'
+# @functions@
+if [ ! -e "@previous@/files$manifest" ] || is_ready; then echo yes; else echo no; fi
+HOST
+}
+do_roll_back_interrupted() {
+  on "$1" << 'HOST'
+# @functions@
+roll_back
+wait_until_ready @return_seconds@
+HOST
 }
 
 # Lines for has_settings. A file may be mounted with its folder, so that the manifest does not name it.

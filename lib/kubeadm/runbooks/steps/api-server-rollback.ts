@@ -1,4 +1,7 @@
 import { BashFile } from '../../../runbooks/bash-file';
+import type { Step } from '../../../runbooks/step';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
 import source from './api-server-rollback.sh';
 import type { NewFile } from './new-files';
 import { WAITING_FILES, waitingPath } from './new-files';
@@ -21,8 +24,29 @@ const VALUES = {
   return_seconds: RETURN_SECONDS,
 };
 
-/** A command for a master. It succeeds if this run has rolled back its API server, and that is ready again. */
-export const IS_ROLLED_BACK = BASH.lines('is_rolled_back', VALUES);
+const WITH_FUNCTIONS = { ...VALUES, functions: BASH.lines('functions', VALUES) };
+
+/** Commands for a master. They succeed if this run has rolled back its API server, and if that is ready again. */
+export const ROLLBACK_CHECKS = {
+  has_rolled_back: BASH.lines('has_rolled_back', VALUES),
+  rollback_succeeded: BASH.lines('rollback_succeeded', VALUES),
+};
+
+/** Brings back an API server whose master has rebooted in the middle of a change. */
+export function rollBackInterrupted({ masterNames }: KubeadmRunbookCluster): Step {
+  return {
+    ...BASH.step('roll_back_interrupted', WITH_FUNCTIONS),
+    id: 'interrupted',
+    title: text('No interrupted change keeps the API server down'),
+    hosts: masterNames,
+    expect: text('The API server is ready. If it was not, it has its previous manifest and files again.'),
+    look: 'curl --insecure "https://$address:6443/readyz"',
+    seconds: RETURN_SECONDS + 60,
+    back: text('the following steps make the change again'),
+    changesHost: true,
+    effects: [],
+  };
+}
 
 /** The lines with which `apply_settings` gives an API server new files, and rolls it back if it does not become ready. */
 export function rollbackLines(files: readonly NewFile[]): typeof WITHOUT_ROLLBACK {
@@ -31,7 +55,7 @@ export function rollbackLines(files: readonly NewFile[]): typeof WITHOUT_ROLLBAC
     new_files: `new_files=(${entries.join(' ')})`,
     check_new_files: BASH.lines('check_new_files', VALUES),
     stop_after_rollback: BASH.lines('stop_after_rollback', VALUES),
-    restart_with_rollback: BASH.lines('restart_with_rollback', VALUES),
+    restart_with_rollback: BASH.lines('restart_with_rollback', WITH_FUNCTIONS),
   };
 }
 

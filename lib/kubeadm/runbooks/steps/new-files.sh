@@ -7,7 +7,7 @@ reject_preview() {
 # The masters have a copy of the new {path}
 is_new_file() {
   found=$(on "$1" << 'HOST'
-if [ -e @copy@ ]; then cksum < @copy@; elif [ -e @path@ ]; then cksum < @path@; fi
+if [ -e @copy@ ]; then cksum < @copy@; elif [ -e @path@ ] && [ "$(stat -c %a @path@)" = @mode@ ]; then cksum < @path@; fi
 HOST
   )
   answer test "$found" = "$(cksum < "@source@")"

@@ -26,32 +26,32 @@ export function waitingPath({ source }: Pick<NewFile, 'source'>): string {
   return `${WAITING_FILES}/${basename(source)}`;
 }
 
-/**
- * The parts of a procedure that copy new files to `WAITING_FILES`.
- *
- * @param firstId The number in the ID of the first step.
- */
+/** The parts of a procedure that copy new files to `WAITING_FILES`. */
 export function copyNewFiles(
   { masterNames }: KubeadmRunbookCluster,
   files: readonly NewFile[],
-  firstId: number,
 ): Required<Pick<Procedure, 'options' | 'opening' | 'steps'>> {
-  const numbered = files.map((file, i) => ({ ...file, id: `file-${firstId + i}`, variable: `file_${firstId + i}` }));
+  const numbered = files.map((file, i) => ({ ...file, number: i + 1, variable: `file_${i + 1}` }));
   const sources = numbered.map(({ variable }) => `"$${variable}"`).join(' ');
   return {
-    options: numbered.map(({ id, variable, path, source }) => ({
-      name: id,
+    options: numbered.map(({ number, variable, path, source }) => ({
+      name: `file-${number}`,
       variable,
       type: 'file',
       help: text('the new content of {path} (default: {source} in the output)', { path, source }),
       otherwise: `$(dirname "$0")/../${source}`,
     })),
     opening: files.length === 0 ? '' : BASH.lines('reject_preview', { sources }),
-    steps: numbered.map(({ id, variable, ...file }): Step => {
+    steps: numbered.map(({ number, variable, ...file }): Step => {
       const { path } = file;
       return {
-        ...BASH.step('new_file', { path, copy: waitingPath(file), source: `$${variable}` }),
-        id,
+        ...BASH.step('new_file', {
+          path,
+          mode: file.mode.toString(8),
+          copy: waitingPath(file),
+          source: `$${variable}`,
+        }),
+        id: `copy-${number}`,
         kind: `new_${variable}`,
         title: text('The masters have a copy of the new {path}', { path }),
         hosts: masterNames,
