@@ -21,7 +21,7 @@ const script = withOwnIds(planOf(Operation.moveHosts({ to }), shape).script()).r
 // A host that joins becomes a node, and a master also an etcd member.
 const SYSTEMCTL = `
   *is-active*) exit 1 ;;
-  'start --no-block kvorum-join')
+  'enable --quiet --now --no-block kvorum-join.service')
     name=$(cat "$DISK/name")
     mkdir -p "$LAB/nodes/$name"
     echo "$ADDRESS" > "$LAB/nodes/$name/address"
