@@ -13,7 +13,7 @@ import type { Task } from './tasks/tasks';
 import { runbookTask } from './tasks/tasks';
 
 const HARMLESS: readonly ChangeEffect[] = ['in place', 'new machines only', 'not compared'];
-/** How long components may take to come back after a change. */
+/** How long components may take to come back after a change, without `--wait`. */
 const SETTLE_SECONDS = 120;
 /** The exit code of `status.sh` if everything could be checked, and there are problems. */
 const PROBLEMS_FOUND = 4;
@@ -77,7 +77,7 @@ function hasOnlyBackupProblems(outcome: Outcome | undefined): boolean {
  * @returns The script's exit code. 0 if the cluster has no runbooks, or if only its scheduled backups have problems.
  */
 export async function reportStatus(run: ApplyRun): Promise<number | null> {
-  const seconds = run.hasStarted ? Math.min(SETTLE_SECONDS, run.waitLimit()) : 0;
+  const seconds = run.hasStarted ? run.waitLimit(SETTLE_SECONDS) : 0;
   const deadline = Date.now() + seconds * 1000;
   for (let attempt = 0; ; attempt++) {
     const outcome = await askStatus(run);
@@ -89,6 +89,7 @@ export async function reportStatus(run: ApplyRun): Promise<number | null> {
       run.log.write(`$ ${formatCommand(statusTask(run.cluster)!.commands[0]!)}\n${outcome.output}`);
       return isHealthy ? 0 : outcome.status;
     }
+    if (attempt === 0) run.log.write(`Waiting until the cluster has settled, for at most ${seconds} s\n`);
     await pause(attempt);
   }
 }

@@ -173,13 +173,13 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     expect(await kvorum('apply --yes --wait 0.1', 1)).toContain('failed calling webhook');
     expect(Object.keys(recorded().objects)).not.toContain('Secret/default/word');
 
-    const { process: child, ended } = toy.start('apply --yes', { KUBECONFIG: cluster.server.kubeconfig });
+    const { process: child, ended } = toy.start('apply --yes --wait 900', { KUBECONFIG: cluster.server.kubeconfig });
     const retried = new Promise((resolve) =>
       child.stdout!.on('data', (text: string) => text.includes('Trying again') && resolve(text)),
     );
     await Promise.race([retried, ended]);
     await admin(`delete ${kind} starting`);
-    expect(await ended).toMatchObject({ code: 0 });
+    expect(await ended).toMatchObject({ code: 0, out: expect.stringContaining('for at most 900 s') });
 
     toy.edit({ maps: { Invalid: 'a' } });
     expect(await kvorum('apply --yes', 1)).not.toContain('Trying again');

@@ -292,6 +292,13 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(toy.ran()).not.toContain('machines');
     });
 
+    itAtLength('gets as long to settle as --wait says', async () => {
+      toy.on('status', `[ -e settled ] || { touch settled; exit 4; }`);
+      toy.edit({ maps: { one: 'b' } });
+      const waiting = saying('settled, for at most 900 s');
+      expect(await toy.kvorum('apply --yes --wait 900')).toMatchObject({ code: 0, out: waiting });
+    });
+
     itAtLength('is not stopped by a failed scheduled backup, and delivers the Secret that fixes it', async () => {
       toy.on('status', reporting(FAILED_BACKUP));
       toy.edit({ size: 2, secret: {} });

@@ -72,7 +72,7 @@ async function runStep(run: ApplyRun, task: Task, command: CommandLine): Promise
     if (outcome.status === 0) return;
     const cause = deliversObjects(task) ? STARTING.find(({ error }) => error.test(outcome.output)) : undefined;
     // A new cluster gets its own custom resources and webhooks long after its API answers.
-    const seconds = Math.min(run.waitLimit(), isNew ? Infinity : (cause?.seconds ?? 0));
+    const seconds = isNew ? run.waitLimit() : run.waitLimit(cause?.seconds);
     if (cause === undefined || Date.now() > start + seconds * 1000) {
       const how = outcome.status === null ? 'did not finish' : `exited with ${outcome.status}`;
       throw stepError(run, task, `\`${formatCommand(command)}\` ${how}`, outcome);
