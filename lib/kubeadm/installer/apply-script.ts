@@ -17,7 +17,7 @@ import { ENCRYPTION_FILE } from '../configuration/encryption';
 import { renderHostChecks } from '../host-checks/host-checks';
 import { SWAP_PATCH } from '../hosts/kubelet-parts';
 import { INIT_FILE, JOIN_FILE, KUBEADM_FILE } from '../hosts/paths';
-import { printDiscovery, START_JOIN } from '../runbooks/steps/start-join';
+import { PRINT_JOIN_FAILURE, printDiscovery, START_JOIN } from '../runbooks/steps/start-join';
 import source from './apply.sh';
 import batches from './batches.sh';
 import checks from './checks.sh';
@@ -49,6 +49,7 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
     ...[SSH_FUNCTIONS, ssh, inspectHost, checks, renderHostChecks(plan)],
     withValues(join, {
       start_join: indent(START_JOIN),
+      print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),
       print_discovery: indent(printDiscovery(CERTIFICATES, '"--ttl=$1m" --description=apply.sh')),
     }),
     ...[create, withValues(batches, { list_budgets: LIST_BUDGETS }), update, runbookSteps],

@@ -10,14 +10,9 @@ install() { run_installer "$1" install "${not_yet[@]/#/--skip=}"; }
 # join_cluster SECONDS DISCOVERY: runs on a host. It prints each new failure of kubeadm, and returns 124 when the time is up.
 join_cluster() {
   local discovery=$2 unit failure shown='' next_look=0 is_overdue=false
-  # The end of the last failed attempt's output, if there is one.
   print_failure() {
-    local units=(kvorum-init.service kvorum-join.service)
-    [[ $(systemctl show --property NRestarts,SubState "${units[@]}") =~ NRestarts=[1-9]|SubState=auto-restart ]] || return 0
-    journalctl --boot "${units[@]/#/--unit=}" --lines 200 --output cat --no-pager | awk '
-      /Main process exited/ { end = count }
-      !/^To see the stack trace|^$/ { line[++count] = $0 }
-      END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
+    local units
+    # @print_join_failure@
   }
   # @start_join@
   while [ ! -e /var/lib/kvorum/member ]; do

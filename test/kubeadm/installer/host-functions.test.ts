@@ -37,7 +37,7 @@ function run(name: string, ...args: readonly string[]) {
 }
 
 describe('a join', () => {
-  const JOURNAL = `printf '%s\\n' '[preflight] Some fatal errors occurred:' '[ERROR ImagePull]: 403 Forbidden' 'To see the stack trace, use --v=5' \\
+  const JOURNAL = `printf '%s\\n' 'E1230 10:15:02.123456    812 checks.go:35] no answer' '[preflight] Some fatal errors occurred:' '[ERROR ImagePull]: 403 Forbidden' 'To see the stack trace, use --v=5' \\
     'kvorum-join.service: Main process exited, code=exited, status=1/FAILURE' 'an earlier attempt did not finish: resuming it'`;
   /** The host becomes a member when systemd is asked for the second time. */
   const systemd = (state: string) =>
@@ -59,7 +59,7 @@ describe('a join', () => {
       expect(run('join_cluster', '900', 'a kubeconfig')).toMatchObject({
         status: 0,
         stdout: expect.stringMatching(
-          /^kubeadm has failed.*\n {2}\[preflight].*\n {2}\[ERROR ImagePull]: 403 Forbidden\n$/,
+          /^kubeadm has failed.*\n {2}checks.go:35] no answer\n {2}\[preflight].*\n {2}\[ERROR ImagePull]: 403 Forbidden\n$/,
         ),
       });
     },

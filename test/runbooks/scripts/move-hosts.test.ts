@@ -19,9 +19,7 @@ const script = withOwnIds(planOf(Operation.moveHosts({ to }), shape).script()).r
 );
 
 // A host that joins becomes a node, and a master also an etcd member.
-const SYSTEMCTL = `
-  *is-active*) exit 1 ;;
-  'enable --quiet --now --no-block kvorum-join.service')
+const JOIN_CLUSTER = `
     name=$(cat "$DISK/name")
     mkdir -p "$LAB/nodes/$name"
     echo "$ADDRESS" > "$LAB/nodes/$name/address"
@@ -31,8 +29,11 @@ const SYSTEMCTL = `
       echo node-role.kubernetes.io/control-plane > "$LAB/nodes/$name/labels"
       echo "b1, started, $name, https://$ADDRESS:2380, https://$ADDRESS:2379, false" >> "$LAB/members"
     fi
-    echo "join $name" >> "$LAB/changes"
-    ;;
+    echo "join $name" >> "$LAB/changes"`;
+const SYSTEMCTL = `
+  *is-active*) exit 1 ;;
+  'enable --quiet --now --no-block kvorum-join.service') ${JOIN_CLUSTER} ;;
+  'show --property NRestarts,SubState '*) printf 'NRestarts=0\\nSubState=start\\n' ;;
   'stop kvorum-join') ;;`;
 const KUBEADM = `'reset --force') rm -f "$DISK/etc/kubernetes/kubelet.conf" ;;
   'token create --ttl=1h') echo abcdef.0123456789abcdef ;;`;
@@ -75,6 +76,7 @@ const OF_WORKER = ['drain worker-1', 'delete worker-1', 'join worker-1'];
 test('hosts move one at a time, and the remaining ones get the new addresses', async () => {
   const [outcome] = await Promise.all([world.run(script), makeAnew(MASTER), makeAnew(WORKER)]);
   expect([outcome.stderr, outcome.code]).toEqual(['', 0]);
+  expect(outcome.stdout).not.toContain('kubeadm has failed');
   expect(world.read(WORKER.to, 'etc/kvorum/discovery.conf')).toContain('token: abcdef.0123456789abcdef');
   const restart = '10.0.0.1: systemctl restart haproxy';
   expect(world.changes).toEqual([...BOTH, restart, ...OF_WORKER]);
@@ -92,6 +94,22 @@ test('an interrupted run resumes', async () => {
   const until = ['--until', 'works-master-2'];
   const [outcome] = await Promise.all([world.run(script, until), makeAnew(MASTER)]);
   expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, BOTH]);
+});
+
+test("kubeadm's error is shown while the host keeps trying", async () => {
+  // The first attempt fails, and the host has joined when systemd is asked for the second time.
+  world.override(
+    'systemctl',
+    `'enable '*) touch "$DISK/started" ;;
+    'show --property NRestarts,SubState '*)
+      if [ -e "$DISK/failed" ]; then ${JOIN_CLUSTER}
+      elif [ -e "$DISK/started" ]; then touch "$DISK/failed" && echo SubState=auto-restart; fi ;;
+    ${SYSTEMCTL}`,
+  );
+  world.override('journalctl', "'--boot '*) echo '[ERROR ImagePull]: 403 Forbidden' ;;");
+  const [outcome] = await Promise.all([world.run(script, ['--until', 'join-master-2']), makeAnew(MASTER)]);
+  expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, BOTH]);
+  expect(outcome.stdout).toMatch(/waiting: kubeadm has failed.*\n +\[ERROR ImagePull]: 403 Forbidden/);
 });
 
 test('the script prints the command to run', () => {

@@ -87,6 +87,15 @@ HOST
 HOST
 }
 
+# Ends a question with no and kubeadm's error, when the host's attempts to join fail.
+unless_join_fails() {
+  failure=$(on "$1" 2> /dev/null << 'HOST' || true
+# @print_join_failure@
+HOST
+  )
+  if [ -n "$failure" ]; then echo "no: kubeadm has failed, and is tried again until you fix the cause:"$'\n'"$failure" && return; fi
+}
+
 # The host is a master, where the masters carry no etcd member.
 is_master_without_member() {
   on serving << 'HOST'

@@ -9,7 +9,14 @@ import type { KubeadmRunbookCluster } from '../cluster';
 import { certificatesFlag } from '../cluster';
 import { INSTALL_AND_JOIN } from './installer-steps';
 import source from './new-master.sh';
-import { fileCheck, printDiscovery, retryPreflightChecks, START_JOIN, STOP_JOINING } from './start-join';
+import {
+  fileCheck,
+  PRINT_JOIN_FAILURE,
+  printDiscovery,
+  retryPreflightChecks,
+  START_JOIN,
+  STOP_JOINING,
+} from './start-join';
 
 const BASH = new BashFile(source);
 
@@ -113,6 +120,13 @@ function startJoin(cluster: KubeadmRunbookCluster): Step['commands'] {
   return BASH.commandsOf('do_start_join', joinValues(cluster));
 }
 
+/** Makes a step show kubeadm's error while it waits for a host that joins with its own unit. The installer shows it by itself. */
+function withJoinFailure({ joins, installer }: KubeadmRunbookCluster, step: Step): Step {
+  if (joins !== 'boot' || installer !== undefined) return step;
+  const failure = BASH.lines('unless_join_fails', { print_join_failure: PRINT_JOIN_FAILURE });
+  return { ...step, question: `${failure}\n${step.question}` };
+}
+
 /** Joins a host as a master. kubeadm lets its etcd member copy the data before it votes, so that the others never wait for it. */
 export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   const step: Step = {
@@ -132,21 +146,21 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
     ),
     effects: [{ type: 'join', host: machine.name }],
   };
-  if (cluster.hasEtcd) return step;
-  return {
+  if (cluster.hasEtcd) return withJoinFailure(cluster, step);
+  return withJoinFailure(cluster, {
     ...step,
     question: BASH.lines('is_master_without_member'),
     expect: text('The node has the role `control-plane`.'),
     look: 'kubectl get --raw /readyz && kubectl get nodes -l node-role.kubernetes.io/control-plane',
     back: text('rerun the script to continue the failed attempt. To abandon it, run `kubeadm reset` on the host'),
-  };
+  });
 }
 
 /** Rejoins a worker from its new machine. */
 export function startWorker(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   const step = joinWorker(cluster, machine);
   if (cluster.joins === 'kubeadm') return step;
-  return { ...step, kind: 'start_worker', commands: startJoin(cluster) };
+  return withJoinFailure(cluster, { ...step, kind: 'start_worker', commands: startJoin(cluster) });
 }
 
 /** Joins a former master as a worker. */

@@ -30,3 +30,15 @@ start_join() {
     if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl enable --quiet --now --no-block "$unit.service"; fi
   done
 }
+
+# Runs on the new host, and prints how the last failed attempt ended, without the times of kubeadm's log lines. It prints nothing
+# if no attempt has failed.
+print_join_failure() {
+  if [ -e /var/lib/kvorum/member ]; then return; fi
+  units=(kvorum-init.service kvorum-join.service)
+  [[ $(systemctl show --property NRestarts,SubState "${units[@]}") =~ NRestarts=[1-9]|SubState=auto-restart ]] || return 0
+  journalctl --boot "${units[@]/#/--unit=}" --lines 200 --output cat --no-pager | awk '
+    /Main process exited/ { end = count }
+    !/^To see the stack trace|^$/ { sub(/^[IWEF][0-9]+ [0-9:.]+ +[0-9]+ /, ""); line[++count] = $0 }
+    END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
+}

@@ -19,6 +19,9 @@ export const STOP_JOINING = BASH.body('stop_joining');
 /** Lines for a host that start its join with the kubeconfig in the variable `discovery`. They return if it is a member. */
 export const START_JOIN = BASH.body('start_join', { stop_joining: STOP_JOINING });
 
+/** Lines for a joining host that print how its last failed attempt ended. They return without output if none has failed. */
+export const PRINT_JOIN_FAILURE = BASH.body('print_join_failure');
+
 const MASTER_PORTS = [6443, 10257, 10259, 2379, 2380];
 const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
 

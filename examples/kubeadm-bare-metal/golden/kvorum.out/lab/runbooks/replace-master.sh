@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=7c0354d5ef305fee
+plan=8ab93a25c1f56580
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -1214,6 +1214,17 @@ HOST
 # The host is a master
 is_start_join() {
 about "$1"
+failure=$(on "$1" 2> /dev/null << 'HOST' || true
+if [ -e /var/lib/kvorum/member ]; then return; fi
+units=(kvorum-init.service kvorum-join.service)
+[[ $(systemctl show --property NRestarts,SubState "${units[@]}") =~ NRestarts=[1-9]|SubState=auto-restart ]] || return 0
+journalctl --boot "${units[@]/#/--unit=}" --lines 200 --output cat --no-pager | awk '
+  /Main process exited/ { end = count }
+  !/^To see the stack trace|^$/ { sub(/^[IWEF][0-9]+ [0-9:.]+ +[0-9]+ /, ""); line[++count] = $0 }
+  END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
+HOST
+)
+if [ -n "$failure" ]; then echo "no: kubeadm has failed, and is tried again until you fix the cause:"$'\n'"$failure" && return; fi
 on serving << 'HOST'
 state=$(standing "$its_address")
 if [ "$state" != voter ]; then echo "no: its member is $state" && return; fi
