@@ -81,6 +81,7 @@ describe('for the whole cluster it reports', () => {
       () => {
         world.keep('replace-master.journal', '2026-12-22T00:00:00Z begins remove\nEND 12ab\n');
         world.keep('free-space.journal', '2026-12-22T00:00:00Z begins backup\n');
+        world.keep('reconfigure-control-plane.journal', '2026-12-22T00:00:00Z begins copy-1\n');
       },
       0,
       [],
