@@ -1,4 +1,4 @@
-/** A worker with Debian's own kernel, under QEMU. Unlike the lab's other hosts, it has cgroup v2, AppArmor, swap and a real disk. */
+/** A worker with Debian's own kernel, under QEMU. Unlike the lab's other hosts, it has cgroup v2, AppArmor, swap, a real disk, and no systemd-resolved. */
 import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { must } from '../judges/run';
 import { describeConformance, shared } from '../judges/shared';
@@ -7,8 +7,9 @@ import { checkout } from '../package/built';
 import { inSequence } from '../support/steps';
 import { DebianSite, NUMBERS } from './debian-site';
 
-const SECONDS = 1800;
-jest.setTimeout(2 * SECONDS * 1000);
+/** Well below the limit of a command in the lab, so that a script can report its own timeout. */
+const SECONDS = 900;
+jest.setTimeout(4 * SECONDS * 1000);
 
 describeConformance('a worker with its own kernel', { judges: labJudges() }, () => {
   const site = new DebianSite('kernel');

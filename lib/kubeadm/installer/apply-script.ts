@@ -90,6 +90,7 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `has_network=${String((props.network.path ?? props.network.text) !== undefined)}`,
     `network_path=${quoteBashWord(props.network.text === undefined ? (props.network.path ?? '') : '')}`,
     `has_coredns=${String(props.coreDns !== false)}`,
+    `sets_resolver_path=${String(props.kubelet?.resolvConf !== undefined)}`,
     `binary_directory=${props.programs.directory}`,
     `encryption_file=${ENCRYPTION_FILE}`,
     `control_plane_files=${array([...new Set([ENCRYPTION_FILE, ...componentFiles(controlPlane).map(({ path }) => path)])])}`,

@@ -17,6 +17,7 @@ inspect_host() {
     esac
   fi
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
+  [ -e /run/systemd/resolve/resolv.conf ] || echo 'systemd-resolved absent'
 
   if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
     found=$(cat /etc/kvorum/pki/ca.crt 2> /dev/null || cat /etc/kubernetes/pki/ca.crt)

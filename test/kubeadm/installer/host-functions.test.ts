@@ -33,7 +33,7 @@ function run(name: string, ...args: readonly string[]) {
   const script = [`set -euo pipefail; ${definition}`, `${name} "$@"`].join('\n');
   const inRoot = (text: string) => text.replace(/\/(?:etc|var)\//g, (path) => `${root()}${path}`);
   const env = { PATH: `${root()}/bin:${process.env.PATH}` };
-  return spawnSync('bash', ['-c', inRoot(script), name, ...args.map(inRoot)], { env, encoding: 'utf8' });
+  return spawnSync('bash', ['--norc', '-c', inRoot(script), name, ...args.map(inRoot)], { env, encoding: 'utf8' });
 }
 
 describe('a join', () => {
@@ -78,6 +78,23 @@ describe('a join', () => {
       status: 124,
       stderr: expect.stringContaining('keeps trying'),
     });
+  });
+});
+
+describe("the cluster's resolver path", () => {
+  function unset(path: string): string {
+    const config = `data:\n  kubelet: |\n    kind: KubeletConfiguration\n    resolvConf: ${path}\n`;
+    stub('kubectl', `if [[ $* = *' get '* ]]; then printf '${config}'; else cat >> ${root()}/calls; fi`);
+    expect(run('unset_resolver_path')).toMatchObject({ status: 0, stderr: '' });
+    return calls();
+  }
+
+  it('is removed if it is that of systemd-resolved', () => {
+    expect(unset('/run/systemd/resolve/resolv.conf')).toMatch(/ replace .*\ndata:[^]*KubeletConfiguration\n$/);
+  });
+
+  it('stays if it is another', () => {
+    expect(unset('/run/resolv.conf')).not.toContain('replace');
   });
 });
 

@@ -95,6 +95,16 @@ it('installs 100 workers ten at a time, and a slow one holds up no other', async
   );
 });
 
+it.each([
+  ['', []],
+  ['systemd-resolved absent', ['resolver m1']],
+])("before hosts with the fact %j join, the cluster's resolver path is unset by %j", async (fact, steps) => {
+  setState('member', Object.keys(MASTERS));
+  for (const name of workers(2)) put(ADDRESSES[name]!, `state empty\n${fact}`);
+  expect(await apply(workers(2))).toMatchObject({ code: 0 });
+  expect(read('log').slice(2, 3 + steps.length)).toEqual([...steps, 'token m1']);
+});
+
 it('gives up on a step that fails everywhere after ten hosts', async () => {
   setState('member', Object.keys(MASTERS));
   setState('empty', workers(15));

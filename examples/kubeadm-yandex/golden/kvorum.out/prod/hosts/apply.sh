@@ -46,6 +46,7 @@ accept_joins=false
 has_network=true
 network_path=''
 has_coredns=true
+sets_resolver_path=false
 binary_directory=/usr/local/bin
 encryption_file=/etc/kubernetes/encryption/config.yaml
 control_plane_files=(/etc/kubernetes/encryption/config.yaml /etc/kubernetes/authentication/config.yaml)
@@ -396,6 +397,7 @@ inspect_host() {
     esac
   fi
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
+  [ -e /run/systemd/resolve/resolv.conf ] || echo 'systemd-resolved absent'
 
   if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
     found=$(cat /etc/kvorum/pki/ca.crt 2> /dev/null || cat /etc/kubernetes/pki/ca.crt)
@@ -1228,6 +1230,26 @@ delete_token() {
   "${kube[@]}" delete secret "bootstrap-token-$id" "${others[@]}" --ignore-not-found > /dev/null
 }
 
+# unset_resolver_path: runs on a master. `kubeadm init` stores the first master's file of systemd-resolved for all kubelets, and a
+# host without that service could start no Pod. Without the line, kubeadm finds the right file on each host.
+unset_resolver_path() {
+  local kube=(kubectl --kubeconfig=/etc/kubernetes/admin.conf --namespace kube-system) config
+  local line='^ *resolvConf: /run/systemd/resolve/resolv.conf$'
+  config=$("${kube[@]}" get configmap kubelet-config --output yaml)
+  if grep -q "$line" <<< "$config"; then grep -v "$line" <<< "$config" | "${kube[@]}" replace --filename - > /dev/null; fi
+}
+
+# prepare_resolver HOST...: changes the cluster's kubelet settings only if one of these new hosts needs it.
+prepare_resolver() {
+  local host
+  ! $sets_resolver_path || return 0
+  for host; do
+    [ "$(fact "$host" systemd-resolved)" = absent ] || continue
+    retry call "$control" unset_resolver_path || fail "$control: cannot change the ConfigMap kubelet-config for $host. See runbooks/status.sh"
+    return
+  done
+}
+
 install_hosts() {
   run_step install installed "$@"
   validate_installed_hosts "$@"
@@ -1242,6 +1264,7 @@ join_hosts() {
     shift
   fi
   [ $# != 0 ] || return 0
+  prepare_resolver "$@"
   discovery=$(call "$control" create_discovery $((60 + $# + ${KVORUM_WAIT:-0} / 60))) || true
   [[ $discovery =~ token:\ ([a-z0-9]{6})\.[a-z0-9]{16} ]] || fail "$control: cannot create a bootstrap token. See runbooks/status.sh"
   token=${BASH_REMATCH[1]}
