@@ -63,8 +63,10 @@ examine_cni_configs() {
 }
 
 examine_docker() {
-  [ "$(dpkg-query --show --showformat '${db:Status-Status}' containerd.io 2> /dev/null)" != installed ] ||
-    report_problem "Docker's package containerd.io conflicts with the distribution's containerd. If nothing needs Docker, run:" \
+  local found
+  found=$(dpkg-query --show --showformat '${db:Status-Status} ${Version}' containerd.io 2> /dev/null)
+  [[ $found != 'installed '?* ]] ||
+    report_problem "Docker's package containerd.io ${found#* } conflicts with the distribution's containerd. If nothing needs Docker, run:" \
       'apt-get remove containerd.io'
 }
 

@@ -135,6 +135,14 @@ describeConformance('the host checks', { judges: ['nft', 'curl', 'openssl', 'she
       expect(text).toMatch(/to m2 at TCP port 2379,2380 .* on m2: ufw allow from 10\.77\.0\.11 /);
     });
 
+    it('are not blamed if a host has no route', async () => {
+      const { found, text } = await check(
+        "on w1 'ip route flush dev eth0; ip route add 10.77.0.0/29 dev eth0'; check_hosts w1",
+      );
+      expect(found).toEqual(Array(3).fill('warning w1 firewall'));
+      expect(text).toContain('w1: it has no route to m1 at 10.77.0.11. Add one');
+    });
+
     it('are probed from one member for a new worker, and not on a master that is down', async () => {
       const prohibit = 'reject with icmp type admin-prohibited';
       const { found } = await check(

@@ -760,6 +760,11 @@ examine_peer() {
   [ -n "$results" ] || return 0
   while read -r port _; do blocked+=${blocked:+,}$port; done <<< "$results"
   read -r _ reason <<< "$results"
+  # No firewall was reached. The host's `parts` may still add the route.
+  if [ "$reason" = 'Network is unreachable' ]; then
+    report warn "it has no route to $1 at $2. Add one, or correct \`address\`"
+    return
+  fi
   report "$4" "it cannot connect to $1 at TCP port $blocked ($reason). The Pod network and VRRP need" \
     "more than TCP, so open the firewall for all traffic between the hosts, for example on $1: ufw allow from $own_address"
 }
@@ -853,8 +858,10 @@ examine_cni_configs() {
 }
 
 examine_docker() {
-  [ "$(dpkg-query --show --showformat '${db:Status-Status}' containerd.io 2> /dev/null)" != installed ] ||
-    report_problem "Docker's package containerd.io conflicts with the distribution's containerd. If nothing needs Docker, run:" \
+  local found
+  found=$(dpkg-query --show --showformat '${db:Status-Status} ${Version}' containerd.io 2> /dev/null)
+  [[ $found != 'installed '?* ]] ||
+    report_problem "Docker's package containerd.io ${found#* } conflicts with the distribution's containerd. If nothing needs Docker, run:" \
       'apt-get remove containerd.io'
 }
 
