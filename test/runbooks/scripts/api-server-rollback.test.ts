@@ -31,10 +31,15 @@ const plan = new KubeadmRunbooks({ ...cluster, masters: hosts(3) })._reconfigure
 const script = onlySteps(plan.script(), /^(?:copy-|configuration|settings-)/);
 let world: StubHosts;
 
-function run(content = 'new', tokens = PASSWORD): Promise<Outcome> {
+function run(content = 'new', tokens = PASSWORD, env = {}): Promise<Outcome> {
   world.keep('config.yaml', content);
   world.keep('tokens.csv', tokens);
-  return world.run(script, ['--file-1', world.path('config.yaml'), '--file-2', world.path('tokens.csv')]);
+  return world.run(
+    script,
+    ['--file-1', world.path('config.yaml'), '--file-2', world.path('tokens.csv')],
+    undefined,
+    env,
+  );
 }
 const stateOf = (address: string): readonly (string | undefined)[] =>
   [EDITED, ADDED, POLICY, MANIFEST].map((path) => world.read(address, path));
@@ -91,7 +96,7 @@ test('an API server that does not return is rolled back once, and a corrected fi
   const { code, stderr } = await run('broken');
   expect([code, stderr]).toEqual([
     20,
-    expect.stringMatching(/master-1 was not ready.*rolled back, and is ready again/),
+    expect.stringMatching(/master-1 was not ready 180 seconds.*rolled back, and is ready again/),
   ]);
   expect(world.addresses.map(stateOf)).toEqual([OLD, OLD, OLD]);
   expect(stops()).toEqual(['10.0.0.1 stops with old', '10.0.0.1 stops with broken']);
@@ -102,6 +107,11 @@ test('an API server that does not return is rolled back once, and a corrected fi
   expect(await run()).toMatchObject({ code: 0 });
   expect(world.addresses.map(stateOf)).toEqual([NEW, NEW, NEW]);
   expect(world.find('stored')).toBe(`${settings(4)}\n`);
+});
+
+test('--wait delays the rollback, but by ten minutes at most', async () => {
+  const { code, stderr } = await run('broken', PASSWORD, { KVORUM_WAIT: '3600' });
+  expect([code, stderr]).toEqual([20, expect.stringMatching(/not ready 600 seconds.*rolled back, and is ready/)]);
 });
 
 test('after an interrupted run, the rollback returns to the files that have worked', async () => {

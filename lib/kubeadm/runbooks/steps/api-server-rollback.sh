@@ -56,7 +56,9 @@ restart_with_rollback() {
       if [ -e "$copy" ]; then put_file "$copy" "$file" "$mode"; fi
     done
     put_file "$new/kube-apiserver.yaml" "$manifest" 600
-    if ! wait_until_ready @start_seconds@; then
+    start_seconds=@start_seconds@
+    if ((${given_seconds:-0} > start_seconds)); then start_seconds=$given_seconds; fi
+    if ! wait_until_ready "$start_seconds"; then
       roll_back
       if wait_until_ready @return_seconds@; then
         rm -rf @previous@
@@ -64,7 +66,7 @@ restart_with_rollback() {
       else
         result='It was rolled back, but is still not ready'
       fi
-      result="the API server of $host was not ready @start_seconds@ seconds after the change. $result. Its log is in @failed_log@ there"
+      result="the API server of $host was not ready $start_seconds seconds after the change. $result. Its log is in @failed_log@ there"
       printf '%s\n' "${run_id-}" "$result" > @rolled_back@
       echo "$result" >&2
       exit 1

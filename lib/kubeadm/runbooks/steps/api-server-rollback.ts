@@ -9,11 +9,13 @@ import { WAITING_FILES, waitingPath } from './new-files';
 const BASH = new BashFile(source);
 
 const START_SECONDS = 180;
+/** What `--wait` can raise it to: see `answer_limit` in ssh.sh. */
+const LONGEST_START_SECONDS = 600;
 /** After repeated crashes, the kubelet waits for minutes before it starts a container again. */
 const RETURN_SECONDS = 300;
 
 /** The time that a step needs for a failed start and its rollback. */
-export const ROLLBACK_SECONDS = START_SECONDS + RETURN_SECONDS;
+export const ROLLBACK_SECONDS = LONGEST_START_SECONDS + RETURN_SECONDS;
 
 const VALUES = {
   previous: '/var/lib/kvorum/previous-api-server',
