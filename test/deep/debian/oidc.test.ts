@@ -10,6 +10,7 @@ import { inNamespace } from '../../lab/network';
 import { labJudges } from '../../lab/releases';
 import { tell } from '../../support/stderr';
 import { DebianSite, MASTERS, NUMBERS } from '../debian-site';
+import { onCall } from './on-call';
 
 jest.setTimeout(1_800_000);
 
@@ -55,6 +56,8 @@ describeConformance('OIDC on stock Debian', { judges: [...labJudges(), 'openssl'
     expect(await site.lab.host('m1').exec('cat /var/lib/kvorum/failed-api-server.log')).toContain('disallowed issuers');
     expect(await others()).toEqual(before);
     await waitForLogins();
+    // The kubelet uses its own host's API server, so the Node becomes Ready only after it.
+    await onCall(site).healthy();
   });
 
   it('the cluster matches the program once the edit is reverted', async () => {
