@@ -1,5 +1,4 @@
-/** The ids of steps that change nothing in the cluster, in scripts from any release. See a step's `isHarmless`. */
-const HARMLESS = /^(?:tools|backup|prepare|copy-\d+)$/;
+import { HARMLESS_STEP_IDS } from '../runbooks/step';
 
 /**
  * Whether a runbook run has started to change the cluster and has not finished.
@@ -11,6 +10,6 @@ export function isOpenRun(journal: string): boolean {
   const ended = lines.findLastIndex((line) => line.startsWith('END '));
   return lines.slice(ended + 1).some((line) => {
     const step = / begins (\S+)$/.exec(line)?.[1];
-    return step !== undefined && !HARMLESS.test(step);
+    return step !== undefined && !HARMLESS_STEP_IDS.test(step);
   });
 }

@@ -10,6 +10,7 @@ import { languageOf } from '../script/language';
 import { toComment } from '../script/quote';
 import { part } from '../script/script';
 import transport from '../script/transport.sh';
+import { HARMLESS_STEP_IDS } from '../step';
 import { missingKeys } from '../steps/backup';
 import { HAS_ENDED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
@@ -119,7 +120,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
           SHARED_STATE.lines('verdicts', { pki: certificatesOf(cluster) }),
         ]
       : []),
-    part(records, { ...values, missing_keys: missingKeys(cluster) }),
+    part(records, { ...values, missing_keys: missingKeys(cluster), harmless_ids: HARMLESS_STEP_IDS.source }),
     part(redact),
     part(output, values),
     part(main, {
