@@ -26,13 +26,16 @@ const hosts = freshFolder();
 const output = newFolder();
 let ca: string;
 
-beforeAll(() => {
-  const secrets = join(output, 'secrets');
-  initSecrets(secrets, 'ECDSA-P256');
-  const app = new ClusterApp({ outdir: join(output, 'dist'), kvorumOutdir: join(output, 'out'), lock: false });
-  const props = { phase: undefined, maxUnavailable: 3, secrets: ClusterSecrets.fromDirectory(secrets) };
-  debianCluster(app, props, { workers: WORKERS });
+function synth(folder: string, props: object, hostsOfWorkers: typeof WORKERS): void {
+  const app = new ClusterApp({ outdir: join(folder, 'dist'), kvorumOutdir: join(folder, 'out'), lock: false });
+  const secrets = ClusterSecrets.fromDirectory(join(output, 'secrets'));
+  debianCluster(app, { phase: undefined, secrets, ...props }, { workers: hostsOfWorkers });
   app.synth();
+}
+
+beforeAll(() => {
+  initSecrets(join(output, 'secrets'), 'ECDSA-P256');
+  synth(output, { maxUnavailable: 3 }, WORKERS);
   const certificate = readFileSync(join(output, 'out/lab/ca.crt'), 'utf8');
   ca = createHash('sha256').update(certificate.replace(/\s/g, '')).digest('hex');
 });
@@ -56,8 +59,8 @@ function setState(state: 'empty' | 'member', names: readonly string[]): void {
 }
 
 /** @param onOutput Gets all output so far. */
-function apply(args: readonly string[], env: object = {}, onOutput?: (text: string) => unknown) {
-  const child = spawn(join(output, 'out/lab/apply.sh'), args, {
+function apply(args: readonly string[], env: object = {}, onOutput?: (text: string) => unknown, folder = output) {
+  const child = spawn(join(folder, 'out/lab/apply.sh'), args, {
     env: { PATH: `${__dirname}:${process.env.PATH}`, HOSTS: hosts(), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -103,6 +106,15 @@ it.each([
   for (const name of workers(2)) put(ADDRESSES[name]!, `state empty\n${fact}`);
   expect(await apply(workers(2))).toMatchObject({ code: 0 });
   expect(read('log').slice(2, 3 + steps.length)).toEqual([...steps, 'token m1']);
+});
+
+it("keeps the program's own resolver path", async () => {
+  const folder = join(output, 'own-resolver');
+  synth(folder, { kubelet: { resolvConf: '/run/systemd/resolve/resolv.conf' } }, WORKERS.slice(0, 1));
+  setState('member', Object.keys(MASTERS));
+  put(ADDRESSES.w1!, 'state empty\nsystemd-resolved absent');
+  expect(await apply(['w1'], {}, undefined, folder)).toMatchObject({ code: 0 });
+  expect(read('log').slice(0, 2)).toEqual(['install w1', 'token m1']);
 });
 
 it('gives up on a step that fails everywhere after ten hosts', async () => {
