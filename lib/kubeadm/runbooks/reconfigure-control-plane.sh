@@ -1,8 +1,6 @@
 opening() {
   # It tells the masters a repeated step from a new run.
   run_id=$$-$(date +%s)
-  # --wait gives a slow API server more time before its rollback. A broken one must not stay down for an hour.
-  given_seconds=$(answer_limit 0)
   # The settings that an interrupted run has replaced.
   replaced=$(cat ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml 2> /dev/null || true)
 }

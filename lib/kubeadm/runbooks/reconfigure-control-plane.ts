@@ -125,13 +125,7 @@ export function reconfigurationOf(
       `configuration=${quoteBashWord(configuration.trimEnd())}`,
       ...(auditPolicy === undefined ? [] : [`policy=${quoteBashWord(auditPolicy.content.trimEnd())}`]),
     ].join('\n'),
-    variables: [
-      'configuration',
-      'replaced',
-      'run_id',
-      'given_seconds',
-      ...(auditPolicy === undefined ? [] : ['policy']),
-    ],
+    variables: ['configuration', 'replaced', 'run_id', ...(auditPolicy === undefined ? [] : ['policy'])],
     checks: [
       // The other checks need an API server.
       ...(cluster.masters.length === 1 ? [rollBackInterrupted(cluster)] : []),

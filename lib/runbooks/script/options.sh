@@ -4,6 +4,8 @@
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
 harmless=@harmless@ in_turn=@in_turn@
+# The seconds of `--wait`, or 0. Hosts get it too, for the waits inside a step.
+given_seconds=$(at_least 0)
 # @unset@
 # What an operator types again to go on with this run.
 typed='' word_of=''

@@ -88,7 +88,7 @@ hold() {
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
       refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
+    if [ $((SECONDS - begin)) -gt "$(at_least 600)" ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }

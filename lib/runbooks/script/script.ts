@@ -132,7 +132,7 @@ function renderDefinitions(input: ScriptInput): string {
   const own = [
     'cluster',
     ...(hasEtcd ? ['etcd', 'tools'] : ['avoid']),
-    ...['addresses', 'its_name', 'its_address', 'KVORUM_NAMES'],
+    ...['addresses', 'its_name', 'its_address', 'given_seconds', 'KVORUM_NAMES'],
   ];
   const shared = [...new Set([...own, ...options.map(variableOf), ...variables, ...printed])];
   return [

@@ -44,12 +44,13 @@ else
   etcd --data-dir="$folder/data" --force-new-cluster --listen-peer-urls=http://127.0.0.1:23791 \
     --listen-client-urls=https://127.0.0.1:23790 --advertise-client-urls=https://127.0.0.1:23790 --client-cert-auth \
     --trusted-ca-file="$ETCDCTL_CACERT" --cert-file=@pki@/server.crt --key-file=@pki@/server.key > "$folder/log" 2>&1 &
-  pid=$! deadline=$((SECONDS + 600))
+  pid=$! start_seconds=$((${given_seconds:-0} > 600 ? given_seconds : 600))
+  deadline=$((SECONDS + start_seconds))
   export ETCDCTL_ENDPOINTS=https://127.0.0.1:23790
   until error=$({ etcdctl get kvorum && ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save "$folder/etcd.db"; } 2>&1); do
     if ! kill -0 "$pid" 2> /dev/null; then pid='' && fail_with_etcd_error 'has exited'; fi
     fail_if_full "$error"
-    if [ "$SECONDS" -gt "$deadline" ]; then fail_with_etcd_error 'has not answered for 10 minutes'; fi
+    if [ "$SECONDS" -gt "$deadline" ]; then fail_with_etcd_error "has not answered for $start_seconds seconds"; fi
     sleep 0.2
   done
 fi

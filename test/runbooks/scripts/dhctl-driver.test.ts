@@ -152,6 +152,13 @@ describe('one master to three', () => {
     expect(dhctl.calls).toEqual([]);
   });
 
+  test('--wait raises the time that the other one gets', async () => {
+    start(1);
+    earlierRun();
+    env.KVORUM_WAIT = '450';
+    expectEnd(await operate(grow()), 20, 'Timed out after 450 seconds');
+  });
+
   test('the expired Lease of a killed dhctl does not block, and 1.76 gets no --verbose', async () => {
     start(1, { release: '1.76' });
     await cloud.setLock(true, new Date(Date.now() - 301_000));

@@ -552,8 +552,9 @@ describe.each([
 
 describe('every runbook', () => {
   const whole = planOf(Operation.backUp(), kubeadmShape(3)).script();
-  const backUp = async (): Promise<Result> => {
-    const { code, stdout, stderr } = await world.run(whole.replace('begin)) -gt 600 ', 'begin)) -gt 3 '));
+  const backUp = async (env = {}): Promise<Result> => {
+    const impatient = whole.replace('$(at_least 600)', '$(at_least 3)');
+    const { code, stdout, stderr } = await world.run(impatient, [], undefined, env);
     return { code, output: stdout + stderr };
   };
   /** The lock of master-2 belongs to a run on this machine whose process is gone. */
@@ -570,6 +571,13 @@ describe('every runbook', () => {
   it('does not begin while that command keeps running', async () => {
     leaveLock('false');
     expectStopped(await backUp(), 'a command from a killed run is still running on master-2');
+  });
+
+  it('waits longer for that command with --wait', async () => {
+    leaveLock('{ echo >> "$LAB/tries"; [ "$(wc -l < "$LAB/tries")" -gt 10 ]; }');
+    expectStopped(await backUp(), 'a command from a killed run is still running on master-2');
+    world.remove('tries');
+    expectPassed(await backUp({ KVORUM_WAIT: '600' }));
   });
 
   it('does not begin without a journal', async () => {

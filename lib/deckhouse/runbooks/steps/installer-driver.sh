@@ -61,10 +61,11 @@ stop_change() {
 
 # wait_while FUNCTION: waits for as long as it prints a reason. The lock of a killed dhctl expires after 300 seconds.
 wait_while() {
-  local why last='' deadline=$((SECONDS + 420))
+  local why last='' begin=$SECONDS limit
+  limit=$(at_least 420)
   while why=$("$1") || why='kubectl has failed'; [ -n "$why" ]; do
     if [ "$why" != "$last" ]; then tell '      waiting: %s' "$why" && last=$why; fi
-    if [ "$SECONDS" -ge "$deadline" ]; then stop_change 20 "$(tell 'Timed out after %s seconds%s' 420 ": $why")"; fi
+    if [ $((SECONDS - begin)) -ge "$limit" ]; then stop_change 20 "$(tell 'Timed out after %s seconds%s' "$limit" ": $why")"; fi
     sleep 15
   done
 }

@@ -58,6 +58,7 @@ restart_with_rollback() {
     put_file "$new/kube-apiserver.yaml" "$manifest" 600
     start_seconds=@start_seconds@
     if ((${given_seconds:-0} > start_seconds)); then start_seconds=$given_seconds; fi
+    if [ "$start_seconds" -gt @longest_start_seconds@ ]; then start_seconds=@longest_start_seconds@; fi
     if ! wait_until_ready "$start_seconds"; then
       roll_back
       if wait_until_ready @return_seconds@; then

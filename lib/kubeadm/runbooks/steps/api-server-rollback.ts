@@ -9,7 +9,7 @@ import { WAITING_FILES, waitingPath } from './new-files';
 const BASH = new BashFile(source);
 
 const START_SECONDS = 180;
-/** What `--wait` can raise it to: see `answer_limit` in ssh.sh. */
+/** What `--wait` can raise it to. A broken API server must not stay down for an hour. */
 const LONGEST_START_SECONDS = 600;
 /** After repeated crashes, the kubelet waits for minutes before it starts a container again. */
 const RETURN_SECONDS = 300;
@@ -23,6 +23,7 @@ const VALUES = {
   failed_log: '/var/lib/kvorum/failed-api-server.log',
   waiting: WAITING_FILES,
   start_seconds: START_SECONDS,
+  longest_start_seconds: LONGEST_START_SECONDS,
   return_seconds: RETURN_SECONDS,
 };
 

@@ -9,7 +9,7 @@ do_raft_snapshot() {
   on "$1" << 'HOST'
 # @has_raft_snapshot@
 # etcd writes one after --snapshot-count log entries. Deleting a key that does not exist adds an entry, and changes no data.
-key=$(printf kvorum-no-such-key | base64) deadline=$((SECONDS + 600))
+key=$(printf kvorum-no-such-key | base64) deadline=$((SECONDS + (${given_seconds:-0} > 600 ? given_seconds : 600)))
 until has_raft_snapshot; do
   if [ "$SECONDS" -gt "$deadline" ]; then echo 'etcd has written no raft snapshot: lower its --snapshot-count' && exit 1; fi
   curl --silent --show-error --fail --fail-early --max-time 10 --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" \

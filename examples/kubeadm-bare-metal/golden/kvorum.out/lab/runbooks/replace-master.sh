@@ -157,7 +157,7 @@ address_of() {
   esac
 }
 # Hosts get these variables.
-shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES dead new_address dead_address lost_addresses sums discovery'
+shared='cluster etcd tools addresses its_name its_address given_seconds KVORUM_NAMES dead new_address dead_address lost_addresses sums discovery'
 IFS= read -r -d '' host_functions << 'FUNCTIONS' || true
 set -euo pipefail
 shopt -s inherit_errexit
@@ -752,7 +752,7 @@ hold() {
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
       refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
+    if [ $((SECONDS - begin)) -gt "$(at_least 600)" ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -1290,6 +1290,8 @@ HOST
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
+# The seconds of `--wait`, or 0. Hosts get it too, for the waits inside a step.
+given_seconds=$(at_least 0)
 dead=''
 new_address=''
 # What an operator types again to go on with this run.
