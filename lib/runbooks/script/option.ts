@@ -1,3 +1,4 @@
+import { quoteBashWord } from '../../core/output/bash-word';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookText } from '../text';
 import { text } from '../text';
@@ -37,6 +38,12 @@ export interface ScriptOption {
    * @default - it is required
    */
   readonly otherwise?: string;
+  /**
+   * What to do if the file of a `file` option cannot be read.
+   *
+   * @default - the error only names the file
+   */
+  readonly ifUnreadable?: string;
 }
 
 /** Work that was done after this time is not repeated. So an interrupted run resumes, and a completed one changes nothing. */
@@ -56,7 +63,8 @@ export function variableOf({ name, variable = name }: ScriptOption): string {
 export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): readonly string[] {
   // The arbiter is last in the list, and is not a master.
   const masters = arbiter === undefined ? '$masters' : `\${masters% ${arbiter}}`;
-  const { name, type, otherwise } = option;
+  const { name, type, otherwise, ifUnreadable } = option;
+  const advice = ifUnreadable === undefined ? '' : quoteBashWord(`. ${ifUnreadable}`);
   const variable = variableOf(option);
   const missing =
     otherwise === undefined
@@ -68,7 +76,7 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     masters: `for one in \${${variable}//,/ }; do case " ${masters}  " in *" $one "*) ;; *) refuse "--${name}: $one is not one of ${masters}" ;; esac; done`,
     address: `if [[ ! $${variable} =~ ^[a-z0-9][a-z0-9.-]*$ ]]; then refuse "--${name}: $${variable} is not an address"; fi`,
     file: [
-      `if [ ! -r "$${variable}" ]; then refuse "--${name}: $${variable} cannot be read"; fi`,
+      `if [ ! -r "$${variable}" ]; then refuse "--${name}: $${variable} cannot be read"${advice}; fi`,
       `is_known "$(dirname "$${variable}")/format" || refuse "--${name}: $${variable} has a newer format than this script supports. Use the runbooks of the newer kvorum"`,
     ].join('\n'),
     folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $${variable} is not a directory"; fi`,

@@ -164,6 +164,14 @@ test('if a later master fails, only that one is rolled back, and the run stays o
   expect([world.find('stored'), isOpenRun(world.find('runbook.journal')!)]).toEqual([`${settings(4)}\n`, true]);
 });
 
+test('a run whose file has left the output says how to get it back', async () => {
+  expect(await world.run(script)).toMatchObject({
+    code: 10,
+    stderr: expect.stringContaining(`config.yaml cannot be read. If you have changed /${EDITED} in the program`),
+  });
+  expect(world.changes).toEqual([]);
+});
+
 test('the placeholder of a preview is not delivered', async () => {
   expect(await run('new', '<secret:env:TOKENS>')).toMatchObject({
     code: 10,

@@ -40,6 +40,8 @@ export function copyNewFiles(
       type: 'file',
       help: text('the new content of {path} (default: {source} in the output)', { path, source }),
       otherwise: `$(dirname "$0")/../${source}`,
+      // The synth keeps the script of an unfinished run, but only the program has the file's content.
+      ifUnreadable: `If you have changed ${path} in the program during this run, revert that edit, run the synth, and finish this run first`,
     })),
     opening: files.length === 0 ? '' : BASH.lines('reject_preview', { sources }),
     steps: numbered.map(({ number, variable, ...file }): Step => {
