@@ -52,16 +52,20 @@ validate_installed_hosts() {
 
 # examine HOST: runs the checks that the caller has put into `checks_of`.
 examine() {
-  local in_time=(timeout "$(answer_limit 180)") findings=$work/$1.findings peers=() missing
+  local in_time=(timeout "$(answer_limit 180)") findings=$work/$1.findings peers=() missing service
   if [[ ${checks_of[$1]} = *firewall* ]]; then mapfile -t peers < <(list_peers "$1"); fi
   {
     echo "before $(date +%s)"
     call "$1" examine_host "${check_profile[$1]}" "$has_installer" "${state[$1]}" "${address[$1]}" "${checks_of[$1]}" "${peers[@]}"
     echo "after $(date +%s)"
   } > "$findings"
-  # The installer does not run apt on a host that has all its packages.
-  if grep -qE '^(fail|warn) apt ' "$findings" && missing=$(run_installer "$1" diff '--only=package *') && [[ $missing != *'package '* ]]; then
+  grep -qE '^(fail apt|warn apt|time-service) ' "$findings" && missing=$(run_installer "$1" diff '--only=package *') || return 0
+  if [[ $missing != *'package '* ]]; then
+    # The installer does not run apt on a host that has all its packages.
     grep -vE '^(fail|warn) apt ' "$findings" > "$findings.new" && mv "$findings.new" "$findings"
+  elif [[ $missing = *'package systemd-timesyncd'* ]] && service=$(grep -m 1 '^time-service ' "$findings"); then
+    echo "fail apt the package ${service#* } conflicts with systemd-timesyncd, which TimeSync installs." \
+      "Remove TimeSync from this host's parts, or run: apt-get remove ${service#* }" >> "$findings"
   fi
 }
 

@@ -98,8 +98,19 @@ examine_image() {
   fi
 }
 
-# An update of only the Release files, in a temporary directory and without hooks, fails for the same sources as the installer's.
 examine_apt() {
+  examine_apt_sources
+  print_time_service
+}
+
+# The packages of time services conflict with each other. host-checks.sh finds out whether the installer needs another one.
+print_time_service() {
+  dpkg-query --show --showformat '${db:Status-Status} ${Package} ${Provides}\n' 2> /dev/null |
+    awk '$1 == "installed" && $2 != "systemd-timesyncd" && / time-daemon(,|$)/ { print "time-service", $2 }'
+}
+
+# An update of only the Release files, in a temporary directory and without hooks, fails for the same sources as the installer's.
+examine_apt_sources() {
   local directory output code lists=(/var/lib/apt/lists/*Release*)
   local advice="Correct or remove that source in /etc/apt/sources.list or /etc/apt/sources.list.d, until \`apt-get update\` succeeds"
   directory=$(mktemp -d) && chmod 755 "$directory" && mkdir -p "$directory/lists/partial" || return 0

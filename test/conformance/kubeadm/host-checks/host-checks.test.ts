@@ -2,8 +2,10 @@
 import { spawnSync } from 'node:child_process';
 
 import { SecretValue } from 'kvorum';
+import type { ExistingHostsProps } from 'kvorum';
 import { ContainerRuntime, KubernetesPrograms, KubernetesVersion } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
+import { TimeSync } from 'kvorum/machine';
 
 import { describeConformance, judge } from '../../../judges/shared';
 import { silentStderr } from '../../../support/stderr';
@@ -17,8 +19,8 @@ describeConformance('the host checks', { judges: ['nft', 'curl', 'openssl', 'she
   afterAll(() => hosts.remove());
 
   /** Runs a script. `found` has `LEVEL HOST CHECK` for each finding, and any other output as it is. */
-  async function check(script: string, props: Partial<KubeadmProps> = {}) {
-    const { code, stdout, stderr } = await hosts.run(script, props);
+  async function check(script: string, props: Partial<KubeadmProps> = {}, hostProps: Partial<ExistingHostsProps> = {}) {
+    const { code, stdout, stderr } = await hosts.run(script, props, hostProps);
     const text = stdout + stderr;
     const lines = text.split('\n').filter((line) => !['', 'Nothing was changed.'].includes(line));
     const found = lines.map((line) => line.replace(/^(\w+): (\w+): .* \[skipChecks: ([\w-]+)\]$/, '$1 $2 $3'));
@@ -289,5 +291,16 @@ describeConformance('the host checks', { judges: ['nft', 'curl', 'openssl', 'she
     );
     expect(found).toEqual(['error m1 docker', 'error m2 apt', 'warning m3 apt']);
     expect(text).toContain("m2: apt-get update fails: The repository 'cdrom://Debian trixie Release' does not have");
+  });
+
+  it('report a time service only if TimeSync cannot keep it', async () => {
+    const services = Object.entries({ m1: 'ntpsec', m2: 'chrony', m3: 'systemd-timesyncd' }).map(
+      ([host, name]) => `stub ${host} systemctl; add_packages ${host} $'${name}\\nProvides: time-daemon'`,
+    );
+    const script = `${services.join('\n')}; check_hosts`;
+    const { found, text } = await check(script, {}, { parts: [new TimeSync({ servers: ['ntp.example.org'] })] });
+    expect(found).toEqual(['error m1 apt']);
+    expect(text).toContain('or run: apt-get remove ntpsec');
+    expect(await check(script)).toMatchObject({ code: 0, found: [] });
   });
 });
