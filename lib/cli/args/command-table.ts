@@ -31,7 +31,7 @@ const runOptions = {
   wait: {
     type: 'string',
     value: 'SECONDS',
-    description: 'how long each wait for a host or a condition may take (default: up to 3600)',
+    description: 'how long to wait for a host or a condition (default: up to 3600); some limits can only be raised',
   },
   timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
 } as const;

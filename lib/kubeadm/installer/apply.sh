@@ -41,7 +41,7 @@ fail() {
 }
 
 # run_installer HOST MODE OPTION...
-run_installer() { on "$@" < "hosts/$1/install.sh"; }
+run_installer() { on "$@" ${KVORUM_WAIT:+"--wait=$KVORUM_WAIT"} < "hosts/$1/install.sh"; }
 
 # @includes@
 

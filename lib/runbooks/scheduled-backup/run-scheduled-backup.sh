@@ -1,6 +1,7 @@
 # Each is NAMESPACE/NAME. An empty namespace is that of the kubectl context.
 cron_jobs=(@all@)
 is_new_cluster='' start_timeout=300
+if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]]; then start_timeout=$KVORUM_WAIT; fi
 while [ $# -gt 0 ]; do
   if [ "$1" = --new-cluster ]; then
     is_new_cluster=yes cron_jobs=(@at_creation@)
@@ -54,6 +55,7 @@ wait_for_job() {
     elif [ $((SECONDS - last_progress)) -ge "$start_timeout" ]; then
       # Otherwise it would start after the fix, at the same time as the next attempt.
       in_namespace delete job "$job" --wait=false --ignore-not-found
+      tell 'Timed out after %s seconds%s' "$start_timeout" . >&2
       tell 'The backup %s cannot run: %s' "$job" "$obstacle" >&2
       return 1
     elif [ "$obstacle" != "$shown" ]; then

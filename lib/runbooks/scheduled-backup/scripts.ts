@@ -56,7 +56,7 @@ export function renderRunScript(cluster: string, all: readonly string[], atCreat
     '',
     '  run-scheduled-backup.sh [--start-timeout SECONDS] [--cron-job NS/NAME] [--new-cluster]',
     '',
-    '  --start-timeout SECONDS  how long a Pod may be blocked, for example by a missing image or Secret (default 300)',
+    '  --start-timeout SECONDS  how long a Pod may be blocked, for example by a missing image or Secret (default: KVORUM_WAIT, or 300)',
     '  --cron-job NS/NAME       run only this CronJob, given with its namespace',
     '  --new-cluster            skip backups that are suspended, or cannot run in a new cluster yet',
     '  --lang ru                print messages in Russian (the default if LANG is Russian)',

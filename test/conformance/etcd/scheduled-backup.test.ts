@@ -135,6 +135,12 @@ ${backupQuestions(folder())}`;
     expect(await admin('get jobs -o name')).toBe('');
   });
 
+  it('takes its time limit from kvorum apply --wait', async () => {
+    const running = run('bash', ['run.sh'], { cwd: folder(), env: { KVORUM_KUBECTL: './kubectl', KVORUM_WAIT: '1' } });
+    await addPod(await newJob(), { prepare: { waiting: { message: 'the image is missing' } } });
+    expect(await running).toMatchObject({ code: 1, stderr: expect.stringContaining('Timed out after 1 seconds') });
+  });
+
   it('is reported after two missed runs, unless a run is in progress', async () => {
     expect([await ask(5 * HOUR), await ask(13 * HOUR)]).toEqual([undefined, expect.stringMatching(/^missed 2\S+Z$/)]);
     await admin('patch cronjob etcd-backup -p {"spec":{"suspend":true,"schedule":"@every\\u00205m"}}');

@@ -204,6 +204,7 @@ describe('a new cluster', () => {
     expect(await apply(create('--wait', seconds))).toMatchObject({ code: 0 });
     expect(read('timeouts')).toEqual(timeouts);
     expect(read('log')).toEqual(expect.arrayContaining(['create m1', 'join m3', 'join w1']));
+    expect(read('commands').join()).toMatch(new RegExp(`-- install [^;]*--wait=${seconds};`));
   });
 
   it.each([[['--wait']], [['--wait', '5m']], [['--wait', '0']]])('rejects %j', async (args) => {

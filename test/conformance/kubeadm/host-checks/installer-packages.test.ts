@@ -49,4 +49,20 @@ describeConformance("the installer's packages", { judges: ['nft', 'openssl'] }, 
     // The mirror has no packages.
     expect([code, stderr]).toEqual([7, expect.stringContaining('Unable to locate package openssl')]);
   });
+
+  it.each([
+    ['apt-get -c /hook.conf update', 'apt is still locked: E: Could not get lock /var/lib/apt/lists/lock'],
+    ['flock /run/kvorum-install.lock sh /hold', 'another installer is still running'],
+  ])('time out after --wait while `%s` runs', async (holder, reason) => {
+    const { code, stderr } = await hosts.run(
+      `put w1 /hold 'touch /locked; sleep infinity'; put w1 /hook.conf 'APT::Update::Pre-Invoke { "sh /hold"; };'
+      on w1 '${holder}' > /dev/null 2>&1 &
+      until on w1 'test -e /locked'; do sleep 0.1; done
+      ${installer('w1', "install '--only=package openssl' --wait=1")}`,
+    );
+    expect([code, stderr]).toEqual([
+      1,
+      expect.stringContaining(`timed out after 1 s, and --wait allows more: ${reason}`),
+    ]);
+  });
 });

@@ -69,7 +69,7 @@ fail() {
 }
 
 # run_installer HOST MODE OPTION...
-run_installer() { on "$@" < "hosts/$1/install.sh"; }
+run_installer() { on "$@" ${KVORUM_WAIT:+"--wait=$KVORUM_WAIT"} < "hosts/$1/install.sh"; }
 
 # --- SSH
 
@@ -975,8 +975,19 @@ examine_image() {
   fi
 }
 
-# An update of only the Release files, in a temporary directory and without hooks, fails for the same sources as the installer's.
 examine_apt() {
+  examine_apt_sources
+  print_time_service
+}
+
+# The packages of time services conflict with each other. host-checks.sh finds out whether the installer needs another one.
+print_time_service() {
+  dpkg-query --show --showformat '${db:Status-Status} ${Package} ${Provides}\n' 2> /dev/null |
+    awk '$1 == "installed" && $2 != "systemd-timesyncd" && / time-daemon(,|$)/ { print "time-service", $2 }'
+}
+
+# An update of only the Release files, in a temporary directory and without hooks, fails for the same sources as the installer's.
+examine_apt_sources() {
   local directory output code lists=(/var/lib/apt/lists/*Release*)
   local advice="Correct or remove that source in /etc/apt/sources.list or /etc/apt/sources.list.d, until \`apt-get update\` succeeds"
   directory=$(mktemp -d) && chmod 755 "$directory" && mkdir -p "$directory/lists/partial" || return 0
@@ -1055,16 +1066,20 @@ validate_installed_hosts() {
 
 # examine HOST: runs the checks that the caller has put into `checks_of`.
 examine() {
-  local in_time=(timeout "$(answer_limit 180)") findings=$work/$1.findings peers=() missing
+  local in_time=(timeout "$(answer_limit 180)") findings=$work/$1.findings peers=() missing service
   if [[ ${checks_of[$1]} = *firewall* ]]; then mapfile -t peers < <(list_peers "$1"); fi
   {
     echo "before $(date +%s)"
     call "$1" examine_host "${check_profile[$1]}" "$has_installer" "${state[$1]}" "${address[$1]}" "${checks_of[$1]}" "${peers[@]}"
     echo "after $(date +%s)"
   } > "$findings"
-  # The installer does not run apt on a host that has all its packages.
-  if grep -qE '^(fail|warn) apt ' "$findings" && missing=$(run_installer "$1" diff '--only=package *') && [[ $missing != *'package '* ]]; then
+  grep -qE '^(fail apt|warn apt|time-service) ' "$findings" && missing=$(run_installer "$1" diff '--only=package *') || return 0
+  if [[ $missing != *'package '* ]]; then
+    # The installer does not run apt on a host that has all its packages.
     grep -vE '^(fail|warn) apt ' "$findings" > "$findings.new" && mv "$findings.new" "$findings"
+  elif [[ $missing = *'package systemd-timesyncd'* ]] && service=$(grep -m 1 '^time-service ' "$findings"); then
+    echo "fail apt the package ${service#* } conflicts with systemd-timesyncd, which TimeSync installs." \
+      "Remove TimeSync from this host's parts, or run: apt-get remove ${service#* }" >> "$findings"
   fi
 }
 

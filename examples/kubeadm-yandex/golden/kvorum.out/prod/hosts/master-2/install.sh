@@ -9,6 +9,7 @@
 # An item is a path, `package NAME` or `unit NAME`. `--only=PATTERN` and `--skip=PATTERN` select items. For files that match
 # `--loose=PATTERN`, differences in quotes, white space and permissions do not count. All options can be repeated.
 # With `--entries`, `diff` adds a tab and the machine config entry that each item belongs to.
+# `--wait=SECONDS` is how long `install` waits for apt's locks (default 600) and for another installer (default 900).
 #
 # It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
 # run that the program no longer has. If such a file has replaced one of the system, the original is put back.
@@ -22,7 +23,8 @@ readonly PENDING=/var/lib/kvorum/changed-files
 readonly INSTALLED=/var/lib/kvorum/installed-files
 # The previous version of each file that was replaced.
 readonly REPLACED=/var/lib/kvorum/replaced
-readonly APT_LOG=/var/log/kvorum-apt.log APT_LOCK_SECONDS=600
+readonly APT_LOG=/var/log/kvorum-apt.log
+apt_lock_seconds=600 installer_lock_seconds=900
 only=() skip=() loose=() paths=() shows_entries=false entry=
 
 # --- files that leave the program
@@ -990,6 +992,9 @@ fail() {
   exit 1
 }
 
+# time_out SECONDS REASON
+time_out() { fail "timed out after $1 s, and --wait allows more: $2"; }
+
 warn() { echo "warning: $*" >&2; }
 
 # matches ITEM PATTERN...
@@ -1127,13 +1132,15 @@ has_package() { [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$1" 2
 # run_apt ARGUMENT...: waits while another process, such as the daily update, holds one of apt's locks. apt's own option for that
 # covers neither its package lists nor its archives.
 run_apt() {
-  local start deadline=$((SECONDS + APT_LOCK_SECONDS))
+  local start deadline=$((SECONDS + apt_lock_seconds))
   while true; do
     start=$(wc -c < "$APT_LOG")
     # Without --force-confold, dpkg asks about a config file that is already there, and fails.
     if apt-get --quiet --yes -o Dpkg::Options::=--force-confold "$@" >> "$APT_LOG" 2>&1; then return; fi
-    if [[ $(tail -c "+$((start + 1))" "$APT_LOG") != *'Could not get lock'* ]] || ((SECONDS >= deadline)); then
+    if [[ $(tail -c "+$((start + 1))" "$APT_LOG") != *'Could not get lock'* ]]; then
       fail "apt-get failed: $(tail -n 5 "$APT_LOG")"
+    elif ((SECONDS >= deadline)); then
+      time_out "$apt_lock_seconds" "apt is still locked: $(grep 'Could not get lock' "$APT_LOG" | tail -n 1)"
     fi
     sleep 2
   done
@@ -1228,7 +1235,7 @@ keep_record() {
 }
 
 parse_arguments() {
-  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN] [--entries]'
+  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN] [--entries] [--wait=SECONDS]'
   mode=${1:-}
   [[ $mode = diff || $mode = install ]] || fail "$usage"
   for option in "${@:2}"; do
@@ -1237,9 +1244,11 @@ parse_arguments() {
       --only=*) only+=("${option#*=}") ;;
       --skip=*) skip+=("${option#*=}") ;;
       --loose=*) loose+=("${option#*=}") ;;
+      --wait=*) apt_lock_seconds=${option#*=} installer_lock_seconds=${option#*=} ;;
       *) fail "$usage" ;;
     esac
   done
+  [[ $apt_lock_seconds =~ ^[1-9][0-9]{0,8}$ ]] || fail "--wait needs a whole number of seconds, not $apt_lock_seconds"
 }
 
 main() {
@@ -1247,7 +1256,7 @@ main() {
   if [ "$mode" = install ]; then
     # The installer of an interrupted run may still be at work.
     exec 9> /run/kvorum-install.lock
-    flock --timeout 900 9 || fail 'another installer is still running'
+    flock --timeout "$installer_lock_seconds" 9 || time_out "$installer_lock_seconds" 'another installer is still running'
     keep_record
   fi
   read_origins
