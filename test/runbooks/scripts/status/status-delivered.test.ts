@@ -147,7 +147,7 @@ test('an upgrade records what it changes, and a restart of etcd does not', () =>
 test('a step records what it changes, even if it ends early', () => {
   const [step] = planOf(Operation.repairApiServer(), kubeadmShape(3)).steps;
   const commands = [{ on: 'host', run: `echo 'maxPods: 50' > /${CONFIG}\nexit` }] as const;
-  const [command] = withRecord({ ...step!, commands }).commands;
+  const [command] = withRecord({ ...step!, commands, changesHost: true }).commands;
   const lines = command !== undefined && 'run' in command ? command.run : '';
   execFileSync('bash', ['-s'], { input: lines.replace(/\/(etc|var\/lib)\//g, `${world.path(`disks/${AT}`)}$&`) });
   const record = 'var/lib/kvorum/delivered';
@@ -155,4 +155,10 @@ test('a step records what it changes, even if it ends early', () => {
     world.read(AT, `${record}/copies${world.path(`disks/${AT}`)}/${CONFIG}`),
     world.read(AT, `${record}/before`),
   ]).toEqual(['maxPods: 50\n', undefined]);
+});
+
+test('a step that only reads a delivered file keeps no record', () => {
+  const [step] = planOf(Operation.repairApiServer(), kubeadmShape(3)).steps;
+  const commands = [{ on: 'host', run: `cat /${CONFIG}` }] as const;
+  expect(withRecord({ ...step!, commands, changesHost: false }).commands).toEqual(commands);
 });
