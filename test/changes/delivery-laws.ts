@@ -48,7 +48,8 @@ export function deliveryProblems(from: ProgramOutput, to: ProgramOutput): readon
   ];
 }
 
-function changedPaths(from: ProgramOutput, to: ProgramOutput): readonly string[] {
+/** The files that differ between two outputs, or that only one has. */
+export function changedPaths(from: ProgramOutput, to: ProgramOutput): readonly string[] {
   const textsOf = ({ rendered }: ProgramOutput): ReadonlyMap<string, string> =>
     new Map(rendered.map(({ folder, path, text }) => [`${folder}/${path}`, text]));
   const before = textsOf(from);

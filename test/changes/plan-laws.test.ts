@@ -20,10 +20,11 @@ import { inCloud, ofKubeadm, onHosts } from '../cluster/deployed-programs';
 import { classOf, OBJECT_KINDS } from '../conformance/deckhouse/object-kinds';
 import { text, TEXTS } from '../conformance/random-texts';
 import { fitting } from '../conformance/random-values';
+import { debianCluster } from '../kubeadm/debian-cluster';
 import { cases, runs } from '../support/seed';
 import { silentStderr } from '../support/stderr';
 import { cluster } from '../yandex/cloud-cluster';
-import { deliveryProblems } from './delivery-laws';
+import { changedPaths, deliveryProblems } from './delivery-laws';
 
 silentStderr();
 
@@ -91,6 +92,12 @@ const KUBEADM: Readonly<Record<keyof KubeadmProps, Partial<KubeadmProps>>> = {
   certSANs: { certSANs: ['api.example.org'] },
   kubelet: { kubelet: { maxPods: 200 } },
   hardening: { hardening: true },
+  oidc: { oidc: { issuerUrl: 'https://login.example.org', clientId: 'kubernetes' } },
+  hostsFile: { hostsFile: 'masters' },
+  ignorePreflightErrors: { ignorePreflightErrors: ['NumCPU'] },
+  // These change how scripts work, and nothing in the cluster: see their test below.
+  maxUnavailable: {},
+  skipChecks: {},
   // These need an audit policy and another system: see test/kubeadm/option-changes.test.ts.
   auditLog: {},
   masterReboots: {},
@@ -198,6 +205,16 @@ describe.each(PROGRAMS)('props of %s: the plan is empty only if the output is th
     expect(changesBetween(make({}), make(change as object))).not.toHaveLength(0);
   });
 });
+
+it.each<Partial<KubeadmProps>>([{ maxUnavailable: 2 }, { skipChecks: ['registry'] }])(
+  '%j changes apply.sh, and neither a host nor the plan',
+  (props) => {
+    const before = outputOf((app) => void debianCluster(app))!;
+    const after = outputOf((app) => void debianCluster(app, props))!;
+    expect(changedPaths(before, after)).toEqual(['files/lab/apply.sh', 'files/lab/shape.json', 'files/report.json']);
+    expect(compareClusters(before.record, after.record)).toEqual([]);
+  },
+);
 
 describe('each field of an object', () => {
   const release = DeckhouseRelease.V1_76;
