@@ -207,12 +207,12 @@ describe.each(PROGRAMS)('props of %s: the plan is empty only if the output is th
 });
 
 it.each<Partial<KubeadmProps>>([{ maxUnavailable: 2 }, { skipChecks: ['registry'] }])(
-  '%j changes apply.sh, and neither a host nor the plan',
+  '%j changes apply.sh, and leaves nothing to deliver',
   (props) => {
     const before = outputOf((app) => void debianCluster(app))!;
     const after = outputOf((app) => void debianCluster(app, props))!;
     expect(changedPaths(before, after)).toEqual(['files/lab/apply.sh', 'files/lab/shape.json', 'files/report.json']);
-    expect(compareClusters(before.record, after.record)).toEqual([]);
+    expect(compareClusters(before.record, after.record)).toMatchObject([{ subject: 'lab/apply.sh', delivery: 'none' }]);
   },
 );
 
