@@ -11,6 +11,7 @@ import {
   KeepalivedService,
   VrrpInstance,
 } from '../../../lib/balancer';
+import { INTERFACE_FILE } from '../../../lib/balancer/keepalived/found-interface';
 import { MachineOs } from '../../../lib/machine';
 import { HAPROXY_RELEASES, haproxyFaults, keepalivedFaults } from '../../judges/balancer';
 import { TestCa } from '../../judges/certificates';
@@ -87,9 +88,12 @@ describeConformance(
     });
 
     it.each(files('keepalived.conf'))('keepalived accepts %s', async (path) => {
-      const text = readFileSync(join(examples, path), 'utf8');
+      // Without a given interface, the host writes this file.
+      const found = join(folder, 'interface.conf');
+      writeFileSync(found, 'interface enp1s0\n');
+      const text = readFileSync(join(examples, path), 'utf8').replace(INTERFACE_FILE, found);
       // The interface has to exist.
-      const [, name = ''] = /^ +interface (\S+)$/m.exec(text) ?? [];
+      const [, name = 'enp1s0'] = /^ +interface (\S+)$/m.exec(text) ?? [];
       expect(await keepalivedFaults(folder, text, [name])).toBe('');
     });
 
