@@ -142,11 +142,16 @@ export const COMMANDS = {
   check: {
     positionals: '[FILE | DIR | -]...',
     completes: 'files',
-    summary: 'find problems in the files of an existing cluster, without a program',
+    summary: 'find problems in a running cluster or its files, without a program',
     details:
       'It reads manifests, dhctl files, audit policies, and kubeadm, haproxy, keepalived, Butane and Ignition configs. ' +
-      'All files together are one cluster. The default is the working folder; - reads standard input.',
+      'All files together are one cluster. Without --context, the default is the working folder; - reads standard input.',
     options: {
+      context: {
+        type: 'string',
+        value: 'NAME',
+        description: 'check the cluster of this context, which is only read, with kubectl get',
+      },
       ...versions,
       exclude,
       exists: {
@@ -167,7 +172,7 @@ export const COMMANDS = {
         choices: ['error', 'warning'],
         description: 'fail on findings of this level or above (default error)',
       },
-      verbose: { type: 'boolean', description: 'list everything that was not checked' },
+      verbose: { type: 'boolean', description: 'list every repeated warning, and everything that was not checked' },
       json,
       sarif: { type: 'boolean', description: 'print the result as SARIF 2.1.0, for code scanning' },
     },

@@ -4,6 +4,7 @@ import { counted } from '../../core/errors/format';
 import { checkFiles, versionLines } from '../../existing/check/check-files';
 import { formatUnchecked } from '../../existing/check/unchecked';
 import { Inventory } from '../../existing/inventory';
+import { readCluster } from '../../tools/import/running-cluster';
 import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import { checkVersions, inputFiles, sortFindings } from '../args/existing-input';
@@ -18,10 +19,12 @@ export function check({ positionals, values }: Args<'check'>, out: TextSink, err
   const unnamed = values.exists?.find((identity) => !/^\w+\/./.test(identity));
   if (unnamed !== undefined)
     throw new UsageError(`--exists requires a kind and a name, such as SSHCredentials/caps: ${unnamed}`);
+  const { context } = values;
+  if (context === '') throw new UsageError('--context requires the name of a context');
   checkVersions(values);
   const accepted = Object.keys(reasonsOf(values.acknowledge ?? []));
-  const files = inputFiles(positionals.length === 0 ? ['.'] : positionals, values.exclude);
-  const inventory = new Inventory(files);
+  const files = inputFiles(positionals.length === 0 && context === undefined ? ['.'] : positionals, values.exclude);
+  const inventory = new Inventory([...(context === undefined ? [] : [readCluster(context).file]), ...files]);
   const verdict = checkFiles(inventory, values);
   const all = sortFindings(verdict.problems);
   const refused = all.find((one) => accepted.includes(one.code) && !one.isAcknowledgeable);

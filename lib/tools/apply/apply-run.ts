@@ -2,7 +2,7 @@ import { join } from 'node:path';
 
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
 import { CommandError } from '../system/errors';
-import { CALL_SECONDS, Kubectl, kubectlCommand } from '../system/kubectl';
+import { Kubectl } from '../system/kubectl';
 import { takePidFile } from '../system/pid-file';
 import type { Ask } from '../system/question';
 import type { TextSink } from '../system/text-sink';
@@ -63,7 +63,7 @@ export class ApplyRun {
   public readonly locks: MasterLocks;
   public readonly api: ApiAccess;
   /** Leads to the cluster once `api` has connected. */
-  public readonly kubectl = new Kubectl(undefined, CALL_SECONDS, kubectlCommand());
+  public readonly kubectl = new Kubectl(undefined);
   /** Whether the run has started a step. */
   public hasStarted = false;
   /** Whether the run has written the lock. */

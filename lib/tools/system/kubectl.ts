@@ -21,6 +21,20 @@ export interface KubectlAnswer {
   readonly forbiddenNames?: readonly string[];
 }
 
+/** The body of a response, or the reason why there is none. */
+export type RawAnswer =
+  { readonly text: string; readonly reason?: undefined } | { readonly text?: undefined; readonly reason: string };
+
+/** The result of one call of kubectl. */
+interface Call {
+  /** The exit code. Null if kubectl did not start or did not finish. */
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** Why the call failed, if it did. */
+  readonly reason: string;
+}
+
 /** The objects to read. */
 export interface ObjectQuery {
   /** The resource or kind, as kubectl takes it: `nodes`, `NodeGroup.v1.deckhouse.io`. */
@@ -42,6 +56,7 @@ const REFUSALS: readonly (readonly [KubectlRefusal, RegExp])[] = [
 
 /** The default time limit of one call, in seconds. */
 export const CALL_SECONDS = 60;
+const RAW_SECONDS = 10;
 const FORBIDDEN_NAME = / "([^"\n]+)" is forbidden: User /g;
 const MOST_BYTES = 2 ** 29;
 
@@ -61,7 +76,7 @@ export class Kubectl {
   public constructor(
     private readonly context: string | undefined,
     private readonly seconds = CALL_SECONDS,
-    private readonly command: readonly string[] = ['kubectl'],
+    private readonly command: readonly string[] = kubectlCommand(),
   ) {}
 
   /**
@@ -82,6 +97,16 @@ export class Kubectl {
     ];
     const what = [...(allNamespaces ? ['--all-namespaces'] : []), '--', resource, ...names];
     return this.ask([...words, ...what], `read the ${[resource, ...names.slice(0, 1)].join(' ')}`);
+  }
+
+  /**
+   * Sends a GET request for a path, such as `/version`. It never throws.
+   *
+   * @param seconds The time limit. It is short, because the server may pass the request on to a node that is down.
+   */
+  public getRaw(path: string, seconds = RAW_SECONDS): RawAnswer {
+    const { status, stdout, reason } = this.call(['get', '--raw', path], '', seconds);
+    return status === 0 ? { text: stdout } : { reason };
   }
 
   /**
@@ -107,25 +132,29 @@ export class Kubectl {
     return this.ask(words, `write a ${String(object.kind)}`, JSON.stringify(object), () => []);
   }
 
-  private ask(words: readonly string[], task: string, input = '', parse = objectsIn): KubectlAnswer {
-    const { context, seconds } = this;
+  private call(words: readonly string[], input: string, seconds: number): Call {
     // With --request-timeout, kubectl would not use the service account of its Pod (kubernetes/kubernetes#93474).
-    const common = context === undefined ? [] : ['--context', context];
+    const common = this.context === undefined ? [] : ['--context', this.context];
     const timeout = Math.ceil(seconds * 1000);
     const options = { encoding: 'utf8', env: process.env, input, timeout, maxBuffer: MOST_BYTES } as const;
     const [program = '', ...args] = [...this.command, ...common, ...words];
     const { status, stdout, stderr, error } = spawnSync(program, args, options);
-    const problem = (reason: string): CommandError =>
-      new CommandError(`kubectl cannot ${task} of ${context ?? 'the current context'}: ${reason}`);
+    const unfinished = (reason: string): Call => ({ status: null, stdout: '', stderr: '', reason });
     const failure: NodeJS.ErrnoException | undefined = error;
-    if (failure?.code === 'ETIMEDOUT') throw problem(`there was no answer within ${seconds} s`);
-    if (status === null) throw problem(error?.message ?? 'it was killed');
+    if (failure?.code === 'ETIMEDOUT') return unfinished(`there was no answer within ${seconds} s`);
+    if (status === null) return unfinished(error?.message ?? 'it was killed');
+    return { status, stdout, stderr, reason: stderr.trim().split('\n').at(-1) ?? '' };
+  }
+
+  private ask(words: readonly string[], task: string, input = '', parse = objectsIn): KubectlAnswer {
+    const { status, stdout, stderr, reason } = this.call(words, input, this.seconds);
+    const problem = (why: string): CommandError =>
+      new CommandError(`kubectl cannot ${task} of ${this.context ?? 'the current context'}: ${why}`);
     if (status === 0) {
       const objects = parse(stdout);
       if (objects === undefined) throw problem('it printed no JSON');
       return { objects };
     }
-    const reason = stderr.trim().split('\n').at(-1) ?? '';
     const [refusal] = REFUSALS.find(([, pattern]) => pattern.test(stderr)) ?? [];
     if (refusal === undefined) throw problem(reason);
     // kubectl goes on after a forbidden name, and prints the others.
