@@ -326,7 +326,9 @@ function runbooksOf(
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOfMasters(plan),
     ...(typeof own?.props.kubeProxy === 'string' && { kubeProxyMode: own.props.kubeProxy }),
-    ...('secrets' in props ? {} : deployedFolders(props, deployed)),
+    ...('secrets' in props
+      ? {}
+      : { ...deployedFolders(props, deployed), nodeRegistration: props.nodeRegistration, patches: props.patches }),
   });
   runbooks._controlPlane = own && installedControlPlane(own, deployed);
   return runbooks;

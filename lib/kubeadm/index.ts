@@ -23,6 +23,7 @@ export type {
   KubeadmProxy,
   KubeadmVolume,
 } from './existing/props';
+export type { KubeadmNodeRegistration, KubeadmNodeRegistrations } from './runbooks/node-registration';
 export { ClusterNetwork } from './network/cluster-network';
 export type { ClusterNetworkOptions, NoClusterNetworkOptions } from './network/cluster-network';
 export type { FlannelOptions } from './network/flannel';

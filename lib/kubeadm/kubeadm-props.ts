@@ -1,4 +1,4 @@
-import { ANY_LABEL, LABEL_PATTERN, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
+import { FLAG_NAME, ANY_LABEL, LABEL_PATTERN, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import {
   either,
   flag,
@@ -358,11 +358,6 @@ export interface KubeadmProps {
 /** Props with the software that follows from the operating system. */
 export type FilledKubeadmProps = KubeadmProps & Required<Pick<KubeadmProps, 'programs' | 'runtime'>>;
 
-/** The format of a flag name. */
-export const FLAG_NAME = {
-  pattern: /^[a-z][a-z0-9-]*$/,
-  form: 'a name without hyphens in front, for example event-ttl',
-};
 /** A flag value ends up in a manifest and in a systemd environment file. */
 const FLAG_VALUE = {
   // eslint-disable-next-line no-control-regex -- control characters are what is left out

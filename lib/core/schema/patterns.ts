@@ -76,3 +76,9 @@ export const PLAIN_PATH_PATTERN: TextPattern = {
   form: 'an absolute path of letters, digits and . _ @ + = -, without `.` or `..` parts, for example /var/backups/etcd',
   maxLength: 1024,
 };
+
+/** The format of a flag name. */
+export const FLAG_NAME = {
+  pattern: /^[a-z][a-z0-9-]*$/,
+  form: 'a name without hyphens in front, for example event-ttl',
+};

@@ -1,6 +1,7 @@
-import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { posix } from 'node:path';
 
+import { omitKeys } from '../../core/schema/fields-at';
+import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import type { ClusterLayout } from '../cluster-plan';
 import type { Document } from '../configuration/cluster-configuration';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
@@ -19,7 +20,7 @@ const POLICY_FLAG = 'audit-policy-file';
 /** The ClusterConfiguration. It gets none of the library's defaults: they would change a working cluster. */
 export function existingConfiguration(plan: ExistingPlan): Document {
   const { props, input, endpoint } = plan;
-  const { kubernetesVersion, controllerManager, scheduler, localEtcd, patches: _, toolImage: __, ...same } = props;
+  const { kubernetesVersion, controllerManager, scheduler, localEtcd, ...others } = props;
   const apiServer = apiServerOf(plan);
   const external = input.etcd?.external;
   return {
@@ -27,7 +28,7 @@ export function existingConfiguration(plan: ExistingPlan): Document {
     kind: 'ClusterConfiguration',
     kubernetesVersion: kubernetesVersion.tag,
     ...(input.endpoint && { controlPlaneEndpoint: `${endpoint.host}:${endpoint.port}` }),
-    ...same,
+    ...omitKeys(others, 'patches', 'nodeRegistration', 'toolImage'),
     ...(apiServer && { apiServer: withFlagList(apiServer) }),
     ...(controllerManager && { controllerManager: withFlagList(controllerManager) }),
     ...(scheduler && { scheduler: withFlagList(scheduler) }),

@@ -1,10 +1,11 @@
-import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
+import { FLAG_NAME, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import type { FieldsOf } from '../../core/schema/schema';
 import { either, flag, jsonObject, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
-import { FLAG_NAME } from '../kubeadm-props';
 import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import { KUBERNETES_VERSION } from '../kubernetes/kubernetes-version';
+import type { KubeadmNodeRegistrations } from '../runbooks/node-registration';
+import { NODE_REGISTRATIONS } from '../runbooks/node-registration';
 
 /** A path on the masters that is mounted into a component's Pod. */
 export interface KubeadmVolume {
@@ -240,11 +241,17 @@ export interface ExistingKubeadmProps {
    */
   readonly caCertificateValidityPeriod?: string;
   /**
-   * The folder on the hosts that you pass to kubeadm as `--patches`. Upgrades and changes of settings apply it.
+   * The folder on the hosts that you pass to kubeadm as `--patches`. Upgrades, joins, repairs and changes of settings apply it.
    *
    * @default - none
    */
   readonly patches?: string;
+  /**
+   * The kubelet flags, CRI socket and taints with which `masters` and `workers` join. Running nodes keep theirs.
+   *
+   * @default - the default of kubeadm
+   */
+  readonly nodeRegistration?: KubeadmNodeRegistrations;
   /**
    * An image with a shell and curl, pinned to a version tag or a digest. Required with `etcd.backup`.
    *
@@ -314,5 +321,6 @@ export const EXISTING_FIELDS: FieldsOf<ExistingKubeadmProps> = {
   certificateValidityPeriod: optional(PERIOD, STORED),
   caCertificateValidityPeriod: optional(PERIOD, STORED),
   patches: optional(text(PLAIN_PATH_PATTERN)),
+  nodeRegistration: optional(NODE_REGISTRATIONS),
   toolImage: optional(text(IMAGE_PATTERN)),
 };

@@ -14,6 +14,8 @@ import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/status/nodes';
 import type { PlannedMarks } from './host-state/node';
 import { hostStatus } from './host-state/status';
+import type { KubeadmNodeRegistrations } from './node-registration';
+import { NODE_REGISTRATIONS } from './node-registration';
 import repairs from './status/repairs.sh';
 import renewalSource from './status/renewal.sh';
 import source from './status/checks.sh';
@@ -60,6 +62,18 @@ export interface KubeadmRunbooksProps {
    * @default 'kubeadm'
    */
   readonly joins?: 'kubeadm' | 'boot';
+  /**
+   * With `joins: 'kubeadm'`: the kubelet flags, CRI socket and taints of hosts that join.
+   *
+   * @default - the default of kubeadm
+   */
+  readonly nodeRegistration?: KubeadmNodeRegistrations;
+  /**
+   * With `joins: 'kubeadm'`: the folder on the hosts with the kubeadm patches that joins and repairs apply.
+   *
+   * @default - there are none
+   */
+  readonly patches?: string;
   /**
    * With `joins: 'boot'`: the script that installs hosts over SSH, as a path in the folder that contains `runbooks/`.
    *
@@ -145,6 +159,8 @@ const PROPS = object<KubeadmRunbooksProps>({
     ),
   ),
   joins: optional(oneOf(['kubeadm', 'boot'])),
+  nodeRegistration: optional(NODE_REGISTRATIONS),
+  patches: optional(text(PLAIN_PATH_PATTERN)),
   installer: optional(text({ pattern: /^[\w-]+(?:\/[\w-]+)*\.sh$/, form: 'a relative path such as apply.sh' })),
   tokenExpires: optional(flag()),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
@@ -169,6 +185,10 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly endpoint: string;
   /** How a new host becomes a member. */
   public readonly joins: 'kubeadm' | 'boot';
+  /** What `kubeadm join` registers a host with. */
+  public readonly nodeRegistration: KubeadmNodeRegistrations;
+  /** The owner's folder of kubeadm patches. Undefined if there is none. */
+  public readonly patches: string | undefined;
   /** The script that installs hosts over SSH. Undefined if there is none. */
   public readonly installer: string | undefined;
   /** The mode of kube-proxy. Undefined for kubeadm's default. */
@@ -193,6 +213,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.kubernetes = kubernetes;
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
+    this.nodeRegistration = given.nodeRegistration ?? {};
+    this.patches = given.patches;
     this.installer = given.installer;
     this.kubeProxyMode = given.kubeProxyMode;
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;

@@ -29,6 +29,7 @@ import { withRecord } from './host-state/compare';
 import { rebuildMasters, replaceMaster, scaleMasters } from './masters/change-masters';
 import { updateMasters } from './masters/update-masters';
 import { moveHosts } from './move-hosts';
+import { PREFLIGHT_CHECKS } from './node-registration';
 import type { ReconfigureControlPlaneProps } from './reconfigure-control-plane';
 import { RECONFIGURE, reconfigureControlPlane } from './reconfigure-control-plane';
 import { removeNodes } from './remove-nodes';
@@ -132,9 +133,7 @@ export const UPGRADE_KUBERNETES = object<UpgradeKubernetesProps>({
   ),
   programs: optional(textField(PLAIN_PATH_PATTERN)),
   patches: optional(textField(PLAIN_PATH_PATTERN)),
-  ignorePreflightErrors: optional(
-    list(textField({ pattern: /^[\w.-]+$/, form: 'the name of a kubeadm preflight check' })),
-  ),
+  ignorePreflightErrors: optional(PREFLIGHT_CHECKS),
   maxUnavailable: optional(integer({ min: 1, max: 1000, unit: 'workers' })),
 });
 

@@ -21,7 +21,8 @@ import { withdraw } from './masters/change-masters';
 import source from './move-hosts.sh';
 import { takeOutNode } from './remove-nodes';
 import { updateBalancers } from './steps/installer-steps';
-import { newMaster, startWorker } from './steps/new-master';
+import { startWorker } from './steps/join';
+import { newMaster } from './steps/new-master';
 
 const BASH = new BashFile(source);
 

@@ -1,11 +1,10 @@
-import { Lock } from '../../changes/lock/lock';
-import { KINDS } from '../../deckhouse/kinds';
 import type { Choices } from '../scaffold/choices';
 import { NEW_PROGRAM } from '../scaffold/choices';
 import type { Versions } from '../scaffold/project-files';
 import { projectFiles, SYNTH_TEST } from '../scaffold/project-files';
 import type { Draft } from './draft';
 import { programText } from './expression';
+import { buildLock } from './imported-lock';
 import type { ImportedProgram } from './imported-program';
 
 /** The project's files: the `kvorum init` scaffold, the imported program, its lock, and the files that it reads. */
@@ -38,25 +37,6 @@ export function importedFiles(
     ...Object.fromEntries(draft.files),
     ...(lock !== undefined && { 'kvorum.lock.json': lock }),
   };
-}
-
-/** The lock records only what was read. A recorded default would make the real value look like a change. */
-function buildLock({ draft, trial }: ImportedProgram): string | undefined {
-  const { name, objects } = draft.input;
-  const shape = trial.text(`${name}/shape.json`);
-  if (shape === undefined) return undefined;
-  const record = Lock.parse(shape).cluster(name)!;
-  const unread = KINDS.filter((table) => !('name' in table) && !objects.some((object) => object.table === table)).map(
-    ({ kind }) => kind,
-  );
-  if (draft.input.verdict.deckhouse?.isGuess === true) unread.push('release');
-  const fields = Object.entries(record.fields).filter(([key]) => !unread.includes(key.split(' ')[0]!));
-  const tracked = Object.entries(record.tracked ?? {}).filter(([kind]) => !unread.includes(kind));
-  return Lock.EMPTY.with(name, {
-    ...record,
-    fields: Object.fromEntries(fields),
-    tracked: Object.fromEntries(tracked),
-  }).toString();
 }
 
 function renderReadme({ input, variables }: Draft): string {

@@ -4,7 +4,7 @@ import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import type { AcceptedSettings } from '../steps/accepted-settings';
 import { useAcceptedSettings } from '../steps/accepted-settings';
-import { kubeadmApi } from '../steps/new-master';
+import { kubeadmApi } from '../steps/join';
 import { checkCredentials, COMPARE_FILES, COMPARE_HOST } from './compare';
 import credentialsSource from './credentials.sh';
 import filesSource from './files.sh';

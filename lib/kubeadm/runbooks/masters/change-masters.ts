@@ -14,7 +14,8 @@ import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { resetWorker } from '../remove-nodes';
 import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
-import { clearHost, joinWorker, newMachine, newMaster, startWorker } from '../steps/new-master';
+import { joinWorker, startWorker } from '../steps/join';
+import { clearHost, newMachine, newMaster } from '../steps/new-master';
 import source from './change-masters.sh';
 
 const BASH = new BashFile(source);

@@ -5,7 +5,7 @@ import { DNS_QUESTIONS } from '../../../runbooks/status/questions';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
-import { kubeadmApi } from '../steps/new-master';
+import { kubeadmApi } from '../steps/join';
 import source from './restore-addon.sh';
 
 const BASH = new BashFile(source);

@@ -1,0 +1,22 @@
+import { Lock } from '../../changes/lock/lock';
+import { KINDS } from '../../deckhouse/kinds';
+import type { ImportedProgram } from './imported-program';
+
+/** The lock records only what was read. A recorded default would make the real value look like a change. */
+export function buildLock({ draft, trial }: ImportedProgram): string | undefined {
+  const { name, objects } = draft.input;
+  const shape = trial.text(`${name}/shape.json`);
+  if (shape === undefined) return undefined;
+  const record = Lock.parse(shape).cluster(name)!;
+  const unread = KINDS.filter((table) => !('name' in table) && !objects.some((object) => object.table === table)).map(
+    ({ kind }) => kind,
+  );
+  if (draft.input.verdict.deckhouse?.isGuess === true) unread.push('release');
+  const fields = Object.entries(record.fields).filter(([key]) => !unread.includes(key.split(' ')[0]!));
+  const tracked = Object.entries(record.tracked ?? {}).filter(([kind]) => !unread.includes(kind));
+  return Lock.EMPTY.with(name, {
+    ...record,
+    fields: Object.fromEntries(fields),
+    tracked: Object.fromEntries(tracked),
+  }).toString();
+}
