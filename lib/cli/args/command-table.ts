@@ -201,6 +201,12 @@ export const COMMANDS = {
         multiple: true,
         description: 'a master (default: from the Nodes, or from haproxy.cfg)',
       },
+      worker: {
+        type: 'string',
+        value: 'NAME=ADDRESS',
+        multiple: true,
+        description: 'a worker that has joined, in addition to those from Nodes and StaticInstances',
+      },
       ...versions,
       exclude,
       ci: {

@@ -13,9 +13,11 @@ import { generateProgram } from '../../tools/import/imported-program';
 import { importedFiles } from '../../tools/import/project';
 import { collectOutcomes, reportText } from '../../tools/import/report';
 import { readCluster } from '../../tools/import/running-cluster';
+import { readKubelets } from '../../tools/import/running-kubelets';
 import type { Choices } from '../../tools/scaffold/choices';
 import { createProject, packageNameFor, requireEmptyFolder } from '../../tools/scaffold/write-project';
 import { CommandError, UsageError } from '../../tools/system/errors';
+import { Kubectl } from '../../tools/system/kubectl';
 import type { TextSink } from '../../tools/system/text-sink';
 import { printableSink } from '../../tools/system/text-sink';
 import { checkVersions, inputFiles, sortFindings } from '../args/existing-input';
@@ -33,7 +35,9 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
     throw new UsageError('there is nothing to import: name files or folders, or a cluster with --context');
   if (context === '') throw new UsageError('--context requires the name of a context');
   checkVersions(values);
-  const masters = (values.master ?? []).map(masterOf);
+  const masters = (values.master ?? []).map((given) => parseHost('master', given));
+  const workers = (values.worker ?? []).map((given) => parseHost('worker', given));
+  requireDistinctWorkers(workers, masters);
   const folder = resolve(into);
   requireEmptyFolder(folder, into, 'kvorum import --into my-cluster');
 
@@ -49,7 +53,17 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
       'nothing was written: the objects above cannot be read, and would be missing from the program; correct the files, or leave them out with --exclude',
     );
   const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
-  const program = generateProgram({ name: packageNameFor(folder), inventory, objects, verdict, masters });
+  const live = objects.filter((object) => inputOf(object) === cluster?.file);
+  const kubelets = readKubelets(new Kubectl(context), verdict.deckhouse === undefined ? live : []);
+  const program = generateProgram({
+    name: packageNameFor(folder),
+    inventory,
+    objects,
+    verdict,
+    masters,
+    workers,
+    kubelets,
+  });
   const { draft } = program;
   if (draft.taken.size + draft.expectedFiles.size === 0)
     throw new CommandError(
@@ -103,10 +117,19 @@ function machineConfigs(inventory: Inventory): readonly string[] {
     : [`machine configs, which \`kvorum butane\` converts where they are: ${names.join(', ')}`];
 }
 
-function masterOf(given: string): ExistingHost {
+function requireDistinctWorkers(workers: readonly ExistingHost[], masters: readonly ExistingHost[]): void {
+  const used = new Set(masters.flatMap(({ name, address }) => [name, address]));
+  for (const { name, address } of workers) {
+    if (used.has(name) || used.has(address))
+      throw new UsageError(`--worker ${name}=${address} repeats the name or the address of another host`);
+    used.add(name).add(address);
+  }
+}
+
+function parseHost(role: 'master' | 'worker', given: string): ExistingHost {
   const [name, address, more] = given.split('=');
   if (DnsName.isSubdomain(name) && Ipv4.isValid(address) && more === undefined) return { name, address };
   throw new UsageError(
-    `--master requires the name of a Node and its IPv4 address, such as master-0=10.0.0.10: ${given}`,
+    `--${role} requires the name of a Node and its IPv4 address, such as ${role}-0=10.0.0.10: ${given}`,
   );
 }

@@ -25,6 +25,8 @@ export interface Difference {
   readonly reason: string | undefined;
 }
 
+/** The reason for a setting that comes from the static Pods. */
+export const ONLY_IN_PODS = 'the static Pods run with it; `kvorum apply` saves it in kubeadm-config';
 const DEFAULT = "the platform's default, written out";
 
 // Each pattern is matched against `IDENTITY PATH`.
@@ -67,10 +69,7 @@ const OF_KUBEADM: readonly (readonly [RegExp, string])[] = [
   [/ apiVersion$/, 'the current version, with flags as lists'],
   [/ kubernetesVersion$/, 'the exact version that the cluster runs'],
   [/ apiServer\.timeoutForControlPlane$/, 'v1beta4 has moved it out of this document'],
-  [
-    / (?:apiServer|controllerManager|scheduler|etcd\.local)\.(?:extra(?:Args\.|Volumes|Envs)|dataDir$)/,
-    'the static Pods run with it, and an upgrade would have dropped it',
-  ],
+  [/ (?:apiServer|controllerManager|scheduler|etcd\.local)\.(?:extra(?:Args\.|Volumes|Envs)|dataDir$)/, ONLY_IN_PODS],
 ];
 
 /** The differences between an object that was read, with its secrets redacted, and the one that the program writes. */

@@ -9,7 +9,7 @@ import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import type { Expression } from './expression';
 import { newOf } from './expression';
-import { importedMasters, nodesOf } from './hosts';
+import { importedMasters, importedWorkers, nodesOf, reportUnlistedNodes } from './hosts';
 
 /** The machines of a cluster, as props. */
 export interface Machines {
@@ -71,12 +71,19 @@ export function importStaticMachines(draft: Draft): Machines {
   const workers: ExistingWorker[] = [];
   const groups: Record<string, Fields | undefined> = {};
   let arbiter: ExistingHost | undefined;
-  for (const group of fitting.filter(
+  const staticGroups = fitting.filter(
     ({ kind, name, value }) =>
       kind === 'NodeGroup' && name !== 'master' && fieldAt(value, 'spec', 'nodeType') === 'Static',
-  )) {
+  );
+  const byHand = importedWorkers(draft).filter(({ host }) => !withInstance.has(host.address));
+  // Without its Node, the group of a host from --worker is unknown.
+  const given = new Set(draft.input.workers.map(({ name }) => name));
+  const defaultGroup = staticGroups.length === 1 ? staticGroups[0]!.name : 'worker';
+  for (const group of staticGroups) {
     const members = membersOf(group);
-    const joined = nodes.filter((node) => node.group === group.name && !withInstance.has(node.host.address));
+    const joined = byHand.filter((node) =>
+      node.group === undefined ? given.has(node.host.name) && group.name === defaultGroup : node.group === group.name,
+    );
     if (members === undefined || members.length + joined.length === 0) continue;
     const hosts = [...members.map(hostOf), ...joined.map(({ host }) => ({ ...host, bootstrapped: true }))];
     const traits = traitsOf(draft.take(group).spec);
@@ -85,6 +92,7 @@ export function importStaticMachines(draft: Draft): Machines {
     if (isArbiter) [arbiter] = hosts;
     else workers.push(...hosts.map((host) => ({ ...host, group: group.name })));
   }
+  reportMissingHosts(draft, masters, [...workers, ...(arbiter === undefined ? [] : [arbiter])]);
   const infrastructure = newOf('ExistingHosts', {
     masters,
     arbiter,
@@ -92,6 +100,19 @@ export function importStaticMachines(draft: Draft): Machines {
     groups: unlessEmpty(groups),
   });
   return { replicas: arbiter === undefined ? masters.length : '2+arbiter', infrastructure, existingCredentials };
+}
+
+function reportMissingHosts(draft: Draft, masters: readonly ExistingHost[], others: readonly ExistingHost[]): void {
+  reportUnlistedNodes(draft, [...masters, ...others]);
+  const lost = draft.input.workers.filter(({ address }) => !others.some((host) => host.address === address));
+  if (lost.length > 0)
+    draft.warn(
+      `The program lacks ${lost.map(({ name }) => name).join(', ')} from --worker. Add their Nodes and their static NodeGroup to the input, with as many StaticInstances as its count.`,
+    );
+  else if (others.length === 0)
+    draft.notes.push(
+      'The program lists no workers as hosts. If the cluster has static ones, import again with --context, or with their NodeGroup and --worker NAME=ADDRESS for each.',
+    );
 }
 
 /** Both versions of StaticInstance have the same fields, and the cluster converts between them. */

@@ -18,6 +18,7 @@ import type { Span } from '../../yaml/node';
 import type { Paragraph } from './expression';
 import { Expression, newOf } from './expression';
 import { keptInFile, keptInObject } from './kept-values';
+import type { RunningKubelet } from './running-kubelets';
 
 /** What `kvorum import` has read. */
 export interface ImportInput {
@@ -29,6 +30,10 @@ export interface ImportInput {
   readonly verdict: FilesVerdict;
   /** The masters given with `--master`. */
   readonly masters: readonly ExistingHost[];
+  /** The workers given with `--worker`. */
+  readonly workers: readonly ExistingHost[];
+  /** The kubelets of a running kubeadm cluster, by Node name. */
+  readonly kubelets: ReadonlyMap<string, RunningKubelet>;
 }
 
 /** What happened to something that was read, or that the program adds. */
@@ -62,6 +67,8 @@ export class Draft {
   >();
   /** What the user should know or verify. */
   public readonly notes: string[] = [];
+  /** The notes that the summary shows first. */
+  public readonly warnings = new Set<string>();
   private readonly values = new Map<SourceObject, Fields>();
   private readonly paths = new Set<string>();
   private readonly copiedFiles = new Set<SourceText>();
@@ -95,6 +102,12 @@ export class Draft {
   public take(object: SourceObject): Fields {
     this.taken.set(object, 'cluster');
     return omitKeys(this.redacted(object), 'apiVersion', 'kind');
+  }
+
+  /** Adds a note about something that the cluster has, and the program may lose. */
+  public warn(note: string): void {
+    this.notes.push(note);
+    this.warnings.add(note);
   }
 
   public leaveOut(

@@ -13,7 +13,9 @@ import { takePolicy } from './audit-policy';
 import type { Draft, ImportInput } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
-import { importedMasters, nodesOf } from './hosts';
+import { importedMasters, importedWorkers, reportUnlistedNodes } from './hosts';
+import { importNodeRegistration } from './node-registration';
+import { isHostConfiguration } from './node-settings';
 import { withPodEdits } from './static-pods';
 
 /** Normalizes a ClusterConfiguration of any version: flags become maps, and empty fields are removed. */
@@ -48,9 +50,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
       'the patch version of Kubernetes is unknown: import again with --kubernetes 1.MINOR.PATCH',
     );
   const masters = importedMasters(draft);
-  const workers = nodesOf(draft)
-    .filter(({ isMaster }) => !isMaster)
-    .map(({ host }) => host);
+  const workers = importedWorkers(draft).map(({ host }) => host);
   requireLayout(source.value, masters);
   requireKnownNames(draft, source);
   requireNoSecret(source);
@@ -62,17 +62,22 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
     localEtcd: { dataDir: stringAt(etcd, 'local', 'dataDir') },
   };
   for (const { given, allowed } of findUnsupportedFolders(foldersOf(folders)))
-    draft.notes.push(`There will be no runbooks: the cluster uses ${given}, and they need ${allowed}.`);
+    draft.warn(`There will be no runbooks: the cluster uses ${given}, and they need ${allowed}.`);
   const { endpoints, ...clientFiles } = fieldsAt(etcd, 'external');
   const policyPath = stringAt(apiServer, 'extraArgs', 'audit-policy-file');
   const audit = policyPath === undefined ? undefined : takePolicy(draft);
   if (policyPath !== undefined && audit === undefined)
     draft.notes.push(`The audit policy is not in the program: copy ${policyPath} from a master, and import it, too.`);
-  const patches = stringAt(
-    draft.input.inventory.find('kubeadm.k8s.io', 'InitConfiguration')?.value,
-    'patches',
-    'directory',
-  );
+  const patches = draft.input.objects
+    .filter(isHostConfiguration)
+    .sort((a, b) => a.kind.localeCompare(b.kind, 'en'))
+    .map(({ value }) => stringAt(value, 'patches', 'directory'))
+    .find(Boolean);
+  reportUnlistedNodes(draft, [...masters, ...workers]);
+  if (workers.length === 0)
+    draft.warn(
+      'The program has no workers. If the cluster has some, upgrades skip them: import again with --worker NAME=ADDRESS for each, or with --context.',
+    );
   return {
     replicas: masters.length,
     audit,
@@ -83,6 +88,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
       apiServer,
       localEtcd: fieldAt(etcd, 'local'),
       patches,
+      nodeRegistration: importNodeRegistration(draft, { masters, workers }),
     }),
     infrastructure: newOf('ExistingHosts', { masters, workers: unlessEmpty(workers) }),
   };

@@ -10,6 +10,7 @@ import type { Draft } from './draft';
 import { SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
 import { hostSuffixOf } from './hosts';
+import { isHostConfiguration } from './node-settings';
 
 const FEWEST_SWITCHES = 2;
 /** In lines. */
@@ -30,6 +31,11 @@ export function addOtherObjects(draft: Draft): void {
     const refusal = draft.refusalOf(object);
     const why = refusal && `${refusal.type.code}, ${refusal.details.message}`;
     if (isState(object)) draft.leaveOut(object, 'the cluster maintains it; it was only read');
+    else if (isHostConfiguration(object))
+      draft.leaveOut(
+        object,
+        'kubeadm read it once, and joins create new tokens and keys; ExistingKubeadm takes only its nodeRegistration and patches',
+      );
     else if (object.group === 'kustomize.config.k8s.io')
       draft.leaveOut(
         object,
@@ -100,9 +106,9 @@ function propsOf(draft: Draft, object: SourceObject): Fields {
   return { ...props, spec: { ...fieldsAt(props, 'spec'), content } };
 }
 
-/** A static Pod's file is read by a kubelet. Applying it would start an extra Pod on some node. */
-function mayBeStaticPod({ kind, namespace }: SourceObject): boolean {
-  return kind === 'Pod' && namespace === 'kube-system';
+/** A static Pod may have any namespace. Its file is for a kubelet: applying it would start an extra Pod on some node. */
+function mayBeStaticPod({ kind, group }: SourceObject): boolean {
+  return kind === 'Pod' && group === '';
 }
 
 function isState({ kind, group, identity, whole }: SourceObject): boolean {

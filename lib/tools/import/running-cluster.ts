@@ -60,7 +60,7 @@ export function readCluster(context: string): { readonly file: InputFile; readon
       MASTER_LABELS.some((label) => label in fieldsAt(node, 'metadata', 'labels')),
     );
     const names = masters.flatMap((node) =>
-      Object.keys(COMPONENT_OF).map((program) => `${program}-${stringAt(node, 'metadata', 'name')}`),
+      [...Object.keys(COMPONENT_OF), 'etcd'].map((program) => `${program}-${stringAt(node, 'metadata', 'name')}`),
     );
     return [
       ...named('ConfigMap', Object.keys(EMBEDDED)),

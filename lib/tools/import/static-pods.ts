@@ -48,6 +48,8 @@ export function withPodEdits(
       );
   }
   for (const pod of all) reportPod(draft, pod, findPodEdits(draft.redacted(pod), configuration, version), masters);
+  for (const pod of draft.open.filter(({ kind, namespace }) => kind === 'Pod' && namespace === 'kube-system'))
+    draft.leaveOut(pod, 'a static Pod stays on the masters, and a new master gets it from the others');
   // The Pods are left out, so the program does not need their secrets.
   for (const name of draft.variables.keys()) if (!needed.has(name)) draft.variables.delete(name);
   return configuration;
@@ -116,7 +118,7 @@ function reportPod(draft: Draft, pod: SourceObject, edits: readonly PodEdit[], m
   const changes = [...groupBy(edits, ({ change }) => change)].map(
     ([change, some]) => `${change} ${some.map(({ label }) => label).join(', ')}`,
   );
-  draft.notes.push(
-    `${subject} (${placeOf(pod)}) has edits that are not in the program: ${changes.join('; ')}. An upgrade reverts them, unless they are in a kubeadm patch.`,
+  draft.warn(
+    `${subject} (${placeOf(pod)}) has edits that are not in the program: ${changes.join('; ')}. They stop an upgrade or a join, until they are in the program or in a kubeadm patch.`,
   );
 }
