@@ -4,6 +4,7 @@ import { LIBRARY_VERSION } from '../core/version';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ConfiguredHost, HostPlan } from '../roles/plans';
+import { importedObjects } from './imported-objects';
 import { OutputDigests } from './output-digests';
 import { recordedMachines } from './recorded-machines';
 import { digestsOfFiles, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
@@ -34,6 +35,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const objects = recordedObjects(context, held);
   const stacks = recordedStacks(context);
   const network = descriptions.find((one) => one._network !== undefined)?._network;
+  const imported = importedObjects(context, descriptions.find((one) => one._mayBeImported)?._mayBeImported);
   const digests = new OutputDigests(context.deployed, descriptions);
   return {
     library: LIBRARY_VERSION,
@@ -72,7 +74,8 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     },
     contents: withoutFields({ ...objects.contents, ...stacks.contents }, fields),
     ...(network === undefined ? {} : { network }),
-    unsent: unsentObjects(context, network),
+    unsent: unsentObjects(context, network, imported),
+    ...(imported === undefined ? {} : { imported }),
     ...(machines.length === 0 ? {} : { machines: recordedMachines(machines, digests), exactMachines: true }),
   };
 }

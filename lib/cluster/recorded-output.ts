@@ -36,7 +36,8 @@ export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['
   return recorded;
 }
 
-function recordedKey(cluster: Chart, object: ApiObject): string {
+/** The key of an object in the lock. A patch does not change it. */
+export function recordedKey(cluster: Chart, object: ApiObject): string {
   // Locks have the cluster-scoped Deckhouse objects of the secrets chart without that chart's namespace.
   const isInSecretsChart = membersOf(cluster).includes(object.chart) && object.chart.node.id.endsWith('-secrets');
   const namespace = isInSecretsChart && PlatformObject.isPlatformObject(object) ? undefined : object.metadata.namespace;

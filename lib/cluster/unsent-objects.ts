@@ -10,14 +10,22 @@ import { writtenObjects } from './written-objects';
 /**
  * The objects that wait for their first delivery. The program's record repeats the lock's list, so that `kvorum accept`
  * keeps it. Only `kvorum apply` shortens it.
+ *
+ * @param imported They have a list of their own.
  */
-export function unsentObjects(context: ClusterContext, network: ClusterRecord['network']): readonly string[] {
+export function unsentObjects(
+  context: ClusterContext,
+  network: ClusterRecord['network'],
+  imported: readonly string[] = [],
+): readonly string[] {
   const { deployed } = context;
   if (deployed === undefined) return [];
   const isNewNetwork =
     deployed.unsent === undefined || deployed.network === undefined || isNetworkReplaced(deployed.network, network);
   const ofNetwork = isNewNetwork ? Object.keys(network ?? {}).filter((key) => kindOf(key) !== FILE) : [];
-  return [...new Set([...(deployed.unsent ?? skippedByEarlierReleases(context)), ...ofNetwork])].sort();
+  const unsent = new Set([...(deployed.unsent ?? skippedByEarlierReleases(context)), ...ofNetwork]);
+  for (const key of imported) unsent.delete(key);
+  return [...unsent].sort();
 }
 
 /** Releases up to 0.3.0 sent no nested chart, and nothing at all if a kubeadm cluster got its first object late. */

@@ -18,6 +18,7 @@ import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { describeCluster } from './changes/describe-cluster';
+import { hasImportedId } from './changes/imported-ids';
 import type * as Runbooks from './cluster-runbooks';
 import { DECKHOUSE } from './codes';
 import { DeckhouseCluster } from './deckhouse-cluster';
@@ -149,7 +150,7 @@ export class Deckhouse implements IDistribution {
    */
   public describe(context: ClusterContext, { hosts }: DistributionInput): ClusterDescription {
     const masters = hosts.hosts.filter(({ role }) => role !== 'worker').map(({ name }) => name);
-    return describeCluster(context, this.cluster.release, masters);
+    return { ...describeCluster(context, this.cluster.release, masters), _mayBeImported: hasImportedId };
   }
 }
 

@@ -85,6 +85,7 @@ class PartialRecord {
       contents: this.contents(),
       network: this.network(),
       unsent: after.unsent,
+      imported: after.imported,
       machines: this.machines(objects),
     }) as ClusterRecord;
     return withZones(record, [...taken, ...left.map((row) => ({ ...row, after: row.before }))]);

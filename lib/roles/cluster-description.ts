@@ -1,3 +1,5 @@
+import type { ApiObject } from 'cdk8s';
+
 import type { ClusterRecord, RecordedField } from '../changes/lock/cluster-record';
 import type { ApiRoute } from '../topology/api-route';
 
@@ -51,6 +53,12 @@ export interface ClusterDescription {
    * @internal
    */
   readonly _network?: ClusterRecord['network'];
+  /**
+   * Whether an object may have been taken over with a running cluster, so that another tool may own it.
+   *
+   * @internal
+   */
+  readonly _mayBeImported?: (object: ApiObject) => boolean;
   /**
    * Rewrites the JSON of a file or a machine config before its digest is computed.
    *

@@ -136,7 +136,7 @@ export interface ClusterStep {
    */
   readonly until?: StepCondition;
   /**
-   * Whether the cluster was constructed without objects. The step is left out unless the program adds some.
+   * Whether the step is left out if the cluster has no objects at the synth. Releases up to 0.3.0 always left it out.
    *
    * @internal
    */

@@ -8,6 +8,8 @@ import fc from 'fast-check';
 import { loadAll } from 'js-yaml';
 import type { MultiMasterCluster } from 'kvorum';
 import { ClusterApp, ExistingHosts, SecretValue } from 'kvorum';
+import { ModuleConfig } from 'kvorum/deckhouse';
+import { Manifests } from 'kvorum/existing';
 import { ClusterNetwork, ClusterSecrets } from 'kvorum/kubeadm';
 import type { ClusterRecord } from 'kvorum/operations';
 import { Lock } from 'kvorum/operations';
@@ -209,5 +211,45 @@ describe('first deliveries', () => {
     expect(sentBy(selectTasks(cluster, { ...SELECTION, firstDeliveries }))).toEqual(isSent ? [NESTED] : []);
     const all = sentBy(selectTasks(cluster, { ...ALL_STEPS, firstDeliveries }));
     expect([all.includes(NESTED), all.includes('ConfigMap/part-0')]).toEqual([isSent, true]);
+  });
+});
+
+describe('the objects of an imported Deckhouse cluster', () => {
+  const [WEB, MODULE] = ['ConfigMap/web', 'ModuleConfig/upmeter'];
+  const imported =
+    (idPrefix = '', value = 'a'): Program =>
+    (app) => {
+      deckhouse()(app);
+      const cluster = app.node.findChild('prod');
+      const yaml = `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: web }\ndata: { value: ${value} }`;
+      Manifests.fromYaml(cluster, `${idPrefix}Manifests`, yaml);
+      new ModuleConfig(cluster, `${idPrefix}ModuleConfig-upmeter`, {
+        metadata: { name: 'upmeter' },
+        spec: { enabled: false },
+      });
+    };
+  const earlierLock = (program = imported()): ClusterRecord => ({ ...synth(program).wanted, imported: undefined });
+
+  it.each<[string, Program, () => ClusterRecord, readonly string[]]>([
+    ['a lock of 0.3.0', imported(), () => ({ ...earlierLock(), unsent: undefined }), []],
+    ['a lock that was rewritten since', imported(), earlierLock, []],
+    ['a new import', imported(), () => synth(imported()).wanted, [MODULE]],
+    ['consent', imported(), () => ({ ...earlierLock(), imported: [] }), [WEB, MODULE]],
+    ['a lock from before they were added', imported(), () => earlierLock(deckhouse()), [WEB, MODULE]],
+    ['handwritten IDs', imported('own-'), () => earlierLock(imported('own-')), [WEB, MODULE]],
+  ])('that are sent with another object, given %s', (_, program, lock, expected) => {
+    const sent = sentBy(selectTasks(synth(program, [['ConfigMap', 0]], lock()), SELECTION));
+    expect(sent).toContain('ConfigMap/part-0');
+    expect([WEB, MODULE].filter((key) => sent.includes(key))).toEqual(expected);
+  });
+
+  it('get separate consent if the plan changes them', () => {
+    const cluster = synth(imported('', 'b'), [], earlierLock());
+    const ask = (question: string): string => (question.includes('that the plan changes') ? 'yes' : 'no');
+    const options = { ...NO_CHOICES, ask, synthesize: () => Promise.resolve(cluster) };
+    const run = new ApplyRun(cluster, options, { write: () => undefined });
+    const unseen = [WEB, MODULE].map((key) => ({ ...startObjectRow(key), reason: 'forbidden' }));
+    const decided = reviewFirstDeliveries(run, { changes: [], unseen, secret: new Set(), encrypted: [] });
+    expect(decided).toMatchObject({ approved: new Set([WEB]), withheld: new Set([MODULE]) });
   });
 });

@@ -151,6 +151,13 @@ export interface ClusterRecord {
    */
   readonly unsent?: readonly string[];
   /**
+   * The objects that were taken over with a running cluster. Another tool may own them, and they may have lost their
+   * namespace, so `kvorum apply` sends one only with consent, even if it is missing.
+   *
+   * @default - the recorded objects that may come from `kvorum import`
+   */
+  readonly imported?: readonly string[];
+  /**
    * Digests of the entries of all machine configs, by path or name: one for all hosts, or one for each.
    *
    * @default - the library that wrote the lock did not record them
@@ -241,6 +248,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   contents: optional(map(map(json()))),
   network: optional(map(map(json()))),
   unsent: optional(list(text())),
+  imported: optional(list(text())),
   machines: optional(map(json() as Schema<string | Readonly<Record<string, string>>>)),
   exactMachines: optional(flag()),
   keys: optional(map(text(DIGEST))),

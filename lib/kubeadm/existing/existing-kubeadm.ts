@@ -6,6 +6,7 @@ import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
 import { checkProps } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
+import { EtcdBackup } from '../../etcd/backup/backup';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterOption } from '../../roles/cluster-options';
@@ -15,6 +16,7 @@ import type { RunbookFile } from '../../runbooks/file';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
 import { givenNodeOptions } from '../../topology/node-options';
+import { applyObjectsStep } from '../apply-step';
 import { CLUSTER } from '../cluster-codes';
 import { layoutOf } from '../cluster-layout';
 import { API_SERVER_PORT } from '../cluster-plan';
@@ -62,7 +64,7 @@ export class ExistingKubeadm implements IDistribution {
   }
 
   /**
-   * Adds the kubeadm configuration, the audit policy, and the etcd backup.
+   * Adds the kubeadm configuration, the audit policy, the etcd backup, and the step that applies the objects.
    *
    * @throws KV6616 and KV6618 for gates and flags that the version does not have, KV6691 for an audit policy that the
    * API server could not read.
@@ -84,7 +86,7 @@ export class ExistingKubeadm implements IDistribution {
         content: policy.content,
       });
     }
-    return {};
+    return { steps: [{ ...applyObjectsStep(context), _needsObjects: true }] };
   }
 
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */
@@ -101,7 +103,10 @@ export class ExistingKubeadm implements IDistribution {
 
   /** The version and the settings, for the lock. */
   public describe(context: ClusterContext, input: DistributionInput): ClusterDescription {
-    return describeExisting(this.planOf(context, input));
+    return {
+      ...describeExisting(this.planOf(context, input)),
+      _mayBeImported: ({ node }) => !node.scopes.some((scope) => scope instanceof EtcdBackup),
+    };
   }
 
   private planOf(context: ClusterContext, input: DistributionInput): ExistingPlan {

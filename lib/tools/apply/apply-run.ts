@@ -118,6 +118,11 @@ export class ApplyRun {
     return this.options.ask?.(question, 'no', ['yes', 'no']) === 'yes';
   }
 
+  /** Asks for the consent to a first delivery. `--overwrite-edits` gives it, and `--yes` does not. */
+  public allowsFirstDelivery(question: string): boolean {
+    return this.options.overwritesEdits || (!this.options.yes && this.agrees(question));
+  }
+
   /** @throws CommandError unless the operator wants the listed steps. */
   public confirm(): void {
     if (this.options.yes || this.agrees(`Apply this to ${this.cluster.name}?`)) return;

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 
 import type { Delivery } from '../../changes/delivery';
+import type { Row } from '../../changes/target';
 import { archiveJournal } from '../accept/accept-changes';
 import { CommandError } from '../system/errors';
 import type { ApplyRun } from './apply-run';
@@ -60,8 +61,11 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
 async function deliver(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
   const delivered = new Set<Delivery>(['none']);
   const isWithheld = isWithheldIn(run);
-  const record = (): Promise<boolean> =>
-    recordRows(run, (row) => (delivered.has(row.delivery) && !isWithheld(row)) || isNewlyTracked(run.cluster, row));
+  const { matching, untouched } = run.firstDeliveries;
+  const isDelivered = (row: Row): boolean =>
+    (delivered.has(row.delivery) && !isWithheld(row)) ||
+    (row.delivery === 'manifest' && (untouched.has(row.target.name) || matching.has(row.target.name)));
+  const record = (): Promise<boolean> => recordRows(run, (row) => isDelivered(row) || isNewlyTracked(run.cluster, row));
   await runTasks(run, tasks, {
     after: async ({ delivers }, remaining) => {
       if (delivers === undefined || remaining.some((task) => task.delivers === delivers)) return;
@@ -70,5 +74,5 @@ async function deliver(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
     },
   });
   if (delivered.size === 1) await record();
-  await recordFirstDeliveries(run, new Set([...run.firstDeliveries.matching, ...keysOf(tasks)]));
+  await recordFirstDeliveries(run, new Set([...matching, ...keysOf(tasks)]));
 }

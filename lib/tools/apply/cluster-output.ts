@@ -121,6 +121,11 @@ export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): 
   };
 }
 
+/** The keys of the objects that wait for their first delivery. */
+export function undeliveredKeys({ wanted: { unsent = [], imported = [] } }: ClusterOutput): ReadonlySet<string> {
+  return new Set([...unsent, ...imported]);
+}
+
 /** The steps of one cluster, among those of its app. */
 export function stepsOf(cluster: string, steps: readonly StepPhase[]): readonly StepPhase[] {
   return steps.filter((step) => step.path === `${cluster}:${idOf(step)}`);

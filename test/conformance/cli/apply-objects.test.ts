@@ -109,6 +109,50 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     expect(await get('secrets edited missing', '.items[*].data.word')).toBe(values.map(btoa).join(' '));
   });
 
+  describe('of an imported kubeadm cluster', () => {
+    const importWith = async (maps: object, ofLock: object): Promise<void> => {
+      copyFileSync(join(__dirname, 'imported-program.cjs'), toy.at('main.cjs'));
+      toy.edit({ maps });
+      await kvorum('apply --dry-run');
+      const record = { ...JSON.parse(toy.read('kvorum.out/toy/shape.json')).clusters.toy, ...ofLock };
+      toy.write(LOCK, JSON.stringify({ version: 2, clusters: { toy: record } }));
+    };
+
+    it('delivers a backup, and none of many imported objects without consent', async () => {
+      const maps = Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`map-${i}`, 'a']));
+      await importWith(maps, { library: '0.3.0', unsent: undefined, imported: undefined });
+      await kvorum('apply --dry-run');
+      await kvorum('accept');
+      toy.edit({ maps: { ...maps, added: 'a' }, etcd: { backup: {} } });
+      const report = await kvorum('apply --yes', 2);
+      expect(report).toMatch(/consent for 40 imported objects[^]*and 21 more/);
+      expect(report).not.toContain('map-9');
+      expect(await get('cronjobs -A', '.items[*].metadata.name')).toContain('etcd-backup');
+      expect(recorded().identity).toBe(await get('namespace/kube-system', '.metadata.uid'));
+      await kvorum('apply --yes --all-steps', 2);
+      expect(await cluster.maps()).toEqual({ added: 'a' });
+
+      toy.edit({ maps: { 'map-0': 'a', added: 'a' } });
+      await kvorum('apply --dry-run');
+      await kvorum('accept');
+      await kvorum('apply --yes --overwrite-edits');
+      expect([await cluster.maps(), recorded().imported]).toEqual([{ 'map-0': 'a', added: 'a' }, []]);
+    }, 300_000);
+
+    it('leaves an equal object to its owner, also after the owner has changed it', async () => {
+      await importWith({ owned: 'a' }, {});
+      await admin('create configmap owned --from-literal=value=b');
+      toy.edit({ maps: { owned: 'b' } });
+      await kvorum('apply --yes --all-steps');
+      expect(await managersOf('configmap/owned')).toBe('kubectl-create');
+
+      await admin('patch configmap owned -p {"data":{"value":"c"}}');
+      toy.edit({ maps: { owned: 'b', added: 'a' } });
+      expect(await kvorum('apply --yes', 2)).toContain('c -> b');
+      expect(await cluster.maps()).toEqual({ owned: 'c', added: 'a' });
+    }, 300_000);
+  });
+
   it('never installs a second Pod network', async () => {
     await create();
     toy.edit({ network: toy.read('kvorum.out/toy/create/network.yaml').replaceAll('name: flannel', 'name: other') });

@@ -114,7 +114,9 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
       await locks.mark(`creating ${creation.save()}`);
     },
   });
-  const record = creation.result(tasks);
+  const created = creation.result(tasks);
+  // No other tool owns the objects of a new cluster.
+  const record = created.imported === undefined ? created : { ...created, imported: [] };
   await recordCluster(run, (options.skipsManifests ? withoutManifests(record) : undefined) ?? record);
   run.journal.remove();
   creation.remove();

@@ -11,6 +11,7 @@ import { currentCommit, digestOfProgram } from '../../project/program-digest';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
+import { undeliveredKeys } from '../cluster-output';
 import { problemOf } from '../preflight';
 import { listSecretObjects } from '../review/live-changes';
 import type { LiveSelector } from '../review/live-selectors';
@@ -70,13 +71,16 @@ export function recordSelectors(run: ApplyRun, selectors: readonly LiveSelector[
  */
 export async function recordFirstDeliveries(run: ApplyRun, delivered: ReadonlySet<string>): Promise<void> {
   const { lockPath, wanted } = run.cluster;
-  const waiting = wanted.unsent ?? [];
-  const unsent = waiting.filter((key) => !delivered.has(key));
-  const count = waiting.length - unsent.length;
+  const isWaiting = (key: string): boolean => !delivered.has(key);
+  const waiting = {
+    unsent: (wanted.unsent ?? []).filter(isWaiting),
+    ...(wanted.imported && { imported: wanted.imported.filter(isWaiting) }),
+  };
+  const count = [...undeliveredKeys(run.cluster)].filter((key) => delivered.has(key)).length;
   if (count === 0) return;
   changeLock(lockPath, (lock = Lock.EMPTY) => {
     const { formerly } = entryIn(lock, run.cluster);
-    return lock._revised(formerly, { network: wanted.network, ...lock.cluster(formerly)!, unsent });
+    return lock._revised(formerly, { network: wanted.network, ...lock.cluster(formerly)!, ...waiting });
   });
   run.hasRecorded = true;
   run.log.write(`Recorded the first delivery of ${count} ${count === 1 ? 'object' : 'objects'}.\n`);

@@ -4,7 +4,7 @@ import { mainObjectsOf } from '../../../changes/rows/pod-network';
 import type { DraftRow } from '../../../changes/target';
 import { startObjectRow } from '../../../changes/target';
 import { groupBy } from '../../../core/group-by';
-import { section } from '../../system/section';
+import { section, shortened } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
 import { formatCommand } from '../tasks/command-line';
@@ -12,33 +12,55 @@ import { keysOf } from '../tasks/manifest-objects';
 import type { FirstDeliveries } from '../tasks/select-tasks';
 import { objectTasks } from '../tasks/select-tasks';
 import { tasksOf } from '../tasks/tasks';
+import { approveImported } from './imported-objects';
 import type { LiveChanges } from './live-changes';
 import { unplannedChanges } from './live-changes';
 
 /**
  * Decides about each object that `apply` has never sent. One that exists and differs may have been edited by hand, so it
- * is shown, and needs a consent that `--yes` does not give.
+ * is shown, and needs a consent that `--yes` does not give. An imported object needs it even if it is missing.
  */
 export function reviewFirstDeliveries(run: ApplyRun, live: LiveChanges): FirstDeliveries {
   const changes = groupBy(unplannedChanges(live, []), ({ target }) => target.name);
   const isMissing = (key: string): boolean =>
     changes.get(key)?.some(({ property, after }) => property === undefined && after === 'new') === true;
   const uncompared = new Set([...live.unseen.map(({ target }) => target.name), ...live.encrypted]);
-  const unsent = offeredKeys(run.cluster, run.options.skipsManifests);
+  const isMatching = (key: string): boolean => !changes.has(key) && !uncompared.has(key);
+  const { unsent, imported } = offeredKeys(run.cluster, run.options.skipsManifests);
   const blocked = reviewNetwork(run, unsent.filter(isMissing));
-  const result = { matching: new Set<string>(), approved: new Set<string>(), withheld: new Set<string>() };
+  const result = {
+    matching: new Set<string>(),
+    approved: new Set<string>(),
+    withheld: new Set<string>(),
+    untouched: new Set<string>(),
+  };
   for (const key of unsent) {
     if (blocked.has(key)) result.withheld.add(key);
-    else if (!changes.has(key) && !uncompared.has(key)) result.matching.add(key);
+    else if (isMatching(key)) result.matching.add(key);
     else if (isMissing(key) || mayOverwrite(run, key, changes.get(key))) result.approved.add(key);
     else result.withheld.add(key);
+  }
+  const approved = approveImported(
+    run,
+    imported.filter((key) => !isMatching(key)),
+    changes,
+  );
+  for (const key of imported) {
+    if (approved.has(key)) result.approved.add(key);
+    else if (!isMatching(key)) result.withheld.add(key);
+    else if (run.options.overwritesEdits) result.matching.add(key);
+    else result.untouched.add(key);
   }
   return result;
 }
 
-function offeredKeys(cluster: ClusterOutput, skipsManifests: boolean): readonly string[] {
+function offeredKeys(
+  cluster: ClusterOutput,
+  skipsManifests: boolean,
+): Record<'unsent' | 'imported', readonly string[]> {
   const offered = keysOf(objectTasks(cluster, skipsManifests));
-  return (cluster.wanted.unsent ?? []).filter((key) => offered.has(key));
+  const { unsent = [], imported = [] } = cluster.wanted;
+  return { unsent: unsent.filter((key) => offered.has(key)), imported: imported.filter((key) => offered.has(key)) };
 }
 
 /** A cluster without the program's Pod network may run another one. Returns the objects that must not be sent then. */
@@ -63,7 +85,7 @@ function mayOverwrite(run: ApplyRun, key: string, changes: readonly DraftRow[] |
       ? `${start} could not be compared.\n`
       : section(`${start} may have been edited by hand (cluster -> program):`, formatRows(changes)),
   );
-  if (run.options.overwritesEdits || (!run.options.yes && run.agrees(`Overwrite ${subject}?`))) return true;
+  if (run.allowsFirstDelivery(`Overwrite ${subject}?`)) return true;
   run.log.write('It stays as it is. Copy the edits into the program, or run apply with --overwrite-edits.\n');
   return false;
 }
@@ -80,14 +102,25 @@ export function isWithheldIn({ cluster, firstDeliveries }: ApplyRun): (row: Draf
 export function describeWithheld({ withheld }: FirstDeliveries): string {
   return section(
     'These objects were not delivered, for the reasons above. The next apply offers them again:',
-    [...withheld].map((key) => startObjectRow(key).subject),
+    listObjects([...withheld]),
   );
 }
 
 /** Lists the objects about which a dry run cannot decide, because it does not ask the cluster. */
 export function describeUnsent(cluster: ClusterOutput, skipsManifests: boolean): string {
-  return section(
-    'apply has never sent these objects. It creates missing ones, and asks before it overwrites one that differs:',
-    offeredKeys(cluster, skipsManifests).map((key) => startObjectRow(key).subject),
+  const { unsent, imported } = offeredKeys(cluster, skipsManifests);
+  return (
+    section(
+      'apply has never sent these objects. It creates missing ones, and asks before it overwrites one that differs:',
+      listObjects(unsent),
+    ) +
+    section(
+      'These objects were imported. apply asks before it sends them, even if they are missing:',
+      listObjects(imported),
+    )
   );
+}
+
+function listObjects(keys: readonly string[]): readonly string[] {
+  return shortened(keys.map((key) => startObjectRow(key).subject));
 }

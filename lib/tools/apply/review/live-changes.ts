@@ -11,6 +11,7 @@ import { Progress } from '../../system/progress';
 import { section } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
+import { undeliveredKeys } from '../cluster-output';
 import type { AppliedRecord } from '../record/applied-record';
 import { decrypted, isEncrypted, keysOf, objectsIn } from '../tasks/manifest-objects';
 import { objectTasks } from '../tasks/select-tasks';
@@ -35,7 +36,7 @@ export function compareLiveObjects(
   applied: AppliedRecord | undefined,
   skipsManifests = false,
 ): LiveChanges {
-  const unsent = new Set(cluster.wanted.unsent);
+  const unsent = undeliveredKeys(cluster);
   // Only a first delivery depends on what is encrypted.
   const files = [...new Set(objectTasks(cluster, skipsManifests).flatMap(({ manifests }) => manifests))].map((file) =>
     objectsIn(file).some((object) => unsent.has(keyOfObject(object))) ? (decrypted(file) ?? file) : file,

@@ -6,6 +6,7 @@ import { WrongClusterError } from '../../kubeconfig/identity';
 import { CommandError } from '../../system/errors';
 import { describeUnreachable } from '../access/master-locks';
 import type { ApplyRun } from '../apply-run';
+import { undeliveredKeys } from '../cluster-output';
 import { healthProblems, isRisky } from '../health';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from '../preflight';
 import { APPLIED_SECRET, AppliedSecret } from '../record/applied-record';
@@ -91,7 +92,7 @@ async function reviewWithCluster(
   const live = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
   const senders = objectTasks(cluster, selection.skipsManifests);
   const offered = keysOf(senders);
-  const unsent = new Set(cluster.wanted.unsent);
+  const unsent = undeliveredKeys(cluster);
   const sentBefore = narrowChanges(live, (key) => offered.has(key) && !unsent.has(key));
   const lost = secret ? await findLostChanges(run, secret, sentBefore) : NOTHING_LOST;
   const repeated = senders.flatMap((task) =>

@@ -14,9 +14,16 @@ export interface FirstDeliveries {
   readonly approved: ReadonlySet<string>;
   /** They are not sent, even with a row. */
   readonly withheld: ReadonlySet<string>;
+  /** Imported objects that match. They are not sent, and still need consent once they differ. */
+  readonly untouched: ReadonlySet<string>;
 }
 
-export const NO_FIRST_DELIVERIES: FirstDeliveries = { matching: new Set(), approved: new Set(), withheld: new Set() };
+export const NO_FIRST_DELIVERIES: FirstDeliveries = {
+  matching: new Set(),
+  approved: new Set(),
+  withheld: new Set(),
+  untouched: new Set(),
+};
 
 /** What decides which steps a change of a running cluster needs, besides its plan. */
 export interface Selection {
@@ -69,8 +76,10 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
     deliveries.has('host update') ||
     tasks.some((task) => isNeeded(task) && !deliversObjects(task));
   const { approved, withheld } = selection.firstDeliveries ?? NO_FIRST_DELIVERIES;
+  const imported = new Set(cluster.wanted.imported);
+  const maySend = (key: string): boolean => (imported.has(key) ? approved.has(key) : !withheld.has(key));
   return tasks.flatMap((task) => {
-    if (isNeeded(task)) return narrowTask(task, (key) => !withheld.has(key)) ?? [];
+    if (isNeeded(task)) return narrowTask(task, maySend) ?? [];
     if (task.manifests.length > 0) return narrowTask(task, (key) => approved.has(key)) ?? [];
     return changesMachines && accompanies(task) ? task : [];
   });
