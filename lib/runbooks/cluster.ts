@@ -200,3 +200,9 @@ export abstract class RunbookCluster {
     };
   }
 }
+
+/** Matches `--data-dir` of a static Pod's etcd. A folder that was moved by hand is often still mounted at the default path. */
+export function dataDirPattern(dataDir: string): string {
+  const usual = staticPodPlaces().dataDir;
+  return dataDir === usual ? usual : `(${dataDir}|${usual})`;
+}

@@ -1,5 +1,6 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
+import { dataDirPattern } from '../cluster';
 import { IS_KNOWN } from './beginning';
 import source from './host-functions.sh';
 
@@ -31,7 +32,11 @@ export function environment({ places, parts, hasKubernetes, hasEtcd }: RunbookCl
 /** The helper functions for checks on a host. They are kept in a variable and sent along with each check. */
 export function hostFunctions(cluster: RunbookCluster): string {
   const { places, unit, hasEtcd } = cluster;
-  const values = { peer_port: places.peerPort, client_port: places.clientPort, data_dir: places.dataDir };
+  const values = {
+    peer_port: places.peerPort,
+    client_port: places.clientPort,
+    data_dir: unit === undefined ? dataDirPattern(places.dataDir) : places.dataDir,
+  };
   const name = BASH.lines(unit === undefined ? 'name_of_pod' : 'name_of_process');
   return [
     "IFS= read -r -d '' host_functions << 'FUNCTIONS' || true",

@@ -1,5 +1,6 @@
 import { BashFile } from '../bash-file';
 import type { EtcdPlaces, RunbookCluster } from '../cluster';
+import { dataDirPattern } from '../cluster';
 import type { Machine, Step } from '../step';
 import { stepId } from '../step';
 import { text } from '../text';
@@ -23,7 +24,7 @@ export const STOP_API_PODS = stopStaticPods(API_PODS, '^([^ ]*/)?kube-(apiserver
 
 /** Code for a host that stops the static Pod of its etcd member. */
 export function stopEtcdPod({ dataDir }: EtcdPlaces): string {
-  return stopStaticPods('etcd', `^([^ ]*/)?etcd .*--data-dir=${dataDir}( |$)`);
+  return stopStaticPods('etcd', `^([^ ]*/)?etcd .*--data-dir=${dataDirPattern(dataDir)}( |$)`);
 }
 
 /** @param processes A pattern for `pgrep -f` that matches only the processes of these Pods. */
