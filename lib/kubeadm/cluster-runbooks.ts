@@ -19,6 +19,7 @@ import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './changes/anonymous-requ
 import { changedFiles } from './changes/changed-files';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
 import { hostsInOtherZones } from './changes/moved-hosts';
+import { UNSAVED_EDITS_FIELD } from './changes/unsaved-edits';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
 import { limitsAnonymous } from './configuration/authentication';
@@ -28,12 +29,15 @@ import type { ExistingPlan } from './existing/configuration';
 import { auditFile, existingConfiguration } from './existing/configuration';
 import { describeExisting } from './existing/describe';
 import { deployedFolders } from './existing/folders';
+import { newWorkers } from './existing/new-workers';
 import { adoptionOf } from './hardening/adoption';
 import { isUpdatedByRunbook } from './hosts/master-reboots';
 import { PATCHES } from './hosts/paths';
 import { applyScriptPath } from './installer/apply-script';
 import { usesInstaller } from './installer/installed-hosts';
 import { KubernetesVersion } from './kubernetes/kubernetes-version';
+import { addNodes } from './runbooks/add-nodes';
+import type { KubeadmRunbooksProps } from './runbooks/cluster';
 import { hardenCluster } from './runbooks/hardening/harden-cluster';
 import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
@@ -51,7 +55,10 @@ export function clusterRunbooks(plan: ClusterPlan, deployed: ClusterRecord | und
 
 /** The runbooks of a cluster whose hosts the user sets up. */
 export function existingRunbooks(plan: ExistingPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
-  return runbooksOf(plan, 'kubeadm', deployed).files();
+  const runbooks = runbooksOf(plan, 'kubeadm', deployed);
+  const workers = newWorkers(plan, deployed);
+  const joining = workers.length === 0 ? undefined : runbooks._plan(addNodes(runbooks._cluster, workers));
+  return [...runbooks.files(), ...(joining === undefined || isRefusal(joining) ? [] : joining.files())];
 }
 
 /**
@@ -96,11 +103,12 @@ export function existingChangePlans(plan: ExistingPlan, deployed: ClusterRecord)
     ...options,
     ...(auditPolicy && { auditPolicy }),
   };
-  return [
+  const plans = [
     ...upgradePlans(upgrade, deployed, runbooks),
     ...reconfigurePlans(plan, describeExisting(plan), settings, deployed, runbooks),
     ...hostPlans(plan, deployed, runbooks),
   ];
+  return plans.length === 0 && Object.hasOwn(deployed.fields, UNSAVED_EDITS_FIELD) ? [runbooks.saveSettings()] : plans;
 }
 
 function hostPlans(
@@ -326,10 +334,14 @@ function runbooksOf(
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOfMasters(plan),
     ...(typeof own?.props.kubeProxy === 'string' && { kubeProxyMode: own.props.kubeProxy }),
-    ...('secrets' in props
-      ? {}
-      : { ...deployedFolders(props, deployed), nodeRegistration: props.nodeRegistration, patches: props.patches }),
+    ...('secrets' in props ? {} : existingProps({ ...plan, props }, deployed)),
   });
   runbooks._controlPlane = own && installedControlPlane(own, deployed);
   return runbooks;
+}
+
+function existingProps(plan: ExistingPlan, deployed: ClusterRecord | undefined): Partial<KubeadmRunbooksProps> {
+  const { nodeRegistration, patches } = plan.props;
+  const configuration = toYaml(existingConfiguration(plan));
+  return { ...deployedFolders(plan.props, deployed), nodeRegistration, patches, configuration };
 }

@@ -93,5 +93,10 @@ function bootStep({ hosts, props }: ClusterPlan, folder: string, until: StepCond
 function nodesAreReady({ hosts, props: { network } }: ClusterPlan): StepCondition {
   return network.path === undefined && network.text === undefined
     ? { title: 'every host is a node; they become Ready once you have installed a Pod network' }
-    : { title: 'every host is a node, and Ready', run: [...READY, ...hosts.map(({ name }) => `node/${name}`)] };
+    : { title: 'every host is a node, and Ready', run: waitForNodes(hosts.map(({ name }) => name)) };
+}
+
+/** The command that succeeds once these nodes are Ready. */
+export function waitForNodes(names: readonly string[]): readonly string[] {
+  return [...READY, ...names.map((name) => `node/${name}`)];
 }

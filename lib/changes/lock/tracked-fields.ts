@@ -58,6 +58,7 @@ const ALWAYS_TRACKED: TrackedFields = {
     'folders',
     'hardening',
     'oidc',
+    'unsavedEdits',
   ],
   machine: ['containerd', 'labels', 'taints'],
 };

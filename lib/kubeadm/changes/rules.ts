@@ -11,6 +11,7 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import { machineConfigEffect } from './machine-config-effects';
 import { hostsInOtherZones } from './moved-hosts';
 import { nodeRowDelivery, reviseNodeRows } from './node-settings';
+import { reviseUnsavedEditsRow } from './unsaved-edits';
 import { reviseUpgradeRows } from './upgrade-rows';
 
 const SETTINGS_FILE = /^file\/.*\/kubeadm\/[^/]+\.yaml$/;
@@ -27,11 +28,13 @@ export const KUBEADM_RULES = {
     'is set when the cluster is made': needsRunbook('reconfigure-control-plane'),
   },
   diffHosts,
-  reviseFields: (rows, records) => reviseNodeRows(reviseUpgradeRows(rows.map(withShortCa), records), records),
+  reviseFields: (rows, records) =>
+    reviseNodeRows(reviseUpgradeRows(reviseUnsavedEditsRow(rows.map(withShortCa), records), records), records),
   presenceEffect: (key, { after }) =>
     kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
   machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),
-  delivery: (row, records) => nodeRowDelivery(row) ?? settingsFileDelivery(row, records),
+  delivery: (row, records) =>
+    nodeRowDelivery(row) ?? settingsFileDelivery(row, records) ?? newWorkerDelivery(row, records),
 } satisfies PlatformRules;
 
 /** PEM text does not fit into a row, and all certificates begin alike. */
@@ -44,6 +47,16 @@ function withShortCa(row: DraftRow): DraftRow {
 /** The files of an existing cluster repeat its settings, whose own rows say what delivers them. */
 function settingsFileDelivery({ target }: DraftRow, { before, after }: Records): RowDelivery | undefined {
   return SETTINGS_FILE.test(target.name) && changedFields(before, after).length > 0 ? { delivery: 'none' } : undefined;
+}
+
+/** `add-nodes` joins a new worker that has no machine config. */
+function newWorkerDelivery({ target, effect }: DraftRow, { before, after }: Records): RowDelivery | undefined {
+  const isNew =
+    target.type === 'host' && effect === 'adds or removes nodes' && !Object.hasOwn(before.hosts, target.name);
+  const isPrepared = after.platform === 'kubeadm' && !Object.hasOwn(after.objects, `${MACHINE}/${target.name}`);
+  return isNew && isPrepared && after.hosts[target.name]?.address !== undefined
+    ? { delivery: 'host update' }
+    : undefined;
 }
 
 /** Lists hosts that move to another zone, where their disks cannot follow, and workers that are removed. */

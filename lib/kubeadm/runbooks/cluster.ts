@@ -69,11 +69,17 @@ export interface KubeadmRunbooksProps {
    */
   readonly nodeRegistration?: KubeadmNodeRegistrations;
   /**
-   * With `joins: 'kubeadm'`: the folder on the hosts with the kubeadm patches that joins and repairs apply.
+   * With `joins: 'kubeadm'`: the folder on the hosts with the kubeadm patches that upgrades, joins and repairs apply.
    *
    * @default - there are none
    */
   readonly patches?: string;
+  /**
+   * The `ClusterConfiguration` that the masters run, with their manual edits, as YAML. `save-settings` stores it in the cluster.
+   *
+   * @default - there is no such runbook
+   */
+  readonly configuration?: string;
   /**
    * With `joins: 'boot'`: the script that installs hosts over SSH, as a path in the folder that contains `runbooks/`.
    *
@@ -142,6 +148,12 @@ export const ETCD_SERVERS = list(
   { minItems: 1, unique: true },
 );
 
+/** The schema of a `ClusterConfiguration` as YAML. */
+export const CLUSTER_CONFIGURATION = text({
+  pattern: /^kubernetesVersion: ./m,
+  form: 'a ClusterConfiguration as YAML',
+});
+
 const PROPS = object<KubeadmRunbooksProps>({
   name: optional(NAME),
   kubernetes: required(text({ pattern: /^1\.\d{2}(?:\.\d+)?$/, form: 'a release such as 1.34' })),
@@ -161,6 +173,7 @@ const PROPS = object<KubeadmRunbooksProps>({
   joins: optional(oneOf(['kubeadm', 'boot'])),
   nodeRegistration: optional(NODE_REGISTRATIONS),
   patches: optional(text(PLAIN_PATH_PATTERN)),
+  configuration: optional(CLUSTER_CONFIGURATION),
   installer: optional(text({ pattern: /^[\w-]+(?:\/[\w-]+)*\.sh$/, form: 'a relative path such as apply.sh' })),
   tokenExpires: optional(flag()),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
@@ -189,6 +202,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly nodeRegistration: KubeadmNodeRegistrations;
   /** The owner's folder of kubeadm patches. Undefined if there is none. */
   public readonly patches: string | undefined;
+  /** What `save-settings` stores. Undefined if there is no such runbook. */
+  public readonly configuration: string | undefined;
   /** The script that installs hosts over SSH. Undefined if there is none. */
   public readonly installer: string | undefined;
   /** The mode of kube-proxy. Undefined for kubeadm's default. */
@@ -215,6 +230,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.joins = given.joins ?? 'kubeadm';
     this.nodeRegistration = given.nodeRegistration ?? {};
     this.patches = given.patches;
+    this.configuration = given.configuration;
     this.installer = given.installer;
     this.kubeProxyMode = given.kubeProxyMode;
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;

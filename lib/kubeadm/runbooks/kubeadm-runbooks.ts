@@ -40,10 +40,12 @@ import { restoreAddon } from './repairs/restore-addon';
 import { restoreAdminAccess } from './repairs/restore-admin-access';
 import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
 import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
+import { saveSettings } from './save-settings';
 import type { InstalledControlPlane } from './steps/accepted-settings';
 import type { NewFile } from './steps/new-files';
 import { withAcceptedSettings } from './steps/accepted-settings';
 import { withInstaller } from './steps/installer-steps';
+import { withEditsConfirmed } from './steps/manual-edits';
 import { withoutMembers } from './steps/masters-alone';
 import { renewKubelets } from './steps/renew-kubelets';
 import { resetPodSubnets, verifyRestoredData } from './steps/restored-data';
@@ -91,7 +93,7 @@ export interface UpgradeKubernetesProps {
   /**
    * The folder on the hosts with patches for the files that kubeadm writes.
    *
-   * @default - there are none
+   * @default - `patches` of the cluster
    */
   readonly patches?: string;
   /**
@@ -204,7 +206,7 @@ export class KubeadmRunbooks extends Runbooks {
     const {
       to,
       programs,
-      patches,
+      patches = this._cluster.patches,
       ignorePreflightErrors = [],
       maxUnavailable = 1,
     } = checkProps('', UPGRADE_KUBERNETES, props);
@@ -226,6 +228,14 @@ export class KubeadmRunbooks extends Runbooks {
   /** Changes the control plane's settings: component flags and the audit policy. */
   public reconfigureControlPlane(props: ReconfigureControlPlaneProps): Plan | Refusal {
     return this._reconfigureWithFiles(props, []);
+  }
+
+  /** Saves the `configuration` that the masters already run in kubeadm-config, and restarts nothing. */
+  public saveSettings(): Plan | Refusal {
+    const { configuration } = this._cluster;
+    return configuration === undefined
+      ? createRejection(OPERATIONS.notServed, 'there are no settings to save', 'give them as `configuration`')
+      : this._plan(saveSettings(this._cluster, configuration));
   }
 
   /**
@@ -347,7 +357,7 @@ export class KubeadmRunbooks extends Runbooks {
       ...[this.restartMasters(), this.rebuildMasters(), this.renewCertificates(), this.freeSpace()],
       this.removeEtcdMember(),
       ...[this.renewKubelets(), this.repairApiServer(), this.repairHost(), this.restoreAddon()],
-      this.restoreAdminAccess(),
+      ...[this.restoreAdminAccess(), this.saveSettings()],
       ...(this._cluster.updatesByRunbook ? [this.updateMasters()] : []),
     ];
   }
@@ -355,7 +365,8 @@ export class KubeadmRunbooks extends Runbooks {
   /** @internal */
   public override _plan(procedure: Procedure | Refusal): Plan | Refusal {
     if (isRefusal(procedure)) return super._plan(procedure);
-    const steps = this._cluster.hasEtcd ? procedure.steps : withoutMembers(this._cluster, procedure.steps);
+    const guarded = withEditsConfirmed(this._cluster, procedure);
+    const steps = this._cluster.hasEtcd ? guarded : withoutMembers(this._cluster, guarded);
     // The repair reads the record while it works, and updates it where needed.
     const recorded = procedure.name === 'repair-host' ? steps : steps.map(withRecord);
     return super._plan(withInstaller(this._cluster, { ...procedure, steps: recorded }));

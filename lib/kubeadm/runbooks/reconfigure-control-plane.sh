@@ -5,67 +5,18 @@ opening() {
   replaced=$(cat ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml 2> /dev/null || true)
 }
 
-# No manual edit of the manifests is lost without confirmation
-is_confirm_edits() {
-  on "$1" << 'HOST'
-# @find_edits@
-unconfirmed=$(grep -vxF -f <(cat /var/lib/kvorum/confirmed-edits 2> /dev/null) <<< "$edits" || true)
-if [ -z "$unconfirmed" ]; then echo yes && return; fi
-echo "no: these lines of the manifests on $host would be removed:"
-# A line that is neither a flag nor a field is the value of the line before it, which may name a secret.
-sed -E -e '/^[a-z-]+: (--?[a-z]|[[:alnum:]_./-]+:( |$))/!s/: .*/: ***/' \
-  -e 's/( value: |(@secret_words@)[a-z_-]*[ =:]+).*/\1***/I; s|://[^ ]*@|://***@|; s/^/        /' <<< "$unconfirmed"
-HOST
-}
-do_confirm_edits() {
-  on "$1" << 'HOST'
-# @find_edits@
-mkdir -p /var/lib/kvorum
-(umask 077 && echo "$edits" > /var/lib/kvorum/confirmed-edits)
-HOST
-}
-
-# Sets edits to the lines of the manifests that kubeadm writes neither from the old settings nor from the new ones. What the program
-# itself removes was in the plan.
-find_edits() {
-  aside=$(mktemp -d /run/kvorum-edits.XXXXXX)
-  trap 'rm -rf "$aside"' EXIT
-  current=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
-  version=$(sed -n "s/^kubernetesVersion: //p" <<< "$current")
-  wanted=$(awk -v version="$version" '/^kubernetesVersion: / { $2 = version } 1' <<< "$configuration")
-  if [ "$current" = "$wanted" ] && grep -qxF "kubernetesVersion: $version" <<< "$replaced"; then current=$replaced; fi
-  for settings in "$current" "$wanted"; do
-    new=$(mktemp -d "$aside/XXXXXX")
-    {
-      echo "$settings"
-# @this_host@
-# @patches@
-    } > "$new/kubeadm.conf"
-    KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
-  done
-  # Indentation, quotes, comments and the order of keys do not count.
-  plain() { sed -E "s/^[ -]* //; s/^- //; s/[\"']//g; s/ +$//; /^(#|---$|$|creationTimestamp: null)/d"; }
-  edits=$(for pod in kube-scheduler kube-controller-manager kube-apiserver; do
-    if [ ! -e "/etc/kubernetes/manifests/$pod.yaml" ]; then continue; fi
-    find "$aside" -name "$pod.yaml" -exec cat {} + | plain > "$aside/known"
-    plain < "/etc/kubernetes/manifests/$pod.yaml" | { grep -vxF -f "$aside/known" || true; } | sed "s/^/$pod: /"
-  done)
-}
-
 # The cluster has the new kubeadm settings
 is_keep_configuration() {
-  current=$(kube -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
-  version=$(sed -n "s/^kubernetesVersion: //p" <<< "$current")
-  wanted=$(awk -v version="$version" '/^kubernetesVersion: / { $2 = version } 1' <<< "$configuration")
+  stored=$(kube -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
+  # @find_wanted@
   if [ -z "$version" ]; then return 1; fi
-  answer test "$current" = "$wanted"
+  answer test "$stored" = "$wanted"
 }
 do_keep_configuration() {
-  current=$(kube -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
-  version=$(sed -n "s/^kubernetesVersion: //p" <<< "$current")
-  wanted=$(awk -v version="$version" '/^kubernetesVersion: / { $2 = version } 1' <<< "$configuration")
+  stored=$(kube -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
+  # @find_wanted@
   mkdir -p ~/.kvorum
-  echo "$current" > ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml
+  echo "$stored" > ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml
   new=$(kube -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/dev/stdin --dry-run=client -o yaml <<< "$wanted")
   kube replace -f - <<< "$new"
 }
@@ -148,7 +99,6 @@ new_manifests() {
   {
     printf '%s\n' "$settings"
 # @this_host@
-# @patches@
   } > "$new/kubeadm.conf"
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
   # kubeadm 1.31 writes them to a subfolder.
@@ -168,14 +118,6 @@ new_manifests() {
 }
 find_stored_settings() {
   settings=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
-}
-this_host() {
-    printf '\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n'
-    echo "localAPIEndpoint: {advertiseAddress: $address}"
-    echo "nodeRegistration: {name: $host, criSocket: unix:///run/containerd/containerd.sock}"
-}
-with_patches() {
-    echo "patches: {directory: @folder@}"
 }
 
 # The API server presents a certificate with the new names

@@ -1,7 +1,6 @@
 import { quoteBashWord } from '../../core/output/bash-word';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { flag, object, optional, required, text as textField } from '../../core/schema/schema';
-import { SECRET_WORDS } from '../../core/secrets/secret-names';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
@@ -14,6 +13,7 @@ import { checkKubectlTarget } from '../../runbooks/steps/nodes';
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { CLUSTER_CONFIGURATION } from './cluster';
 import source from './reconfigure-control-plane.sh';
 import {
   ROLLBACK_CHECKS,
@@ -24,6 +24,8 @@ import {
 } from './steps/api-server-rollback';
 import type { LaterFile } from './steps/later-files';
 import { addLaterFiles } from './steps/later-files';
+import { FIND_WANTED, printInitConfiguration } from './steps/manifest-settings';
+import { confirmEditsBeforeSettings } from './steps/manual-edits';
 import type { NewFile } from './steps/new-files';
 import { copyNewFiles, WAITING_FILES, waitingPath } from './steps/new-files';
 
@@ -64,7 +66,7 @@ export interface ReconfigureControlPlaneProps {
 
 /** The schema of `ReconfigureControlPlaneProps`. */
 export const RECONFIGURE = object<ReconfigureControlPlaneProps>({
-  configuration: required(textField({ pattern: /^kubernetesVersion: ./m, form: 'a ClusterConfiguration as YAML' })),
+  configuration: required(CLUSTER_CONFIGURATION),
   auditPolicy: optional(
     object<PolicyOnMasters>({ path: required(textField(PLAIN_PATH_PATTERN)), content: required(textField()) }),
   ),
@@ -133,7 +135,7 @@ export function reconfigurationOf(
       findTools(['serving']),
       backUp(cluster),
       checkKubectlTarget(),
-      ...cluster.masters.map((host) => confirmEdits(host, patches)),
+      ...confirmEditsBeforeSettings(cluster, patches),
     ],
     store: keepConfiguration(),
     restarts: cluster.masters.flatMap((host) => [
@@ -145,36 +147,10 @@ export function reconfigurationOf(
   };
 }
 
-function patchLines(folder: string | undefined): string {
-  return folder === undefined ? '' : BASH.lines('with_patches', { folder });
-}
-
-/** Shows the manual edits that new manifests would remove, and asks. It runs for all masters before anything changes. */
-function confirmEdits({ name }: RunbookHost, patches: string | undefined): Step {
-  return {
-    ...BASH.step('confirm_edits', {
-      secret_words: SECRET_WORDS,
-      find_edits: BASH.lines('find_edits', { this_host: BASH.lines('this_host'), patches: patchLines(patches) }),
-    }),
-    id: `edits-${name}`,
-    title: text('No manual edit of the manifests is lost without confirmation'),
-    hosts: [name],
-    expect: text(
-      'If manual edits would be removed, the script lists their lines and asks. To keep them, stop and add them to the program or to a kubeadm patch.',
-    ),
-    look: 'cat /var/lib/kvorum/confirmed-edits 2> /dev/null || true',
-    seconds: 60,
-    back: text('remove /var/lib/kvorum/confirmed-edits to be asked again; no manifest was changed by this step'),
-    confirm: name,
-    effects: [],
-    isHarmless: true,
-  };
-}
-
 /** Stores the new settings in the cluster. They have no effect until manifests are generated from them. */
-function keepConfiguration(): Step {
+export function keepConfiguration(): Step {
   return {
-    ...BASH.step('keep_configuration'),
+    ...BASH.step('keep_configuration', { find_wanted: FIND_WANTED }),
     id: 'configuration',
     title: text('The cluster has the new kubeadm settings'),
     hosts: ['workstation'],
@@ -249,9 +225,8 @@ export function applySettings(
       ...lines,
       new_manifests: BASH.lines('new_manifests', {
         ...lines,
-        this_host: BASH.lines('this_host'),
+        this_host: printInitConfiguration(cluster, patches),
         find_settings: findSettings,
-        patches: patchLines(patches),
       }),
       hand_over: handOver(cluster),
     }),
@@ -273,11 +248,12 @@ export function applySettings(
 }
 
 /** The API server reads a new certificate without a restart. */
-function certificateNames({ pki }: KubeadmRunbookCluster, { name }: RunbookHost): Step {
+function certificateNames(cluster: KubeadmRunbookCluster, { name }: RunbookHost): Step {
+  const { pki } = cluster;
   return {
     ...BASH.step('certificate_names', {
       pki,
-      new_certificate: BASH.lines('new_certificate', { pki, this_host: BASH.lines('this_host') }),
+      new_certificate: BASH.lines('new_certificate', { pki, this_host: printInitConfiguration(cluster) }),
     }),
     id: `certificate-${name}`,
     title: text('The API server presents a certificate with the new names'),

@@ -29,6 +29,7 @@ import { raiseEtcdPatch } from './steps/etcd-patch-release';
 import { ensureRaftSnapshot } from './steps/raft-snapshot';
 import { downloadCommands } from './steps/installer-steps';
 import { addLaterFiles } from './steps/later-files';
+import { confirmEditsBeforeUpgrade } from './steps/manual-edits';
 import source from './upgrade-kubernetes.sh';
 
 const BASH = new BashFile(source);
@@ -90,6 +91,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     steps: [
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
+      ...confirmEditsBeforeUpgrade(cluster, kubernetes.patches),
       ...(newEtcd === undefined ? [] : raiseEtcdPatch(cluster, newEtcd, keepLeader(cluster))),
       ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd), ensureRaftSnapshot(cluster)]),
       installNewKubeadm(cluster, kubernetes),

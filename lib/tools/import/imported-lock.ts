@@ -1,5 +1,7 @@
 import { Lock } from '../../changes/lock/lock';
 import { KINDS } from '../../deckhouse/kinds';
+import { unsavedEditsFields } from '../../kubeadm/changes/unsaved-edits';
+import { ONLY_IN_PODS } from './compare-objects';
 import type { ImportedProgram } from './imported-program';
 
 /** The lock records only what was read. A recorded default would make the real value look like a change. */
@@ -14,9 +16,10 @@ export function buildLock({ draft, trial }: ImportedProgram): string | undefined
   if (draft.input.verdict.deckhouse?.isGuess === true) unread.push('release');
   const fields = Object.entries(record.fields).filter(([key]) => !unread.includes(key.split(' ')[0]!));
   const tracked = Object.entries(record.tracked ?? {}).filter(([kind]) => !unread.includes(kind));
+  const podEdits = [...trial.differences.values()].flat().filter((one) => one?.reason === ONLY_IN_PODS);
   return Lock.EMPTY.with(name, {
     ...record,
-    fields: Object.fromEntries(fields),
+    fields: { ...Object.fromEntries(fields), ...unsavedEditsFields(podEdits.length) },
     tracked: Object.fromEntries(tracked),
   }).toString();
 }

@@ -2,6 +2,7 @@ import type { RunbookCatalogue } from '../../catalogue';
 import { COMMON } from './common';
 import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
+import { EXISTING_KUBEADM } from './existing-kubeadm';
 import { HARDENING } from './hardening';
 import { HOST_STATE } from './host-state';
 import { IDENTITY } from './identity';
@@ -22,6 +23,7 @@ export const RU: RunbookCatalogue = {
   ...SCHEDULED_BACKUP,
   ...DECKHOUSE,
   ...KUBEADM,
+  ...EXISTING_KUBEADM,
   ...HOST_STATE,
   ...HARDENING,
   ...UPGRADES,

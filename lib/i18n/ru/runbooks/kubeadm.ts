@@ -171,8 +171,6 @@ export const KUBEADM: RunbookCatalogue = {
   'the old data is in {dataDir}-old': 'старые данные лежат в {dataDir}-old',
   'No manual edit of the manifests is lost without confirmation':
     'Ручные правки манифестов не пропадут без подтверждения',
-  'If manual edits would be removed, the script lists their lines and asks. To keep them, stop and add them to the program or to a kubeadm patch.':
-    'Если ручные правки будут удалены, скрипт покажет их строки и запросит подтверждение. Чтобы сохранить их, остановитесь и добавьте их в программу или в патч kubeadm.',
   'remove /var/lib/kvorum/confirmed-edits to be asked again; no manifest was changed by this step':
     'удалите /var/lib/kvorum/confirmed-edits, чтобы скрипт спросил снова; этот шаг не менял манифесты',
   'move the old manifests from /var/lib/kvorum/manifests-before back to /etc/kubernetes/manifests; the other masters work meanwhile':

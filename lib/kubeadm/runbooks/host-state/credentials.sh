@@ -103,9 +103,8 @@ find_settings() {
 }
 write_settings() {
   {
-    printf '%s\n---\napiVersion: kubeadm.k8s.io/@api@\nkind: InitConfiguration\n' "$settings"
-    echo "localAPIEndpoint: {advertiseAddress: $address}"
-    echo "nodeRegistration: {name: $host, criSocket: unix:///run/containerd/containerd.sock}"
-    if [ -e /etc/kvorum/patches ]; then echo 'patches: {directory: /etc/kvorum/patches}'; fi
+    printf '%s\n' "$settings"
+# @this_host@
+    if [ -e @patches@ ]; then echo 'patches: {directory: @patches@}'; fi
   } > "$new/kubeadm.conf"
 }

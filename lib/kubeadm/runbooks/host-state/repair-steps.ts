@@ -5,6 +5,7 @@ import type { KubeadmRunbookCluster } from '../cluster';
 import type { AcceptedSettings } from '../steps/accepted-settings';
 import { useAcceptedSettings } from '../steps/accepted-settings';
 import { kubeadmApi } from '../steps/join';
+import { printInitConfiguration } from '../steps/manifest-settings';
 import { checkCredentials, COMPARE_FILES, COMPARE_HOST } from './compare';
 import credentialsSource from './credentials.sh';
 import filesSource from './files.sh';
@@ -34,7 +35,10 @@ export function credentialLines(
     find_settings: CREDENTIALS.lines('find_settings', {
       use_accepted: accepted === undefined ? '' : useAcceptedSettings(accepted),
     }),
-    write_settings: CREDENTIALS.lines('write_settings', values),
+    write_settings: CREDENTIALS.lines('write_settings', {
+      this_host: printInitConfiguration(cluster),
+      patches: cluster.patches ?? '/etc/kvorum/patches',
+    }),
   };
 }
 

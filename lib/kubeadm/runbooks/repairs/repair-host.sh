@@ -83,6 +83,20 @@ etcd_too() {
   sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
 }
 
+# Ends a question about the edits on a master with yes if no manifest is replaced. The edits on the broken master may be the cause,
+# so they count only if there is no other master.
+unless_manifests_stay() {
+  if [ "$role" != master ] || { [ "$1" = "$node" ] && [ "$masters" != "$node" ]; }; then echo yes && return; fi
+  broken=$(on "$node" << 'HOST'
+# @works@
+for pod in @pods@; do
+  if ! works "$pod"; then echo "$pod"; fi
+done
+HOST
+  )
+  if [ -z "$broken$manifest" ]; then echo yes && return; fi
+}
+
 # What does not answer has its planned manifest, and so has what --manifest names.
 is_put_manifests_back() {
   on "$1" << 'HOST'

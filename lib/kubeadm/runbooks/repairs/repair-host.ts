@@ -12,6 +12,7 @@ import source from './repair-host.sh';
 import type { AcceptedSettings } from '../steps/accepted-settings';
 import { withConfiguration } from '../steps/accepted-settings';
 import { reinstall } from '../steps/installer-steps';
+import { confirmEditsOfOthers } from '../steps/manual-edits';
 
 const BASH = new BashFile(source);
 const KEPT = text('the old files are in /var/lib/kvorum/before-repair');
@@ -76,6 +77,7 @@ export function repairHost(cluster: KubeadmRunbookCluster, accepted?: AcceptedSe
       // Load balancers come first: the other components reach the API through them.
       ...(cluster.installer === undefined ? BALANCERS.map(restoreConfiguration) : [reinstall()]),
       restartServices(),
+      ...confirmEditsOfOthers(cluster, 'repair', BASH.lines('unless_manifests_stay', lines)),
       ...(hasEtcd ? [restoreManifests(lines, 'etcd', ['etcd'])] : []),
       restoreManifests(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
       restoreManifests(lines, 'controllers', ['kube-controller-manager', 'kube-scheduler'], 'kube-apiserver'),

@@ -1,0 +1,31 @@
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import type { ClusterContext } from '../../roles/cluster-context';
+import { plannedHosts } from '../../roles/runbook-hosts';
+import type { RunbookHost } from '../../runbooks/host';
+import type { ClusterStep } from '../../topology/cluster-step';
+import { workersOf } from '../cluster-plan';
+import { waitForNodes } from '../join-steps';
+import type { ExistingPlan } from './configuration';
+
+/** The workers that the program has, and the lock does not. */
+export function newWorkers({ input }: ExistingPlan, deployed: ClusterRecord | undefined): readonly RunbookHost[] {
+  if (deployed === undefined) return [];
+  return plannedHosts(workersOf(input.hosts)).filter(({ name }) => !Object.hasOwn(deployed.hosts, name));
+}
+
+/** The step that runs `add-nodes`, if there are new workers. */
+export function joinWorkerSteps(plan: ExistingPlan, { folder, deployed }: ClusterContext): readonly ClusterStep[] {
+  const hosts = newWorkers(plan, deployed).map(({ name }) => name);
+  if (hosts.length === 0) return [];
+  return [
+    {
+      id: 'join',
+      title: 'Join the new workers over SSH',
+      where: 'workstation',
+      run: [{ file: `${folder}/runbooks/add-nodes.sh` }],
+      needs: ['ssh', 'kubectl'],
+      delivers: 'host update',
+      until: { title: 'the new workers are Ready', run: waitForNodes(hosts) },
+    },
+  ];
+}
