@@ -30,6 +30,7 @@ import type { ExistingPlan } from './configuration';
 import { auditFile, existingConfiguration } from './configuration';
 import { describeExisting } from './describe';
 import { deployedFolders, findUnsupportedFolders, foldersOf } from './folders';
+import { joinWorkerSteps } from './new-workers';
 import type { ExistingKubeadmProps } from './props';
 import { EXISTING_FIELDS } from './props';
 
@@ -64,7 +65,7 @@ export class ExistingKubeadm implements IDistribution {
   }
 
   /**
-   * Adds the kubeadm configuration, the audit policy, the etcd backup, and the step that applies the objects.
+   * Adds the kubeadm configuration, the audit policy, the etcd backup, and the steps for new workers and objects.
    *
    * @throws KV6616 and KV6618 for gates and flags that the version does not have, KV6691 for an audit policy that the
    * API server could not read.
@@ -73,8 +74,8 @@ export class ExistingKubeadm implements IDistribution {
     const { chart, folder } = context;
     const plan = this.planOf(context, input);
     throwIfProblems(chart, collectProblems(plan));
-    for (const details of findUnsupportedFolders(deployedFolders(this.props, context.deployed)))
-      Findings.of(chart).report(CLUSTER.otherFolders, details);
+    const unsupported = findUnsupportedFolders(deployedFolders(this.props, context.deployed));
+    for (const details of unsupported) Findings.of(chart).report(CLUSTER.otherFolders, details);
     for (const { type, details } of sharedFlagAdvice(plan)) Findings.of(chart).report(type, details);
     addEtcdBackup(chart, input, this.props, foldersOf(this.props).certificatesDir);
     const content = toYaml(existingConfiguration(plan));
@@ -86,7 +87,8 @@ export class ExistingKubeadm implements IDistribution {
         content: policy.content,
       });
     }
-    return { steps: [{ ...applyObjectsStep(context), _needsObjects: true }] };
+    const joins = context._hasRunbooks === true && unsupported.length === 0 ? joinWorkerSteps(plan, context) : [];
+    return { steps: [...joins, { ...applyObjectsStep(context), _needsObjects: true }] };
   }
 
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */
