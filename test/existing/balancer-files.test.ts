@@ -45,6 +45,8 @@ describe('check', () => {
     [`option ssl-hello-chk; ${SERVER}`, HTTP, ['KV6011']],
     [`option ssl-hello-chk; ${SERVER} ${TLS}`, '', ['KV6031']],
     [SERVER, HTTP, ['KV6030']],
+    [`http-check connect; ${SERVER}`, HTTP, ['KV6011']],
+    [`http-check connect; http-check send meth GET; ${SERVER}`, HTTP, ['KV6030']],
     [`${HTTP}; ${SERVER} check-ssl`, '', ['KV6009']],
     [`${HTTP}; ${SERVER} check-ssl verify none`, '', ['KV6010']],
     [`option tcp-check; ${SERVER}`, '', ['KV6011']],

@@ -83,6 +83,17 @@ describe('static Pods', () => {
   const etcdPods = (more: (master: number) => readonly string[]): Files =>
     Object.fromEntries([1, 2, 3].map((i) => [`${i}/etcd.yaml`, stream(podOf('etcd', i, ...more(i)))]));
 
+  it.each([
+    ['a z', ['1.31.14', '1.32.11', '1.33.7', '1.34.3', '1.35.0']],
+    ['z a', ['1.32.12', '1.33.8', '1.34.4', '1.35.1', '1.36.0']],
+  ])('have a repeated flag in the order %s with kubeadm %j', (order, versions) => {
+    const configuration = { ...CLUSTER, scheduler: { extraArgs: ['z', 'a'].map((value) => ({ name: 'x', value })) } };
+    for (const version of versions) {
+      const pod = plannedPod(podOf('kube-scheduler', 1), configuration, KubernetesVersion.of(version));
+      expect([version, JSON.stringify(pod).match(/(?<=--x=)./g)]).toEqual([version, order.split(' ')]);
+    }
+  });
+
   it('have no edits because of what the API adds to their mirrors', () => {
     const pod = podOf('etcd', 1);
     Object.assign(pod.metadata.annotations, { 'kubernetes.io/config.source': 'file' });

@@ -136,6 +136,14 @@ function rejectsBadRequest(proxy: Proxy): boolean {
   );
 }
 
+/** A section's own rules also replace the request of an `option httpchk` in its defaults. */
+function hasOnlyConnectRules(proxy: Proxy): boolean {
+  const { checkType, lines } = proxy;
+  if (checkType !== 'httpchk' || lines.some(checkTypeOf)) return false;
+  const connects = lines.some(({ words }) => words[0] === 'http-check' && words[1] === 'connect');
+  return connects && rulesOf(proxy, 'send').length + rulesOf(proxy, 'expect').length === 0;
+}
+
 function adviseOnChecks(proxy: Proxy): readonly LineProblem[] {
   const { name, header, checkType, servers } = proxy;
   const advice = (type: FindingType, message: string, fix: string): LineProblem[] => [
@@ -144,6 +152,10 @@ function adviseOnChecks(proxy: Proxy): readonly LineProblem[] {
   const checked = servers.filter(({ options }) => options.has('check'));
   const withTls = checked.filter((server) => connectionsOf(proxy, server).includes('tls'));
   const plain = checked.find((server) => connectionsOf(proxy, server).includes('plain'));
+  if (hasOnlyConnectRules(proxy)) {
+    const message = `the servers of ${name} are checked without a request: \`http-check connect\` replaces the check of the defaults`;
+    return advice(HAPROXY.blindCheck, message, `remove \`http-check connect\`; then ${USE_REQUEST}`);
+  }
   if (checkType === 'httpchk' && plain !== undefined && rejectsBadRequest(proxy)) {
     const fix =
       rulesOf(proxy, 'connect').length > 0

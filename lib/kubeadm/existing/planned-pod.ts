@@ -17,7 +17,9 @@ const API_ANNOTATION = 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.e
 const ETCD_ANNOTATION = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
 
 /** The first minor versions with a change in kubeadm's manifests. */
-const SINCE = { schedulerReadiness: 32, namedPorts: 34, flagOrder: 36, onlyNewEtcdFlags: 36 } as const;
+const SINCE = { schedulerReadiness: 32, namedPorts: 34, onlyNewEtcdFlags: 36 } as const;
+/** The first patch releases that keep the order of a repeated flag (kubernetes/kubernetes#135400), by minor version. */
+const FLAG_ORDER_SINCE: Readonly<Record<number, number>> = { 32: 12, 33: 8, 34: 4, 35: 1 };
 
 interface PodInput {
   readonly configuration: Fields;
@@ -106,7 +108,7 @@ function mergeFlags(own: PodParts['flags'], extra: readonly Flag[], version: Kub
     value === undefined || extra.some((one) => one.name === name) ? [] : [{ name, value }],
   );
   // Older versions sort the values of a repeated flag.
-  const isSorted = version.knownMinor < SINCE.flagOrder;
+  const isSorted = !version.isAtLeast(36) && version.patch < (FLAG_ORDER_SINCE[version.minor] ?? Infinity);
   return [...kept, ...(isSorted ? extra.toSorted((a, b) => (a.value < b.value ? -1 : 1)) : extra)];
 }
 

@@ -131,6 +131,14 @@ describeConformance('the health checks of an imported haproxy.cfg', { judges: ['
     expect(await compare('guide', content)).toMatchObject({ before: 'UP L6OK', after: 'UP L6OK', isSaidDown: false });
   });
 
+  it.each([
+    ['connect', ['http-check connect'], 'UP L4OK'],
+    ['send', ['http-check connect', 'http-check send meth GET'], 'DOWN without an answer'],
+  ])('lose the request of the defaults to the rules of a backend: %s', async (name, own, state) => {
+    const result = await compare(name, configuration(HTTP, [...own, 'server'], '', false));
+    expect(result).toMatchObject({ before: state, after: state, isSaidDown: state.startsWith('DOWN') });
+  });
+
   it('are the same for random orders of lines, and `check` is right about them', async () => {
     const random = randomNumbers();
     const texts = Array.from({ length: cases(240) }, () => {
