@@ -99,6 +99,7 @@ export interface Step {
   /**
    * Bash code for the workstation that does a manual step in the operator's terminal, if the script has set
    * `is_interactive`. It runs once, in place of printing the task. `$1` is the host, and `$2` the task.
+   * In a step that is not manual, it runs even without `is_interactive`.
    *
    * @default - the script prints the task, and waits
    */

@@ -12,6 +12,7 @@ import { certificatesOf, newerReleaseNotice, RunbookCluster, staticPodPlaces } f
 import type { RunbookHost } from '../../runbooks/host';
 import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/status/nodes';
+import { askForExtraFiles, CHECK_EXTRA_FILES } from './extra-files/status';
 import type { PlannedMarks } from './host-state/node';
 import { hostStatus } from './host-state/status';
 import type { KubeadmNodeRegistrations } from './node-registration';
@@ -263,8 +264,9 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
   const address = virtualIp ?? '';
   const askForAddress = virtualIp === undefined ? [] : [BASH.lines('ask_for_address', { address })];
   const programs = ['kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', ...balancers];
+  const pki = props.certificatesDir ?? CERTIFICATES;
   const hosts = hostStatus({
-    pki: props.certificatesDir ?? CERTIFICATES,
+    pki,
     endpoint: props.endpoint,
     hasEtcd: externalEtcd === undefined,
     hasInstaller: props.installer !== undefined,
@@ -281,7 +283,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
         ...askForAddress,
         ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),
         REPAIRS.lines('questions'),
-        ...(joins === 'boot' ? [RENEWAL.lines('ask_for_renewal')] : []),
+        joins === 'boot' ? RENEWAL.lines('ask_for_renewal') : askForExtraFiles({ pki, patches: props.patches }),
         BASH.lines('questions', {
           ask_for_nodes: NODES.lines('ask_for_nodes'),
           programs: [...(externalEtcd === undefined ? ['etcd'] : []), ...programs].join(' '),
@@ -307,11 +309,12 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
           workers: workers.map(({ name }) => name).join(' '),
           joins: BASH.lines(MISSING[joins]).trim(),
         }),
+        BASH.lines('check_unlisted'),
         hosts.afterwards,
         REPAIRS.lines('check_kubeadm_objects'),
         ...(virtualIp === undefined ? [] : [BASH.lines('check_address', { address })]),
         ...(props.tokenExpires === true ? [BASH.lines('check_token')] : []),
-        ...(joins === 'boot' ? [RENEWAL.lines('check_renewal')] : []),
+        joins === 'boot' ? RENEWAL.lines('check_renewal') : CHECK_EXTRA_FILES,
       ].join('\n'),
       publicUrl:
         virtualIp === undefined || virtualIpPort === undefined ? undefined : `https://${virtualIp}:${virtualIpPort}`,

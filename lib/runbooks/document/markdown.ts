@@ -114,7 +114,7 @@ function renderSection(step: Step, number: number, language: RunbookLanguage, ha
     ...(look?.includes('etcdctl member list') === true && !PLACE_NAMES.has(hosts[0]!)
       ? [PLACES.serving[language]]
       : []),
-    ...(look === undefined ? [] : [code(withHost(look, hosts))]),
+    ...(look === undefined ? [] : [code(withHost(ENDS_SHELL.test(look) ? asBlock(look) : look, hosts))]),
     `**${text('Rollback')[language]}:** ${back[language]}.`,
   ];
 }
@@ -183,12 +183,14 @@ function quorumText(line: QuorumLine, language: RunbookLanguage, hasEtcd: boolea
   );
 }
 
+const ENDS_SHELL = /\b(?:return|exit)\b/;
+
 /**
  * Wraps lines for typing. Like a script, they must stop at the first failure. So each block is a function in a
  * subshell, in which `return` and `exit` end the block rather than the session.
  */
 function asBlock(lines: string): string {
-  return /\n|\b(?:return|exit)\b/.test(lines) ? `step() (\nset -euo pipefail\n${lines}\n)\nstep` : lines;
+  return lines.includes('\n') || ENDS_SHELL.test(lines) ? `step() (\nset -euo pipefail\n${lines}\n)\nstep` : lines;
 }
 
 function code(lines: string): string {

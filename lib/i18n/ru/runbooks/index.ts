@@ -3,6 +3,7 @@ import { COMMON } from './common';
 import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
 import { EXISTING_KUBEADM } from './existing-kubeadm';
+import { EXTRA_FILES } from './extra-files';
 import { HARDENING } from './hardening';
 import { HOST_STATE } from './host-state';
 import { IDENTITY } from './identity';
@@ -25,6 +26,7 @@ export const RU: RunbookCatalogue = {
   ...KUBEADM,
   ...EXISTING_KUBEADM,
   ...HOST_STATE,
+  ...EXTRA_FILES,
   ...HARDENING,
   ...UPGRADES,
   ...ETCD,

@@ -10,11 +10,13 @@ HOST
 # The host does not hold the API virtual IP
 is_stop_balancer() {
   on "$1" << 'HOST'
+# @unless_pods_run@
 if systemctl --quiet is-active keepalived; then echo no; else echo yes; fi
 HOST
 }
 do_stop_balancer() {
   on "$1" << 'HOST'
+# @stop_pods@
 if systemctl cat keepalived > /dev/null 2>&1; then systemctl disable --now keepalived; fi
 HOST
 }

@@ -12,6 +12,8 @@ import { giveUpMember, rebuildMachine, whileOld } from '../../../runbooks/steps/
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import { nameUniqueFiles } from '../extra-files/copy';
+import { stopExtraPods, unlessExtraPodsRun } from '../extra-files/keep';
 import { resetWorker } from '../remove-nodes';
 import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
 import { joinWorker, startWorker } from '../steps/join';
@@ -36,7 +38,8 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
 /** Recreates all master machines. */
 export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refusal {
   return rebuildMastersWith(cluster, (host) => [
-    ...withdraw(host).map(whileOld),
+    ...(cluster.joins === 'kubeadm' ? [whileOld(nameUniqueFiles(cluster, host))] : []),
+    ...withdraw(host, cluster).map(whileOld),
     giveUpMember(cluster, host),
     forgetNode(host),
     ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
@@ -71,7 +74,7 @@ export function scaleMasters(
       ...updateBalancers(cluster),
     ],
     remove: (host) => [
-      ...withdraw(host).map(whileMember),
+      ...withdraw(host, cluster).map(whileMember),
       removeMember(cluster, host),
       forgetNode(host),
       clearHost(cluster, host),
@@ -92,8 +95,12 @@ function takeOutWorker(machine: Machine): readonly Step[] {
 }
 
 /** Takes a healthy master out of service, leaving only its etcd. */
-export function withdraw(host: Machine): readonly Step[] {
-  return [drain(host), stopBalancer(host), stopControlPlane([host.name], stepId('stop-api', host))];
+export function withdraw(host: Machine, cluster?: KubeadmRunbookCluster): readonly Step[] {
+  return [
+    drain(host),
+    cluster?.joins === 'kubeadm' ? stopBalancerAndPods(cluster, host) : stopBalancer(host),
+    stopControlPlane([host.name], stepId('stop-api', host)),
+  ];
 }
 
 /**
@@ -102,7 +109,7 @@ export function withdraw(host: Machine): readonly Step[] {
  */
 function stopBalancer(machine: Machine): Step {
   return {
-    ...BASH.step('stop_balancer'),
+    ...BASH.step('stop_balancer', { unless_pods_run: '', stop_pods: '' }),
     id: stepId('balancer', machine),
     title: text('The host does not hold the API virtual IP'),
     hosts: [machine.name],
@@ -113,5 +120,19 @@ function stopBalancer(machine: Machine): Step {
     back: text('systemctl enable --now keepalived'),
     changesHost: true,
     effects: [],
+  };
+}
+
+/** Also stops the static Pods that kubeadm has not written, because any of them may hold the address. */
+function stopBalancerAndPods(cluster: KubeadmRunbookCluster, machine: Machine): Step {
+  return {
+    ...stopBalancer(machine),
+    ...BASH.step('stop_balancer', { unless_pods_run: unlessExtraPodsRun(cluster), stop_pods: stopExtraPods(cluster) }),
+    expect: text('keepalived is inactive, and only the static Pods of kubeadm are left.'),
+    look: 'systemctl is-active keepalived; ls /etc/kubernetes/manifests',
+    seconds: 120,
+    back: text(
+      'move the files in /etc/kubernetes/kept-manifests back to /etc/kubernetes/manifests. If keepalived ran as a service: systemctl enable --now keepalived',
+    ),
   };
 }

@@ -54,6 +54,19 @@ check_missing() {
     fi
   done
 }
+# A master that the program lacks has its own finding.
+check_unlisted() {
+  unlisted=''
+  for name in $(printf '%s\n' "${!nodes[@]}" | sort); do
+    IFS='|' read -r ready _ _ labels _ <<< "${nodes[$name]}"
+    if [[ " $masters $workers " = *" $name "* || $labels = *node-role.kubernetes.io/control-plane* ]]; then continue; fi
+    unlisted+=", $name"
+    if [ "$ready" != True ]; then unlisted+=' (NotReady)'; fi
+  done
+  if [ -n "$unlisted" ]; then
+    found nodes-unlisted 89 0 '' 'these nodes are not in your program, so they are neither checked nor upgraded: %s. Add them as workers, with the addresses from: %s' "${unlisted#, }" "$own_kubectl get nodes -o wide"
+  fi
+}
 joins_at_boot() {
   tell 'Is it powered on? It should join at boot. See why it does not: %s' "$(at "$name" "journalctl -u kvorum-join -n 20")"
 }

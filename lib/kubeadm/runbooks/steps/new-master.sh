@@ -16,9 +16,10 @@ HOST
 }
 do_clear_host() {
   on "$1" << 'HOST'
-# @stop_joining@
+# @before_reset@
 # Without this phase kubeadm leaves the data of etcd alone: it would delete the last copy, too.
 if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member@cert_dir@; fi
+# @after_reset@
 mkdir -p @data_dir@-old
 if [ -e @data_dir@/member ]; then mv @data_dir@/member "@data_dir@-old/$(date +%s)"; fi
 rm -rf /etc/kubernetes/stopped /var/lib/kvorum/member /var/lib/kvorum/begun-*

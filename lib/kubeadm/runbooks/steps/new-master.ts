@@ -1,3 +1,4 @@
+import type { BashValues } from '../../../core/output/bash-source';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
@@ -6,11 +7,15 @@ import { checkMembersBeforeJoin } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { certificatesFlag } from '../cluster';
+import { copyExtraFiles } from '../extra-files/copy';
+import { KEPT_FILES, RESTORE_EXTRA_FILES, saveExtraFiles, startExtraPods } from '../extra-files/keep';
 import { joinMaster } from './join';
 import source from './new-master.sh';
 import { STOP_JOINING } from './start-join';
 
 const BASH = new BashFile(source);
+
+const API_SERVER_MANIFESTS = '/etc/kubernetes/{manifests,stopped}/kube-apiserver.yaml';
 
 /**
  * The steps that make a host a master, whether it is new or has left the cluster.
@@ -22,11 +27,15 @@ export function newMaster(
   machine: Machine,
   machineStep = newMachine(cluster, machine),
 ): readonly Step[] {
+  const join = [checkMembersBeforeJoin(cluster, machine), joinMaster(cluster, machine)];
+  // Its machine config has all that such a host needs.
+  if (cluster.joins === 'boot') return [machineStep, clearHost(cluster, machine), ...join];
   return [
     machineStep,
-    clearHost(cluster, machine),
-    checkMembersBeforeJoin(cluster, machine),
-    joinMaster(cluster, machine),
+    clearBeforeJoin(cluster, machine),
+    copyExtraFiles(cluster, machine),
+    ...join,
+    startExtraPods(cluster, machine),
   ];
 }
 
@@ -44,15 +53,35 @@ export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine:
 }
 
 /** Sets aside what is left from the host's earlier membership. etcd data is moved, never deleted. */
-export function clearHost({ joins, hasEtcd, pki, places: { dataDir } }: KubeadmRunbookCluster, machine: Machine): Step {
+export function clearHost(cluster: KubeadmRunbookCluster, machine: Machine): Step {
+  return clearStep(cluster, machine, {});
+}
+
+/** Like `clearHost`, but keeps the static Pods and files that kubeadm has not written. */
+function clearBeforeJoin(cluster: KubeadmRunbookCluster, machine: Machine): Step {
+  const values = {
+    before_reset: saveExtraFiles(cluster),
+    after_reset: RESTORE_EXTRA_FILES,
+    marks: `${API_SERVER_MANIFESTS} ${KEPT_FILES}`,
+  };
+  return { ...clearStep(cluster, machine, values), kind: 'clear_before_join' };
+}
+
+function clearStep(
+  { joins, hasEtcd, pki, places: { dataDir } }: KubeadmRunbookCluster,
+  machine: Machine,
+  overrides: BashValues,
+): Step {
   const isBoot = joins === 'boot';
   const step: Step = {
     ...BASH.step('clear_host', {
       data_dir: dataDir,
       cert_dir: certificatesFlag(pki),
-      stop_joining: isBoot ? STOP_JOINING : '',
+      before_reset: isBoot ? STOP_JOINING : '',
+      after_reset: '',
       // A host that joins at boot gets the marker file once it is a member. The manifests exist from its first attempt.
-      marks: isBoot ? '/var/lib/kvorum/member' : '/etc/kubernetes/{manifests,stopped}/kube-apiserver.yaml',
+      marks: isBoot ? '/var/lib/kvorum/member' : API_SERVER_MANIFESTS,
+      ...overrides,
     }),
     id: stepId('clear', machine),
     title: text('The host has no leftovers from a previous installation'),

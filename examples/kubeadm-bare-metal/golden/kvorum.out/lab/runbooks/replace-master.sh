@@ -849,7 +849,8 @@ step() {
   if [ -n "${KVORUM_WAIT-}" ]; then limit=$(at_least "$limit"); fi
   title=$(in_language "$5")
   current="$id, $title" way_back=$(in_language "$6")
-  if [ -n "$is_interactive" ] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
+  # A step without a task has nothing to print in place of its dialog.
+  if [[ -n $is_interactive || -z ${8-} ]] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
   while :; do
     look "$kind" "${hosts[@]}"
     if [ -z "$undone$unclear" ]; then break; fi
