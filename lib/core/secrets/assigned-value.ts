@@ -8,6 +8,9 @@ export interface TextSpan {
 
 // Looking further back would take quadratic time in a file of one line.
 const LOOK_BACK = 300;
+// The start of grep's first quoted argument, and a part of a regular expression that stands for any value.
+const GREP = /\be?grep(?: +-[\w-]+)* +(?:'[^']*|"[^"]*)$/;
+const PATTERN_START = /^["(\\]{0,4}(?:\[[[^]|\[\w-\w|\.[*+]|\\[KSsw])|^[*+](?:[[\\]|\.[*+])/;
 
 /** The text between the start of a line and an offset. */
 export function lineBefore(text: string, offset: number): string {
@@ -44,7 +47,8 @@ export function assignedValue(text: string, nameEnd: number, start: number): Tex
   const separator = text.slice(nameEnd, start);
   const before = lineBefore(text, nameEnd);
   const ahead = text.slice(start, start + 100);
-  if (/^["']?(?:\$\(|`) ?[a-z/<][\w/.-]*(?:[\s)`]|$)/.test(ahead)) return undefined;
+  if (/^["']?(?:\$\$?\(|`) ?[a-z/<][\w/.-]*(?:[\s)`]|$)/.test(ahead)) return undefined;
+  if (GREP.test(before) && PATTERN_START.test(ahead)) return undefined;
   // In `A= B=c`, the first variable is empty.
   if (separator === '= ' && /^[A-Z_][A-Z\d_]*=[^=\s]/.test(ahead)) return undefined;
   // In `echo "password: "` the quote after the separator opens nothing.

@@ -4,11 +4,12 @@ import { isUtf8 } from 'node:buffer';
 import { isPlain } from '../schema/type-guards';
 
 // What a shell, envsubst, Flux, Helm, Jinja, Grafana or Kubernetes replaces. A default, as in ${A:-b}, may be a secret.
+// A second $ makes Flux and Kubernetes leave the variable to a shell.
 const PLACEHOLDERS = [
-  /\$(?:__[a-z]{1,9})?\{(?:[a-z]{1,9}:)?[\w./[\]@-]{1,200}(?::?[-=]|:?\?[^{}]{0,200})?\}/g,
-  /\$\([A-Za-z_]\w{0,200}\)/g,
+  /\$\$?(?:__[a-z]{1,9})?\{(?:[a-z]{1,9}:)?[\w./[\]@-]{1,200}(?::?[-=]|:?\?[^{}]{0,200})?\}/g,
+  /\$\$?\([A-Za-z_]\w{0,200}\)/g,
   /\{\{[^{}]{1,500}\}\}/g,
-  /(?<![\w$])\$(?:[A-Z_][A-Z\d_]{0,99}|[a-z_]{1,99}|\d)(?![\w$])/g,
+  /(?<![\w$])\$(?:\$?[A-Z_][A-Z\d_]{0,99}|[a-z_]{1,99}|\d)(?![\w$])/g,
   /^(?:<[A-Za-z][A-Za-z _-]{0,99}>|__[A-Z_]{1,99}__|%s)$/g,
 ];
 const IN_STORE = /^(?:op:\/\/|vault:|ref\+[a-z\d]{1,20}:\/\/|<path:|arn:aws:(?:secretsmanager|ssm):|ENC\[)[^\n]*$/;

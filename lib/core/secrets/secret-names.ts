@@ -3,7 +3,7 @@
 
 /** The endings of the names of fields, variables and flags that hold a secret, as a regular expression. */
 export const SECRET_NAMES = [
-  'password(?:[_-]?(?:hash|encoded))?|passwd|passphrase|(?:_|key)pass|bindpw',
+  'password(?:[_-]?(?:hash|encoded))?|passwd|passphrase|(?:_|key|peer|require)pass|bindpw|token_secret',
   '(?<!cluster-)token|key-data|dockercfg|dockerconfigjson|serviceaccountjson|kubeconfigdata(?:base64)?',
   '(?:client|app|api|jwt|cookie|session|shared|signing|hmac)[_-]?secret|registry[_-]?auth|userkey',
   '(?:private(?:ssh)?|secret|api|auth|license|certificate|encryption|secret[_-]?access)[_-]?key',
@@ -11,7 +11,7 @@ export const SECRET_NAMES = [
 
 const SECRET_KEY = new RegExp(`(?:${SECRET_NAMES})$`, 'i');
 // Helm charts and operators name the key of a Secret this way.
-const NAMES_A_KEY = /^existing|(?:password|token)Secret_?Key$/i;
+const NAMES_A_KEY = /^existing|(?:password|token|ur[il])Secret_?Key$/i;
 
 /** Whether the value of a field with this name is a secret. */
 export function isSecretKey(key: string): boolean {
@@ -23,12 +23,12 @@ export const SECRET_WORDS = 'pass|secret|token|bearer|bindpw|dockercfg|key-data|
 
 /** Matches every string that contains a secret, the name of one, or a reference to one. It only saves time. */
 export const SECRET_HINT = new RegExp(
-  `${SECRET_WORDS}|key|auth|accountjson|config(?:data|json)|@|hook|telegram|curl|gh[a-z]_|glpat|xox|[a-z\\d+/]{16}`,
+  `${SECRET_WORDS}|key|auth|bgp|accountjson|config(?:data|json)|@|hook|telegram|curl|gh[a-z]_|glpat|xox|[a-z\\d+/]{16}`,
   'i',
 );
 
 const SECRET_HINTS =
-  'passw|secret|token|credential|private|licen[cs]e|(?:access|api)[_-]?key|accountjson|\\benv\\b|://[^/@]{1,200}@';
+  'passw|bgp_?peers|secret|token|credential|private|licen[cs]e|(?:access|api)[_-]?key|accountjson|\\benv\\b|://[^/@]{1,200}@';
 const MAY_HOLD_SECRET = new RegExp(`${SECRET_NAMES}|${SECRET_HINTS}`, 'i');
 
 /** Whether a string must not be printed, because it may contain a secret. */

@@ -5,6 +5,7 @@ import { stringAt } from '../schema/fields-at';
 import type { AnySchema } from '../schema/schema';
 import { isPlain } from '../schema/type-guards';
 import type { TextSpan } from './assigned-value';
+import { bgpPasswords } from './bgp-peers';
 import { isPublicValue, isSetting } from './public-values';
 import { looksRandom } from './random-words';
 import { isSecretKey } from './secret-names';
@@ -15,7 +16,7 @@ import {
   SECRET_FIELDS,
   SECRET_STORE_KINDS,
 } from './secret-tables';
-import { secretsInText, withoutPlaceholders } from './secrets-in-text';
+import { mergeSpans, secretsInText, withoutPlaceholders } from './secrets-in-text';
 
 /** A string or a number in an object. */
 export interface Leaf {
@@ -41,6 +42,8 @@ export interface LeafSecrets {
 export const PROXY_FIELDS = ['httpProxy', 'httpsProxy'];
 // The values in these maps are names.
 const NAMES_ONLY = /^(?:labels|matchLabels|nodeSelector|secretKeys)$|Ref$/;
+// Words with hyphens, dots or a namespace. A single word may as well be a password.
+const OBJECT_NAME = /^[a-z][a-z\d]{0,62}(?:[./-][a-z\d]{1,63}){1,20}$/;
 
 /** Replaces each string and number in an object. */
 export function mapLeaves(root: Fields, schema: AnySchema | undefined, replace: (leaf: Leaf) => unknown): Fields {
@@ -85,8 +88,9 @@ export function secretsInLeaf(leaf: Leaf, publicFields?: readonly string[]): Lea
   // Its descriptions and examples only speak of secrets.
   if (leaf.owner.object.kind === 'CustomResourceDefinition' || isAuditPolicy(leaf))
     return { isSecretPlace: false, spans: [] };
-  const isSecretPlace = isListed(leaf, publicFields) || isNamedSecret(leaf);
-  if (!isSecretPlace) return { isSecretPlace, spans: typeof leaf.value === 'string' ? secretsInText(text) : [] };
+  const isSecretPlace = isListed(leaf, publicFields) || (isNamedSecret(leaf) && !refersToSecret(leaf));
+  if (!isSecretPlace)
+    return { isSecretPlace, spans: mergeSpans([...secretsInText(text), ...bgpPasswords(text, leaf.key)]) };
   return {
     isSecretPlace,
     spans: isPublicValue(text) ? [] : withoutPlaceholders(text, [{ start: 0, end: text.length }]),
@@ -98,6 +102,20 @@ export function hasPlainSecret(object: Fields): boolean {
   let isFound = false;
   mapLeaves(object, undefined, (leaf) => (isFound ||= secretsInLeaf(leaf).spans.length > 0));
   return isFound;
+}
+
+/** Whether a leaf is an annotation whose value is the name of a Secret. */
+export function isSecretNameAnnotation({ value, path, key }: Leaf): boolean {
+  const text = String(value);
+  // A UUID has the form of a name, too.
+  const isName = OBJECT_NAME.test(text) && !looksRandom(text) && /[g-z]/.test(text);
+  return isName && /annotations$/i.test(String(path.at(-2))) && /secret$/i.test(key);
+}
+
+/** Whether a leaf names a Secret or one of its keys. */
+function refersToSecret(leaf: Leaf): boolean {
+  const isInReference = leaf.path.slice(0, -1).some((step) => /secret(?:Key)?Refs?$/i.test(String(step)));
+  return isSecretNameAnnotation(leaf) || (isInReference && !looksRandom(String(leaf.value)));
 }
 
 function isListed({ value, path, key, shape, owner }: Leaf, publicFields: readonly string[] | undefined): boolean {

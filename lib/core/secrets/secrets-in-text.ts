@@ -1,5 +1,6 @@
 import type { TextSpan } from './assigned-value';
 import { assignedValue, endOfWord, isInComment } from './assigned-value';
+import { bgpPasswords } from './bgp-peers';
 import { decodeBase64Text, isPublicValue, isSetting, isStandIn } from './public-values';
 import { looksRandom } from './random-words';
 import { secretManifestData } from './secret-manifests';
@@ -46,6 +47,8 @@ const FORMS: readonly Form[] = [
     ),
   },
   { ...ASSIGNED, pattern: new RegExp(`((?<!\\S)--[a-z-]{0,40}(?:${SECRET_NAMES})) {1,9}(?![\\s\\\\<|-])`, 'g') },
+  // redis.conf.
+  { ...NEXT_WORD, pattern: /^[ \t]{0,40}requirepass[ \t]{1,40}(?![ \t=:])/gm },
   // keepalived and haproxy.
   { ...NEXT_WORD, pattern: /\b(?:auth_pass|insecure-password|stats[ \t]{1,40}auth)[ \t]{1,40}/g },
   {
@@ -110,7 +113,11 @@ export function withoutPlaceholders(text: string, spans: readonly TextSpan[]): r
 
 function findSecrets(text: string, readsComments: boolean): readonly TextSpan[] {
   if (!SECRET_HINT.test(text)) return [];
-  const found = [...FORMS.flatMap((form) => findForm(text, form, readsComments)), ...secretManifestData(text)];
+  const found = [
+    ...FORMS.flatMap((form) => findForm(text, form, readsComments)),
+    ...secretManifestData(text),
+    ...bgpPasswords(text),
+  ];
   return withoutPlaceholders(text, mergeSpans(found));
 }
 

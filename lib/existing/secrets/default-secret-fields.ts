@@ -2,7 +2,7 @@
 // which file an object is written to, what the lock records, and whether a plain `App` can write it, so any change would
 // move the objects of an unchanged program, and a tool that prunes would delete them.
 import type { Leaf } from '../../core/secrets/secrets-in-object';
-import { PROXY_FIELDS } from '../../core/secrets/secrets-in-object';
+import { isSecretNameAnnotation, PROXY_FIELDS } from '../../core/secrets/secrets-in-object';
 import type { SourceObject } from '../source-object';
 
 const NAMES = 'password|passwd|(?<!cluster-)token|key-data';
@@ -28,7 +28,10 @@ export function isExemptByDefault({ kind }: SourceObject): boolean {
 }
 
 /** Whether `Manifests` makes a secret of a value by default. */
-export function isSecretByDefault({ kind, name }: SourceObject, { value, path, key: given, shape }: Leaf): boolean {
+export function isSecretByDefault({ kind, name }: SourceObject, leaf: Leaf): boolean {
+  const { value, path, key: given, shape } = leaf;
+  // A secret in the metadata is an error, so this moves no object of a working program.
+  if (path[0] === 'metadata' && isSecretNameAnnotation(leaf)) return false;
   // After a flag in a list, the key is that of the list.
   const key = typeof path.at(-1) === 'number' && given.startsWith('--') ? '' : given;
   const isData =
