@@ -19,7 +19,7 @@ function imported(files: Files, ...args: readonly string[]) {
   const { out, err } = kvorum('import', input(files), '--into', join(folder(), 'prod'), '--deckhouse=1.76', ...args);
   expect(err).toBe('');
   const project = textsBelow(join(folder(), 'prod'));
-  return { out, project, program: project['cluster.ts']! };
+  return { out, report: project['import-report.txt']!, project, program: project['cluster.ts']! };
 }
 
 describe.each([
@@ -44,14 +44,14 @@ describe.each([
 
 describe('the import', () => {
   it('makes hosts of v1alpha1 instances, and keeps a proxy', () => {
-    const { program, out } = imported(STATIC_SETS['a closed network']!, ...MASTERS);
+    const { program, report } = imported(STATIC_SETS['a closed network']!, ...MASTERS);
     expect(program).toContain("{ name: 'worker-0', address: '10.7.0.20', group: 'worker' }");
     expect(program).toContain("httpProxy: 'http://proxy.example.com:3128'");
-    expect(out).toContain('apiVersion: "deckhouse.io/v1alpha1" becomes "deckhouse.io/v1alpha2"');
+    expect(report).toContain('apiVersion: "deckhouse.io/v1alpha1" becomes "deckhouse.io/v1alpha2"');
   });
 
   it('says in the first lines why there is no whole cluster', () => {
-    expect(imported(STATIC_SETS['bare metal']!, MASTERS[0]!).out).toMatch(
+    expect(imported(STATIC_SETS['bare metal']!, MASTERS[0]!).report).toMatch(
       /^The program has no MultiMasterCluster.*\n.*StaticInstance\/cp-1, but 10.7.0.11 is not among the masters/,
     );
   });
@@ -60,17 +60,17 @@ describe('the import', () => {
     const script = (name: string, content: string) =>
       d8('v1alpha1', 'NodeGroupConfiguration', name, { bundles: ['*'], nodeGroups: ['*'], content });
     const long = 'set -e\r\n\necho \'a\' "b"\nsysctl -w {{ .value }}';
-    const { program, project, out } = imported({
+    const { program, project, report } = imported({
       'a.yaml': stream(script('tune.sh', long), script('hi.sh', 'echo hi')),
     });
     expect(project['scripts/tune.sh']).toBe(long);
     expect(program).toContain("readFileSync('scripts/tune.sh', 'utf8')");
     expect(program).toContain("content: 'echo hi'");
-    expect(out).toContain('Equal (2)');
+    expect(report).toContain('Equal (2)');
   });
 
   it('makes one table of the modules that are only switched', () => {
-    const { program, out } = imported({
+    const { program, report } = imported({
       'a.yaml': stream(
         moduleConfig('upmeter', { enabled: false }),
         moduleConfig('log-shipper', { enabled: true }),
@@ -79,7 +79,7 @@ describe('the import', () => {
     });
     expect(program).toContain("const modules = {\n    upmeter: false,\n    'log-shipper': true,\n  };");
     expect(program).toContain("'ModuleConfig-loki'");
-    expect(out).toContain('Equal (3)');
+    expect(report).toContain('Equal (3)');
   });
 });
 

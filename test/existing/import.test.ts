@@ -83,15 +83,11 @@ it.each([
   [true, { 'a.yaml': stream({ ...d8('v1', 'Widget', 'a', { size: null }), status: { ready: true } }) }],
   [false, { 'a.cfg': HAPROXY }],
 ])('says what the comparison of objects ignores: %s', (isSaid, files) => {
-  expect(start(files).out.includes('without null fields, status')).toBe(isSaid);
+  expect(imported(files).project['import-report.txt']!.includes('without null fields, status')).toBe(isSaid);
 });
 
 it('says how to get a whole cluster from balancer files alone', () => {
   expect(imported({ 'a.cfg': HAPROXY }).obstacle).toMatch(/--context, or .* kubeadm-config/);
-});
-
-it('says how to get past a file that it cannot read', () => {
-  expect(start({ 'a.yaml': GROUP, 'b.yaml': 'apiVersion: v1\nkind: [' }).err).toContain('--exclude');
 });
 
 it('keeps settings of an older version', () => {
@@ -181,7 +177,7 @@ it.each([
 });
 
 it.each([
-  [1, { 'a.yaml': `${GROUP}---\nkind: [` }, []],
+  [1, { 'a.yaml': 'apiVersion: v1\nkind: [' }, []],
   [1, { 'values.yaml': 'a: 1' }, []],
   [64, { 'a.yaml': GROUP }, ['--master', 'a']],
 ])('exits with %d, and writes nothing (%#)', (code, files, args) => {

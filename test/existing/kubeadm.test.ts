@@ -112,7 +112,7 @@ describe('static Pods', () => {
     expect(program).toContain("'quota-backend-bytes': '4294967296'");
     expect(program).not.toContain('log-level');
     expect(notes).toMatch(
-      /^Pod\/kube-system\/etcd of m2 \(.*\) has edits that are not in the program: added --log-level\. .*\nThe program has no workers/,
+      /^Pod\/kube-system\/etcd of m2 \(.*\) has edits that are not in the program: added --log-level\.\nThese edits .* stop an upgrade .*: --log-level\.\n/,
     );
   });
 

@@ -7,7 +7,7 @@ import { Manifests } from 'kvorum/existing';
 
 import { kvorum } from '../cli/kvorum';
 import { foundOf } from '../support/findings';
-import { freshFolder } from '../support/folders';
+import { freshFolder, textsBelow } from '../support/folders';
 import type { Files } from './samples';
 import { d8, GROUP, put, stream } from './samples';
 
@@ -126,8 +126,11 @@ describe('exclusions', () => {
 
   it('apply to the import, whose report names them', () => {
     const input = put(join(folder(), 'in'), { 'web.yaml': GROUP, 'old/db.yaml': 'kind: [\napiVersion: v1' });
-    const { code, out } = kvorum('import', input, '--exclude', 'old', '--into', join(folder(), 'prod'));
-    expect([code, out]).toEqual([0, expect.stringMatching(/in\/old\n +excluded files and folders/)]);
+    const { code } = kvorum('import', input, '--exclude', 'old', '--into', join(folder(), 'prod'));
+    expect([code, textsBelow(folder())['prod/import-report.txt']]).toEqual([
+      0,
+      expect.stringMatching(/in\/old\n +excluded files and folders/),
+    ]);
   });
 });
 

@@ -73,7 +73,7 @@ it('the imported program contains no secret, reproduces every object, and has a 
     HAPROXY_CFG_PASSWORD: 'admin:hunter22',
     KEEPALIVED_CONF_PASSWORD: 'hunter22',
   };
-  expect(made.stdout.match(/(?<=^ {2})[A-Z_]+(?=:)/gm)).toEqual(Object.keys(secrets));
+  expect(textsBelow(at('prod'))['import-report.txt']!.match(/(?<=^ {2})[A-Z_]+(?=:)/gm)).toEqual(Object.keys(secrets));
   const everything = made.stdout + JSON.stringify(textsBelow(at('prod')));
   expect(Object.values(secrets).filter((value) => everything.includes(value))).toEqual([]);
 

@@ -182,7 +182,9 @@ export const COMMANDS = {
     completes: 'files',
     summary: 'create a program from the files of a running cluster, or from the cluster',
     details:
-      'It reads what `kvorum check` reads, synthesizes the program, and prints what is equal, what differs, and why. ' +
+      'It reads what `kvorum check` reads, synthesizes the program, and prints a summary. ' +
+      'import-report.txt in the project says what is equal, what differs, and why. ' +
+      'Workloads that Kustomize, Helm, Flux or Argo CD render are left out. ' +
       'Secrets become environment variables. The cluster and the files are not changed.',
     options: {
       into: {

@@ -1,5 +1,6 @@
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 
+import { groupBy } from '../../core/group-by';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
@@ -8,12 +9,19 @@ import { formatUnchecked } from '../../existing/check/unchecked';
 import { missingObjects } from '../../existing/deckhouse-object';
 import { Inventory } from '../../existing/inventory';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
-import { inputOf, keepOneDefinition, placeOf } from '../../tools/import/definitions';
+import { inputOf, keepOneDefinition } from '../../tools/import/definitions';
+import type { Draft } from '../../tools/import/draft';
+import type { ImportedProgram } from '../../tools/import/imported-program';
 import { generateProgram } from '../../tools/import/imported-program';
+import { reportReadProblems, reportRenderedObjects, reportRivals } from '../../tools/import/input-notes';
 import { importedFiles } from '../../tools/import/project';
-import { collectOutcomes, reportText } from '../../tools/import/report';
+import { RenderingTools } from '../../tools/import/rendering-tools';
+import { collectOutcomes, REPORT_FILE } from '../../tools/import/report';
 import { readCluster } from '../../tools/import/running-cluster';
 import { readKubelets } from '../../tools/import/running-kubelets';
+import { removeRenderedWorkloads } from '../../tools/import/select-objects';
+import { shortenLine, summaryText, unsavedSettings } from '../../tools/import/summary';
+import { isInClusterConfiguration } from '../../tools/import/unusable-objects';
 import type { Choices } from '../../tools/scaffold/choices';
 import { createProject, packageNameFor, requireEmptyFolder } from '../../tools/scaffold/write-project';
 import { CommandError, UsageError } from '../../tools/system/errors';
@@ -23,10 +31,6 @@ import { printableSink } from '../../tools/system/text-sink';
 import { checkVersions, inputFiles, sortFindings } from '../args/existing-input';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
-
-const SEVERAL_DEFINITIONS =
-  'The files define some objects in more than one way: see "Left out". If they describe several clusters, the program ' +
-  'mixes their objects: import the files of each cluster separately.';
 
 /** Writes a project whose program reproduces existing files or a cluster, and prints how the two compare. */
 export function importCluster({ positionals, values }: Args<'import'>, out: TextSink, err: TextSink): number {
@@ -44,47 +48,40 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
   const files = inputFiles(positionals, values.exclude);
   const cluster = context === undefined ? undefined : readCluster(context);
   const inventory = new Inventory([...(cluster === undefined ? [] : [cluster.file]), ...files]);
+  const tools = new RenderingTools(files, inventory.objects);
+  const rendered = removeRenderedWorkloads(inventory, tools);
   const rivals = keepOneDefinition(inventory);
   const { objects } = inventory;
   const unreadable = inventory.problems.filter(({ type }) => type.level === 'error');
-  for (const finding of sortFindings(unreadable)) err.write(`${finding.toString()}\n\n`);
-  if (unreadable.length > 0)
+  const fatal = unreadable.filter(isInClusterConfiguration);
+  if (fatal.length > 0) {
+    printProblems(fatal, err);
     throw new CommandError(
-      'nothing was written: the objects above cannot be read, and would be missing from the program; correct the files, or leave them out with --exclude',
+      'nothing was written: the objects above define the cluster, and cannot be read; correct the files, or leave them out with --exclude',
     );
+  }
   const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
   const live = objects.filter((object) => inputOf(object) === cluster?.file);
   const kubelets = readKubelets(new Kubectl(context), verdict.deckhouse === undefined ? live : []);
-  const program = generateProgram({
-    name: packageNameFor(folder),
-    inventory,
-    objects,
-    verdict,
-    masters,
-    workers,
-    kubelets,
-  });
+  const name = packageNameFor(folder);
+  const program = generateProgram({ name, inventory, objects, verdict, masters, workers, kubelets, rendered });
   const { draft } = program;
-  if (draft.taken.size + draft.expectedFiles.size === 0)
+  if (draft.taken.size + draft.expectedFiles.size === 0) {
+    printProblems(unreadable, err);
     throw new CommandError(
       [
         'the input holds nothing to import',
         ...(cluster?.notes ?? []),
+        ...describeOmissions(draft),
         ...machineConfigs(inventory),
-        ...formatUnchecked(verdict.unchecked, true),
+        ...formatUnchecked(verdict.unchecked, true).map(shortenLine),
       ].join('\n  '),
     );
-  const ofCluster = rivals.filter(({ taken }) => inputOf(taken) === cluster?.file);
-  const ofFiles = rivals.filter(({ taken }) => inputOf(taken) !== cluster?.file);
-  for (const { object, reason } of ofFiles) draft.leaveOut(object, reason, `${object.identity} at ${placeOf(object)}`);
-  draft.notes.push(
-    ...(ofFiles.length === 0 ? [] : [SEVERAL_DEFINITIONS]),
-    ...(cluster?.notes ?? []),
-    ...ofCluster.map(({ object }) => `${object.identity} is taken from the cluster; ${object.place} differs from it.`),
-    ...inventory.problems.map(
-      ({ file, span, details }) => `${file.name}:${file.lineOf(span.start)}: ${details.message}.`,
-    ),
-  );
+  }
+  for (const note of cluster?.notes ?? []) draft.warn(note);
+  reportRivals(draft, rivals, cluster?.file);
+  reportRenderedObjects(draft);
+  reportReadProblems(draft, tools);
 
   createProject(folder, (versions) => importedFiles(program, (values.ci ?? 'github') as Choices['ci'], versions));
   if (values.json === true) {
@@ -98,16 +95,38 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
     out.write(`${JSON.stringify(result, undefined, 2)}\n`);
     return EXIT.ok;
   }
-  const steps = [
-    `cd ${quoteBashWord(into)}`,
-    'npm install',
-    'npm run preview',
-    ...(program.obstacle === undefined ? ['npx kvorum plan'] : []),
-  ];
-  printableSink(out).write(
-    `${reportText(program)}\nThe program is ${join(into, 'cluster.ts')}. Next:\n${steps.map((step) => `  ${step}\n`).join('')}`,
-  );
+  printableSink(out).write(summaryText(program, renderNextSteps(program, into)));
   return EXIT.ok;
+}
+
+function renderNextSteps(program: ImportedProgram, into: string): readonly string[] {
+  return [
+    `The program is cluster.ts, and the full report is ${REPORT_FILE}. Next:`,
+    `  cd ${quoteBashWord(into)}`,
+    '  npm install',
+    '  npm run preview',
+    ...(program.obstacle === undefined ? ['  npx kvorum plan'] : []),
+    ...(unsavedSettings(program).length === 0 ? [] : ['  npx kvorum apply  # saves the edits in kubeadm-config']),
+  ];
+}
+
+function printProblems(problems: Inventory['problems'], err: TextSink): void {
+  for (const finding of sortFindings(problems)) err.write(`${finding.toString()}\n\n`);
+}
+
+/** Why the objects of an input give no program. */
+function describeOmissions({ input, settled }: Draft): readonly string[] {
+  const { workloads } = input.rendered;
+  const tools = [...new Set(workloads.values())].join(', ');
+  const ofObjects = [...settled].flatMap(([source, outcome]) => ('identity' in source ? [outcome] : []));
+  return [
+    ...(workloads.size === 0
+      ? []
+      : [`objects that stay with ${tools}: ${workloads.size}. To import the control plane, pass --context`]),
+    ...[...groupBy(ofObjects, ({ reasons }) => reasons.join())].map(
+      ([reason, same]) => `${shortenLine(same.map(({ subject }) => subject).join(', '))}: ${reason}`,
+    ),
+  ];
 }
 
 function machineConfigs(inventory: Inventory): readonly string[] {

@@ -60,7 +60,7 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
       `The release ${release.version} is assumed. Correct it in the program, or import again with --deckhouse.`,
     );
   if (clusterType === undefined) {
-    draft.notes.push(
+    draft.warn(
       'The networks and the Kubernetes version are unknown: dhctl/config.yml has defaults, and the lock leaves them out. Set `install` of Deckhouse, or import again with --context.',
     );
   }

@@ -19,6 +19,7 @@ import type { Paragraph } from './expression';
 import { Expression, newOf } from './expression';
 import { keptInFile, keptInObject } from './kept-values';
 import type { RunningKubelet } from './running-kubelets';
+import type { RenderedObjects } from './rendering-tools';
 
 /** What `kvorum import` has read. */
 export interface ImportInput {
@@ -34,6 +35,7 @@ export interface ImportInput {
   readonly workers: readonly ExistingHost[];
   /** The kubelets of a running kubeadm cluster, by Node name. */
   readonly kubelets: ReadonlyMap<string, RunningKubelet>;
+  readonly rendered: RenderedObjects;
 }
 
 /** What happened to something that was read, or that the program adds. */
@@ -59,7 +61,9 @@ export class Draft {
   /** The objects that the output must have, and the part of the program that writes each. */
   public readonly taken = new Map<SourceObject, 'cluster' | 'class' | 'manifest' | 'file'>();
   /** The outcomes that do not depend on the output. */
-  public readonly settled = new Map<SourceObject | SourceText, Outcome>();
+  public readonly settled = new Map<SourceObject | SourceText | Diagnostic, Outcome>();
+  /** The `file:line` of the objects that are left out because they cannot be read or synthesized. */
+  public readonly unusable: string[] = [];
   /** The files that the output must match line by line, by output path. */
   public readonly expectedFiles = new Map<
     string,

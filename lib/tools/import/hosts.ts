@@ -62,7 +62,7 @@ export function importedMasters(draft: Draft): readonly ExistingHost[] {
         server.length > 0 && server.every(({ port, address }) => port === API_SERVER_PORT && Ipv4.isValid(address)),
     );
     if (api === undefined || another !== undefined) continue;
-    draft.notes.push(
+    draft.warn(
       `The masters are the servers in ${file.name}: ${api.server.map(({ name }) => name).join(', ')}. If their Nodes have other names, import again with --master.`,
     );
     return api.server.map(({ name, address }) => ({ name, address }));

@@ -3,16 +3,19 @@ import { findingType, isAcknowledgeable } from '../../core/errors/finding-type';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { UNREAD_FORMATS } from '../../existing/check/unchecked';
 import type { SourceObject } from '../../existing/source-object';
+import { CommandError } from '../system/errors';
 import { AS_IMPORTED } from './audit-policy';
 import { addBalancers } from './balancers';
 import type { Difference } from './compare-objects';
 import { deckhouseCluster } from './deckhouse-cluster';
+import { placeOf } from './definitions';
 import type { ImportInput } from './draft';
 import { Draft, IncompleteClusterError, SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
 import { describeRejectedValue, kubeadmCluster } from './kubeadm-cluster';
 import { addOtherObjects } from './other-objects';
 import { Trial } from './trial';
+import { findRejectedObjects, isClusterConfiguration } from './unusable-objects';
 
 /** A program that has been synthesized. */
 export interface ImportedProgram {
@@ -26,28 +29,56 @@ const APP = Expression.named('app');
 
 /**
  * Generates the program for the input: a whole cluster if that reproduces every object, otherwise a chart of objects.
+ * Objects that the synth rejects are left out.
  *
- * @throws The errors of the synth, if neither works.
+ * @throws CommandError if it rejects the cluster's own configuration, and the errors of the synth that no object causes.
  */
 export function generateProgram(input: ImportInput): ImportedProgram {
+  try {
+    return clusterOrChart(input);
+  } catch (e) {
+    const rejected = new Map(
+      findRejectedObjects(input.objects, e, (objects) => plainChart(new Draft({ ...input, objects }))),
+    );
+    if (rejected.size === 0) throw e;
+    for (const [object, reason] of rejected) {
+      if (!isClusterConfiguration(object)) continue;
+      throw new CommandError(
+        `${placeOf(object)}: ${reason}. Nothing was written, because ${object.identity} defines the cluster: correct it, or leave its file out with --exclude`,
+      );
+    }
+    const objects = input.objects.filter((object) => !rejected.has(object));
+    input.inventory.keepOnly(objects);
+    const program = generateProgram({ ...input, objects });
+    for (const [object, reason] of rejected) {
+      program.draft.leaveOut(object, reason, `${object.identity} at ${placeOf(object)}`);
+      program.draft.unusable.push(placeOf(object));
+    }
+    return program;
+  }
+}
+
+function clusterOrChart(input: ImportInput): ImportedProgram {
   try {
     return wholeCluster(new Draft(input));
   } catch (e) {
     if (!(e instanceof IncompleteClusterError) && !KvorumError.isKvorumError(e)) throw e;
-    const draft = new Draft(input);
-    const { deckhouse } = input.verdict;
-    const release =
-      deckhouse === undefined ? [] : [staticCall('DeckhouseRelease', 'of', deckhouse.version).call('setFor', SCOPE)];
-    addParts(draft, [newOf('Chart', APP, input.name).declare('scope'), ...release]);
     return {
-      draft,
-      trial: acknowledgedTrial(draft),
+      ...plainChart(new Draft(input)),
       obstacle:
         e instanceof IncompleteClusterError
           ? e.message
           : e.all.map((one) => describeRejectedValue(input, one) ?? one.message).join('\n'),
     };
   }
+}
+
+function plainChart(draft: Draft): ImportedProgram {
+  const { deckhouse } = draft.input.verdict;
+  const release =
+    deckhouse === undefined ? [] : [staticCall('DeckhouseRelease', 'of', deckhouse.version).call('setFor', SCOPE)];
+  addParts(draft, [newOf('Chart', APP, draft.input.name).declare('scope'), ...release]);
+  return { draft, trial: acknowledgedTrial(draft) };
 }
 
 function wholeCluster(draft: Draft): ImportedProgram {

@@ -36,11 +36,6 @@ export function addOtherObjects(draft: Draft): void {
         object,
         'kubeadm read it once, and joins create new tokens and keys; ExistingKubeadm takes only its nodeRegistration and patches',
       );
-    else if (object.group === 'kustomize.config.k8s.io')
-      draft.leaveOut(
-        object,
-        'what Kustomize changes is not in the program: import the output of `kubectl kustomize` instead',
-      );
     else if (
       object.isConfiguration ||
       mayBeStaticPod(object) ||
@@ -111,7 +106,8 @@ function mayBeStaticPod({ kind, group }: SourceObject): boolean {
   return kind === 'Pod' && group === '';
 }
 
-function isState({ kind, group, identity, whole }: SourceObject): boolean {
+/** Whether the cluster maintains an object, so that the import only reads it. */
+export function isState({ kind, group, identity, whole }: SourceObject): boolean {
   const isMirror = kind === 'Pod' && whole.status !== undefined && fieldAt(whole, 'spec', 'nodeName') !== undefined;
   return (
     isMirror ||

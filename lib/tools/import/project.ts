@@ -1,3 +1,4 @@
+import { toPrintable } from '../../core/errors/printable';
 import type { Choices } from '../scaffold/choices';
 import { NEW_PROGRAM } from '../scaffold/choices';
 import type { Versions } from '../scaffold/project-files';
@@ -6,6 +7,7 @@ import type { Draft } from './draft';
 import { programText } from './expression';
 import { buildLock } from './imported-lock';
 import type { ImportedProgram } from './imported-program';
+import { REPORT_FILE, reportText } from './report';
 
 /** The project's files: the `kvorum init` scaffold, the imported program, its lock, and the files that it reads. */
 export function importedFiles(
@@ -33,6 +35,7 @@ export function importedFiles(
     ),
     'cluster.ts': programText(draft.paragraphs),
     'main.test.ts': SYNTH_TEST,
+    [REPORT_FILE]: toPrintable(reportText(program)),
     'README.md': renderReadme(draft),
     ...Object.fromEntries(draft.files),
     ...(lock !== undefined && { 'kvorum.lock.json': lock }),
@@ -43,7 +46,7 @@ function renderReadme({ input, variables }: Draft): string {
   const secrets = [...variables.keys()].map((name) => `- \`${name}\`\n`).join('');
   return `# ${input.name}
 
-\`cluster.ts\` describes a running cluster. \`kvorum import\` wrote its first version.
+\`cluster.ts\` describes a running cluster. \`kvorum import\` wrote its first version, and \`${REPORT_FILE}\`.
 
 | command | what it does |
 |---|---|

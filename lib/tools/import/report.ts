@@ -37,7 +37,12 @@ export function collectOutcomes({ draft, trial }: ImportedProgram): readonly Out
   ];
 }
 
-const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
+/** The file in the project that has the full report. */
+export const REPORT_FILE = 'import-report.txt';
+/** The heading of the reason why the program is a plain chart. */
+export const NO_CLUSTER = 'The program has no MultiMasterCluster, and so no lock, plan or runbooks';
+/** The name of each result in a report. */
+export const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
   equal: 'Equal',
   different: 'Different',
   added: 'Added',
@@ -46,7 +51,7 @@ const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
 const NOT_COMPARED = 'Objects are written and compared without null fields, status, and metadata that a server sets.\n';
 const WIDTH = 116;
 
-/** The human-readable report. Subjects with the same reasons are grouped. */
+/** The full report. Subjects with the same reasons are grouped. */
 export function reportText(program: ImportedProgram): string {
   const { draft, obstacle } = program;
   const outcomes = collectOutcomes(program);
@@ -64,19 +69,14 @@ export function reportText(program: ImportedProgram): string {
         ),
         ...reasons
           .split('\n')
-          .flatMap(wrapText)
+          .flatMap((line) => wrapText(line))
           .map((line) => `  ${line}`),
       ]),
     );
   });
   return [
-    renderSection(
-      'The program has no MultiMasterCluster, and so no lock, plan or runbooks',
-      obstacle?.split('\n').flatMap(wrapText) ?? [],
-    ),
+    renderSection(NO_CLUSTER, obstacle?.split('\n').flatMap((line) => wrapText(line)) ?? []),
     `${versionLines(draft.input.verdict).join('\n')}\n`,
-    ...results,
-    draft.taken.size === 0 ? '' : NOT_COMPARED,
     renderSection(
       'To look at',
       draft.notes.flatMap((note) => wrapText(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),
@@ -86,6 +86,8 @@ export function reportText(program: ImportedProgram): string {
       'Environment variables for `npm run synth`; set each to exactly its current value',
       [...draft.variables].map(([name, place]) => `${name}: ${place}`),
     ),
+    ...results,
+    draft.taken.size === 0 ? '' : NOT_COMPARED,
   ]
     .filter(Boolean)
     .join('\n');
@@ -95,9 +97,10 @@ function renderSection(heading: string, lines: readonly string[]): string {
   return lines.length === 0 ? '' : `${heading}:\n${lines.map((line) => `  ${line}\n`).join('')}`;
 }
 
-function wrapText(text: string): readonly string[] {
+/** Breaks a text into lines at spaces. */
+export function wrapText(text: string, width = WIDTH): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ').filter(Boolean))
-    lines.push((lines.at(-1)?.length ?? WIDTH) + word.length < WIDTH ? `${lines.pop()} ${word}` : word);
+    lines.push((lines.at(-1)?.length ?? width) + word.length < width ? `${lines.pop()} ${word}` : word);
   return lines;
 }

@@ -47,7 +47,13 @@ export function withPodEdits(
         `The input has the Pod of ${program} from ${pods.length} of ${masters.length} masters. The others were not compared.`,
       );
   }
-  for (const pod of all) reportPod(draft, pod, findPodEdits(draft.redacted(pod), configuration, version), masters);
+  const remaining = new Map(all.map((pod) => [pod, findPodEdits(draft.redacted(pod), configuration, version)]));
+  for (const [pod, edits] of remaining) reportPod(draft, pod, edits, masters);
+  const labels = new Set([...remaining.values()].flat().map(({ label }) => label));
+  if (labels.size > 0)
+    draft.warn(
+      `These edits of static Pods stop an upgrade or a join, until they are in the program or in a kubeadm patch: ${[...labels].join(', ')}.`,
+    );
   for (const pod of draft.open.filter(({ kind, namespace }) => kind === 'Pod' && namespace === 'kube-system'))
     draft.leaveOut(pod, 'a static Pod stays on the masters, and a new master gets it from the others');
   // The Pods are left out, so the program does not need their secrets.
@@ -118,7 +124,5 @@ function reportPod(draft: Draft, pod: SourceObject, edits: readonly PodEdit[], m
   const changes = [...groupBy(edits, ({ change }) => change)].map(
     ([change, some]) => `${change} ${some.map(({ label }) => label).join(', ')}`,
   );
-  draft.warn(
-    `${subject} (${placeOf(pod)}) has edits that are not in the program: ${changes.join('; ')}. They stop an upgrade or a join, until they are in the program or in a kubeadm patch.`,
-  );
+  draft.notes.push(`${subject} (${placeOf(pod)}) has edits that are not in the program: ${changes.join('; ')}.`);
 }

@@ -75,11 +75,10 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
       KUBECONFIG: join(server.folder, 'contexts'),
       KUBECACHEDIR: join(server.folder, 'kubectl'),
     });
-    await admin(
-      'create -f -',
-      ...MASTER_NODES,
-      nodeObject('by-hand', '10.7.0.29', { 'node.deckhouse.io/group': 'web' }),
-    );
+    const nodes = [...MASTER_NODES, nodeObject('by-hand', '10.7.0.29', { 'node.deckhouse.io/group': 'web' })];
+    // The import reads the kubelets of Ready Nodes, and the server would then connect to these made-up addresses.
+    const conditions = [{ type: 'Ready', status: 'Unknown' }];
+    await admin('create -f -', ...nodes.map((node) => ({ ...node, status: { ...node.status, conditions } })));
   });
   afterAll(async () => {
     process.env = environment;
@@ -113,6 +112,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
     const { project, notes } = imported('--context', 'reader');
     expect(project['cluster.ts']).toMatch(/replicas: 3[^]*'1.34.1'[^]*profiling: 'false'[^]*by-hand/);
     expect(notes).toContain('copy /etc/audit/policy.yaml from a master');
+    expect(notes).toContain('the Node is not Ready (by-hand, cp-0, cp-1, cp-2)');
   });
 
   describe('with Deckhouse', () => {

@@ -139,15 +139,17 @@ describe('import', () => {
       'a.yaml': `${stream(widget('a', { ...spec, password: word }))}---\n${GROUP}`,
       'a.cfg': `# ${word}\n${HAPROXY}  stats auth a:${word}\n`,
     };
-    const { out } = imported(files, ...args);
+    const { out, project } = imported(files, ...args);
+    const report: string = JSON.parse(project)['import-report.txt'];
+    expect(out.includes('may be secrets: 3.')).toBe(args.length === 0);
     const kept: string[] =
-      args.length > 0 ? JSON.parse(out).kept : /may be secrets.*\n([^]*?)\n\n/.exec(out)![1]!.split('\n');
+      args.length > 0 ? JSON.parse(out).kept : /may be secrets.*\n([^]*?)\n\n/.exec(report)![1]!.split('\n');
     expect(kept.map((place) => place.trim().replace(folder(), ''))).toEqual([
       'spec.seed of Widget/shop/a',
       'spec.script of Widget/shop/a, line 2, 3',
       '/old/a.cfg, line 1',
     ]);
-    expect(out).not.toMatch(/q7Zk|old1/);
+    expect(out + report).not.toMatch(/q7Zk|old1/);
   });
 });
 
