@@ -20,6 +20,10 @@ export interface InputFile {
   readonly skipped?: SkipReason;
   /** Set if its objects are partial: how to get the patched objects. */
   readonly patchAdvice?: string;
+  /** The namespaces into which Kustomize puts its objects. Undefined in the set stands for their own. */
+  readonly namespaces?: ReadonlySet<string | undefined> | undefined;
+  /** Whether it is an object of the running cluster. */
+  readonly isLive?: boolean;
 }
 
 interface ReadFailure {

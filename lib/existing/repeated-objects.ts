@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { Diagnostic } from '../core/errors/diagnostic';
+import { groupBy } from '../core/group-by';
 import { EXISTING } from './codes';
 import type { ObjectPlace, SourceObject } from './source-object';
 
@@ -35,6 +36,21 @@ export function withoutRepeats(objects: readonly SourceObject[]): {
     return earlier === undefined;
   });
   return { unique, problems };
+}
+
+// Kinds without a namespace. Namespace is not listed, because Kustomize renames it.
+const CLUSTER_SCOPED =
+  /^Cluster[A-Z]|Class$|WebhookConfiguration$|^(?:CustomResourceDefinition|PersistentVolume|APIService|Node)$/;
+
+/** The problems of `withoutRepeats`, except for objects that Kustomize puts into different namespaces. */
+export function findRepeats(objects: readonly SourceObject[]): readonly Repeat[] {
+  const placed = objects.flatMap((object) => {
+    const hasNamespace = object.table === undefined && !CLUSTER_SCOPED.test(object.kind);
+    const namespaces = hasNamespace ? object.file.input.namespaces : undefined;
+    return [...(namespaces ?? [undefined])].map((namespace) => ({ object, namespace: namespace ?? object.namespace }));
+  });
+  const groups = [...groupBy(placed, ({ namespace }) => namespace).values()];
+  return groups.flatMap((group) => withoutRepeats(group.map(({ object }) => object)).problems);
 }
 
 /** Whether an object is a static Pod of the control plane, or its mirror in the API. */

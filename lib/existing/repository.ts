@@ -2,13 +2,12 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 
 import type { IgnoreRules } from '../core/ignore-rules';
 import { parseIgnoreRules, readIgnoreRules } from '../core/ignore-rules';
-import { quoteBashWord } from '../core/output/bash-word';
 import { mergeSpans } from '../core/secrets/secrets-in-text';
 import { readDocuments } from '../yaml/kubernetes/documents';
-import type { SourceNode } from '../yaml/kubernetes/node';
 import { stringsIn } from '../yaml/kubernetes/node';
 import type { FolderEntry, InputFile, SkipReason } from './input-files';
 import { readFiles } from './input-files';
+import { namespacesByPath, readKustomization } from './kustomizations';
 import { SourceText } from './source-text';
 
 const IGNORE_FILE = '.kvorumignore';
@@ -32,12 +31,16 @@ export function readRepository(paths: readonly string[], excluded: readonly stri
     if (!TEMPLATE_NAME.test(name)) return undefined;
     return exclusions.has(name, isFolder) ? 'excluded' : 'template';
   });
-  const patches = new Map(files.flatMap(kustomizePatchesIn));
+  const kustomizations = files.flatMap((file) => readKustomization(file) ?? []);
+  const patches = new Map(kustomizations.flatMap((one) => one.patches.map((path) => [path, one.patchAdvice] as const)));
+  const namespaces = namespacesByPath(kustomizations);
   const charts = new Set(files.filter(({ name }) => basename(name) === 'Chart.yaml').map(({ name }) => dirname(name)));
   return files.map((file) => {
     if (isTemplate(file, charts)) return { ...file, skipped: 'template' };
     const patchAdvice = patches.get(resolve(file.name)) ?? kubeadmPatchAdvice(file.name);
-    return patchAdvice === undefined ? file : { ...file, patchAdvice };
+    return patchAdvice === undefined
+      ? { ...file, namespaces: namespaces.get(resolve(file.name)) }
+      : { ...file, patchAdvice };
   });
 }
 
@@ -104,27 +107,8 @@ function hasYttDirective(text: string): boolean {
   return YTT_DIRECTIVE.test(outside + text.slice(done));
 }
 
-/** The paths that a kustomization names as patches. Many kustomizations have no apiVersion, and so are not objects. */
-function kustomizePatchesIn(file: InputFile): readonly (readonly [path: string, advice: string])[] {
-  if (!/^(?:kustomization\.ya?ml|Kustomization)$/.test(basename(file.name))) return [];
-  const root = readDocuments(new SourceText(file).text).find((document) => document.root?.type === 'map')?.root;
-  const folder = dirname(file.name);
-  const advice = `a Kustomize patch; to import its result: kubectl kustomize ${quoteBashWord(folder)} | kvorum import -`;
-  return ['patches', 'patchesStrategicMerge', 'patchesJson6902'].flatMap((key) => {
-    const list = fieldOf(root, key);
-    return (list?.type === 'list' ? list.items : []).flatMap((item) => {
-      const path = fieldOf(item, 'path') ?? item;
-      return path.type === 'scalar' ? [[resolve(folder, String(path.value)), advice] as const] : [];
-    });
-  });
-}
-
 function kubeadmPatchAdvice(name: string): string | undefined {
   const match = KUBEADM_PATCH.exec(basename(name));
   const isPatch = match !== null && (match[1] !== undefined || basename(dirname(name)) === 'patches');
   return isPatch ? 'a kubeadm patch; to import its result, name the static Pod manifests of a master' : undefined;
-}
-
-function fieldOf(node: SourceNode | undefined, name: string): SourceNode | undefined {
-  return node?.type === 'map' ? node.entries.find(({ key }) => key === name)?.value : undefined;
 }

@@ -320,3 +320,38 @@ it.each([
   const text = `apiVersion: example.com/v1\nkind: Widget\nmetadata:\n  name: a\n${line}\n`;
   expect(check({ 'a.yaml': text }).err).toContain('Widget/a holds a secret in plain text');
 });
+
+it('names the next steps if there is nothing to check', () => {
+  expect(check({ 'values.yaml': 'a: 1' }).err).toMatch(/check --context NAME[^]*\/etc\/kubernetes\/manifests/);
+});
+
+it.each(['1.76', '1.78'])('names no construct for outdated settings in %s', (release) => {
+  const file = stream(moduleConfig('user-authn', { enabled: true, version: 1, settings: { idTokenTTL: '5m' } }));
+  expect(check({ 'a.yaml': file }, '--deckhouse', release).err).toMatch(/KV3401[^]*change: +convert the settings/);
+});
+
+describe('repeated findings', () => {
+  const many = (count: number, object: (name: string) => object): Files => ({
+    'a.yaml': GROUP,
+    'b.yaml': stream(...Array.from({ length: count }, (_, i) => object(`n${i}`))),
+  });
+  const secret = (name: string): object => systemSecret(name, 'word', 'hunter22');
+
+  it('are grouped only in the short text', () => {
+    const files = many(30, secret);
+    const { err } = check(files);
+    expect(err.match(/warning KV9006/g)).toHaveLength(1);
+    expect(err).toMatch(
+      /29 more warnings KV9006.*\n.*b\.yaml:\d+:\d+: Secret\/kube-system\/n1 [^]*and 20 more[^]*30 warnings/,
+    );
+    expect(check(files, '--verbose').err.match(/warning KV9006/g)).toHaveLength(30);
+    expect(places(files)).toHaveLength(30);
+    expect(JSON.parse(check(files, '--sarif').out).runs[0].results).toHaveLength(30);
+  });
+
+  it('are not grouped if they are few, or errors', () => {
+    expect(check(many(3, secret)).err.match(/warning KV9006/g)).toHaveLength(3);
+    const broken = many(5, (name) => d8('v1', 'NodeGroup', name, { nodeType: 'Bare' }));
+    expect(check(broken).err.match(/error KV/g)).toHaveLength(5);
+  });
+});

@@ -154,3 +154,23 @@ it('Manifests warns about a large file that it leaves out', () => {
   writeFileSync(Buffer.concat([inner, Buffer.from('/db.yaml')]), BROKEN);
   expect(check({})).toEqual({ code: 1, err: expect.stringContaining('db.yaml:6:13: error') });
 });
+
+it.each([
+  ['different namespaces', 'ConfigMap', 'b', '', false],
+  ['the same namespace', 'ConfigMap', 'a', '', true],
+  ['one namespace, by an outer kustomization', 'ConfigMap', 'b', 'namespace: all', true],
+  ['different namespaces, although they have none', 'ClusterRole', 'b', '', true],
+])('two objects of one name that Kustomize puts into %s', (_, kind, second, outer, isRepeated) => {
+  const object = (value: string): string =>
+    stream({ apiVersion: 'v1', kind, metadata: { name: 'x' }, data: { value } });
+  const { err } = check({
+    'kustomization.yaml': `${outer}\nresources: [a, b]`,
+    'a/kustomization.yaml': 'namespace: a\nresources: [x.yaml]',
+    'a/x.yaml': object('a'),
+    'b/kustomization.yaml': `namespace: ${second}\nresources: [app]`,
+    // A cycle must not hang the check.
+    'b/app/kustomization.yaml': 'resources: [x.yaml, ..]',
+    'b/app/x.yaml': object('b'),
+  });
+  expect(err.includes('KV9005')).toBe(isRepeated);
+});

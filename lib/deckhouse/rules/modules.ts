@@ -44,7 +44,7 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
       'Deckhouse converts them, and raises an alert. `ControlPlaneManager`, `GlobalSettings` and `NodeManager` ' +
       'write the newest version of the release. For 1.78, `global` and `user-authn` need `newestVersion`, which a cluster sets if ' +
       'it has `controlPlaneManager.network`.',
-    fix: 'use `ControlPlaneManager`, `GlobalSettings` or `NodeManager`, or write the newest version of the release',
+    fix: 'convert the settings to the newest version of the release, and set `spec.version` to it',
     source: "Deckhouse's ModuleConfig webhook",
   },
   KIND,

@@ -8,7 +8,7 @@ import { describingRelease } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
 import { EMBEDDED } from '../inventory';
 import { validateMisspelledKind } from '../misspelled-kinds';
-import { withoutRepeats } from '../repeated-objects';
+import { findRepeats, withoutRepeats } from '../repeated-objects';
 import { validatePlainSecret } from '../secrets/object-secrets';
 import type { ObjectPlace, SourceObject } from '../source-object';
 import type { SourceText } from '../source-text';
@@ -19,6 +19,7 @@ import { validateCluster } from './cluster-rules';
 import { assumedObjects, validateObject, validateTree } from './deckhouse';
 import { isAboutMissingObject, withFileAdvice } from './file-advice';
 import { checkKubeadmFiles } from './kubeadm-files';
+import { isLive, isOnlyForFiles, unreadReferences } from './live-objects';
 import type * as MachineConfigs from './machine-configs';
 import { isAboutPlaceholder } from './placeholders';
 import type { Unchecked } from './unchecked';
@@ -64,6 +65,7 @@ interface CheckInput {
   readonly kubernetes: KnownVersion;
   /** The first definition of each object. */
   readonly unique: readonly SourceObject[];
+  readonly assumed: FilesVerdict['assumed'];
 }
 
 /** What one checker has found. */
@@ -87,12 +89,20 @@ const CHECKERS: readonly ((input: CheckInput) => CheckResult)[] = [
 export function checkFiles(inventory: Inventory, options: CheckOptions = {}): FilesVerdict {
   const deckhouse = deckhouseOf(inventory, options.deckhouse);
   const kubernetes = kubernetesOf(inventory, options.kubernetes, deckhouse);
-  const { unique, problems: repeated } = withoutRepeats(inventory.objects);
-  const results = CHECKERS.map((checker) => checker({ inventory, options, deckhouse, kubernetes, unique }));
+  const { objects } = inventory;
+  const ofFiles = objects.filter((object) => !isLive(object));
+  // A file does not repeat a live object: applying it replaces that object.
+  const { unique } = withoutRepeats([...ofFiles, ...objects.filter(isLive)]);
+  const assumed = [...new Set([...assumedObjects(objects), ...unreadReferences(objects)])];
+  const results = CHECKERS.map((checker) => checker({ inventory, options, deckhouse, kubernetes, unique, assumed }));
   const checked = new Set(results.flatMap((result) => result.checked ?? []));
   results.push(checkUnknownKinds(ownObjects(inventory).filter((object) => !checked.has(object))));
 
-  const problems = [...inventory.problems, ...repeated, ...results.flatMap((result) => result.problems)];
+  const problems = [
+    ...inventory.problems,
+    ...findRepeats(ofFiles),
+    ...results.flatMap((result) => result.problems),
+  ].filter((problem) => !isOnlyForFiles(problem));
   const ofPlaceholders = problems.filter(isAboutPlaceholder);
   return {
     deckhouse,
@@ -100,7 +110,7 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
     problems: problems.filter((problem) => !isAboutPlaceholder(problem)),
     ofPlaceholders,
     checked: checked.size,
-    assumed: assumedObjects(inventory.objects),
+    assumed,
     unchecked: [
       ...results.flatMap((result) => result.unchecked ?? []),
       { what: 'values with placeholders', names: ofPlaceholders.map(({ file, span }) => file.placeOf(span)) },
@@ -118,7 +128,7 @@ function checkSecrets({ inventory }: CheckInput): CheckResult {
   return { problems: [...ownObjects(inventory), ...inventory.patches].flatMap(validatePlainSecret) };
 }
 
-function checkDeckhouse({ inventory, options, deckhouse, unique }: CheckInput): CheckResult {
+function checkDeckhouse({ inventory, options, deckhouse, unique, assumed }: CheckInput): CheckResult {
   if (deckhouse === undefined) return { problems: [] };
   const { objects } = inventory;
   const release = DeckhouseRelease.of(deckhouse.version);
@@ -127,7 +137,7 @@ function checkDeckhouse({ inventory, options, deckhouse, unique }: CheckInput): 
   return {
     problems: [
       ...objects.flatMap((object) => validateObject(object, release).problems.map((one) => object.placed(one))),
-      ...validateTree(unique, release, [...assumedObjects(objects), ...(options.exists ?? [])]),
+      ...validateTree(unique, release, [...assumed, ...(options.exists ?? [])]),
     ]
       .filter((found) => isComplete || !isAboutMissingObject(found))
       .map(withFileAdvice),

@@ -3,6 +3,7 @@ import { ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED } from '../../deckhouse/rules/
 import { PROVIDER_IS_CONFIGURED, PROVIDER_IS_IN_THE_FILE } from '../../deckhouse/rules/cluster-files';
 import { STATIC_CLUSTER_HAS_A_CNI, STATIC_CLUSTER_NAMES_ITS_CNI } from '../../deckhouse/rules/cni';
 import type { Rule } from '../../deckhouse/rules/engine/rule';
+import { SETTINGS_ARE_OF_THE_NEWEST_VERSION } from '../../deckhouse/rules/modules';
 import { GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST } from '../../deckhouse/rules/nodes/node-configuration';
 import { INSTANCE_CLASS_EXISTS } from '../../deckhouse/rules/nodes/node-group-tree';
 import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances';
@@ -35,6 +36,7 @@ const ON_MISSING_OBJECTS: readonly Advice[] = [
 ];
 const ADVICE: readonly Advice[] = [
   ...ON_MISSING_OBJECTS,
+  [[SETTINGS_ARE_OF_THE_NEWEST_VERSION], 'convert the settings to the allowed version, and set spec.version to it'],
   [[CONTROLLERS_OWN_THEIR_OBJECTS], 'remove the object from the files'],
   [[CLUSTER_HAS_A_RELEASE_CHANNEL], 'set releaseChannel in the ModuleConfig deckhouse'],
   [[CLUSTER_HAS_A_WORKER], 'add a NodeGroup with at least one worker'],

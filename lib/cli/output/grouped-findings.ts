@@ -1,0 +1,31 @@
+import type { AuditFinding } from '../../audit/finding';
+import { counted } from '../../core/errors/format';
+import { toPrintable } from '../../core/errors/printable';
+import { groupBy } from '../../core/group-by';
+import { section, shortened } from '../../tools/system/section';
+
+const MOST_UNGROUPED = 3;
+const MOST_LINES = 10;
+
+/** Findings as text. Of a frequent warning, only the first is shown in full, unless `isVerbose` is set. */
+export function formatFindings(findings: readonly AuditFinding[], isVerbose: boolean): string {
+  const warnings = isVerbose ? [] : findings.filter(({ level }) => level === 'warning');
+  const byCode = groupBy(warnings, ({ code }) => code);
+  const paragraphs = findings.map((finding) => {
+    const group = finding.level === 'warning' ? (byCode.get(finding.code) ?? []) : [];
+    if (group.length <= MOST_UNGROUPED) return `${finding.toString()}\n\n`;
+    if (finding !== group[0]) return '';
+    const title = `${group.length - 1} more warnings ${finding.code} (--verbose shows all):`;
+    return `${finding.toString()}\n${section(title, shortened(linesByMessage(group.slice(1)), MOST_LINES))}\n`;
+  });
+  return paragraphs.join('');
+}
+
+function linesByMessage(findings: readonly AuditFinding[]): readonly string[] {
+  return [...groupBy(findings, ({ details }) => details.message)].map(([message, [first, ...others]]) => {
+    const { position } = first!;
+    const place = position === undefined ? '' : `${position.file}:${position.line}:${position.column}: `;
+    const repeats = others.length === 0 ? '' : ` (and in ${counted(others.length, 'other place')})`;
+    return toPrintable(place + message + repeats);
+  });
+}
