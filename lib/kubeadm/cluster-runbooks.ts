@@ -57,8 +57,10 @@ export function clusterRunbooks(plan: ClusterPlan, deployed: ClusterRecord | und
 export function existingRunbooks(plan: ExistingPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
   const runbooks = runbooksOf(plan, 'kubeadm', deployed);
   const workers = newWorkers(plan, deployed);
-  const joining = workers.length === 0 ? undefined : runbooks._plan(addNodes(runbooks._cluster, workers));
-  return [...runbooks.files(), ...(joining === undefined || isRefusal(joining) ? [] : joining.files())];
+  if (workers.length === 0) return runbooks.files();
+  const joining = runbooks._plan(addNodes(runbooks._cluster, workers));
+  if (isRefusal(joining)) throw new Error(joining.reason);
+  return [...runbooks.files(), ...joining.files()];
 }
 
 /**

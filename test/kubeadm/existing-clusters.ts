@@ -5,15 +5,17 @@ import { ExistingKubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 
 import type { Program } from '../cluster/changed-programs';
 
+export const WORKER = { name: 'w0', address: '10.0.0.20' };
+
+export const mastersOf = (length: number) =>
+  Array.from({ length }, (_, i) => ({ name: `cp${i}.example.org`, address: `10.0.0.1${i}` }));
+
 /** A kubeadm cluster that somebody has set up by hand. */
 export function byHand(
   props: Partial<ExistingKubeadmProps> = {},
   cluster: Partial<MultiMasterClusterProps> = {},
 ): Program {
-  const masters = Array.from({ length: Number(cluster.replicas ?? 3) }, (_, i) => ({
-    name: `cp${i}.example.org`,
-    address: `10.0.0.1${i}`,
-  }));
+  const masters = mastersOf(Number(cluster.replicas ?? 3));
   return (app) => {
     new MultiMasterCluster(app, 'prod', {
       replicas: 3,
@@ -26,6 +28,15 @@ export function byHand(
       ...cluster,
     });
   };
+}
+
+/** The same with a worker. */
+export function withWorker(
+  props: Partial<ExistingKubeadmProps> = {},
+  cluster: Partial<MultiMasterClusterProps> = {},
+): Program {
+  return (app) =>
+    byHand(props, { ...cluster, infrastructure: new ExistingHosts({ masters: mastersOf(3), workers: [WORKER] }) })(app);
 }
 
 /** Another value for each setting that the cluster stores. */

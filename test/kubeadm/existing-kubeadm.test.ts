@@ -98,8 +98,8 @@ describe('a kubeadm cluster on hosts without Ignition', () => {
   it('has runbooks that use its own folders', () => {
     const files = filesOf(byHand(FOLDERS));
     const runbooks = Object.keys(files).filter((path) => path.includes('/runbooks/'));
-    // These look for the files of hosts that kvorum has installed, for failed disks, and for Deckhouse's backups.
-    const others = /kvorum\/pki|for place in|find \/var\/lib|symbolic link/;
+    // These look for the files of hosts that kvorum has installed, for failed disks, for Deckhouse's backups, and for etcd's process.
+    const others = /kvorum\/pki|for place in|find \/var\/lib|symbolic link|data-dir=\(\/data\/etcd\|/;
     const lines = runbooks.flatMap((path) => files[path]!.split('\n')).filter((line) => !others.test(line));
     expect(lines.filter((line) => /kubernetes[/-]pki|[( ]pki\/|var[/-]lib[/-]etcd/.test(line))).toEqual([]);
     expect(files['prod/runbooks/replace-master.sh']).toContain('mv /data/etcd/member "/data/etcd-old/');

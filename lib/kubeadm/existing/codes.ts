@@ -15,7 +15,7 @@ export const KUBEADM_FILE = {
     level: 'warning',
     title: 'a static Pod differs from the one that kubeadm writes',
     explanation:
-      'An upgrade writes the manifest again from the ClusterConfiguration, and manual edits are lost. Acknowledge ' +
+      '`kubeadm upgrade` writes the manifest again from the ClusterConfiguration, and manual edits are lost. Acknowledge ' +
       'this if your kubeadm patches make the difference.',
     fix: 'move the edit to extraArgs, extraEnvs or extraVolumes of the ClusterConfiguration, or to a kubeadm patch',
     source: "kubeadm's static Pods",

@@ -26,7 +26,12 @@ export function addNodes(cluster: KubeadmRunbookCluster, hosts: readonly Runbook
     steps: [
       checkKubectlTarget(),
       ...hosts.map((host) => checkPrepared(host, release)),
-      ...hosts.map((host) => ({ ...joinWorker(cluster, host), question: BASH.lines('is_registered', VALUES) })),
+      // These hosts were never masters, so the model of the etcd members has nothing to prove.
+      ...hosts.map((host) => ({
+        ...joinWorker(cluster, host),
+        question: BASH.lines('is_registered', VALUES),
+        effects: [],
+      })),
     ],
     isForAnyLoss: true,
   };

@@ -30,6 +30,7 @@ import { ensureRaftSnapshot } from './steps/raft-snapshot';
 import { downloadCommands } from './steps/installer-steps';
 import { addLaterFiles } from './steps/later-files';
 import { confirmEditsBeforeUpgrade } from './steps/manual-edits';
+import { nameUnlistedNodes } from './steps/unlisted-nodes';
 import source from './upgrade-kubernetes.sh';
 
 const BASH = new BashFile(source);
@@ -91,6 +92,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     steps: [
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
+      nameUnlistedNodes(cluster),
       ...confirmEditsBeforeUpgrade(cluster, kubernetes.patches),
       ...(newEtcd === undefined ? [] : raiseEtcdPatch(cluster, newEtcd, keepLeader(cluster))),
       ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd), ensureRaftSnapshot(cluster)]),
