@@ -1,7 +1,6 @@
-import { ApiObject } from 'cdk8s';
-
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterStep, StepCondition } from '../topology/cluster-step';
+import { applyObjectsStep } from './apply-step';
 import type { ClusterPlan } from './cluster-plan';
 import { applyScriptPath, createsMachines } from './installer/apply-script';
 import { hasApplyScript, usesInstaller } from './installer/installed-hosts';
@@ -29,18 +28,6 @@ function networkSteps(
     return [];
   const files = [{ file: `files/${folder}/create/network.yaml` }];
   return [{ id: 'network', title: 'Apply the Pod network', where: 'workstation', files, delivers: 'network' }];
-}
-
-/** The step that applies the cluster's objects, if it has any at the synth. */
-function applyObjectsStep({ chart }: ClusterContext): ClusterStep {
-  return {
-    id: 'apply',
-    title: 'Apply the objects of the cluster',
-    where: 'workstation',
-    applies: [chart.node.path],
-    delivers: 'manifest',
-    _needsObjects: !chart.node.findAll().some((one) => ApiObject.isApiObject(one)),
-  };
 }
 
 function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] {

@@ -7,6 +7,7 @@ import { createOrAdopt, describeCreation } from '../../tools/apply/creation/crea
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
+import { validateAssumedRelease } from '../../tools/apply/review/assumed-release';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
 import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
@@ -16,6 +17,7 @@ import { requireProgram } from '../../tools/project/program';
 import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
 import type { Ask } from '../../tools/system/question';
 import { terminalQuestion } from '../../tools/system/question';
+import { section } from '../../tools/system/section';
 import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
 import type { TextSink } from '../../tools/system/text-sink';
 import { printableSink } from '../../tools/system/text-sink';
@@ -93,6 +95,7 @@ function describeRun(cluster: ClusterOutput, options: ApplyOptions): string {
   return (
     describePlan(cluster, steps !== '') +
     describeUnsent(cluster, options.skipsManifests) +
+    section('apply stops unless the cluster already runs this release:', validateAssumedRelease(cluster)) +
     steps +
     describeOpenRows(cluster.name, manual)
   );

@@ -54,6 +54,11 @@ export function hasAddress(node: unknown, address: string): boolean {
   return itemsAt(node, 'status', 'addresses').some((entry) => stringAt(entry, 'address') === address);
 }
 
+/** The version that a cluster runs. Undefined if it cannot be read. */
+export function readRunningVersion(kubectl: Kubectl, record: ClusterRecord): string | undefined {
+  return VERSIONS[record.platform]?.read(kubectl, record);
+}
+
 function withRunningVersion(name: string, record: ClusterRecord, kubectl: Kubectl, out: TextSink): ClusterRecord {
   const source = VERSIONS[record.platform];
   if (source === undefined) return record;

@@ -1,3 +1,4 @@
+import { stringAt } from '../../core/schema/fields-at';
 import { join } from 'node:path';
 
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
@@ -83,7 +84,8 @@ export class ApplyRun {
     this.journal = new Journal(folder, command);
     this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
     this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
-    this.locks = new MasterLocks(this.log, (address) => sshTarget(this.cluster, address));
+    const etcdData = stringAt((cluster.deployed ?? cluster.wanted).fields, 'kubeadm localEtcd.dataDir', 'value');
+    this.locks = new MasterLocks(this.log, (address) => sshTarget(this.cluster, address), etcdData);
     this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters(), this.locks);
   }
 

@@ -75,12 +75,18 @@ describeConformance("a cluster's identity", { judges: [...apiServerJudges, 'sops
     toy.write('admin.conf', lines.join(''));
   }
 
-  async function create(site: Site, { isInCloud = false, env = {} } = {}): Promise<ToyProject> {
+  /** A project that has to fetch its kubeconfig. */
+  function newProject(site: Site): ToyProject {
     const toy = new ToyProject(site.server.kubeconfig);
     projects.push(toy);
     rmSync(toy.at('home/.kvorum/toy.conf'));
     toy.write('ssh', toy.read('ssh').replace('exec bash', '[[ $* != *admin.conf* ]] || exec cat admin.conf\n$&'));
     routeSsh(toy, site);
+    return toy;
+  }
+
+  async function create(site: Site, { isInCloud = false, env = {} } = {}): Promise<ToyProject> {
+    const toy = newProject(site);
     toy.on('create', `install -D ${site.database} ${DATABASE}`);
     toy.on('back-up', 'printf %s "$KVORUM_IDENTITY" > backed-up');
     if (isInCloud) {
@@ -113,6 +119,21 @@ describeConformance("a cluster's identity", { judges: [...apiServerJudges, 'sops
   test('is in its database', async () => {
     copyFileSync(production.database, join(keys, 'db'));
     expect((await readSnapshot(join(keys, 'db'))).identities).toEqual(new Set([production.identity]));
+  });
+
+  test('is read from the moved etcd folder of an existing kubeadm cluster', async () => {
+    const toy = newProject(production);
+    copyFileSync(join(__dirname, 'imported-program.cjs'), toy.at('main.cjs'));
+    toy.edit({ maps: { imported: 'a' }, localEtcd: { dataDir: '/var/lib/moved' } });
+    await toy.kvorum('apply --dry-run');
+    toy.write(LOCK, toy.read('kvorum.out/toy/shape.json'));
+    const applyWithDataOf = async ({ database }: Site) => {
+      await must('install', ['-D', database, toy.at(DATABASE.replace('etcd', 'moved'))]);
+      return toy.kvorum(`apply --yes --server ${production.url}`);
+    };
+    expect(await applyWithDataOf(staging)).toMatchObject(failure(`192.0.2.1 is ${staging.identity}`));
+    expect((await applyWithDataOf(production)).out).toContain('consent for 1 imported object');
+    expect(toy.read(LOCK)).toContain(production.identity);
   });
 
   test("keeps staging's change from production, on the machine that has created production", async () => {

@@ -4,7 +4,7 @@ const { ClusterApp, ExistingHosts, MultiMasterCluster } = require('kvorum');
 const { Manifests } = require('kvorum/existing');
 const { ExistingKubeadm, KubernetesVersion } = require('kvorum/kubeadm');
 
-const { maps, etcd } = JSON.parse(readFileSync('wish.json', 'utf8'));
+const { maps, etcd, localEtcd } = JSON.parse(readFileSync('wish.json', 'utf8'));
 
 const app = new ClusterApp();
 const cluster = new MultiMasterCluster(app, 'toy', {
@@ -13,7 +13,8 @@ const cluster = new MultiMasterCluster(app, 'toy', {
   etcd,
   distribution: new ExistingKubeadm({
     kubernetesVersion: KubernetesVersion.of('1.34.3'),
-    controlPlaneEndpoint: '192.0.2.1:6443',
+    controlPlaneEndpoint: 'kubernetes:6443',
+    localEtcd,
     toolImage: etcd && 'example.com/curl:8.10.1',
   }),
   infrastructure: new ExistingHosts({ masters: [{ name: 'm0', address: '192.0.2.1' }] }),

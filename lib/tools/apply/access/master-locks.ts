@@ -25,6 +25,7 @@ export class MasterLocks {
   public constructor(
     private readonly out: TextSink,
     private readonly targetAt: (address: string) => SshTarget,
+    private readonly etcdData?: string,
   ) {}
 
   /** A command that inherits these streams keeps the locks until it ends, even if this process is killed. */
@@ -83,7 +84,7 @@ export class MasterLocks {
     this.held.delete(address);
     const start = Date.now();
     for (let attempt = 0; ; attempt++) {
-      const session = new MasterSession(this.targetAt(address));
+      const session = new MasterSession(this.targetAt(address), this.etcdData);
       const state = await session.ask('state');
       if (state.type === 'held') this.held.set(address, session);
       else await session.close();

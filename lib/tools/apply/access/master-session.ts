@@ -45,7 +45,11 @@ export class MasterSession {
   private hasEnded = false;
   private onNews: () => void = () => undefined;
 
-  public constructor(private readonly target: SshTarget) {
+  /** @param etcdData The data folder of its etcd member. */
+  public constructor(
+    private readonly target: SshTarget,
+    etcdData = '/var/lib/etcd',
+  ) {
     const [program = '', ...options] = sshCommand(target, { isBatch: true });
     // In a group of its own, Ctrl-C does not free the lock before the running step has exited.
     this.child = spawn(program, [...options, ROOT_SHELL], { env: process.env, detached: true });
@@ -60,7 +64,7 @@ export class MasterSession {
       this.hasEnded = true;
       this.onNews();
     });
-    this.send(hostIdentity('/var/lib/etcd'));
+    this.send(hostIdentity(quoteBashWord(etcdData)));
     this.send(`${source}\nhold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
   }
 

@@ -16,6 +16,7 @@ import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
 import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
+import { validateAssumedRelease } from './assumed-release';
 import { reviewFirstDeliveries } from './first-deliveries';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
 import type { LiveSelector } from './live-selectors';
@@ -125,6 +126,7 @@ async function reviewWithCluster(
     stopOnProblems([
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
       ...validateMasterCount(cluster, (await run.api.connect()).masters),
+      ...validateAssumedRelease(cluster, run.kubectl),
       ...validateNodeCounts(cluster, made),
       ...(await riskProblems(run, planned, made)),
     ]);
