@@ -24,7 +24,7 @@ const SLOW = [
   'runbooks/scripts/(?:status/)?(?!tools|objects|typed-blocks|status-language)[^/]+',
   'terraform/apply-script',
   // Random or exhaustive.
-  'existing/kubeadm',
+  'existing/(kubeadm|import-hosts|import-selection)',
   'tools/sent-objects',
   'app/(writer/killed|leak|synth/same-as-cdk8s)',
   'audit/earlier-rules',

@@ -97,7 +97,7 @@ function renderSection(heading: string, lines: readonly string[]): string {
   return lines.length === 0 ? '' : `${heading}:\n${lines.map((line) => `  ${line}\n`).join('')}`;
 }
 
-/** Breaks a text into lines at spaces. */
+/** Breaks a string into lines at spaces. */
 export function wrapText(text: string, width = WIDTH): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ').filter(Boolean))
