@@ -38,9 +38,9 @@ it.each([
   expect(kvorum(`${HEAD}a: ${'['.repeat(levels)}${']'.repeat(levels)}\n`, 'check').status).toBe(code);
 });
 
-it('imports nothing from such a file', () => {
-  const { status, stderr } = kvorum(aliases(200_000, 3000), 'import', '.');
-  expect([status, stderr]).toEqual([1, expect.stringContaining('KV9011')]);
+it('imports the other files, and names such a file', () => {
+  const { status, stdout } = kvorum(aliases(200_000, 3000), 'import', '.');
+  expect([status, stdout]).toEqual([0, expect.stringContaining('because of errors (1): large.yaml:1')]);
 });
 
 it.each([
