@@ -97,20 +97,21 @@ export function changePlans(
 export function existingChangePlans(plan: ExistingPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
   const runbooks = runbooksOf(plan, 'kubeadm', deployed);
   const { kubernetesVersion, patches, dns } = plan.props;
-  const options = patches === undefined ? {} : { patches };
-  const upgrade = { to: kubernetesVersion.version, ...options, ...(dns?.disabled === true && WITHOUT_COREDNS) };
-  const auditPolicy = auditFile(plan);
-  const settings = {
-    configuration: toYaml(existingConfiguration(plan)),
-    ...options,
-    ...(auditPolicy && { auditPolicy }),
+  const configuration = toYaml(existingConfiguration(plan));
+  const hasUnsavedEdits = Object.hasOwn(deployed.fields, UNSAVED_EDITS_FIELD);
+  const upgrade = {
+    to: kubernetesVersion.version,
+    ...(hasUnsavedEdits && { configuration }),
+    ...(dns?.disabled === true && WITHOUT_COREDNS),
   };
+  const auditPolicy = auditFile(plan);
+  const settings = { configuration, patches, ...(auditPolicy && { auditPolicy }) };
   const plans = [
     ...upgradePlans(upgrade, deployed, runbooks),
     ...reconfigurePlans(plan, describeExisting(plan), settings, deployed, runbooks),
     ...hostPlans(plan, deployed, runbooks),
   ];
-  return plans.length === 0 && Object.hasOwn(deployed.fields, UNSAVED_EDITS_FIELD) ? [runbooks.saveSettings()] : plans;
+  return plans.length === 0 && hasUnsavedEdits ? [runbooks.saveSettings()] : plans;
 }
 
 function hostPlans(

@@ -42,6 +42,7 @@ export const FAULTS = variantsOf({
   'cluster.kubernetesVersion': ['1.34', 'v1.34.x'],
   'cluster.imageRepository': ['https://registry.example.org', 'registry.example.org/K8s'],
   'cluster.certificatesDir': ['pki'],
+  'cluster.nodeRegistration': [{}],
   'cluster.encryptionAlgorithm': ['RSA-1024'],
   'cluster.certificateValidityPeriod': ['1y'],
   'cluster.featureGates': [{ Nope: true }],

@@ -32,8 +32,13 @@ test.each([
   ['a new flag', byHand({ scheduler: { extraArgs: { v: '4' } } }), 'reconfigure-control-plane'],
 ])('unsaved edits and %s need one runbook', (_, program, runbook) => {
   const { text, app } = planAfterImport(program);
-  expect(text.match(/(?<=needs a runbook: )[a-z-]+/g)).toEqual([runbook]);
+  expect([...new Set(text.match(/(?<=needs a runbook: )[a-z-]+/g))]).toEqual([runbook]);
   expect(Object.keys(JSON.parse(outputOf(app, 'prod/plan.json')).runbooks)).toEqual([runbook]);
+});
+
+test('an upgrade saves the edits that the lock lists before it compares', () => {
+  const script = outputOf(planAfterImport(UPGRADED).app, 'prod/runbooks/upgrade-kubernetes.sh');
+  expect(script).toMatch(/^configuration='apiVersion[^]*^step running .*\nstep configuration .*\nstep edits-/m);
 });
 
 test.each([
@@ -51,7 +56,7 @@ test.each([
   ['no new worker', byHand(), false],
   ['no runbooks', withWorker({}, { runbooks: false }), false],
 ])('the step that joins workers, with %s', (_, program, hasStep) => {
-  expect(outputOf(plan(program).app, 'report.json').includes('runbooks/add-nodes.sh')).toBe(hasStep);
+  expect(outputOf(plan(program).app, 'report.json').includes('"files/prod/runbooks/add-nodes.sh"')).toBe(hasStep);
 });
 
 test('a master joins with its own registration, which is no part of the ClusterConfiguration', () => {

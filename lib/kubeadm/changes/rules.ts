@@ -29,7 +29,7 @@ export const KUBEADM_RULES = {
   },
   diffHosts,
   reviseFields: (rows, records) =>
-    reviseNodeRows(reviseUpgradeRows(reviseUnsavedEditsRow(rows.map(withShortCa), records), records), records),
+    reviseNodeRows(reviseUnsavedEditsRow(reviseUpgradeRows(rows.map(withShortCa), records), records), records),
   presenceEffect: (key, { after }) =>
     kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
   machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),

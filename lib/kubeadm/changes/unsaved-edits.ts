@@ -14,16 +14,22 @@ export function unsavedEditsFields(count: number): Readonly<Record<string, Recor
   return count === 0 ? {} : { [UNSAVED_EDITS_FIELD]: { value: count, change: 'in place' } };
 }
 
+/** The other runbooks that store the program's settings. */
+const SAVING_RUNBOOKS = ['upgrade-kubernetes', 'reconfigure-control-plane'];
+
 /**
- * Assigns the row of unsaved edits to `save-settings`. A change runs only one runbook, so the row gives way to any other,
- * which may be urgent. That runbook stops before it would lose an edit.
+ * Assigns the row of unsaved edits to the runbook that saves them. A change runs only one runbook, so the row gives way
+ * to a change of hosts, which may be urgent. That runbook stops before it would lose an edit.
  */
 export function reviseUnsavedEditsRow(rows: readonly DraftRow[], { before, after }: Records): readonly DraftRow[] {
   return rows.flatMap((row) => {
     if (row.property !== PROPERTY) return [row];
-    const keepsHosts = Object.entries(before.hosts).every(([name, host]) => isSame(host, after.hosts[name]));
-    if (!keepsHosts || before.masters !== after.masters || rows.some(({ runbook }) => runbook !== undefined)) return [];
-    const note = 'saves the manual edits of the static Pods in kubeadm-config; nothing restarts';
-    return { ...row, ...needsRunbook('save-settings'), note };
+    const other = rows.find(({ runbook }) => runbook !== undefined)?.runbook;
+    const keepsHosts =
+      before.masters === after.masters &&
+      Object.entries(before.hosts).every(([name, host]) => isSame(host, after.hosts[name]));
+    if (other === undefined ? !keepsHosts : !SAVING_RUNBOOKS.includes(other)) return [];
+    const note = 'saves the manual edits of the static Pods in kubeadm-config';
+    return { ...row, ...needsRunbook(other ?? 'save-settings'), note };
   });
 }

@@ -111,7 +111,13 @@ export function documentSchema({ apiVersion, kind }: Fields): AnySchema | undefi
         ),
       )
     : optional(map(text()));
-  const { localEtcd, patches: _patches, toolImage: _toolImage, ...fields } = EXISTING_FIELDS;
+  const {
+    localEtcd,
+    nodeRegistration: _registration,
+    patches: _patches,
+    toolImage: _toolImage,
+    ...fields
+  } = EXISTING_FIELDS;
   const ofNode = {
     ...unchecked('apiVersion', 'kind'),
     ...(isCurrent && { dryRun: optional(flag()), timeouts: nested(unchecked(...TIMEOUTS)) }),

@@ -87,7 +87,7 @@ export class ExistingKubeadm implements IDistribution {
         content: policy.content,
       });
     }
-    const joins = context._hasRunbooks === true && unsupported.length === 0 ? joinWorkerSteps(plan, context) : [];
+    const joins = context._hasRunbooks !== false && unsupported.length === 0 ? joinWorkerSteps(plan, context) : [];
     return { steps: [...joins, { ...applyObjectsStep(context), _needsObjects: true }] };
   }
 

@@ -22,7 +22,7 @@ export function joinWorkerSteps(plan: ExistingPlan, { folder, deployed }: Cluste
       id: 'join',
       title: 'Join the new workers over SSH',
       where: 'workstation',
-      run: [{ file: `${folder}/runbooks/add-nodes.sh` }],
+      run: [{ file: `files/${folder}/runbooks/add-nodes.sh` }],
       needs: ['ssh', 'kubectl'],
       delivers: 'host update',
       until: { title: 'the new workers are Ready', run: waitForNodes(hosts) },

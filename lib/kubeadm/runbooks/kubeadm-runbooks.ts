@@ -24,7 +24,7 @@ import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import { changeEtcdServers } from './change-etcd-servers';
 import type { KubeadmRunbooksProps } from './cluster';
-import { ETCD_SERVERS, KubeadmRunbookCluster } from './cluster';
+import { CLUSTER_CONFIGURATION, ETCD_SERVERS, KubeadmRunbookCluster } from './cluster';
 import { withRecord } from './host-state/compare';
 import { rebuildMasters, replaceMaster, scaleMasters } from './masters/change-masters';
 import { updateMasters } from './masters/update-masters';
@@ -108,6 +108,12 @@ export interface UpgradeKubernetesProps {
    * @default 1
    */
   readonly maxUnavailable?: number;
+  /**
+   * A `ClusterConfiguration` with the manual edits that the masters run, as YAML. It is first saved in kubeadm-config.
+   *
+   * @default - kubeadm-config stays as it is
+   */
+  readonly configuration?: string;
 }
 
 /** Props of `KubeadmRunbooks.changeEtcdServers`. */
@@ -137,6 +143,7 @@ export const UPGRADE_KUBERNETES = object<UpgradeKubernetesProps>({
   patches: optional(textField(PLAIN_PATH_PATTERN)),
   ignorePreflightErrors: optional(PREFLIGHT_CHECKS),
   maxUnavailable: optional(integer({ min: 1, max: 1000, unit: 'workers' })),
+  configuration: optional(CLUSTER_CONFIGURATION),
 });
 
 /** The schema of `ChangeEtcdServersProps`. */
@@ -209,6 +216,7 @@ export class KubeadmRunbooks extends Runbooks {
       patches = this._cluster.patches,
       ignorePreflightErrors = [],
       maxUnavailable = 1,
+      configuration,
     } = checkProps('', UPGRADE_KUBERNETES, props);
     const ignored =
       ignorePreflightErrors.length === 0 ? '' : ` --ignore-preflight-errors=${ignorePreflightErrors.join()}`;
@@ -220,6 +228,7 @@ export class KubeadmRunbooks extends Runbooks {
         flags,
         patches,
         maxUnavailable,
+        configuration,
         controlPlane: this._controlPlane,
       }),
     );

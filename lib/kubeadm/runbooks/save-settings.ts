@@ -1,4 +1,3 @@
-import { quoteBashWord } from '../../core/output/bash-word';
 import { BashFile } from '../../runbooks/bash-file';
 import type { Procedure } from '../../runbooks/procedure';
 import { ONLY_ACCESS } from '../../runbooks/procedure';
@@ -8,6 +7,7 @@ import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import { keepConfiguration } from './reconfigure-control-plane';
 import source from './save-settings.sh';
+import { withConfiguration } from './steps/accepted-settings';
 import { defineComparison, FIND_WANTED } from './steps/manifest-settings';
 
 const BASH = new BashFile(source);
@@ -17,18 +17,22 @@ const BASH = new BashFile(source);
  * because their replacement may be waiting for it.
  */
 export function saveSettings(cluster: KubeadmRunbookCluster, configuration: string): Procedure {
-  return {
+  const procedure: Procedure = {
     name: 'save-settings',
     purpose: text(
       'Saves the manual edits that the program has in kubeadm-config, so that upgrades and new masters keep them. Nothing restarts.',
     ),
     notFor: text('To change settings, edit the program and run `kvorum apply`.'),
     needs: ONLY_ACCESS,
-    opening: `configuration=${quoteBashWord(configuration.trimEnd())}`,
-    variables: ['configuration'],
-    steps: [checkKubectlTarget(), checkSettingsRun(cluster), keepConfiguration()],
+    steps: [checkKubectlTarget(), ...saveSettingsSteps(cluster)],
     isForAnyLoss: true,
   };
+  return withConfiguration(procedure, { configuration });
+}
+
+/** The steps of `saveSettings`. The procedure needs `withConfiguration`. */
+export function saveSettingsSteps(cluster: KubeadmRunbookCluster): readonly Step[] {
+  return [checkSettingsRun(cluster), keepConfiguration()];
 }
 
 /** A setting that no master has tried would reach all of them with the next upgrade, without its files or a rollback. */

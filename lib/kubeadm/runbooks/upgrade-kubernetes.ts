@@ -22,6 +22,7 @@ import {
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { saveSettingsSteps } from './save-settings';
 import type { InstalledControlPlane } from './steps/accepted-settings';
 import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from './steps/accepted-settings';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from './steps/etcd-guard';
@@ -47,6 +48,8 @@ export interface NewKubernetes {
   readonly patches: string | undefined;
   /** How many workers are drained at the same time. */
   readonly maxUnavailable: number;
+  /** The `ClusterConfiguration` that is saved first. Undefined if the ConfigMap is up to date. */
+  readonly configuration: string | undefined;
   /** Undefined if the cluster keeps the settings in its ConfigMap. */
   readonly controlPlane: InstalledControlPlane | undefined;
 }
@@ -57,7 +60,7 @@ export interface NewKubernetes {
  */
 export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: NewKubernetes): Procedure | Refusal {
   const { masters, workers, etcd, hasEtcd, kubernetes: from } = cluster;
-  const { version, folder } = kubernetes;
+  const { version, folder, configuration } = kubernetes;
   const refused = checkUpgradeVersions('Kubernetes', from, version);
   if (refused !== undefined) return refused;
   const brought = etcdOfKubernetes(version);
@@ -93,6 +96,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
       nameUnlistedNodes(cluster),
+      ...(configuration === undefined ? [] : saveSettingsSteps(cluster)),
       ...confirmEditsBeforeUpgrade(cluster, kubernetes.patches),
       ...(newEtcd === undefined ? [] : raiseEtcdPatch(cluster, newEtcd, keepLeader(cluster))),
       ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd), ensureRaftSnapshot(cluster)]),
@@ -109,7 +113,10 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       backUpResult(cluster),
     ],
   };
-  return withConfiguration(procedure, kubernetes.controlPlane?.upgraded);
+  return withConfiguration(
+    procedure,
+    configuration === undefined ? kubernetes.controlPlane?.upgraded : { configuration },
+  );
 }
 
 /**

@@ -38,7 +38,10 @@ export function useAcceptedSettings({ optionalFiles }: AcceptedSettings): string
 }
 
 /** Passes the settings to the hosts of a procedure. */
-export function withConfiguration(procedure: Procedure, settings: AcceptedSettings | undefined): Procedure {
+export function withConfiguration(
+  procedure: Procedure,
+  settings: Pick<AcceptedSettings, 'configuration'> | undefined,
+): Procedure {
   if (settings === undefined) return procedure;
   const { opening = '', variables = [] } = procedure;
   return {
