@@ -76,7 +76,7 @@ class Exclusions {
 }
 
 /** The folders that contain a path, nearest first. */
-function foldersAbove(path: string): readonly string[] {
+export function foldersAbove(path: string): readonly string[] {
   const folders: string[] = [];
   for (let at = path; dirname(at) !== at; at = dirname(at)) folders.push(dirname(at));
   return folders;

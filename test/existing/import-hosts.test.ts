@@ -38,10 +38,10 @@ function imported(name: string, args: readonly string[]) {
   const into = join(folder(), name, 'prod');
   const { out, err } = kvorum('import', '--json', '--into', into, ...args);
   expect(err).toBe('');
-  const { obstacle, notes, variables } = JSON.parse(out);
+  const { obstacle, notes, variables, kept } = JSON.parse(out);
   expect(obstacle).toBeUndefined();
   const project = textsBelow(into);
-  return { notes: notes.join('\n'), variables, project, program: project['cluster.ts']!.replace(/\s+/g, ' ') };
+  return { notes: notes.join('\n'), variables, kept, project, program: project['cluster.ts']!.replace(/\s+/g, ' ') };
 }
 
 const fromFiles = (objects: readonly object[], ...args: readonly string[]) =>
@@ -89,6 +89,23 @@ function editedEtcd(host: string, name: string): object {
   return JSON.parse(JSON.stringify({ ...head, ...pod, metadata: { ...pod.metadata, ...head.metadata } }));
 }
 
+it('reports neither the probes that follow an imported flag, nor the hashes of mirror Pods', () => {
+  const pods = ['m1', 'm2', 'm3'].map((host) => {
+    const text = JSON.stringify(editedEtcd(host, `etcd-${host}`));
+    const pod = JSON.parse(text.replace('http://127.0.0.1:2381', 'http://0.0.0.0:2381'));
+    pod.metadata.annotations['kubernetes.io/config.mirror'] = '9f86d081884c7d659a2feaa0c55ad015';
+    return pod;
+  });
+  const { program, notes, kept } = fromCluster([...NODES, ...pods]);
+  expect(program).toContain('0.0.0.0:2381');
+  expect(notes).not.toContain('edits');
+  expect(kept).toEqual([]);
+});
+
+it('records no unsaved edits for a cluster without any', () => {
+  expect(fromCluster(NODES).project['kvorum.lock.json']).not.toContain('unsavedEdits');
+});
+
 it.each(['v1beta3', 'v1beta4'])('%s files and the cluster give the same program and lock', (version) => {
   const ofWorker = [
     { key: 'gpu', value: 'a', effect: 'NoSchedule' },
@@ -133,7 +150,8 @@ it.each(['v1beta3', 'v1beta4'])('%s files and the cluster give the same program 
     `masters: { nodeIp: true, criSocket: '${CRIO}', kubeletExtraArgs: { 'max-pods': '200', v: '2' }, taints: []`,
   );
   expect(live.program).toMatch(/etcd-restored.*4294967296.*workers: \{ nodeIp.*gpu.*agent-not-ready/);
-  expect(live.notes + files.notes).not.toMatch(/nodeRegistration|worker|Nodes/);
+  expect(live.notes + files.notes).not.toMatch(/nodeRegistration|worker|Nodes|edits/);
+  expect(JSON.parse(live.project['kvorum.lock.json']!).clusters.prod.fields['kubeadm unsavedEdits'].value).toBe(2);
   expect(files.variables).toEqual({});
   expect(JSON.stringify(files.project)).not.toMatch(/marked\.|c0dec0de/);
 });

@@ -270,7 +270,7 @@ export const COMMANDS = {
       'skip-manifests': { type: 'boolean', description: 'leave the manifests to GitOps; their rows stay in the plan' },
       'overwrite-edits': {
         type: 'boolean',
-        description: 'overwrite objects that apply has never sent and that differ, without asking',
+        description: 'without asking, overwrite objects that apply has never sent, and create imported ones',
       },
       'all-steps': {
         type: 'boolean',

@@ -15,7 +15,6 @@ import { findingJson, reasonsOf } from '../output/file-findings';
 import { formatFindings } from '../output/grouped-findings';
 import { toSarif } from '../output/sarif';
 
-const FORBIDDEN = / does not let you read ([^:]+):/;
 const HOST_FILES = ['haproxy.cfg', 'keepalived.conf', 'the audit policy'];
 const CHECK_CLUSTER = 'To check the running cluster, which is only read: kvorum check --context NAME';
 const FETCH_FILES = [
@@ -54,10 +53,7 @@ export function check({ positionals, values }: Args<'check'>, out: TextSink, err
 
   const errors = found.filter(({ level }) => level === 'error').length;
   const unread = [
-    {
-      what: 'objects that you may not read',
-      names: cluster?.notes.flatMap((note) => FORBIDDEN.exec(note)?.[1] ?? []) ?? [],
-    },
+    { what: 'objects that you may not read', names: cluster?.forbidden ?? [] },
     {
       what: 'files on the hosts',
       names: cluster !== undefined && files.length === 0 && verdict.deckhouse === undefined ? HOST_FILES : [],

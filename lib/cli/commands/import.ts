@@ -66,19 +66,22 @@ export function importCluster({ positionals, values }: Args<'import'>, out: Text
   const name = packageNameFor(folder);
   const program = generateProgram({ name, inventory, objects, verdict, masters, workers, kubelets, rendered });
   const { draft } = program;
+  const unread = (cluster?.forbidden ?? []).map(
+    (what) => `${context} does not let you read ${what}: the program lacks what is there.`,
+  );
   if (draft.taken.size + draft.expectedFiles.size === 0) {
     printProblems(unreadable, err);
     throw new CommandError(
       [
         'the input holds nothing to import',
-        ...(cluster?.notes ?? []),
+        ...unread,
         ...describeOmissions(draft),
         ...machineConfigs(inventory),
         ...formatUnchecked(verdict.unchecked, true).map(shortenLine),
       ].join('\n  '),
     );
   }
-  for (const note of cluster?.notes ?? []) draft.warn(note);
+  for (const note of unread) draft.warn(note);
   reportRivals(draft, rivals, cluster?.file);
   reportRenderedObjects(draft);
   reportReadProblems(draft, tools);

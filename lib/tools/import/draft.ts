@@ -152,7 +152,9 @@ export class Draft {
   /** The places of the values that stay in the project although they may be secrets. */
   public keptValues(): readonly string[] {
     return [
-      ...[...this.values].flatMap(([object, value]) => keptInObject(object, value)),
+      ...[...this.values].flatMap(([object, value]) =>
+        this.settled.get(object)?.result === 'left out' ? [] : keptInObject(object, value),
+      ),
       ...[...this.copiedFiles].flatMap(keptInFile),
     ];
   }

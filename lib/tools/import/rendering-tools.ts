@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fieldsAt, stringAt } from '../../core/schema/fields-at';
 import { mapLeaves } from '../../core/secrets/secrets-in-object';
 import type { InputFile } from '../../existing/input-files';
+import { foldersAbove } from '../../existing/repository';
 import type { SourceObject } from '../../existing/source-object';
 import { SourceText } from '../../existing/source-text';
 import { readDocuments } from '../../yaml/kubernetes/documents';
@@ -118,11 +119,6 @@ function sourcePaths({ value: object }: SourceObject): readonly string[] {
     if (!parts[0]!.includes('{')) paths.push(parts.slice(0, end < 0 ? undefined : end).join('/'));
   });
   return paths;
-}
-
-/** The folders that contain a path, nearest first. */
-function foldersAbove(path: string): readonly string[] {
-  return dirname(path) === path ? [] : [dirname(path), ...foldersAbove(dirname(path))];
 }
 
 /** Such paths start at the root of the Git repository. In a copy without .git, that is any folder above the file. */

@@ -17,19 +17,19 @@ const OTHER_KINDS = [
 
 /**
  * Reads a running cluster's objects into one input file. Only `get` is used, and SSHCredentials are listed by name but
- * never read.
+ * never read. `forbidden` names what the user may not read.
  *
  * @throws CommandError if the cluster is unreachable, or denies access to objects that every program needs.
  */
-export function readCluster(context: string): { readonly file: InputFile; readonly notes: readonly string[] } {
+export function readCluster(context: string): { readonly file: InputFile; readonly forbidden: readonly string[] } {
   const kubectl = new Kubectl(context);
-  const notes: string[] = [];
+  const forbidden: string[] = [];
   const get = (query: ObjectQuery, isNeeded = false): readonly ClusterObject[] => {
     const { objects, refusal, reason } = kubectl.get(query);
     const what = [query.resource, ...(query.names ?? [])].join(' ');
     if (refusal === undefined || refusal === 'unknown kind') return objects;
     if (isNeeded) throw new CommandError(`cannot read the ${what} of ${context}: ${reason}`);
-    notes.push(`${context} does not let you read ${what}: the program lacks what is there.`);
+    forbidden.push(what);
     return [];
   };
   // Read one at a time, because a role may allow only some of the names.
@@ -70,7 +70,7 @@ export function readCluster(context: string): { readonly file: InputFile; readon
   const objects = [...nodes, ...(modules.length > 0 ? ofDeckhouse() : ofKubeadm())];
   return {
     file: { name: `<${context}>`, content: objects.map((object) => JSON.stringify(object, undefined, 1)).join('\n') },
-    notes,
+    forbidden,
   };
 }
 

@@ -47,7 +47,9 @@ export function withPodEdits(
         `The input has the Pod of ${program} from ${pods.length} of ${masters.length} masters. The others were not compared.`,
       );
   }
-  const remaining = new Map(all.map((pod) => [pod, findPodEdits(draft.redacted(pod), configuration, version)]));
+  const remaining = new Map(
+    all.map((pod) => [pod, findRemainingEdits(draft.redacted(pod), original, configuration, version)]),
+  );
   for (const [pod, edits] of remaining) reportPod(draft, pod, edits, masters);
   const labels = new Set([...remaining.values()].flat().map(({ label }) => label));
   if (labels.size > 0)
@@ -59,6 +61,21 @@ export function withPodEdits(
   // The Pods are left out, so the program does not need their secrets.
   for (const name of draft.variables.keys()) if (!needed.has(name)) draft.variables.delete(name);
   return configuration;
+}
+
+/** The edits that the extended configuration lacks. What kubeadm derives from a new setting, such as a probe's host, is not one. */
+function findRemainingEdits(
+  pod: Fields,
+  original: Fields,
+  extended: Fields,
+  version: KubernetesVersion,
+): readonly PodEdit[] {
+  const edited = new Set(findPodEdits(pod, original, version).map(({ label }) => label));
+  if (dataFolderOf(pod) === configuredDataFolder(extended)) {
+    edited.delete('--data-dir');
+    edited.delete('volume etcd-data');
+  }
+  return findPodEdits(pod, extended, version).filter(({ label }) => edited.has(label));
 }
 
 /** Whether the configuration, which all masters share and the lock records, can hold an edit. */
@@ -91,9 +108,13 @@ function extendedSettings(section: Fields, edits: readonly PodEdit[]): Fields {
 /** Runbooks must know where the data really is. After a restore, the volume often points to another folder. */
 function withDataFolder(configuration: Fields, pods: readonly Fields[]): Fields {
   const [dataDir, ...others] = new Set(pods.map(dataFolderOf));
-  const configured = posix.resolve('/', stringAt(configuration, 'etcd', 'local', 'dataDir') ?? ETCD_DATA);
-  if (dataDir === undefined || others.length > 0 || dataDir === configured) return configuration;
+  if (dataDir === undefined || others.length > 0 || dataDir === configuredDataFolder(configuration))
+    return configuration;
   return withFields(configuration, ['etcd', 'local'], { dataDir });
+}
+
+function configuredDataFolder(configuration: Fields): string {
+  return posix.resolve('/', stringAt(configuration, 'etcd', 'local', 'dataDir') ?? ETCD_DATA);
 }
 
 /** The folder on the host that holds the data of an etcd Pod. */
