@@ -38,8 +38,12 @@ verdicts() {
   # compared: the masters that have answered and have an API server.
   check_shared_state() {
     local compared=() file program flag
+    mkdir -p "$work/.shared"
     for host in $masters; do
-      if [ -n "${said[$host end]-}" ] && [ -n "${said[$host shared]-}" ] && [ -z "${said[$host blank]-}" ]; then compared+=("$work/$host"); fi
+      if [ -z "${said[$host end]-}" ] || [ -z "${said[$host shared]-}" ] || [ -n "${said[$host blank]-}" ]; then continue; fi
+      # A flag that was added by hand may end with a quote or a comment.
+      sed -E "/^flag /s/([^ ])[\"']? +#.*/\1/; /^flag .* .* [^ ]/s/[\"']?[[:space:]]*$//" "$work/$host" > "$work/.shared/$host"
+      compared+=("$work/.shared/$host")
     done
     if [ "${#compared[@]}" -lt 2 ]; then return; fi
     while read -r program flag; do

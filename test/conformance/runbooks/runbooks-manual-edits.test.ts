@@ -182,6 +182,18 @@ localAPIEndpoint: {advertiseAddress: ${ADDRESS}}\nnodeRegistration: {name: maste
     expect(listed(await repair('--node master-2 --manifest kube-scheduler'))).toEqual(['kube-scheduler: --v']);
   });
 
+  test.each([
+    ['/etc/kubernetes/keys/', undefined],
+    ['/srv/keys', '/srv/keys/key.yaml'],
+  ])('a backup looks for the encryption key where it is mounted from: %s', async (path, missing) => {
+    world.write(ADDRESS, 'etc/kubernetes/keys/key.yaml');
+    addWords('kube-apiserver', '"--encryption-provider-config=/keys/key.yaml" # By hand.');
+    change('kube-apiserver', 'volumeMounts:', 'volumeMounts:\n    - {name: keys, mountPath: /keys}');
+    change('kube-apiserver', 'volumes:', `volumes:\n  - {name: keys, hostPath: {path: ${path}}}`);
+    const { code, stdout } = await world.run(onlySteps((runbooks().backUp() as Plan).script(), /^backup$/));
+    expect([code, /lacks (.*)\)/.exec(stdout)?.[1]]).toEqual([0, missing]);
+  });
+
   test('new settings ask only about what the program does not change, also in a resumed run', async () => {
     const script = guardOf(runbooks().reconfigureControlPlane({ configuration: withFlag('v', '4') }));
     await install(withFlag('v', '2'));

@@ -627,6 +627,7 @@ describe('what masters must share', () => {
       4,
       [['master-3: kube-apiserver --service-account-issuer differs', '--node master-3 --manifest kube-apiserver']],
     ],
+    ['quotes and comments are no difference', () => flags('--v=2', '"--v=2"  # Why.', "'--v=2' "), 0, []],
     [
       'another log level is a note',
       () => flags('--v=2', '--v=4', '--v=2'),
