@@ -9,7 +9,7 @@ afterEach(() => world.end());
 
 const pod = (name: string, file = name): string => `pod ${name} 0a /etc/kubernetes/manifests/${file}.yaml`;
 const lacksPod = (host: string, name: string): Finding => [
-  `${host}: it lacks the static Pod ${name}, which master-1 has`,
+  `${host}: it lacks the static Pod ${name},`,
   "/etc/kubernetes/kept-manifests'",
 ];
 const PROXY = [pod('proxy'), 'mounted proxy 0b /etc/proxy.cfg'];

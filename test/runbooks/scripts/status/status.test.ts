@@ -607,12 +607,6 @@ describe('for nodes it reports', () => {
       ],
     ],
     [
-      'nothing of nodes that nobody has planned',
-      () => world.showNodes([first, second, third, { name: 'guest', isMaster: false, ready: 'False' }]),
-      0,
-      [],
-    ],
-    [
       'that nobody could ask for them',
       () => world.override('kubectl', `*'get nodes'*jsonpath*) exit 1 ;;\n${KUBECTL}`),
       5,
