@@ -114,7 +114,7 @@ function moveMaster(cluster: KubeadmRunbookCluster, move: Move): readonly Step[]
   const removal = removeMember(cluster, host);
   const left = cluster.hasEtcd ? 'until_no_member' : 'until_no_node';
   return [
-    ...withdraw(host).map((step) => whileThere(step, left)),
+    ...withdraw(cluster, host).map((step) => whileThere(step, left)),
     whileThere({ ...removal, effects: [...removal.effects, { type: 'give up machine', host: host.name }] }, left),
     forgetNode(host),
     ...newMaster(cluster, host, newPlace(move)),

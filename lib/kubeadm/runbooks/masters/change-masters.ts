@@ -39,7 +39,7 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
 export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refusal {
   return rebuildMastersWith(cluster, (host) => [
     ...(cluster.joins === 'kubeadm' ? [whileOld(nameUniqueFiles(cluster, host))] : []),
-    ...withdraw(host, cluster).map(whileOld),
+    ...withdraw(cluster, host).map(whileOld),
     giveUpMember(cluster, host),
     forgetNode(host),
     ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
@@ -74,7 +74,7 @@ export function scaleMasters(
       ...updateBalancers(cluster),
     ],
     remove: (host) => [
-      ...withdraw(host, cluster).map(whileMember),
+      ...withdraw(cluster, host).map(whileMember),
       removeMember(cluster, host),
       forgetNode(host),
       clearHost(cluster, host),
@@ -95,10 +95,10 @@ function takeOutWorker(machine: Machine): readonly Step[] {
 }
 
 /** Takes a healthy master out of service, leaving only its etcd. */
-export function withdraw(host: Machine, cluster?: KubeadmRunbookCluster): readonly Step[] {
+export function withdraw(cluster: KubeadmRunbookCluster, host: Machine): readonly Step[] {
   return [
     drain(host),
-    cluster?.joins === 'kubeadm' ? stopBalancerAndPods(cluster, host) : stopBalancer(host),
+    cluster.joins === 'kubeadm' ? stopBalancerAndPods(cluster, host) : stopBalancer(host),
     stopControlPlane([host.name], stepId('stop-api', host)),
   ];
 }
