@@ -50,7 +50,7 @@ const SLOW_TESTS = [
 const REAL_PROGRAMS = [
   'conformance/(kubeadm/config-validate|kubeadm/host-checks/host-checks|machine/machine-hosts)',
   // Data loss.
-  'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh)',
+  'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/etcd-backup',
   'conformance/cli/(identity|node-counts|live-selectors)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',

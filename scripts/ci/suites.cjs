@@ -17,7 +17,7 @@ const { findTests } = require('./commands.cjs');
  */
 
 /** These use only the commands of the manual. */
-const JOURNEYS = ['change', 'masters', 'upgrade', 'disaster', 'deckhouse', 'ignition'];
+const JOURNEYS = ['change', 'masters', 'upgrade', 'disaster', 'deckhouse', 'ignition', 'adopt'];
 
 /** @type {(...minors: number[]) => string[]} */
 const components = (...minors) =>
@@ -40,6 +40,7 @@ const SUITES = {
   disaster: { tests: ['deep/journeys/disaster'], judges: BEFORE_UPGRADE },
   deckhouse: { tests: ['deep/journeys/deckhouse'] },
   ignition: { tests: ['deep/journeys/ignition'] },
+  adopt: { tests: ['deep/journeys/adopt'], judges: BEFORE_UPGRADE },
 
   // Faults and runbooks on hosts of the lab: unmodified Debian, and hosts that boot from Ignition configs.
   debian: { tests: ['deep/debian'], parts: 'files' },

@@ -23,7 +23,8 @@ export const BUSYBOX_IMAGE = 'docker.io/library/busybox:lab';
 
 // Not imported from the library, so that a wrong name or tag there fails to pull.
 const FLANNEL_IMAGES = ['ghcr.io/flannel-io/flannel:v0.28.9', 'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3'];
-const CURL_IMAGE = 'docker.io/curlimages/curl:8.14.1';
+/** An image with a shell and curl. */
+export const CURL_IMAGE = 'docker.io/curlimages/curl:8.14.1';
 
 const XTABLES = '/usr/lib/x86_64-linux-gnu/xtables';
 const script = (name: string): string => join(__dirname, `${name}.sh`);

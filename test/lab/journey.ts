@@ -21,7 +21,7 @@ export const MASTERS = ['master-0', 'master-1', 'master-2'];
 export const NUMBERS = { 'master-0': 10, 'master-1': 11, 'master-2': 12, 'worker-0': 20, 'worker-1': 21 };
 export const VIRTUAL_IP = '10.0.0.100';
 
-const CONSENT: Reaction = [/(?:Trust these keys|Apply this to prod)\?/, 'yes'];
+const CONSENT: Reaction = [/(?:Trust these keys|Apply this to \S+)\?/, 'yes'];
 
 export class Journey {
   public readonly lab: Lab;

@@ -12,7 +12,7 @@ export const INPUTS = [__filename];
 /** After this many ms, a step that upgrades the cluster counts as hung. */
 export const STEP_LIMIT = 5_400_000;
 /** The limit of the command that upgrades it. It is lower, so that a failure shows the command's last lines. */
-const COMMAND_LIMIT = 4_200_000;
+export const COMMAND_LIMIT = 4_200_000;
 
 /** Creates a cluster with the older release, and sets the newer one in the program. */
 export async function createOldCluster(journey: Journey): Promise<void> {
