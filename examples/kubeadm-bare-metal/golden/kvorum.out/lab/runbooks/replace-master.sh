@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=8ab93a25c1f56580
+plan=ed52db42ea6ff3c7
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -1035,10 +1035,22 @@ made=$(basename "$(dirname "$recent")")
 missing_keys() {
   local archive=$1/kubernetes.tar files file absent=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
   files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
-  flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
+  manifest() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null; }
+  flag() { manifest "$1" | sed -nE "s/^ *- [\"']?--$2(=[^\"' ]*).*/\1/p" || true; }
+  # path_on_host PATH: where a file of the API server's Pod is on the master. The longest mount point wins.
+  path_on_host() {
+    # shellcheck disable=SC2016,SC2086 # these are variables of the template, and the command may have several words
+    manifest kube-apiserver | ${KVORUM_KUBECTL:-kubectl} patch --local --type=merge --patch={} --filename=- --output=go-template='
+      {{- range $mount := (index .spec.containers 0).volumeMounts}}{{range $.spec.volumes}}
+      {{- if eq .name $mount.name}}{{println $mount.mountPath .hostPath.path}}{{end}}{{end}}{{end}}' 2> /dev/null | awk -v path="$1" '
+      { sub(/\/$/, "", $1); sub(/\/$/, "", $2) }
+      index(path "/", $1 "/") == 1 && length($1) > longest { longest = length($1); folder = $2 }
+      END { print folder substr(path, longest + 1) }' || true
+  }
   # With an external CA, the controller manager has no key to sign with, and the masters have none.
   if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
   file=$(flag kube-apiserver encryption-provider-config)
+  if [ -n "$file" ] && ! grep -qxF "etc/kubernetes/${file#=*/kubernetes/}" <<< "$files"; then file="=$(path_on_host "${file#=}")"; fi
   if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
   for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || absent+=("${file#=}"); done
   echo "${absent[*]}"
