@@ -1,6 +1,6 @@
-import { stringAt } from '../../core/schema/fields-at';
 import { join } from 'node:path';
 
+import { stringAt } from '../../core/schema/fields-at';
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
 import { CommandError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
