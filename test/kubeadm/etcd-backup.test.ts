@@ -73,7 +73,7 @@ test('a backup in a chart inside the cluster is delivered', () => {
   expect(deliveredKinds()).toEqual(['CronJob', 'Secret']);
 });
 
-test('no object is delivered to an existing cluster, because it may come from an import', () => {
+test('the backup is delivered to an existing cluster, too', () => {
   const distribution = new ExistingKubeadm({
     kubernetesVersion: KubernetesVersion.of('1.36.3'),
     toolImage,
@@ -86,7 +86,7 @@ test('no object is delivered to an existing cluster, because it may come from an
     namespace,
     etcd: { backup: { offCluster } },
   });
-  expect(deliveredKinds()).toBeUndefined();
+  expect(deliveredKinds()).toEqual(['CronJob', 'Secret']);
 });
 
 test("an object in the secrets chart gets the cluster's namespace, and is delivered", () => {

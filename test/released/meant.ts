@@ -127,6 +127,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'The program is still refused. Host bits (KV3626) can be acknowledged now, so they are reported later, by the synth.',
   },
   {
+    difference: /^pages\/runbooks-1\.ts: stdout: line 5 "machine-master-1 1 1" -> "edits-master-0 1 1"$/,
+    why: 'The program lists the steps of a join. New ones keep the manual edits and files that a master used to lose.',
+  },
+  {
     difference: /^pages\/runbooks-2\.ts: stdout: line 2 /,
     why: 'The program prints a plan as Node does, with the fields that no interface has.',
   },

@@ -1,6 +1,7 @@
 import type { ClusterShape } from 'kvorum/operations';
 import { Operation } from 'kvorum/operations';
 
+import type { KubeadmRunbookCluster } from '../../lib/kubeadm/runbooks/cluster';
 import { withdraw } from '../../lib/kubeadm/runbooks/masters/change-masters';
 import { Plan } from '../../lib/runbooks/plan';
 import { backUpNow } from '../../lib/runbooks/procedures/back-up';
@@ -44,7 +45,8 @@ describe('a plan is rejected', () => {
 });
 
 test('the steps of a master that is named later have ids that --until can name', () => {
-  expect(withdraw({ name: '$master', address: '' }).map(({ id }) => id)).toEqual(['drain', 'balancer', 'stop-api']);
+  const steps = withdraw(cluster as KubeadmRunbookCluster, { name: '$master', address: '' });
+  expect(steps.map(({ id }) => id)).toEqual(['drain', 'balancer', 'stop-api']);
 });
 
 test.each(Object.entries(SHAPES))('%s: each script lists its steps for --until', (_, cluster) => {

@@ -276,7 +276,7 @@ test('these runs produce every kind of stored answer that stub hosts can compute
       'node-has',
       'open-node',
     ],
-    ...['pending', 'unscheduled', 'webhook'],
+    ...['pending', 'unscheduled', 'webhook', 'extra-file'],
   ];
   expect([...new Set(stored.flatMap(kindsOf))].filter((kind) => !produced.has(kind)).sort()).toEqual(given.sort());
 });
