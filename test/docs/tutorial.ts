@@ -7,7 +7,8 @@ import { buildDeclarations, checkout } from '../package/built';
 import { textOf } from './guides';
 import { blocksOf } from './page';
 
-const FROM_GIT = 'npx --allow-git=all --package git+GIT_URL kvorum';
+/** How the manual runs kvorum before it is installed. */
+export const FROM_GIT = 'npx --allow-git=all --package git+GIT_URL kvorum';
 
 /** The blocks of a page or of one of its sections, in order. */
 function stepsOf(page: string, heading?: string) {

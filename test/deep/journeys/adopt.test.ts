@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { edit } from '../../docs/tutorial';
+import { edit, FROM_GIT } from '../../docs/tutorial';
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { describeConformance } from '../../judges/shared';
 import { write } from '../../lab/files';
@@ -81,9 +81,9 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
   });
 
   step('checks and imports it', async () => {
-    expect(await journey.reader.follow(PAGE, 'Check a running cluster')).toContain('KV6635');
-    const inProject = (text: string) => text.replace(/(--into|cd) prod/g, '$1 my-cluster');
-    const report = await journey.reader.follow(PAGE, 'Import the cluster', inProject);
+    const adapt = (text: string) => text.replace(/^kvorum/, FROM_GIT).replace(/(--into|cd) prod/g, '$1 my-cluster');
+    expect(await journey.reader.follow(PAGE, 'Check a running cluster', adapt)).toContain('KV6635');
+    const report = await journey.reader.follow(PAGE, 'Import the cluster', adapt);
     expect(report).toContain('save-settings');
     expect(report).not.toMatch(/These edits|may be secrets/);
   });
