@@ -1,7 +1,11 @@
 /** What an `ExistingKubeadm` plans for unsaved edits and new hosts. */
 import { ClusterApp } from 'kvorum';
+import { AuditPolicy } from 'kvorum/audit';
 import { KubernetesVersion } from 'kvorum/kubeadm';
 
+import { compareClusters } from '../../lib/plan/compare-clusters';
+import { takeChanges } from '../../lib/plan/delivered-changes';
+import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed, edit, outputOf } from '../cluster/changed-programs';
 import { freshFolder } from '../support/folders';
@@ -34,6 +38,26 @@ test.each([
   const { text, app } = planAfterImport(program);
   expect([...new Set(text.match(/(?<=needs a runbook: )[a-z-]+/g))]).toEqual([runbook]);
   expect(Object.keys(JSON.parse(outputOf(app, 'prod/plan.json')).runbooks)).toEqual([runbook]);
+});
+
+test.each([
+  ['an upgrade', byHand(), UPGRADED],
+  ['a new flag', byHand(), byHand({ scheduler: { extraArgs: { v: '4' } } })],
+  ['a new audit policy', byHand(), byHand({}, { audit: AuditPolicy.recommended() })],
+  ['a removed audit policy', byHand({}, { audit: AuditPolicy.recommended() }), byHand()],
+  ['more masters', byHand(), byHand({}, { replicas: 5 })],
+  ['fewer workers', withWorker(), byHand()],
+])('after the runbook for %s, nothing is left for a person', (_, from, to) => {
+  const wanted = recordOf(to);
+  const { record } = takeChanges(recordOf(from), wanted, ({ delivery }) => delivery === 'runbook');
+  expect(compareClusters(record, wanted)).toEqual([]);
+});
+
+test('the kubeadm configuration has a row if no setting explains its change', () => {
+  const wanted = recordOf(byHand());
+  const subject = 'prod/kubeadm/kubeadm-config.yaml';
+  const deployed = { ...wanted, objects: { ...wanted.objects, [`file/${subject}`]: '0123456789ab' } };
+  expect(compareClusters(deployed, wanted)).toMatchObject([{ subject, delivery: 'person' }]);
 });
 
 test('an upgrade saves the edits that the lock lists before it compares', () => {

@@ -14,7 +14,8 @@ import { nodeRowDelivery, reviseNodeRows } from './node-settings';
 import { reviseUnsavedEditsRow } from './unsaved-edits';
 import { reviseUpgradeRows } from './upgrade-rows';
 
-const SETTINGS_FILE = /^file\/.*\/kubeadm\/[^/]+\.yaml$/;
+/** The ClusterConfiguration and the audit policy of an `ExistingKubeadm`. */
+const SETTINGS_FILE = /^file\/.*\/kubeadm\/(?:kubeadm-config\.yaml$|masters\/)/;
 
 /** How a kubeadm cluster reacts to changes. */
 export const KUBEADM_RULES = {
@@ -33,8 +34,10 @@ export const KUBEADM_RULES = {
   presenceEffect: (key, { after }) =>
     kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
   machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),
-  delivery: (row, records) =>
-    nodeRowDelivery(row) ?? settingsFileDelivery(row, records) ?? newWorkerDelivery(row, records),
+  // The files repeat settings that have their own rows, and are recorded with those.
+  hidesFile: (key, _, { before, after }) =>
+    SETTINGS_FILE.test(key) && changedFields(before, after).some((field) => field.startsWith('kubeadm ')),
+  delivery: (row, records) => nodeRowDelivery(row) ?? newWorkerDelivery(row, records),
 } satisfies PlatformRules;
 
 /** PEM text does not fit into a row, and all certificates begin alike. */
@@ -42,11 +45,6 @@ function withShortCa(row: DraftRow): DraftRow {
   if (row.property !== 'oidc.ca') return row;
   const shorten = (pem: unknown): unknown => (typeof pem === 'string' ? digestOf(pem, 12) : pem);
   return withoutAbsent({ ...row, before: shorten(row.before), after: shorten(row.after) });
-}
-
-/** The files of an existing cluster repeat its settings, whose own rows say what delivers them. */
-function settingsFileDelivery({ target }: DraftRow, { before, after }: Records): RowDelivery | undefined {
-  return SETTINGS_FILE.test(target.name) && changedFields(before, after).length > 0 ? { delivery: 'none' } : undefined;
 }
 
 /** `add-nodes` joins a new worker that has no machine config. */
