@@ -233,6 +233,13 @@ describe('a step that keeps failing', () => {
     expect(stdout).not.toContain('in the same way');
   });
 
+  test("names a host's last line, even if SSH delivers errors before output", async () => {
+    const ssh = world.environment.KVORUM_SSH;
+    world.keep('late-output', `output=$(${ssh} "$@"); code=$?; echo "$output"; exit "$code"`);
+    const run = `ssh=(bash ${world.path('late-output')}); on master-1 <<< 'echo copying; echo the disk is full >&2; exit 1'`;
+    expect((await failing(run)).stdout).toContain('retrying: the disk is full\n');
+  });
+
   test('does not blame an earlier line of the log', async () => {
     world.keep('runbook.log', 'all is well\n');
     expect((await failing('false')).stdout).toContain('retrying: a command failed without a message');
