@@ -4,8 +4,6 @@
 on() {
   local host=$1 name text
   text=$(cat)
-  # SSH does not keep the order of output and errors. For a log, the host merges them, so that a failure ends with its cause.
-  if [[ -f /dev/fd/1 && /dev/fd/1 -ef /dev/fd/2 ]]; then text=$'exec 2>&1\n'$text; fi
   if [ "$host" = serving ]; then host=$(serving) || return 1; fi
   {
     # Bash reads a pipe one byte at a time, so cat reads all but the first line.

@@ -50,6 +50,12 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
     expect(await output(login, 'login_name=m1 probe 10.0.0.1')).toBe(REACHED);
   });
 
+  test('keeps the order of output and errors in one file, and keeps them apart in two', async () => {
+    const call = `run_ssh 10.0.0.1 'for i in 1 2 3; do echo out; echo err >&2; done'`;
+    const commands = `${call} > both 2>&1; ${call} > one 2> two; grep -hxE 'out|err' both two one | xargs`;
+    expect(await output({}, commands)).toBe('out err out err out err err err err out out out\n');
+  });
+
   test.each<readonly [string, ClusterLogin, string, RegExp]>([
     ['dropped packets', {}, 'connect_seconds=1 probe 10.0.0.2', /^unreachable\n.*Connection timed out/],
     ['no route', {}, 'probe 10.0.0.3', /^unreachable\n.*No route to host/],

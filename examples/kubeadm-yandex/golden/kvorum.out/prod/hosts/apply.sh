@@ -182,9 +182,11 @@ build_ssh() {
 
 # run_ssh ADDRESS COMMAND [OPTION...]: prints the command's output, without anything that the login prints before it.
 run_ssh() {
-  local line
+  local line command=$2
+  # SSH does not keep the order of output and errors. For a log, the host merges them, so that a failure ends with its cause.
+  if [[ -f /dev/fd/1 && /dev/fd/1 -ef /dev/fd/2 ]]; then command="exec 2>&1; $command"; fi
   build_ssh "$1" "${@:3}"
-  "${in_time[@]}" "${ssh_words[@]}" "echo; echo $output_mark; $2" | (
+  "${in_time[@]}" "${ssh_words[@]}" "echo; echo $output_mark; $command" | (
     while IFS= read -r line; do
       if [ "$line" = "$output_mark" ]; then exec cat; fi
     done
