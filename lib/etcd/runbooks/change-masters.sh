@@ -2,9 +2,9 @@
 is_clients_gone() {
   on "$1" << 'HOST'
 # @unless_done@
-open=$(ss -Htn state established '( sport = :@port@ )')
-# etcd is a client of itself.
-client=$(awk '{ sub(/:[0-9]+$/, "", $3); sub(/:[0-9]+$/, "", $4) } $3 != $4 { print $4; exit }' <<< "$open")
+connections=$(ss -Htn state established '( sport = :@port@ )')
+# etcd also connects to itself, so skip connections from its own address.
+client=$(awk '{ sub(/:[0-9]+$/, "", $3); sub(/:[0-9]+$/, "", $4) } $3 != $4 { print $4; exit }' <<< "$connections")
 if [ -n "$client" ]; then echo "no: $client still uses it" && return; fi
 # @warning@
 echo yes

@@ -1,15 +1,15 @@
 # The host has no leftovers from a previous installation
 is_clear_host() {
-  left=$(on "$1" << 'HOST'
+  leftovers=$(on "$1" << 'HOST'
 if [ -e @data_dir@/member ]; then echo "the host has etcd data" && return; fi
 HOST
   )
-  if [ -z "$left" ]; then echo yes && return; fi
+  if [ -z "$leftovers" ]; then echo yes && return; fi
   state=$(on serving << 'HOST'
 standing "$its_address"
 HOST
   )
-  if [ "$state" = absent ]; then echo "no: $left"; else echo yes; fi
+  if [ "$state" = absent ]; then echo "no: $leftovers"; else echo yes; fi
 }
 do_clear_host() {
   on "$1" << 'HOST'
@@ -36,7 +36,7 @@ HOST
 is_start_learner() {
   on serving << 'HOST'
 state=$(standing "$its_address")
-case $state in learner | voter) echo yes ;; *) echo "no: the version and Ready status of the node are $state" ;; esac
+case $state in learner | voter) echo yes ;; *) echo "no: its member is $state" ;; esac
 HOST
 }
 do_start_learner() {
@@ -45,7 +45,7 @@ etcdctl member list -w simple | awk -F ', ' -v name="$its_name" '{ printf "%s%s=
 HOST
   )
   on "$1" << 'HOST'
-# A member that joins is told so, and who the others are.
+# Without these flags, etcd would start a new cluster instead of joining.
 sed -i -e 's/--initial-cluster-state=new/--initial-cluster-state=existing/' -e "s|--initial-cluster=[^ ]*|--initial-cluster=$members_now|" /etc/systemd/system/@unit@
 systemctl daemon-reload
 systemctl restart @unit@
@@ -61,7 +61,7 @@ HOST
 do_promote_learner() {
   on serving << 'HOST'
 id=$(etcdctl member list -w simple | awk -F ', ' -v url="https://$its_address:@port@" '$4 == url { print $1 }')
-# etcd refuses until it has caught up. Then try again.
+# This fails until the learner has caught up, and is safe to repeat.
 etcdctl member promote "$id"
 HOST
 }

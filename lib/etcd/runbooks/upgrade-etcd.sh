@@ -20,8 +20,8 @@ HOST
 # The etcd cluster version is {version}
 is_works_as_new() {
   on serving << 'HOST'
-answer=$(curl --silent --fail --max-time 5 --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" "$ETCDCTL_ENDPOINTS/version")
-agreed=$(sed 's/.*"etcdcluster":"\([0-9]*\.[0-9]*\).*/\1/' <<< "$answer")
-if [ "$agreed" = @version@ ]; then echo yes; else echo "no: the etcd cluster version is still $agreed"; fi
+response=$(curl --silent --fail --max-time 5 --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" "$ETCDCTL_ENDPOINTS/version")
+cluster_version=$(sed 's/.*"etcdcluster":"\([0-9]*\.[0-9]*\).*/\1/' <<< "$response")
+if [ "$cluster_version" = @version@ ]; then echo yes; else echo "no: the etcd cluster version is still $cluster_version"; fi
 HOST
 }
