@@ -1,5 +1,5 @@
 // Which module may import which, types as well. Everything may import core and topology; nothing else is allowed. A folder of a
-// module with a row has that row alone. docs/architecture.md says why.
+// module with a row has that row alone. docs/architecture.md describes the modules.
 const MODULES = {
   i18n: [],
   core: ['i18n'],

@@ -1,3 +1,4 @@
+// This module loads no other package: `kvorum audit check` runs in git hooks, where start-up time counts.
 export type { ApiServerArgument, ApiServerAudit, ApiServerAuditOptions, ApiServerVolume } from './api-server';
 export { AuditFinding } from './finding';
 export type { SourcePosition } from './finding';

@@ -19,7 +19,7 @@ const KUBEADM_PATCH =
 
 /**
  * Reads files and folders as they are in a repository: templates and patches are marked, and excluded entries are only
- * listed.
+ * listed. Only commands may skip files like this: objects that a program silently lost would be pruned.
  *
  * @param excluded Patterns as in .gitignore. They apply below the working folder, and below each folder in `paths`.
  * @throws KV9001 for each of `paths` that cannot be read.

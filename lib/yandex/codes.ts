@@ -1,3 +1,4 @@
+// This file and facts/ must not load cdktf: `kvorum explain` needs the codes, and Deckhouse the zones and disks.
 import { defineFinding } from '../core/errors/finding-type';
 
 /** Codes for individual Yandex Cloud resources. */

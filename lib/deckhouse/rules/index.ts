@@ -1,3 +1,4 @@
+// Rules are listed here and do not register themselves, so a program that imports a single class gets all of them.
 import * as access from './access';
 import * as audit from './audit';
 import * as clusterFiles from './cluster-files';

@@ -46,7 +46,10 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
   });
 }
 
-/** Checks that no API server uses a leaving member. An API server stays connected to every member in its list. */
+/**
+ * Checks that no API server uses a leaving member. An API server stays connected to every member in its list. Looking at
+ * the connections needs no list of API servers, so several clusters can share one etcd.
+ */
 function checkNoClients({ places }: EtcdRunbookCluster, machine: Machine): Step {
   return whileMember({
     ...BASH.step('clients_gone', { port: places.clientPort, unless_done: '', warning: '' }),

@@ -9,6 +9,8 @@ export type ScalarType = 'string' | 'int' | 'bool';
 /**
  * The schema of one Butane and Ignition object. It defines how Butane's YAML is read, the order and names of the fields
  * in Ignition's JSON, the first spec that has each field, and the key that identifies list entries.
+ *
+ * A config is kept under Butane's names even if it was read from Ignition, so one set of checks serves both.
  */
 export interface Struct {
   /** The type name in type error messages. */
