@@ -7,6 +7,7 @@ import type { Finding } from '../core';
 import { formatWarning, joinErrors, KvorumError, raise } from '../core';
 import { printWarning } from '../core/errors/warn';
 import { serializeStream } from '../core/output/yaml';
+import { paintFinding, styleOf } from '../core/terminal/style';
 import type { ClusterAppProps } from './app-props';
 import { validateAppProps } from './app-props';
 import { APP } from './codes';
@@ -254,7 +255,8 @@ function isOnlyPlanned(): boolean {
 }
 
 function printWarnings(warnings: readonly Finding[]): void {
-  for (const warning of warnings) printWarning(formatWarning(warning));
+  for (const warning of warnings)
+    printWarning(paintFinding(formatWarning(warning), 'warning', styleOf(process.stderr)));
 }
 
 const placeholders: ResolvedSecrets = { reveal: (secret) => secret.placeholder, errors: [] };

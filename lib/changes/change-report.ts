@@ -1,4 +1,8 @@
+import { groupBy } from '../core/group-by';
 import { isPlain } from '../core/schema/type-guards';
+import type { Color } from '../core/terminal/style';
+import { PLAIN } from '../core/terminal/style';
+import { formatTable } from '../core/terminal/table';
 import type { Change, ChangeEffect } from './change';
 import type { ClusterRecord } from './lock/cluster-record';
 import { contentsOf, diffContents } from './lock/contents';
@@ -36,19 +40,41 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'restarts the control plane': 'restarts the control plane, one master at a time',
 };
 
-/** Formats the changes for a terminal. */
-export function formatChanges(clusters: readonly ChangedCluster[]): string {
+type Mark = '+' | '-' | '~' | '>' | '!' | '?';
+
+const COLORS: Readonly<Record<Mark, Color | undefined>> = {
+  '+': 'green',
+  '-': 'red',
+  '~': 'yellow',
+  '>': 'cyan',
+  '!': 'red',
+  '?': undefined,
+};
+
+/** Formats the changes for a terminal or a log. */
+export function formatChanges(clusters: readonly ChangedCluster[], style = PLAIN): string {
   const parts = clusters.map((cluster) =>
-    [clusterTitle(cluster), ...formatRows(cluster.changes).map((row) => `  ${row}`)].join('\n'),
+    [clusterTitle(cluster), ...formatRows(cluster.changes, style).map((row) => `  ${row}`)].join('\n'),
   );
   return `${parts.join('\n\n')}\n`;
 }
 
-/** Formats one line per change, in columns. */
-export function formatRows(changes: readonly Change[]): readonly string[] {
-  return alignColumns(
-    changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, formatValues(change), describeEffect(change)]),
-  );
+/** Formats changes in columns. A log gets one line for each, and a terminal gets equal changes in one row. */
+export function formatRows(changes: readonly Change[], style = PLAIN): readonly string[] {
+  const rows = (style.width === undefined ? changes : foldEqualChanges(changes)).map((change) => ({
+    cells: [`${markOf(change)} ${whatOf(change)}`, formatValues(change), describeEffect(change)],
+    color: COLORS[markOf(change)],
+  }));
+  return formatTable(rows, style);
+}
+
+/** Merges changes that differ only in the name of their subject: `machine master-0, master-1`. */
+function foldEqualChanges(changes: readonly Change[]): readonly Change[] {
+  const groups = groupBy(changes, ({ subject, ...rest }) => JSON.stringify([subject.split(' ')[0], rest]));
+  return [...groups.values()].map(([first, ...others]) => ({
+    ...first!,
+    subject: [first!.subject, ...others.map(({ subject }) => subject.slice(subject.indexOf(' ') + 1))].join(', '),
+  }));
 }
 
 /** Formats the changes for a merge request. */
@@ -125,7 +151,7 @@ function clusterTitle({ name, deployed, changes }: ChangedCluster): string {
   return `${name} (${describeShape(deployed)})${changes.length === 0 ? ': nothing changes' : ''}`;
 }
 
-function markOf({ effect, property, before, after }: Change): string {
+function markOf({ effect, property, before, after }: Change): Mark {
   if (effect === 'refused') return '!';
   if (effect === 'needs a runbook') return '>';
   if (effect === 'not compared') return '?';
@@ -209,17 +235,6 @@ export function describeEffect({ effect, runbook, note, madeBy }: Omit<Change, '
   return [words, note, madeBy && `by ${madeBy}, not by you`]
     .filter((text) => text !== undefined && text !== '')
     .join('; ');
-}
-
-/** Formats rows of three cells as aligned columns. */
-export function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
-  const widths = [0, 1].map((column) => Math.max(0, ...rows.map((row) => row[column]!.length)));
-  return rows.map((row) =>
-    row
-      .map((text, column) => text.padEnd(widths[column] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
 }
 
 function escapeCell(text: string): string {

@@ -16,7 +16,13 @@ export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
   differences:
     '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects; `apply`: changes are left for a person',
   runbookNeeded: '`plan`: a change needs a runbook',
-  notAsPlanned: '`verify`, `apply`, `restore`: a cluster differs from the program',
-  unknown: '`verify`, `apply`, `restore`: a cluster did not respond; `diff`: no permission to read some objects',
+  notAsPlanned: '`status`, `verify`, `apply`, `restore`: a cluster has problems, or differs from the program',
+  unknown:
+    '`status`, `verify`, `apply`, `restore`: a cluster did not respond; `diff`: no permission to read some objects',
   wrongUsage: 'invalid arguments: nothing was done',
 };
+
+/** The command's exit code for one of `status.sh`. Of several, the highest counts. */
+export function exitCodeOfStatus(status: number | null): number {
+  return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
+}

@@ -1,4 +1,5 @@
 import { KvorumError } from '../core/errors/error';
+import { paintFinding, styleOf } from '../core/terminal/style';
 import { packageVersion } from '../tools/package-manifest';
 import { CommandError, suggestSimilar, UsageError } from '../tools/system/errors';
 import type { TextSink } from '../tools/system/text-sink';
@@ -10,6 +11,7 @@ import { parse } from './args/parse';
 import type * as Accept from './commands/accept';
 import type * as Apply from './commands/apply';
 import type * as Audit from './commands/audit';
+import type * as Backup from './commands/backup';
 import type * as Butane from './commands/butane';
 import type * as Check from './commands/check';
 import type * as Completion from './commands/completion';
@@ -22,7 +24,9 @@ import type * as Init from './commands/init';
 import type * as Kubeconfig from './commands/kubeconfig';
 import type * as Plan from './commands/plan';
 import type * as Restore from './commands/restore';
+import type * as Run from './commands/run';
 import type * as Secrets from './commands/secrets';
+import type * as Status from './commands/status';
 import type * as Verify from './commands/verify';
 import { EXIT } from './exit-codes';
 import { formatUsage, helpOf, renderOverview } from './output/help';
@@ -40,6 +44,9 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   explain: () => (require('./commands/explain') as typeof Explain).explain,
   plan: () => (require('./commands/plan') as typeof Plan).plan,
   apply: () => (require('./commands/apply') as typeof Apply).apply,
+  status: () => (require('./commands/status') as typeof Status).status,
+  backup: () => (require('./commands/backup') as typeof Backup).backup,
+  run: () => (require('./commands/run') as typeof Run).runRunbook,
   restore: () => (require('./commands/restore') as typeof Restore).restore,
   diff: () => (require('./commands/diff') as typeof Diff).diff,
   accept: () => (require('./commands/accept') as typeof Accept).accept,
@@ -58,7 +65,9 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
     ({ positionals }, out, err) => {
       // This help imitates butane's.
       if (positionals[0] === 'butane') return butane()(['--help'], out, err);
-      out.write(positionals.length === 0 ? renderOverview() : helpOf(commandsOf(positionals)));
+      out.write(
+        positionals.length === 0 ? renderOverview(styleOf(out)) : helpOf(commandsOf(positionals), styleOf(out)),
+      );
       return EXIT.ok;
     },
 };
@@ -84,7 +93,7 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
     // Library and file system errors explain themselves. Any other error is a bug, so its stack is printed.
     const isExpected = e instanceof CommandError || KvorumError.isKvorumError(e);
     if (!isExpected && (e as { syscall?: unknown }).syscall === undefined) throw e;
-    err.write(`kvorum: ${(e as Error).message}\n`);
+    err.write(paintFinding(`kvorum: ${(e as Error).message}\n`, 'error', styleOf(err)));
     return EXIT.failure;
   };
   try {
@@ -98,7 +107,7 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
 function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code {
   const [first] = args;
   if (first === undefined) {
-    err.write(renderOverview());
+    err.write(renderOverview(styleOf(err)));
     return EXIT.wrongUsage;
   }
   if (first === '--help' || first === '-h') return runCommand(['help', ...args.slice(1)], out, err);
@@ -113,7 +122,7 @@ function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code
     return runNamed(name, args.slice(name.split(' ').length), out, err);
   }
   if (args[1] === undefined) throw new UsageError(`${first} requires a subcommand: ${secondWords(first).join(' or ')}`);
-  out.write(helpOf(commands));
+  out.write(helpOf(commands, styleOf(out)));
   return EXIT.ok;
 }
 
@@ -123,7 +132,12 @@ function runNamed<N extends CommandName>(name: N, args: readonly string[], out: 
     const handler = (HANDLERS as unknown as Readonly<Record<N, () => Handler<N>>>)[name]();
     return handler(given, out, err);
   }
-  out.write(helpOf(ALL.filter(([known]) => known === name)));
+  out.write(
+    helpOf(
+      ALL.filter(([known]) => known === name),
+      styleOf(out),
+    ),
+  );
   return EXIT.ok;
 }
 

@@ -40,3 +40,16 @@ it('prints plain lines elsewhere', async () => {
 it.each(['Trust these keys? [y/N] ', 'Type m2 to go on:\n'])('leaves room for the answer to %j', async (question) => {
   expect(await screenOf(true, question)).toBe(question);
 });
+
+it('ends a long silence in a log with what it waits for', async () => {
+  expect(await screenOf(false, 'm2: joining\n', ...Array<string>(30).fill(''))).toBe(
+    'm2: joining\nIn progress: install  m2  14 s\nIn progress: install  m2  28 s\n',
+  );
+  expect(await screenOf(false, ...Array<string>(30).fill('busy\n'))).not.toContain('In progress');
+});
+
+it('shows each warning once, and keeps all in the file', async () => {
+  const texts = ['warning: clock\nchecked\n', 'warning: clock\nwarning: swap\nchecked\n'];
+  expect(await screenOf(false, ...texts)).toBe('warning: clock\nchecked\nwarning: swap\nchecked\n');
+  expect(readFileSync(join(folder(), 'log'), 'utf8')).toBe(texts.join(''));
+});

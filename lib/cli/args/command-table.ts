@@ -56,6 +56,18 @@ const clusterFiles = {
 const CLUSTERS =
   'CLUSTER is the name of a cluster in the program; the default is all. Run the program first: this command uses its last output, which it finds as plan does.';
 
+/** The options of the commands that start a script of the last synth. */
+const scriptOptions = { app, output: clusterFiles.output } as const;
+const scriptLanguage = {
+  type: 'string',
+  value: 'LANGUAGE',
+  choices: ['en', 'ru'],
+  description: 'the language of messages (default: that of the locale)',
+} as const;
+const LAST_OUTPUT = 'It uses the output of the last synth, so it also works if the program does not compile.';
+const RUNBOOK_CODES =
+  "The exit code is the script's: 10 nothing was changed, 20 a step failed or timed out, 30 canceled.";
+
 const kubernetes = {
   type: 'string',
   value: 'VERSION',
@@ -259,7 +271,7 @@ export const COMMANDS = {
     summary: 'make a cluster match the program, and record that in the lock',
     details:
       'It runs the program, shows the plan and the commands, checks the tools, hosts and kube context, and asks. Then it runs the steps and ' +
-      'runbooks in order, and ends with status.sh. It deletes no object. If it is interrupted, run it again.',
+      'runbooks in order, and ends with `kvorum status`. It deletes no object. If it is interrupted, run it again.',
     options: {
       yes: {
         type: 'boolean',
@@ -281,13 +293,45 @@ export const COMMANDS = {
       ...runOptions,
     },
   },
+  status: {
+    positionals: '[CLUSTER...]',
+    summary: 'check the health of the running clusters, and say how to repair them',
+    details: `It starts runbooks/status.sh, which contacts the hosts but changes nothing. The default is all clusters. ${LAST_OUTPUT}`,
+    options: {
+      json,
+      report: {
+        type: 'boolean',
+        description: "also write an archive of the findings and the hosts' logs, without secrets",
+      },
+      lang: scriptLanguage,
+      ...scriptOptions,
+    },
+  },
+  backup: {
+    positionals: '[CLUSTER]',
+    summary: 'take an etcd snapshot, verify it, and copy it to ~/.kvorum/backups',
+    details: `It starts runbooks/back-up.sh. ${LAST_OUTPUT} ${RUNBOOK_CODES}`,
+    options: { 'accept-host-keys': runOptions['accept-host-keys'], lang: scriptLanguage, ...scriptOptions },
+  },
+  run: {
+    positionals: '[RUNBOOK [ARGUMENT...]]',
+    summary: 'start a runbook; without a name, list them',
+    details:
+      'The options below come before RUNBOOK. Everything after it goes to the script: `kvorum run RUNBOOK --help` shows what it takes. ' +
+      `${LAST_OUTPUT} ${RUNBOOK_CODES}`,
+    forwardsArguments: true,
+    options: {
+      cluster: { type: 'string', value: 'NAME', description: 'the cluster, if the program has several' },
+      ...scriptOptions,
+    },
+  },
   restore: {
     positionals: 'SNAPSHOT [CLUSTER]',
     completes: 'files',
     summary: 'restore a cluster from an etcd snapshot, also if all masters are lost',
     details:
       "It verifies the snapshot and the keys, and asks for the cluster's name. If all masters of a kubeadm cluster are empty, it installs them. " +
-      'Then it runs restore-cluster.sh, writes the kubeconfig, and ends with status.sh. If it is interrupted, run it again.',
+      'Then it runs restore-cluster.sh, writes the kubeconfig, and ends with `kvorum status`. If it is interrupted, run it again.',
     options: {
       foreign: { type: 'boolean', description: 'accept a snapshot of another cluster' },
       round: {
@@ -365,7 +409,7 @@ export const COMMANDS = {
     positionals: '[CLUSTER...]',
     summary: 'check whether the running clusters match the program',
     details: `${CLUSTERS} It runs their runbooks/status.sh, which contacts the masters but changes nothing.`,
-    options: { app, output: clusterFiles.output },
+    options: scriptOptions,
   },
   kubeconfig: {
     positionals: '[CLUSTER]',

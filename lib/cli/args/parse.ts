@@ -24,11 +24,12 @@ export interface Args<N extends CommandName> {
  * @throws UsageError for unknown options and invalid values.
  */
 export function parse<N extends CommandName>(name: N, args: readonly string[]): Args<N> | undefined {
-  const { options, ignored }: Command = COMMANDS[name];
+  const { options, ignored, forwardsArguments }: Command = COMMANDS[name];
+  const ownCount = forwardsArguments === true ? countOwnArguments(args, options) : args.length;
   let parsed;
   try {
     parsed = parseArgs({
-      args: [...args],
+      args: args.slice(0, ownCount),
       allowPositionals: true,
       options: { ...options, ...ignored, help: { type: 'boolean', short: 'h' } },
     });
@@ -42,7 +43,14 @@ export function parse<N extends CommandName>(name: N, args: readonly string[]): 
     if (given === undefined || choices?.includes(given as string) !== false) continue;
     throw new UsageError(`--${option} is one of ${choices.join(', ')}, not ${JSON.stringify(given)}`);
   }
-  return { values: values as Values<N>, positionals: parsed.positionals };
+  return { values: values as Values<N>, positionals: [...parsed.positionals, ...args.slice(ownCount)] };
+}
+
+/** The number of arguments up to and including the first positional one. */
+function countOwnArguments(args: readonly string[], options: Command['options']): number {
+  const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
+  const first = tokens.find(({ kind }) => kind === 'positional');
+  return first === undefined ? args.length : first.index + 1;
 }
 
 function optionProblem(name: CommandName, error: Error): string {

@@ -5,6 +5,7 @@ import { takeRecordFromCluster } from '../../tools/apply/record/record-from-clus
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import { UsageError } from '../../tools/system/errors';
+import { invocationOf } from '../../tools/system/invocation';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
@@ -22,7 +23,8 @@ export async function acceptFromCluster(
   }
   const program = requireProgram(values.app);
   const synthesize = (): Promise<ClusterOutput> => synthesizeCluster(program, parseTimeout(undefined), name, err);
-  const run = new ApplyRun(await synthesize(), { ...NO_CHOICES, context: values.context, synthesize }, out);
+  const invocation = invocationOf(['accept', ...positionals], values, name);
+  const run = new ApplyRun(await synthesize(), { ...NO_CHOICES, context: values.context, invocation, synthesize }, out);
   return run.perform(async () => {
     await takeRecordFromCluster(run);
     return EXIT.ok;

@@ -1,3 +1,5 @@
+import type { TerminalStyle } from '../../core/terminal/style';
+import { styleOf } from '../../core/terminal/style';
 import type { ApplyOptions } from '../../tools/apply/apply-run';
 import { ApplyRun } from '../../tools/apply/apply-run';
 import { changeCluster } from '../../tools/apply/change-cluster';
@@ -15,6 +17,7 @@ import { parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
 import { requireProgram } from '../../tools/project/program';
 import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
+import { invocationOf } from '../../tools/system/invocation';
 import type { Ask } from '../../tools/system/question';
 import { terminalQuestion } from '../../tools/system/question';
 import { section } from '../../tools/system/section';
@@ -22,7 +25,7 @@ import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
 import type { TextSink } from '../../tools/system/text-sink';
 import { printableSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
-import { EXIT } from '../exit-codes';
+import { EXIT, exitCodeOfStatus } from '../exit-codes';
 
 /**
  * Makes a cluster match the program, and records in the lock what has happened.
@@ -53,11 +56,12 @@ export async function apply(
     server: values.server,
     waitSeconds,
     ask,
+    invocation: invocationOf(['apply', ...positionals], values, name),
     synthesize: () => synthesizeAgain(program, seconds, cluster.name, err),
   };
   if (!options.skipsManifests) rejectSharedFiles(cluster);
   if (values['dry-run'] === true) {
-    printableSink(out).write(describeRun(cluster, options));
+    printableSink(out).write(describeRun(cluster, options, styleOf(out)));
     return EXIT.ok;
   }
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
@@ -81,19 +85,19 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   run.log.write(describeOpenRows(name, open) + describeWithheld(run.firstDeliveries));
   if (outcome === 'created' || outcome === 'edited')
     run.log.write(`${name} is running.${run.api.describeKubeconfig()}\n`);
-  if (status !== 0) return status === EXIT.notAsPlanned ? status : EXIT.unknown;
+  if (status !== 0) return exitCodeOfStatus(status);
   if (run.firstDeliveries.withheld.size > 0) return EXIT.differences;
   const isLeftOnPurpose = run.options.skipsManifests && rows.every(({ delivery }) => delivery === 'manifest');
   return rows.length === 0 || isLeftOnPurpose ? EXIT.ok : EXIT.differences;
 }
 
-function describeRun(cluster: ClusterOutput, options: ApplyOptions): string {
+function describeRun(cluster: ClusterOutput, options: ApplyOptions, style: TerminalStyle): string {
   if (cluster.deployed === undefined) return describeCreation(cluster, options.skipsManifests);
   const { unfinished } = new Journal(cluster.folder);
   const manual = cluster.rows.filter(({ delivery }) => delivery === 'deletion' || delivery === 'person');
   const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
   return (
-    describePlan(cluster, steps !== '') +
+    describePlan(cluster, steps !== '', style) +
     describeUnsent(cluster, options.skipsManifests) +
     section('apply stops unless the cluster already runs this release:', validateAssumedRelease(cluster)) +
     steps +

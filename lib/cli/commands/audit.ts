@@ -3,6 +3,7 @@ import { AuditPolicy } from '../../audit/policy';
 import { KvorumError } from '../../core/errors/error';
 import { counted } from '../../core/errors/format';
 import { readBytes } from '../../core/read-bytes';
+import { paintFinding, styleOf } from '../../core/terminal/style';
 import type * as AuditCheck from '../../deckhouse/audit/audit-check';
 import { CommandError, requireOneArgument, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
@@ -40,7 +41,7 @@ function hasErrors(found: readonly AuditFinding[]): boolean {
 }
 
 function report(found: readonly AuditFinding[], err: TextSink): number {
-  for (const finding of found) err.write(`${finding.toString()}\n\n`);
+  for (const finding of found) err.write(`${paintFinding(finding.toString(), finding.level, styleOf(err))}\n\n`);
   const errors = found.filter(({ level }) => level === 'error').length;
   if (found.length > 0) err.write(`${counted(errors, 'error')}, ${counted(found.length - errors, 'warning')}\n`);
   return hasErrors(found) ? EXIT.failure : EXIT.ok;

@@ -1,6 +1,7 @@
 import { unusedAcknowledgement } from '../../audit/acknowledge';
 import { AuditFinding } from '../../audit/finding';
 import { counted } from '../../core/errors/format';
+import { styleOf } from '../../core/terminal/style';
 import { checkFiles, versionLines } from '../../existing/check/check-files';
 import { splitLiveObjects } from '../../existing/check/live-objects';
 import { formatUnchecked } from '../../existing/check/unchecked';
@@ -49,7 +50,7 @@ export function check({ positionals, values }: Args<'check'>, out: TextSink, err
   ];
   if (values.sarif === true) out.write(`${JSON.stringify(toSarif(found), undefined, 2)}\n`);
   else if (values.json === true) out.write(`${JSON.stringify(found.map(findingJson), undefined, 2)}\n`);
-  else err.write(formatFindings(found, values.verbose === true));
+  else err.write(formatFindings(found, values.verbose === true, styleOf(err)));
 
   const errors = found.filter(({ level }) => level === 'error').length;
   const unread = [

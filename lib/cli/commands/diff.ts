@@ -10,6 +10,8 @@ import type { DraftRow } from '../../changes/target';
 import { toChange } from '../../changes/target';
 import { show } from '../../core/errors/format';
 import { stringAt } from '../../core/schema/fields-at';
+import type { TerminalStyle } from '../../core/terminal/style';
+import { styleOf } from '../../core/terminal/style';
 import type { Differences } from '../../tools/drift/cluster-differences';
 import { findDifferences } from '../../tools/drift/cluster-differences';
 import { recordedIdentity, rejectOtherIdentity, UNCHECKED_IDENTITY } from '../../tools/kubeconfig/identity';
@@ -57,7 +59,9 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
       ),
     };
     printableSink(out).write(
-      values.json === true ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n` : renderReport(report),
+      values.json === true
+        ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n`
+        : renderReport(report, styleOf(out)),
     );
     if (report.changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
     if (report.unseen.length > 0) return EXIT.unknown;
@@ -126,11 +130,11 @@ function withoutTargets(report: Report): object {
   };
 }
 
-function renderReport(report: Report): string {
+function renderReport(report: Report, style: TerminalStyle): string {
   const { objects, changes, addedByHand, acknowledged, unused, unseen, withSecrets } = report;
   const differing = new Set(changes.map(({ target }) => target.name)).size;
   return [
-    section('An apply would change (cluster -> program):', formatRows(changes)),
+    section('An apply would change (cluster -> program):', formatRows(changes, style)),
     section(
       'Acknowledged; an apply would change these, too:',
       acknowledged.map((change) => `${describeChange(change)}: ${change.reason}`),

@@ -1,4 +1,6 @@
-import { alignColumns } from '../../changes/change-report';
+import type { TerminalStyle } from '../../core/terminal/style';
+import { styleOf } from '../../core/terminal/style';
+import { formatTable } from '../../core/terminal/table';
 import type { ClusterMap } from '../../picture/cluster-map';
 import { buildClusterMap } from '../../picture/cluster-map';
 import { computeLosses, unplacedHosts } from '../../picture/losses';
@@ -26,6 +28,7 @@ export function printGraph(
       renderGraph(
         clusters.map(({ name, wanted }) => buildClusterMap(name, wanted)),
         values,
+        styleOf(out),
       ),
     );
     return EXIT.ok;
@@ -43,7 +46,11 @@ export function printGraph(
   );
 }
 
-function renderGraph(maps: readonly ClusterMap[], { svg, json }: Args<'graph'>['values']): string {
+function renderGraph(
+  maps: readonly ClusterMap[],
+  { svg, json }: Args<'graph'>['values'],
+  style: TerminalStyle,
+): string {
   const [first, ...others] = maps;
   if (first === undefined) throw new CommandError('the program has no MultiMasterCluster');
   if (json === true)
@@ -52,7 +59,7 @@ function renderGraph(maps: readonly ClusterMap[], { svg, json }: Args<'graph'>['
       undefined,
       2,
     )}\n`;
-  if (svg !== true) return maps.map(renderLossTable).join('\n');
+  if (svg !== true) return maps.map((map) => renderLossTable(map, style)).join('\n');
   if (others.length > 0)
     throw new UsageError(
       `the program has several clusters; name one of the clusters: ${maps.map(({ name }) => name).join(', ')}`,
@@ -60,16 +67,14 @@ function renderGraph(maps: readonly ClusterMap[], { svg, json }: Args<'graph'>['
   return renderTopologySvg(first);
 }
 
-function renderLossTable(map: ClusterMap): string {
-  const rows = computeLosses(map).map(({ sort, name, outcome, note }) => [
-    sort === 'zone' ? `zone ${name}` : name,
-    outcome,
-    note,
-  ]);
+function renderLossTable(map: ClusterMap, style: TerminalStyle): string {
+  const rows = computeLosses(map).map(({ sort, name, outcome, note }) => ({
+    cells: [sort === 'zone' ? `zone ${name}` : name, outcome, note],
+  }));
   const unplaced = unplacedHosts(map);
   return [
     `${map.name} (${map.platform}) as the program describes it, after the loss of`,
-    ...alignColumns(rows).map((row) => `  ${row}`),
+    ...formatTable(rows, style).map((row) => `  ${row}`),
     ...(unplaced.length === 0
       ? []
       : [

@@ -3,6 +3,7 @@ import type { Change } from '../../changes/change';
 import type { ChangedCluster } from '../../changes/change-report';
 import { runbooksIn } from '../../changes/change-report';
 import { Lock } from '../../changes/lock/lock';
+import { PLAIN, styleOf } from '../../core/terminal/style';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
 import {
   compareWithLock,
@@ -97,7 +98,7 @@ function showNewClusters(apps: readonly PlannedApp[], names: readonly string[], 
     clusters
       .filter(({ name }) => names.length === 0 || names.includes(name))
       .filter(({ name, wanted }) => lock?._moved(name, wanted.moved ?? {}).record === undefined)
-      .map((cluster) => describeNewCluster(cluster, steps)),
+      .map((cluster) => describeNewCluster(cluster, steps, values.markdown === true ? PLAIN : styleOf(out))),
   );
   for (const text of texts.filter((one) => one !== '')) {
     printableSink(out).write(`${values.markdown === true ? text.replace(/^(?=.)/gm, '    ') : text}\n`);
@@ -173,7 +174,8 @@ function show(
   const parts = earlier === undefined ? undefined : dividedClusters(known, earlier);
   const json = known.map((one, i) => asJson(one, parts?.[i]));
   if (values.json === true) out.write(`${JSON.stringify(json, undefined, 2)}\n`);
-  else if (known.length > 0 || unknown.length === 0) printableSink(out).write(planPage(known, parts, values));
+  else if (known.length > 0 || unknown.length === 0)
+    printableSink(out).write(planPage(known, parts, values, styleOf(out)));
   for (const { name, places } of unknown) {
     err.write(
       `${name} is not in the lock: create it with \`npx kvorum apply\` or, once it is running, run ${acceptCommand(places, '--adopt', name)}\n`,

@@ -11,11 +11,12 @@ import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import { restoreCluster } from '../../tools/restore/restore-cluster';
 import { CommandError, UsageError } from '../../tools/system/errors';
+import { invocationOf } from '../../tools/system/invocation';
 import { readLine, terminalQuestion } from '../../tools/system/question';
 import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
-import { EXIT } from '../exit-codes';
+import { exitCodeOfStatus } from '../exit-codes';
 
 /** Restores a cluster from a snapshot, also after the loss of all masters. It does not change the lock. */
 export async function restore({ positionals, values }: Args<'restore'>, out: TextSink, err: TextSink): Promise<number> {
@@ -33,7 +34,8 @@ export async function restore({ positionals, values }: Args<'restore'>, out: Tex
   const synthesize = (): ReturnType<typeof synthesizeCluster> => synthesizeCluster(program, seconds, name, err);
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
 
-  const options = { ...NO_CHOICES, context, server, waitSeconds, ask: terminalQuestion(), synthesize };
+  const invocation = invocationOf(['restore', ...positionals], values, name);
+  const options = { ...NO_CHOICES, context, server, waitSeconds, ask: terminalQuestion(), invocation, synthesize };
   const run = new ApplyRun(await synthesize(), options, out, 'restore');
   return run.perform(async () => {
     await restoreCluster(run, { snapshot, isForeign: values.foreign === true, round, readLine });
@@ -57,7 +59,7 @@ async function checkResult(run: ApplyRun): Promise<number> {
     run.log.write(`It now has the identity of the snapshot's cluster. To record that, run ${adoptionCommands(name)}\n`);
   }
   if (rows.length > 0) run.log.write('The program has changes that are not applied yet: see kvorum plan\n');
-  return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
+  return exitCodeOfStatus(status);
 }
 
 function isReadableFile(path: string): boolean {

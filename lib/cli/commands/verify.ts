@@ -6,7 +6,7 @@ import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
-import { EXIT } from '../exit-codes';
+import { EXIT, exitCodeOfStatus } from '../exit-codes';
 
 /** Checks whether the running clusters match the lock. */
 export function verify(
@@ -32,7 +32,7 @@ function runStatus(clusters: readonly SynthesizedCluster[], out: TextSink, err: 
     });
     out.write(stdout ?? '');
     err.write(error === undefined ? (stderr ?? '') : `${error.message}\n`);
-    return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
+    return exitCodeOfStatus(status);
   });
   // The exit code for "could not be checked" takes precedence over the one for "differs".
   return Math.max(...codes);

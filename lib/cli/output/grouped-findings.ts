@@ -2,21 +2,23 @@ import type { AuditFinding } from '../../audit/finding';
 import { counted } from '../../core/errors/format';
 import { toPrintable } from '../../core/errors/printable';
 import { groupBy } from '../../core/group-by';
+import { paintFinding, PLAIN } from '../../core/terminal/style';
 import { section, shortened } from '../../tools/system/section';
 
 const MOST_UNGROUPED = 3;
 const MOST_LINES = 10;
 
 /** Findings as text. Of a frequent warning, only the first is shown in full, unless `isVerbose` is set. */
-export function formatFindings(findings: readonly AuditFinding[], isVerbose: boolean): string {
+export function formatFindings(findings: readonly AuditFinding[], isVerbose: boolean, style = PLAIN): string {
   const warnings = isVerbose ? [] : findings.filter(({ level }) => level === 'warning');
   const byCode = groupBy(warnings, ({ code }) => code);
   const paragraphs = findings.map((finding) => {
     const group = finding.level === 'warning' ? (byCode.get(finding.code) ?? []) : [];
-    if (group.length <= MOST_UNGROUPED) return `${finding.toString()}\n\n`;
+    const text = paintFinding(finding.toString(), finding.level, style);
+    if (group.length <= MOST_UNGROUPED) return `${text}\n\n`;
     if (finding !== group[0]) return '';
     const title = `${group.length - 1} more warnings ${finding.code} (--verbose shows all):`;
-    return `${finding.toString()}\n${section(title, shortened(linesByMessage(group.slice(1)), MOST_LINES))}\n`;
+    return `${text}\n${section(title, shortened(linesByMessage(group.slice(1)), MOST_LINES))}\n`;
   });
   return paragraphs.join('');
 }

@@ -1,3 +1,5 @@
+import type { TerminalStyle } from '../../core/terminal/style';
+import { formatTable, wrapWords } from '../../core/terminal/table';
 import type { Command } from '../args/command';
 import { ALL, GLOBAL_OPTIONS } from '../args/command-table';
 import { EXIT, EXIT_CODES } from '../exit-codes';
@@ -6,30 +8,31 @@ const WIDTH = 100;
 const HELP = { help: { type: 'boolean', short: 'h', description: 'show this help' } } as const;
 
 /** The text of `kvorum --help`. */
-export function renderOverview(): string {
+export function renderOverview(style: TerminalStyle): string {
   const commands = ALL.map(
     ([name, { positionals, summary }]) => [`  ${name} ${positionals}`.trimEnd(), summary] as const,
   );
   return [
     'Usage: kvorum COMMAND [options]\n',
-    `Commands:\n${renderTwoColumns(commands)}`,
-    `Options:\n${renderTwoColumns(optionRows(GLOBAL_OPTIONS))}`,
+    `Commands:\n${renderTwoColumns(commands, style)}`,
+    `Options:\n${renderTwoColumns(optionRows(GLOBAL_OPTIONS), style)}`,
     'Run `kvorum help COMMAND` for more about a command.\n',
   ].join('\n');
 }
 
 /** The text of `kvorum help COMMAND`, for one command or for all of a group such as `audit`. */
-export function helpOf(commands: typeof ALL): string {
-  return commands.map(([name, command]) => helpOfOne(name, command)).join('\n\n');
+export function helpOf(commands: typeof ALL, style: TerminalStyle): string {
+  return commands.map(([name, command]) => helpOfOne(name, command, style)).join('\n\n');
 }
 
-function helpOfOne(name: string, command: Command): string {
-  const parts = [`Usage: ${formatUsage(name, command.positionals)}\n`, wrap(formatDescription(command))];
-  parts.push(`Options:\n${renderTwoColumns(optionRows({ ...command.options, ...HELP }))}`);
+function helpOfOne(name: string, command: Command, style: TerminalStyle): string {
+  const description = wrapWords(formatDescription(command), Math.min(WIDTH, style.width ?? WIDTH));
+  const parts = [`Usage: ${formatUsage(name, command.positionals)}\n`, `${description.join('\n')}\n`];
+  parts.push(`Options:\n${renderTwoColumns(optionRows({ ...command.options, ...HELP }), style)}`);
   const codes = Object.entries(EXIT_CODES).map(
     ([key, description]) => [`  ${EXIT[key as keyof typeof EXIT]}`, description] as const,
   );
-  parts.push(`Exit codes:\n${renderTwoColumns(codes)}`);
+  parts.push(`Exit codes:\n${renderTwoColumns(codes, style)}`);
   return parts.join('\n');
 }
 
@@ -52,17 +55,10 @@ export function optionRows(options: Command['options']): readonly (readonly [str
   });
 }
 
-function renderTwoColumns(rows: readonly (readonly [string, string])[]): string {
-  const width = Math.max(...rows.map(([first]) => first.length)) + 3;
-  return rows.map(([first, second]) => `${first.padEnd(width)}${second}\n`).join('');
-}
-
-function wrap(text: string): string {
-  const lines = [''];
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1)!;
-    if (last.length + word.length < WIDTH) lines[lines.length - 1] = last === '' ? word : `${last} ${word}`;
-    else lines.push(word);
-  }
+function renderTwoColumns(rows: readonly (readonly [string, string])[], style: TerminalStyle): string {
+  const lines = formatTable(
+    rows.map(([syntax, meaning]) => ({ cells: [`${syntax} `, meaning] })),
+    style,
+  );
   return `${lines.join('\n')}\n`;
 }

@@ -3,6 +3,7 @@ import { describeShape } from '../../changes/change-report';
 import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import { isKubernetesObject, RESOURCE } from '../../changes/lock/tracked-fields';
 import { quoteBashWord } from '../../core/output/bash-word';
+import { paint, PLAIN } from '../../core/terminal/style';
 import { stepsOf } from '../../tools/apply/cluster-output';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 
@@ -11,7 +12,11 @@ import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
  *
  * @param steps The steps of all clusters of its app.
  */
-export function describeNewCluster({ name, wanted }: SynthesizedCluster, steps: readonly StepPhase[]): string {
+export function describeNewCluster(
+  { name, wanted }: SynthesizedCluster,
+  steps: readonly StepPhase[],
+  style = PLAIN,
+): string {
   const own = stepsOf(name, steps);
   if (!own.some(({ creates }) => creates)) return '';
   const keys = Object.keys(wanted.objects);
@@ -23,7 +28,7 @@ export function describeNewCluster({ name, wanted }: SynthesizedCluster, steps: 
   ];
   return [
     `${name} (${describeShape(wanted)}) is not in the lock. \`kvorum apply\` would create:`,
-    ...parts.map((part) => `  + ${part}`),
+    ...parts.map((part) => `  ${paint(`+ ${part}`, 'green', style)}`),
     '',
     'To create it:',
     ...own.map(({ title }, i) => `  ${i + 1}. ${title}`),

@@ -1,6 +1,7 @@
 import type { ChangedCluster } from '../../changes/change-report';
 import { formatChanges, formatChangesMarkdown, summaryOf } from '../../changes/change-report';
 import { toChange } from '../../changes/target';
+import type { TerminalStyle } from '../../core/terminal/style';
 import { buildClusterMap } from '../../picture/cluster-map';
 import { changedOutcomes } from '../../picture/losses';
 import { divideChanges } from '../../plan/changes-since';
@@ -60,10 +61,11 @@ export function planPage(
   known: readonly PlacedCluster[],
   parts: readonly DividedCluster[] | undefined,
   { markdown, since }: PageOptions,
+  style: TerminalStyle,
 ): string {
   const tableOf = (clusters: readonly ChangedCluster[]): string => {
     if (markdown === true) return `${formatChangesMarkdown(clusters)}\n${summaryOf(clusters)}\n`;
-    return `${clusters.length === 0 ? '' : formatChanges(clusters)}${summaryOf(clusters)}\n`;
+    return `${clusters.length === 0 ? '' : formatChanges(clusters, style)}${summaryOf(clusters)}\n`;
   };
   const titled = (title: string, text: string): string =>
     `${markdown === true ? `## ${title}` : `${title}:`}\n\n${text}`;

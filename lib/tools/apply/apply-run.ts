@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { stringAt } from '../../core/schema/fields-at';
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
 import { CommandError } from '../system/errors';
+import type { Invocation } from '../system/invocation';
 import { Kubectl } from '../system/kubectl';
 import { takePidFile } from '../system/pid-file';
 import type { Ask } from '../system/question';
@@ -16,6 +17,7 @@ import { RunLog } from './run-log';
 import { prepareStepEnvironment } from './step-environment';
 import type { FirstDeliveries, Selection } from './tasks/select-tasks';
 import { NO_FIRST_DELIVERIES } from './tasks/select-tasks';
+import { StepCounter } from './tasks/step-counter';
 
 const DEFAULT_WAIT_SECONDS = 3600;
 
@@ -39,12 +41,13 @@ export interface ApplyOptions {
   readonly waitSeconds: number | undefined;
   /** Asks on the terminal; undefined if there is none. */
   readonly ask: Ask | undefined;
+  readonly invocation: Invocation;
   /** Runs the program again. */
   readonly synthesize: () => Promise<ClusterOutput>;
 }
 
 /** The options of a command that has none of `kvorum apply`'s flags. */
-export const NO_CHOICES: Omit<ApplyOptions, 'synthesize'> = {
+export const NO_CHOICES: Omit<ApplyOptions, 'invocation' | 'synthesize'> = {
   yes: false,
   adopts: false,
   overwritesEdits: false,
@@ -60,6 +63,7 @@ export const NO_CHOICES: Omit<ApplyOptions, 'synthesize'> = {
 /** What the parts of one `kvorum apply` or `kvorum restore` share. */
 export class ApplyRun {
   public readonly log: RunLog;
+  public readonly steps: StepCounter;
   public readonly journal: Journal;
   public readonly locks: MasterLocks;
   public readonly api: ApiAccess;
@@ -84,6 +88,7 @@ export class ApplyRun {
     this.journal = new Journal(folder, command);
     this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
     this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
+    this.steps = new StepCounter(this.log);
     const etcdData = stringAt((cluster.deployed ?? cluster.wanted).fields, 'kubeadm localEtcd.dataDir', 'value');
     this.locks = new MasterLocks(this.log, (address) => sshTarget(this.cluster, address), etcdData);
     this.api = new ApiAccess(cluster, options.context, options.server, this.log, () => this.holdMasters(), this.locks);
@@ -101,7 +106,7 @@ export class ApplyRun {
 
   /** Runs the program again, because its output depends on the lock. */
   public async synthesize(): Promise<void> {
-    this.cluster = await this.options.synthesize();
+    this.cluster = await this.log.during('running the program', [], this.options.synthesize);
   }
 
   /**
@@ -134,7 +139,8 @@ export class ApplyRun {
 
   /** Does the work of the command, and then frees the locks. */
   public async perform(work: () => Promise<number>): Promise<number> {
-    const restoreEnvironment = prepareStepEnvironment(this.options.waitSeconds);
+    const { invocation, waitSeconds } = this.options;
+    const restoreEnvironment = prepareStepEnvironment(invocation.runPrefix, waitSeconds, this.log.style);
     try {
       this.log.note(`\n--- ${new Date().toISOString()} kvorum ${this.command} ${this.cluster.name}\n`);
       await this.api.avoidOtherAddresses();

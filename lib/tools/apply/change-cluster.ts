@@ -5,6 +5,7 @@ import type { Row } from '../../changes/target';
 import { archiveJournal } from '../accept/accept-changes';
 import { CommandError } from '../system/errors';
 import type { ApplyRun } from './apply-run';
+import { withStatusTask } from './health';
 import { AppliedSecret } from './record/applied-record';
 import { isNewlyTracked } from './record/newly-tracked';
 import { recordFirstDeliveries, recordIdentity, recordRows, storeInCluster } from './record/record-changes';
@@ -29,6 +30,7 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();
+    run.steps.expect(withStatusTask(run.cluster, allTasks(planned)));
     // Masters whose addresses are unknown are not locked, so a colleague may have applied during the prompt.
     if (!options.yes) rejectStaleLock(run, AppliedSecret.read(run.kubectl)?.applied);
     await run.locks.mark('created');

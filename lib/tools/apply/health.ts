@@ -19,8 +19,14 @@ const SETTLE_SECONDS = 120;
 const PROBLEMS_FOUND = 4;
 
 /** The task that checks the cluster. Undefined if it has no runbooks. */
-export function statusTask(cluster: ClusterOutput): Task | undefined {
+function statusTask(cluster: ClusterOutput): Task | undefined {
   return runbookTask(cluster, 'status', 'Check the cluster');
+}
+
+/** The steps as the operator is shown them: the tasks, and the final check. */
+export function withStatusTask(cluster: ClusterOutput, tasks: readonly Task[]): readonly Task[] {
+  const status = statusTask(cluster);
+  return status === undefined ? tasks : [...tasks, status];
 }
 
 /** Whether a row can cost an unhealthy cluster more. Joining a new worker cannot. */
@@ -77,20 +83,22 @@ function hasOnlyBackupProblems(outcome: Outcome | undefined): boolean {
  * @returns The script's exit code. 0 if the cluster has no runbooks, or if only its scheduled backups have problems.
  */
 export async function reportStatus(run: ApplyRun): Promise<number | null> {
+  const task = statusTask(run.cluster);
+  if (task === undefined) return 0;
+  run.steps.begin(task);
   const seconds = run.hasStarted ? run.waitLimit(SETTLE_SECONDS) : 0;
   const deadline = Date.now() + seconds * 1000;
   for (let attempt = 0; ; attempt++) {
-    const outcome = await askStatus(run);
-    if (outcome === undefined) return 0;
+    const outcome = (await askStatus(run))!;
     const isHealthy =
       outcome.status === 0 ||
       (outcome.status === PROBLEMS_FOUND && hasOnlyBackupProblems(await askStatus(run, '--json')));
     if (isHealthy || Date.now() >= deadline) {
-      run.log.write(`$ ${formatCommand(statusTask(run.cluster)!.commands[0]!)}\n${outcome.output}`);
+      run.log.write(`$ ${formatCommand(task.commands[0]!)}\n${outcome.output}`);
       return isHealthy ? 0 : outcome.status;
     }
     if (attempt === 0) run.log.write(`Waiting until the cluster has settled, for at most ${seconds} s\n`);
-    await pause(attempt);
+    await run.log.during('waiting until the cluster has settled', [], () => pause(attempt));
   }
 }
 
@@ -98,5 +106,7 @@ async function askStatus({ cluster, api, log }: ApplyRun, ...options: readonly s
   const command = statusTask(cluster)?.commands[0];
   if (command === undefined) return undefined;
   api.choose();
-  return log.during('status', [], () => runCommand({ ...command, words: [...command.words, ...options] }));
+  return log.during('checking the cluster', [], () =>
+    runCommand({ ...command, words: [...command.words, ...options] }),
+  );
 }

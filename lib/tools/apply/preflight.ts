@@ -50,7 +50,7 @@ export async function failedChecks({ log }: ApplyRun, tasks: readonly Task[]): P
     // The script that creates a cluster has already reported the problems of its hosts.
     if (check === undefined || check.words[0] === failedCreator) continue;
     log.write(`$ ${formatCommand(check)}\n`);
-    const outcome = await runCommand(check, { echo: log, asks: true });
+    const outcome = await log.during(`checking the step ${id}`, [], () => runCommand(check, { echo: log, asks: true }));
     if (outcome.status === 0) continue;
     problems.push(`the check of the step ${id} has failed:\n${lastLines(outcome)}`);
     if (creates === true) failedCreator = check.words[0];

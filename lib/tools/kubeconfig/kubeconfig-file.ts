@@ -30,7 +30,7 @@ export function validateCredentials(
   }
   const date = expiry.toISOString().slice(0, 10);
   if (expiry.getTime() > Date.now()) return date;
-  throw new CommandError(`the master's admin.conf expired on ${date}: run ${folder}/runbooks/renew-certificates.sh`);
+  throw new CommandError(`the master's admin.conf expired on ${date}: run \`kvorum run renew-certificates\``);
 }
 
 export function renderKubeconfig(

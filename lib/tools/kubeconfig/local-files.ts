@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { cloudPlace } from '../../changes/lock/cloud-place';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { runbookName } from '../../roles/runbook-hosts';
-import { LOCAL_FILES } from '../../runbooks/script/identity';
+import { IDENTITY_FILE, LOCAL_FILES } from '../../runbooks/script/identity';
+import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError } from '../system/errors';
 import source from './local-files.sh';
 
@@ -19,6 +20,13 @@ export class LocalFiles {
   /** Finds the files, and writes nothing. */
   public static of(cluster: string, owner: Owner): LocalFiles {
     return new LocalFiles(runbookName(cluster), owner).rename('find');
+  }
+
+  /** Finds the files as the cluster's scripts do, without the lock. */
+  public static ofOutput({ name, folder, wanted }: SynthesizedCluster): LocalFiles {
+    const file = join(folder, 'runbooks', IDENTITY_FILE);
+    const identity = existsSync(file) ? /^identity (\S+)/m.exec(readFileSync(file, 'utf8'))?.[1] : undefined;
+    return LocalFiles.of(name, { ...wanted, identity });
   }
 
   private constructor(

@@ -36,7 +36,7 @@ export function withClusterPlaces(
   files: ClusterFiles,
   names: readonly string[],
   err: TextSink,
-  action: (places: readonly ClusterPlaces[]) => number,
+  action: (places: readonly ClusterPlaces[]) => number | Promise<number>,
 ): number | Promise<number> {
   const given = { output: outputPath(files), lock: lockPath(files), names };
   const withoutProgram = (e: unknown): readonly ClusterPlaces[] => {
@@ -51,7 +51,9 @@ export function withClusterPlaces(
     return action(withoutProgram(e));
   }
   if (program === undefined) return action([given]);
-  return planProgram(program, { folder: '.', seconds: SECONDS }, SILENT, (apps) => placesOf(apps, given, files.lock))
+  return planProgram(program, { folder: '.', seconds: SECONDS, progress: err }, SILENT, (apps) =>
+    placesOf(apps, given, files.lock),
+  )
     .catch(withoutProgram)
     .then(action);
 }

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import type { PlannedApp } from '../../app/planned-app';
 import { PLAN_FOLDER, PLAN_OUTPUT, PLANNED_APP } from '../../app/planned-app';
 import { CHANGES } from '../../changes/codes';
+import { styleOf, styleVariables } from '../../core/terminal/style';
 import { CommandError } from '../system/errors';
+import type { ShellOptions } from '../system/shell';
 import { runShell } from '../system/shell';
 import type { TextSink } from '../system/text-sink';
 import type { Program } from './program';
@@ -17,11 +19,7 @@ export interface AppPlan extends PlannedApp {
 }
 
 /** Options of `planProgram`. */
-export interface ProgramOptions {
-  /** The folder in which the program runs. */
-  readonly folder: string;
-  /** The timeout, in seconds. */
-  readonly seconds: number;
+export interface ProgramOptions extends Omit<ShellOptions, 'env'> {
   /**
    * Whether the program also writes its output, with its secrets.
    *
@@ -50,7 +48,7 @@ export async function planProgram<T>(
     let problem: ProgramFailed | undefined;
     try {
       const requests = { [PLAN_FOLDER]: place, [PLAN_OUTPUT]: options.writesOutput === true ? '1' : '' };
-      await run(command, { ...options, env: { ...env, ...requests } }, err);
+      await run(command, { ...options, env: { ...env, ...requests, ...styleVariables(styleOf(err)) } }, err);
     } catch (e) {
       if (!(e instanceof ProgramFailed)) throw e;
       problem = e;

@@ -10,6 +10,7 @@ import { formatTasks, runTasks } from '../apply/tasks/run-tasks';
 import type { Task } from '../apply/tasks/tasks';
 import { runbookTask, tasksOf } from '../apply/tasks/tasks';
 import { CommandError } from '../system/errors';
+import { confirmByTyping } from '../system/question';
 import { readSnapshot } from './read-snapshot';
 import { masterNames, validateProgram, validateSnapshot } from './validate-restore';
 
@@ -53,6 +54,7 @@ export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Pr
   stopOnProblems(await failedChecks(run, [install]));
   run.log.write(`The masters of ${cluster.name} have no data. To restore it:\n${formatTasks([install, restore])}`);
   confirm(run, options);
+  run.steps.expect([install, restore]);
 
   // No manifest is applied, so the empty cluster has no scheduled backup that could replace the real ones.
   await runTasks(run, [install, restore], {
@@ -117,7 +119,7 @@ function validateMasters(states: MasterStates, digest: string): readonly string[
   const withData = findInstalledMasters(states, digest).map(
     (address) =>
       `the master ${address} is not empty, and its data may be newer than the snapshot. ` +
-      'Run status.sh to see how to recover from it, or reinstall its operating system',
+      'Run `kvorum status` to see how to recover from it, or reinstall its operating system',
   );
   return [...describeUnreachable(states), ...withData];
 }
@@ -134,7 +136,7 @@ function rejectEmptyCluster({ name, wanted }: ClusterOutput, states: MasterState
 /** Asks the runbook's question before the installation, so that the runbook does not wait for the operator after it. */
 function confirm({ cluster, log }: ApplyRun, { readLine }: RestoreOptions): void {
   const phrase = runbookName(cluster.name);
-  log.write(`Everything written after the snapshot is lost. Type ${phrase} to go on:\n`);
-  if (readLine() !== phrase) throw new CommandError('it was not confirmed, and nothing was changed');
+  log.write('Everything written after the snapshot is lost.\n');
+  if (!confirmByTyping(phrase, log, readLine)) throw new CommandError('it was not confirmed, and nothing was changed');
   process.env.KVORUM_CONFIRMED = phrase;
 }

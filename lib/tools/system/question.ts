@@ -1,6 +1,7 @@
 import { readSync } from 'node:fs';
 
 import { isCi } from '../../core/ci';
+import type { TextSink } from './text-sink';
 
 /**
  * Repeats a question until the answer is one of the choices.
@@ -17,14 +18,26 @@ const PAUSE_MS = 20;
 export function terminalQuestion(): Ask | undefined {
   if (isCi() || !process.stdin.isTTY || !process.stderr.isTTY) return undefined;
   return (question, usual, choices) => {
+    const isYesOrNo = choices?.join() === 'yes,no';
+    const among = choices === undefined ? '' : `${choices.join(', ')} `;
+    const hint = isYesOrNo ? `[${usual === 'yes' ? 'Y/n' : 'y/N'}]` : `${among}[${usual}]`;
     for (;;) {
-      const among = choices === undefined ? '' : ` ${choices.join(', ')}`;
-      process.stderr.write(`${question}${among} [${usual}] `);
-      const answer = readLine();
-      if (answer === undefined || answer === '') return usual;
-      if (choices?.includes(answer) !== false) return answer;
+      process.stderr.write(`${question} ${hint} `);
+      const typed = readLine() ?? '';
+      if (typed === '') return usual;
+      if (isYesOrNo) return /^y(?:es)?$/i.test(typed) ? 'yes' : 'no';
+      if (choices?.includes(typed) !== false) return typed;
     }
   };
+}
+
+/** Asks the operator to type a word, as the scripts do before what cannot be undone. */
+export function confirmByTyping(word: string, out: TextSink, read = readLine): boolean {
+  out.write(`Type ${word} to continue: `);
+  const typed = read();
+  // A terminal has echoed the line end.
+  if (!process.stdin.isTTY || typed === undefined) out.write('\n');
+  return typed === word;
 }
 
 /** Reads a line from the standard input. Undefined at the end of input. */

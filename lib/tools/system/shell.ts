@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 
 import { InterruptedError } from './errors';
+import { MAX_SILENCE_MS } from './progress';
 import type { TextSink } from './text-sink';
 
 /** The result of a command. */
@@ -21,13 +22,17 @@ export interface ShellOptions {
   readonly env: NodeJS.ProcessEnv;
   /** The timeout, in seconds. */
   readonly seconds: number;
+  /**
+   * Receives a line now and then while the command is running.
+   *
+   * @default - the sink of its standard error
+   */
+  readonly progress?: TextSink;
 }
 
 const MOST_PRINTED = 20_000;
 /** Processes that a command leaves behind may keep its output open. */
 const PATIENCE_MS = 500;
-/** After this long, the user may wonder whether the command is still working. */
-const SILENCE_MS = 20_000;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
@@ -36,7 +41,8 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  *
  * @param err Receives its standard error as it is printed.
  */
-export function runShell(line: string, { folder, env, seconds }: ShellOptions, err: TextSink): Promise<Ended> {
+export function runShell(line: string, options: ShellOptions, err: TextSink): Promise<Ended> {
+  const { folder, env, seconds, progress = err } = options;
   return new Promise((resolve, reject) => {
     // A separate process group can be killed as a whole.
     const child = spawn(line, { cwd: folder, env, shell: true, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
@@ -50,9 +56,9 @@ export function runShell(line: string, { folder, env, seconds }: ShellOptions, e
         // The processes have already exited.
       }
     };
-    const hint = setTimeout(
-      () => err.write(`\`${line}\` still runs. It may take ${seconds} seconds: --timeout sets another limit.\n`),
-      SILENCE_MS,
+    const hint = setInterval(
+      () => progress.write(`Waiting for \`${line}\`, for at most ${seconds} s\n`),
+      MAX_SILENCE_MS,
     );
     const limit = setTimeout(() => {
       isLate = true;
@@ -65,7 +71,7 @@ export function runShell(line: string, { folder, env, seconds }: ShellOptions, e
     for (const signal of SIGNALS) process.on(signal, onSignal);
     const settle = (): void => {
       clearTimeout(limit);
-      clearTimeout(hint);
+      clearInterval(hint);
       for (const signal of SIGNALS) process.off(signal, onSignal);
     };
     child.stdout.setEncoding('utf8').on('data', (text: string) => {

@@ -4,7 +4,7 @@ import { isRunning } from '../../../app/writer/is-running';
 import { CommandError } from '../../system/errors';
 import type { SshTarget } from '../../system/ssh';
 import { sshCommand } from '../../system/ssh';
-import type { TextSink } from '../../system/text-sink';
+import type { RunLog } from '../run-log';
 import { pause, runCommand } from '../tasks/run-command';
 import type { LockStream, MasterMark, MasterState } from './master-session';
 import { MasterSession } from './master-session';
@@ -23,7 +23,7 @@ export class MasterLocks {
   private readonly held = new Map<string, MasterSession>();
 
   public constructor(
-    private readonly out: TextSink,
+    private readonly log: RunLog,
     private readonly targetAt: (address: string) => SshTarget,
     private readonly etcdData?: string,
   ) {}
@@ -43,7 +43,10 @@ export class MasterLocks {
     const [first, ...others] = [...new Set(addresses)].sort();
     if (first === undefined) return new Map();
     // Of two runs that start together, the first master decides which one goes on.
-    const states = [await this.holdOne(first), ...(await Promise.all(others.map((address) => this.holdOne(address))))];
+    const states = await this.log.during('logging in to the masters', [], async () => [
+      await this.holdOne(first),
+      ...(await Promise.all(others.map((address) => this.holdOne(address)))),
+    ]);
     const result = new Map([first, ...others].map((address, i) => [address, states[i]!]));
     for (const [address, state] of result) {
       if (!canAsk || !hasUnknownKey(state)) continue;
@@ -95,7 +98,7 @@ export class MasterLocks {
           `another \`kvorum apply\` is running: process ${state.pid} on ${state.machine} has locked ${address}`,
         );
       }
-      if (attempt === 0) this.out.write('Waiting for the last command of a killed run to end.\n');
+      if (attempt === 0) this.log.write('Waiting for the last command of a killed run to end.\n');
       await pause(attempt);
     }
   }

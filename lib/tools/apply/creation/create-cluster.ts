@@ -7,7 +7,7 @@ import type { MasterStates } from '../access/master-locks';
 import { describeUnreachable } from '../access/master-locks';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
-import { statusTask } from '../health';
+import { withStatusTask } from '../health';
 import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems } from '../preflight';
 import { AppliedSecret, describeApplied } from '../record/applied-record';
 import { recordCluster, storeInCluster } from '../record/record-changes';
@@ -53,8 +53,7 @@ export function describeCreation(cluster: ClusterOutput, skipsManifests: boolean
   if (!tasks.some(({ creates }) => creates)) {
     return `${name} is not in ${lockPath}, and the program has no step that creates it. It can only be adopted.\n`;
   }
-  const status = statusTask(cluster);
-  return `${name} (${describeShape(wanted)}) is not in ${lockPath}. To create it:\n${formatTasks([...tasks, ...(status ? [status] : [])])}`;
+  return `${name} (${describeShape(wanted)}) is not in ${lockPath}. To create it:\n${formatTasks(withStatusTask(cluster, tasks))}`;
 }
 
 /**
@@ -97,9 +96,10 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
   if (!isResumed(run, known)) await rejectMachines(run, known);
   const creation = new CreationRecord(run);
   await creation.load(known);
-  log.write(section('Edited since the cluster was formed:', formatRows(creation.edits)));
+  log.write(section('Edited since the cluster was formed:', formatRows(creation.edits, log.style)));
   if (hasApi) reviewLiveObjects(run, creation);
   run.confirm();
+  run.steps.expect(withStatusTask(cluster, creationTasks(cluster, options.skipsManifests)));
   creation.save();
 
   await runTasks(run, tasks, {
@@ -136,7 +136,7 @@ function isResumed({ cluster, journal }: ApplyRun, states: MasterStates): boolea
 }
 
 async function rejectMachines(run: ApplyRun, states: MasterStates): Promise<void> {
-  const masters = await findUnexplainedMasters(run, states);
+  const masters = await run.log.during('looking for existing machines', [], () => findUnexplainedMasters(run, states));
   if (masters.length === 0) return;
   for (const problem of describeUnreachable(states)) run.log.write(`warning: ${problem}\n`);
   run.log.write('A creation that began elsewhere continues once its masters answer over SSH.\n');
@@ -160,7 +160,7 @@ function reviewLiveObjects(run: ApplyRun, { began, edits }: CreationRecord): voi
   const edited = unplannedChanges(live, edits).filter(
     ({ after, property }) => property !== undefined || after !== 'new',
   );
-  run.log.write(section('This run also changes (cluster -> program):', formatRows(edited)));
+  run.log.write(section('This run also changes (cluster -> program):', formatRows(edited, run.log.style)));
   stopOnProblems(validateNodeCounts({ ...run.cluster, deployed: began }, live.changes));
 }
 
@@ -182,6 +182,6 @@ async function waitForMasters(run: ApplyRun): Promise<MasterStates> {
       throw new CommandError(['the cluster is created only if every master answers:', ...problems].join('\n- '));
     }
     if (attempt === 0) run.log.write(`Waiting until every master answers. So far: ${problems[0]}\n`);
-    await pause(attempt);
+    await run.log.during('waiting until every master answers', [], () => pause(attempt));
   }
 }

@@ -83,7 +83,7 @@ function mayOverwrite(run: ApplyRun, key: string, changes: readonly DraftRow[] |
   run.log.write(
     changes === undefined
       ? `${start} could not be compared.\n`
-      : section(`${start} may have been edited by hand (cluster -> program):`, formatRows(changes)),
+      : section(`${start} may have been edited by hand (cluster -> program):`, formatRows(changes, run.log.style)),
   );
   if (run.allowsFirstDelivery(`Overwrite ${subject}?`)) return true;
   run.log.write('It stays as it is. Copy the edits into the program, or run apply with --overwrite-edits.\n');

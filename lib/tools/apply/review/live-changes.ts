@@ -96,9 +96,15 @@ export async function describeLiveChanges(run: ApplyRun, live: LiveChanges, task
   const { cluster } = run;
   const objects = unplannedChanges(live, cluster.rows);
   const sent = keysOf(tasks);
-  const changing = formatRows(objects.filter(({ target }) => sent.has(target.name)));
-  const staying = formatRows(objects.filter(({ target }) => !sent.has(target.name)));
-  const hosts = await findHostChanges(run, tasks);
+  const changing = formatRows(
+    objects.filter(({ target }) => sent.has(target.name)),
+    run.log.style,
+  );
+  const staying = formatRows(
+    objects.filter(({ target }) => !sent.has(target.name)),
+    run.log.style,
+  );
+  const hosts = await run.log.during('comparing the files on the hosts', [], () => findHostChanges(run, tasks));
   const unplanned = hosts.changed.filter(({ host, name }) => !isPlannedEntry(cluster, host, name));
   const files = [...groupBy(unplanned, ({ host }) => host)].map(
     ([host, entries]) => `~ host ${host}  ${entries.map(({ name }) => name).join(', ')}`,

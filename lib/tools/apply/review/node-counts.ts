@@ -23,7 +23,7 @@ export function validateMasterCount(cluster: PlannedCluster, masters: readonly s
   if (masters.length <= planned) return [];
   return [
     `${cluster.name} has ${masters.length} masters (${masters.join(', ')}), but the lock and the program have ${planned}. ` +
-      'Pull, or add the others to the program. If a machine no longer exists, see status.sh',
+      'Pull, or add the others to the program. If a machine no longer exists, run `kvorum status`',
   ];
 }
 

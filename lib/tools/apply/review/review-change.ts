@@ -49,7 +49,7 @@ export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
   const problems = isIdle ? [] : await accessProblems(run, planned);
   const silence = await connect(run);
   if (silence === undefined) return reviewWithCluster(run, planned, problems);
-  log.write(describePlan(cluster, !isIdle) + describeSteps(cluster, planned));
+  log.write(describePlan(cluster, !isIdle, log.style) + describeSteps(cluster, planned));
   if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
   // With nothing to deliver, status.sh explains an API that is down.
   log.write(`warning: the cluster's record, objects and secret values were not compared: ${silence}\n`);
@@ -57,9 +57,9 @@ export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
 }
 
 /** Returns why the API does not answer, or undefined if it does. */
-async function connect({ api }: ApplyRun): Promise<string | undefined> {
+async function connect({ api, log }: ApplyRun): Promise<string | undefined> {
   try {
-    await api.connect();
+    await log.during('connecting to the API', [], () => api.connect());
     return undefined;
   } catch (e) {
     if (e instanceof WrongClusterError || !(e instanceof CommandError)) throw e;
@@ -101,7 +101,7 @@ async function reviewWithCluster(
   );
   const hasFirstDeliveries = live.changes.some(({ target }) => unsent.has(target.name));
   const hasWork = allTasks(ofPlan).length > 0 || repeated.length > 0 || hasFirstDeliveries;
-  log.write(describePlan(cluster, hasWork) + lost.description);
+  log.write(describePlan(cluster, hasWork, log.style) + lost.description);
   run.firstDeliveries = reviewFirstDeliveries(run, live);
   const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
   const { changes } = allowed;

@@ -29,6 +29,18 @@ export interface CommandOptions {
    */
   readonly asks?: boolean;
   /**
+   * Whether it writes directly to this process's output and error, so that it can tell a terminal. Nothing is returned then.
+   *
+   * @default false
+   */
+  readonly inheritsOutput?: boolean;
+  /**
+   * Variables in addition to those of this process.
+   *
+   * @default - none
+   */
+  readonly env?: NodeJS.ProcessEnv;
+  /**
    * Streams that stay open as long as the command runs, even if this process is killed.
    *
    * @default - none
@@ -59,11 +71,13 @@ export async function runCommand(command: CommandLine, options: CommandOptions =
   return { status, output, stdout: output };
 }
 
-function spawnCommand({ words, input }: CommandLine, { echo, asks, keepsOpen = [] }: CommandOptions): Promise<Outcome> {
+function spawnCommand({ words, input }: CommandLine, options: CommandOptions): Promise<Outcome> {
+  const { echo, asks, inheritsOutput, env, keepsOpen = [] } = options;
   const [program = '', ...args] = words;
   return new Promise((resolve, reject) => {
     const stdin = input !== undefined ? 'pipe' : asks === true ? 'inherit' : 'ignore';
-    const child = spawn(program, args, { env: process.env, stdio: [stdin, 'pipe', 'pipe', ...keepsOpen] });
+    const sink = inheritsOutput === true ? 'inherit' : 'pipe';
+    const child = spawn(program, args, { env: { ...process.env, ...env }, stdio: [stdin, sink, sink, ...keepsOpen] });
     // A command that exits without reading its input reports the reason itself.
     child.stdin?.on('error', () => undefined).end(input?.text());
     let output = '';
@@ -99,9 +113,9 @@ function spawnCommand({ words, input }: CommandLine, { echo, asks, keepsOpen = [
   });
 }
 
-/** The last lines of a command's output, indented. */
+/** The last lines of a command's output, indented. Warnings are not the cause of a failure, and are not repeated. */
 export function lastLines({ output }: Pick<Outcome, 'output'>, count = 12): string {
-  const lines = output.split(/\r?\n/).filter((line) => line.trim() !== '');
+  const lines = output.split(/\r?\n/).filter((line) => line.trim() !== '' && !line.startsWith('warning: '));
   return lines
     .slice(-count)
     .map((line) => `  ${line}`)

@@ -19,9 +19,9 @@ const STARTING = [
 const NEWS_MS = 30_000;
 
 /** Lists tasks with their commands. */
-export function formatTasks(tasks: readonly Task[], first = 1): string {
+export function formatTasks(tasks: readonly Task[]): string {
   const lines = tasks.flatMap(({ title, hosts, isManual, commands, hints, until }, i) => [
-    `  ${first + i}. ${title}${isManual && hosts.length > 0 ? ` (${hosts.join(', ')})` : ''}`,
+    `  ${i + 1}. ${title}${isManual && hosts.length > 0 ? ` (${hosts.join(', ')})` : ''}`,
     ...[...commands.map(formatCommand), ...hints].map((line) => `       ${line}`),
     ...(until === undefined ? [] : [`       wait until ${until.title}`]),
   ]);
@@ -43,18 +43,17 @@ export interface TaskHooks {
 export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: TaskHooks = {}): Promise<void> {
   const { log, journal } = run;
   for (const [i, task] of tasks.entries()) {
-    const label = `[${i + 1}/${tasks.length}] ${task.id}`;
     const start = Date.now();
     await run.holdMasters();
     await hooks.before?.(task);
-    log.write(`${label}: ${task.title}\n`);
+    const label = run.steps.begin(task);
     run.hasStarted = true;
     journal.set('todo', task.id);
     if (task.isManual) instruct(run, task);
     await log.during(label, task.hosts, async () => {
       for (const command of task.commands) await runStep(run, task, command);
-      await waitUntilDone(run, task);
     });
+    await log.during(`${label}: waiting until ${task.until?.title}`, [], () => waitUntilDone(run, task));
     await hooks.after?.(task, tasks.slice(i + 1));
     journal.set('done', task.id);
     log.write(`${label}: done in ${elapsedSince(start)}\n`);
@@ -132,15 +131,16 @@ async function tryCondition(run: ApplyRun, command: CommandLine): Promise<Pick<O
 }
 
 function stepError(
-  { log }: ApplyRun,
+  { log, options }: ApplyRun,
   { id, title }: Task,
   what: string,
   outcome: Pick<Outcome, 'output'>,
 ): CommandError {
   const lines = [
     `the step ${id} (${title}) has failed: ${what}`,
+    `No later step was run. The log is ${log.file}.`,
     lastLines(outcome),
-    `No later step was run. The log is ${log.file}. Fix the cause, and run the same command again to continue.`,
+    `Fix the cause, and run the same command again to continue:\n  ${options.invocation.command}`,
   ];
   return new CommandError(lines.filter((line) => line !== '').join('\n'));
 }

@@ -1,8 +1,9 @@
 import { describeShape, formatChanges, runbooksIn } from '../../../changes/change-report';
+import type { TerminalStyle } from '../../../core/terminal/style';
 import { readPlan } from '../../project/deployed-clusters';
 import { CommandError } from '../../system/errors';
 import type { ClusterOutput } from '../cluster-output';
-import { statusTask } from '../health';
+import { withStatusTask } from '../health';
 import { formatTasks } from './run-tasks';
 import { runbookArguments } from './runbook-arguments';
 import type { Selection } from './select-tasks';
@@ -52,14 +53,13 @@ export function allTasks({ first, runbook, last }: Schedule): readonly Task[] {
  *
  * @param hasWork Whether the run may change the cluster. It can do so without a row, for example with `--all-steps`.
  */
-export function describePlan({ name, deployed, rows }: ClusterOutput, hasWork: boolean): string {
+export function describePlan({ name, deployed, rows }: ClusterOutput, hasWork: boolean, style: TerminalStyle): string {
   if (hasWork && rows.length === 0) return `${name} (${describeShape(deployed!)}): the program matches the lock\n`;
-  return formatChanges([{ name, deployed: deployed!, changes: rows }]);
+  return formatChanges([{ name, deployed: deployed!, changes: rows }], style);
 }
 
 /** The commands of a schedule. Empty if it has none. */
 export function describeSteps(cluster: ClusterOutput, planned: Schedule): string {
   const tasks = allTasks(planned);
-  const status = statusTask(cluster);
-  return tasks.length === 0 ? '' : `\nSteps:\n${formatTasks([...tasks, ...(status ? [status] : [])])}`;
+  return tasks.length === 0 ? '' : `\nSteps:\n${formatTasks(withStatusTask(cluster, tasks))}`;
 }

@@ -1,0 +1,31 @@
+import { toPrintable } from '../../core/errors/printable';
+import type { RunbookFolder } from '../../tools/runbooks/runbook-folder';
+import { requireOneCluster, withRunbookFolders } from '../../tools/runbooks/runbook-folder';
+import { toOptions } from '../../tools/system/invocation';
+import type { TextSink } from '../../tools/system/text-sink';
+import type { Args } from '../args/parse';
+import { EXIT, exitCodeOfStatus } from '../exit-codes';
+
+/** Checks the health of the running clusters. */
+export function status(
+  { positionals, values }: Args<'status'>,
+  out: TextSink,
+  err: TextSink,
+): number | Promise<number> {
+  const { json, report, lang } = values;
+  return withRunbookFolders(values, positionals, err, async (folders) => {
+    if (json === true) requireOneCluster(folders, 'name one for --json');
+    const codes: number[] = [];
+    for (const folder of folders) {
+      if (folders.length > 1) out.write(`${toPrintable(folder.cluster.name)}\n`);
+      codes.push(await checkCluster(folder, toOptions({ json, report, lang }), err));
+    }
+    return Math.max(...codes);
+  });
+}
+
+async function checkCluster(folder: RunbookFolder, options: readonly string[], err: TextSink): Promise<number> {
+  if (folder.names.includes('status')) return exitCodeOfStatus(await folder.start('status', options));
+  err.write(`${folder.cluster.name} has no ${folder.path}/status.sh, so it cannot be checked\n`);
+  return EXIT.unknown;
+}
