@@ -107,7 +107,7 @@ test('a question leads to the runbook, and the other language to the same page',
   await ask(page, 'мастер потерян');
   await page.keyboard.press('Enter');
   await page.waitForURL(/ru\/broken\/master/);
-  assert.match(await page.innerText('main'), /replace-master\.sh --dead/);
+  assert.match(await page.innerText('main'), /kvorum run replace-master --dead/);
   await page.click('#language');
   await page.waitForURL(`${SITE}broken/master.html`);
   assert.equal(await page.innerText('h1'), 'A master is lost or down');

@@ -39,8 +39,14 @@ const scripts = [
   renderFetchScript({ cluster: 'prod', tool: 'restic', label: 'etcd-backup', destination: '', secret: 'restic' }),
 ];
 
-it.each(found(/(?:(?<!\.)\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook accepts: %s', (line) => {
-  const words = [line.split(' ')[0]!, ...(line.match(/--[a-z-]+/g) ?? [])];
-  const usages = scripts.map((script) => script.match(/^# {3}(?:[a-z-]+\.sh.*|--[a-z-]+)/gm)?.join(' ') ?? '');
+const usages = scripts.map((script) => script.match(/^# {3}(?:[a-z-]+\.sh.*|--[a-z-]+)/gm)?.join(' ') ?? '');
+
+it.each(found(/(?:kvorum run |^\.\/(?!status))([a-z][^`\n]*)/gm))('a runbook accepts: %s', (line) => {
+  const words = [`${line.split(/[. ]/)[0]!}.sh`, ...(line.match(/--[a-z-]+/g) ?? [])];
   expect(usages.filter((usage) => words.every((word) => usage.includes(word)))).not.toEqual([]);
+});
+
+it('only the restore without Node starts a runbook by its path', () => {
+  const sections = text.split(/^#+ /m).filter((section) => /(?:\.|runbooks)\/[a-z-]+\.sh/.test(section));
+  expect(sections.map((section) => section.split('\n')[0])).toEqual(['The same without Node']);
 });

@@ -16,10 +16,14 @@ it('the README has at most 750 words', () => {
   expect(wordsOf('../README.md')).toBeLessThanOrEqual(750);
 });
 
-it('the manual has at most 33,000 handwritten words', () => {
+it('the architecture page has at most 3,000 words', () => {
+  expect(wordsOf('architecture.md')).toBeLessThanOrEqual(3_000);
+});
+
+it('the manual has fewer than 27,000 handwritten words', () => {
   const pages = readdirSync(join(__dirname, '../../docs'), { recursive: true, encoding: 'utf8' }).filter(
     (path) => path.endsWith('.md') && !OTHERS.test(path),
   );
   expect(pages).toEqual(expect.arrayContaining(['concepts.md', 'constructs/kubeadm.md']));
-  expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(33_000);
+  expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThan(27_000);
 });

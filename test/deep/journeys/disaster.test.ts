@@ -30,7 +30,6 @@ describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEA
     await journey.reacting([...CONFIRMATIONS, ...more], () => journey.reader.follow(PAGE, heading, adapt));
     tell(`"${heading}" took ${Math.round((Date.now() - begin) / 1000)} s`);
   }
-  const inRunbooks = (commands: string): string => `cd kvorum.out/prod/runbooks\n${commands}`;
 
   async function expectRecovered(): Promise<void> {
     await journey.kubectl('delete pods --selector app=echo');
@@ -65,7 +64,7 @@ describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEA
     await lab.loseHosts(['master-0', 'master-1']);
     const acknowledged = (await writer).stdout.trim().split('\n');
 
-    await follow('Continue with the survivor', inRunbooks);
+    await follow('Continue with the survivor');
     const kept = (await journey.kubectl('get configmaps --output name')).split('\n');
     expect(acknowledged.filter((name) => !kept.includes(name))).toEqual([]);
     tell(`All ${acknowledged.length} acknowledged writes are there`);
@@ -77,7 +76,7 @@ describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEA
       await journey.boot(name);
       const { address } = lab.host(name);
       await follow('Return to three masters', (text) =>
-        inRunbooks(text.replace('master-1', name).replace('ADDRESS', `${address} -f ${lab.ssh.knownHosts}`)),
+        text.replace('master-1', name).replace('ADDRESS', `${address} -f ${lab.ssh.knownHosts}`),
       );
     }
     await expectRecovered();

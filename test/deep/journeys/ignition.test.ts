@@ -61,10 +61,8 @@ describeConformance('the journey "ignition"', { judges: labJudges() }, () => {
       await lab.ssh.forgetKey(dead);
     };
     const replace = () =>
-      journey.reader.follow(
-        'broken/master.md',
-        'Replace a master that has failed permanently',
-        (commands) => `cd kvorum.out/prod/runbooks\n${commands}`,
+      journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently', (commands) =>
+        commands.replace('ADDRESS', `${dead.address} -f ${lab.ssh.knownHosts}`),
       );
     const reactions = [
       [/Type master-2 to go on/, 'master-2'],
