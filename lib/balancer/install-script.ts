@@ -1,5 +1,6 @@
 import { toPrintable } from '../core/errors/printable';
 import { withValues } from '../core/output/bash-source';
+import { defineFail } from '../core/output/prelude';
 import { SystemdDropIn } from '../systemd/unit';
 import type { BalancerHost } from './balancer-hosts';
 import { bareAddress } from './balancer-hosts';
@@ -37,6 +38,7 @@ export function installScript({ cluster, host, caFiles }: InstallScriptProps): s
   return withValues(source, {
     cluster: toPrintable(cluster),
     host: host.name,
+    fail: defineFail({ prefix: 'install.sh: ' }),
     interface: host.interface,
     address: bareAddress(host),
     ca_checks: caFiles.map((file) => `[ -r ${file} ] || fail 'the CA of the cluster is missing: ${file}'`).join('\n'),

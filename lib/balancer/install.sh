@@ -9,10 +9,7 @@ umask 022
 
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 
-fail() {
-  echo "install.sh: $*" >&2
-  exit 1
-}
+# @fail@
 
 [ "$(id -u)" = 0 ] || fail 'run it as root'
 

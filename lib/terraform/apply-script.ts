@@ -1,5 +1,6 @@
 import { withValues } from '../core/output/bash-source';
 import { singleQuote } from '../core/output/bash-word';
+import { defineFail, prelude } from '../core/output/prelude';
 import type { MachineSetup } from '../machine/config/machine-os';
 import source from './apply.sh';
 import type { ClusterStack } from './cluster-stacks';
@@ -40,6 +41,10 @@ export function applyScript(
   const row = ({ id, hosts, master = '-', formerly, destroys = '-' }: ClusterStack): string =>
     `  ${singleQuote([id, formerly === undefined ? master : `${formerly},${master}`, destroys, ...hosts].join(' '))}`;
   return withValues(source, {
+    prelude: [
+      defineFail({ prefix: 'apply.sh: ' }),
+      prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress'),
+    ].join('\n'),
     stacks: stacks.map(row).join('\n'),
     leaving: leaving.join(' '),
     setup,

@@ -50,10 +50,7 @@ plan=kvorum.tfplan
 override=kvorum_override.tf.json
 planned=
 
-fail() {
-  echo "apply.sh: $*" >&2
-  exit 1
-}
+# @prelude@
 
 while [ $# -gt 0 ]; do
   case $1 in
@@ -91,25 +88,16 @@ trap 'exit 129' HUP
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-# lock_open_file: flock, or the same by Perl where the computer has no flock.
-lock_open_file() {
-  if command -v flock > /dev/null; then
-    flock -n 9
-  else
-    perl -e 'use Fcntl ":flock"; open(LOCK, ">>&=", 9) && flock(LOCK, LOCK_EX | LOCK_NB) or exit 1'
-  fi
-}
-
 # one_run: two runs could take two masters down. The lock is that of an open file, and Terraform has it open, too: it ends with the
 # run, however that ends, and not before the last Terraform of a run that was killed.
 one_run() {
-  local lock id pid machine what
+  local lock id pid machine what status=0
   read -r id _ <<< "${stacks[0]}"
   lock=$folder/$id/kvorum-apply.lock
   command -v flock > /dev/null || command -v perl > /dev/null || fail 'flock is missing: install it. It prevents concurrent runs'
-  exec 9>> "$lock" || fail "$lock cannot be written. It is needed to prevent concurrent runs"
-  if lock_open_file; then
-    echo "$$ $(uname -n) apply.sh $words" > "$lock"
+  take_lock "$lock" "$$ $(uname -n) apply.sh $words" || status=$?
+  [ "$status" != 2 ] || fail "$lock cannot be written. It is needed to prevent concurrent runs"
+  if [ "$status" = 0 ]; then
     # A run that was killed by force has left its files.
     clean_up
     return
@@ -130,6 +118,8 @@ in_stack() {
   "$tf" -chdir="$folder/$id" "$@"
 }
 
+init_stack() { in_stack "$1" init -input=false -no-color > /dev/null; }
+
 # is_ready ADDRESS: whether the API server of a master is ready, and one of this cluster.
 is_ready() {
   local one
@@ -143,16 +133,22 @@ is_ready() {
   return 1
 }
 
+# poll COMMAND...: repeats the command until it succeeds. Fails when the time limit is reached.
+poll() {
+  local end=$((SECONDS + limit))
+  until "$@"; do
+    [ "$SECONDS" -lt "$end" ] || return 1
+    sleep 2
+  done
+}
+
 # wait_for ADDRESS WHY: sets waited when it was not ready at once.
 wait_for() {
-  local end=$((SECONDS + limit)) url=https://${1//,/ or }:6443/readyz
+  local url=https://${1//,/ or }:6443/readyz
   is_ready "$1" && return
   waited=yes
   echo "waiting for $url: $2"
-  until is_ready "$1"; do
-    [ "$SECONDS" -lt "$end" ] || fail "$url was not ready for $limit s: $2. Check the host, and run this again"
-    sleep 2
-  done
+  with_progress "$url" poll is_ready "$1" || fail "$url was not ready for $limit s: $2. Check the host, and run this again"
 }
 
 # has_machine ID: whether the machine of a stack was made. Where nobody can tell, nothing is changed.
@@ -160,7 +156,7 @@ has_machine() {
   local state
   # A computer that has not seen the stack yet gets no answer before it knows the backend.
   if ! state=$(in_stack "$1" state pull 2> /dev/null); then
-    in_stack "$1" init -input=false -no-color > /dev/null || fail "$1 cannot be initialized, and it may have a master"
+    init_stack "$1" || fail "$1 cannot be initialized, and it may have a master"
     state=$(in_stack "$1" state pull) || fail "the state of $1 cannot be read, and it may have a master"
   fi
   grep -q '"@type@"' <<< "$state"
@@ -231,15 +227,15 @@ machines() {
 
 # ask_for MACHINE...: nothing brings a machine back. One that somebody has named may go.
 ask_for() {
-  local name typed=
+  local name
   for name; do
     case "${destroy//-/_} " in *" $name "*) ;; *) set -- "$@" "${name//_/-}" ;; esac
     shift
   done
   [ $# -gt 0 ] || return 0
   [ -t 0 ] || fail "this would destroy the machine of $*. If their nodes have left the cluster, confirm with:$(printf ' --destroy %s' "$@")"
-  read -r -p "This destroys the machine of $*. Type yes if their nodes have left the cluster: " typed || true
-  [ "$typed" = yes ] || fail 'nothing was destroyed'
+  echo "This destroys the machine of $*. Their nodes must have left the cluster."
+  ask_to_type yes || fail 'nothing was destroyed'
 }
 
 # nodes_wait HOST...: the first of them whose node is not Ready. One that has no node yet is none.
@@ -255,16 +251,18 @@ nodes_wait() {
   done
 }
 
-# wait_for_nodes HOST...: until all of them are Ready.
+# are_nodes_ready HOST...: if not, sets `host` to what is missing.
+are_nodes_ready() {
+  host=$(nodes_wait "$@") || host='kubectl, which does not answer'
+  [ -z "$host" ]
+}
+
+# wait_for_nodes HOST...
 wait_for_nodes() {
-  local end=$((SECONDS + limit)) host told=
-  while :; do
-    if host=$(nodes_wait "$@"); then [ -n "$host" ] || return 0; else host='kubectl, which does not answer'; fi
-    [ -n "$told" ] || echo "waiting for $host: workers change one at a time, while all others are Ready"
-    told=yes
-    [ "$SECONDS" -lt "$end" ] || fail "timed out after $limit s waiting for $host. Check it, and run this again"
-    sleep 2
-  done
+  local host
+  are_nodes_ready "$@" && return
+  echo "waiting for $host: workers change one at a time, while all others are Ready"
+  with_progress 'all workers to be Ready' poll are_nodes_ready "$@" || fail "timed out after $limit s waiting for $host. Check it, and run this again"
 }
 
 # same_cluster: whether kubectl talks to this cluster, and not to the one of yesterday.
@@ -336,7 +334,7 @@ apply_stack() {
   destroy="$destroy $lets_go"
   shift 3
   echo "== $id"
-  in_stack "$id" init -input=false -no-color > /dev/null
+  with_progress "$tf init" init_stack "$id"
   if [ -n "$replace" ]; then
     replace_machine "$id" "$address"
     clean_up

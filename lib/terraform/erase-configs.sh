@@ -1,11 +1,11 @@
+is_node_ready() {
+  [ "$("${kubectl[@]}" --request-timeout=15s get nodes "$1" \
+    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null 9>&-)" = True ]
+}
+
 # wait_for_join HOST: until its node is Ready. It has read its config by then.
 wait_for_join() {
-  local end=$((SECONDS + limit))
-  until [ "$("${kubectl[@]}" --request-timeout=15s get nodes "$1" \
-    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null 9>&-)" = True ]; do
-    [ "$SECONDS" -lt "$end" ] || fail "the node $1 was not Ready for $limit s, so its config is not erased. See BOOT.md"
-    sleep 2
-  done
+  with_progress "the node $1 to be Ready" poll is_node_ready "$1" || fail "the node $1 was not Ready for $limit s, so its config is not erased. See BOOT.md"
 }
 
 # erase_configs ID ADDRESS HOST...: removes the user data from machines. The stacks ignore it, so no later apply restores it.
@@ -16,7 +16,7 @@ erase_configs() {
     hosts+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
   done
   [ -n "$machines" ] || return 0
-  in_stack "$id" init -input=false -no-color > /dev/null
+  with_progress "$tf init" init_stack "$id"
   make_plan "$id" "${targets[@]}" > /dev/null || fail "$id differs from the program, or its plan failed. Run apply.sh first"
   echo "{\"resource\": {\"$machine_type\": {$machines}}}" > "$folder/$id/$override"
   make_plan "$id" "${targets[@]}" > /dev/null || status=$?

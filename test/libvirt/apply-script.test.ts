@@ -76,7 +76,7 @@ async function apply(args: string, atPrompt?: () => unknown): Promise<Result> {
   let [stdout, stderr] = ['', ''];
   let confirmed: Promise<unknown> | undefined;
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    const host = /Type (\S+) to destroy/.exec((stdout += text))?.[1];
+    const host = /Type (\S+) to continue/.exec((stdout += text))?.[1];
     if (host !== undefined) confirmed ??= Promise.resolve(atPrompt?.()).finally(() => child.stdin.end(`${host}\n`));
   });
   child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));

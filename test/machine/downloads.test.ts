@@ -16,7 +16,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 
-import source from '../../lib/machine/downloads/download.sh';
+import { DOWNLOAD_SOURCE } from '../../lib/machine/downloads/downloads';
 import { withIgnitionSettings } from '../../lib/machine/downloads/downloads';
 import { run } from '../judges/run';
 import { freshFolder } from '../support/folders';
@@ -46,7 +46,7 @@ beforeEach(() => {
   write('bin/sync', '#!/bin/sh\n');
   write(
     'download.sh',
-    source.replace(/\/(?:etc|var|usr)\//g, (path) => at(path)),
+    DOWNLOAD_SOURCE.replace(/\/(?:etc|var|usr)\//g, (path) => at(path)),
   );
 });
 

@@ -6,7 +6,12 @@ const recordIn = (folder: string): string => join(folder, 'unknown-commands');
 
 /** The variables that load `stub-shell.sh` into every bash, with the record in a folder of the test. */
 export function stubShellEnv(folder: string): Readonly<Record<string, string>> {
-  return { BASH_ENV: join(__dirname, 'stub-shell.sh'), UNKNOWN_COMMANDS: recordIn(folder) };
+  // Progress lines follow the real clock, so they would make the output depend on the machine's speed.
+  return {
+    KVORUM_PROGRESS_SECONDS: '3600',
+    BASH_ENV: join(__dirname, 'stub-shell.sh'),
+    UNKNOWN_COMMANDS: recordIn(folder),
+  };
 }
 
 /** Throws if a stub was called with a command that it does not know. */

@@ -1,6 +1,7 @@
 import { withValues } from '../../core/output/bash-source';
 import { bashArray, quoteBashWord } from '../../core/output/bash-word';
 import { FileContent, OutputFile } from '../../core/output/output-file';
+import { defineFail, prelude } from '../../core/output/prelude';
 import { stringAt } from '../../core/schema/fields-at';
 import type { ClusterContext } from '../../roles/cluster-context';
 import { runbookName } from '../../roles/runbook-hosts';
@@ -80,6 +81,7 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
       ...Object.entries(variables).map(([name, value]) => `${name}=${quoteBashWord(value)}`),
       bashArray('hosts', hosts.lines(stringAt(dhctl.cluster._document(), 'defaultCRI'))),
     ].join('\n'),
+    prelude: `${defineFail({ prefix: 'bootstrap.sh: ' })}\n${prelude('with_progress', 'print_progress')}`,
     host_checks: HOST_CHECKS,
     installer_container: INSTALLER_CONTAINER,
     ssh_login: DHCTL_LOGIN.replace(/^/gm, '  '),

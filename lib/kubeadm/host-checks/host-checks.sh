@@ -6,7 +6,7 @@ readonly MEMBER_CHECKS='clock cpu memory cgroups interface leftovers sysctl'
 readonly JOINING_CHECKS="$MEMBER_CHECKS firewall registry downloads apt docker containerd"
 readonly EMPTY_CHECKS="$JOINING_CHECKS system address ports"
 
-# validate_hosts HOST...: prints warnings, and adds to `problems`. It needs their states from `inspect_hosts`, and changes nothing.
+# validate_hosts HOST...: adds warnings and `problems`. It needs their states from `inspect_hosts`, and changes nothing.
 validate_hosts() {
   local host examined=() new_hosts=() witness='' has_members=false
   local -A checks_of=()
@@ -48,6 +48,7 @@ validate_installed_hosts() {
   for host; do checks_of[$host]=containerd; done
   in_parallel examine "$@"
   for host; do report_findings "$host"; done
+  print_warnings
 }
 
 # examine HOST: runs the checks that the caller has put into `checks_of`.
@@ -87,8 +88,8 @@ list_peers() {
 
 # add_finding HOST LEVEL CHECK MESSAGE
 add_finding() {
-  local text="$1: $4 [skipChecks: $3]"
-  if [ "$2" = fail ]; then problems+=("$text"); else echo "warning: $text"; fi
+  local text="$4 [skipChecks: $3]"
+  if [ "$2" = fail ]; then problems+=("$1: $text"); else add_warnings "$1" <<< "$text"; fi
 }
 
 # report_findings HOST: interprets what `examine` has written.

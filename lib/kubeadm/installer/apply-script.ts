@@ -1,10 +1,10 @@
 import { toPrintable } from '../../core/errors/printable';
 import { withValues } from '../../core/output/bash-source';
 import { quoteBashWord } from '../../core/output/bash-word';
+import { defineFail, prelude } from '../../core/output/prelude';
 import { createsMachines as infrastructureCreatesMachines } from '../../roles/former-strategies';
 import type { PlannedHost } from '../../roles/plans';
 import { CERTIFICATES } from '../../runbooks/certificates-folder';
-import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import { LIST_BUDGETS } from '../../runbooks/steps/drain';
 import { endpointServices, installerItems } from '../balancers';
 import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
@@ -26,7 +26,7 @@ import inspectHost from './inspect-host.sh';
 import { usesInstaller } from './installed-hosts';
 import join from './join.sh';
 import runbookSteps from './runbook-steps.sh';
-import ssh from './ssh.sh';
+import { HOST_ACCESS } from './ssh';
 import update from './update.sh';
 
 /** The time for which the script waits for the sshd of a machine that has just been created. */
@@ -46,7 +46,9 @@ export function createsMachines({ input }: ClusterLayout): boolean {
 export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane): string {
   const title = `Sets up the hosts of the cluster ${toPrintable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
   const includes = [
-    ...[SSH_FUNCTIONS, ssh, inspectHost, checks, renderHostChecks(plan)],
+    defineFail({ name: 'reject', code: 64 }),
+    prelude('take_lock', 'runbook_command'),
+    ...[HOST_ACCESS, inspectHost, checks, renderHostChecks(plan)],
     withValues(join, {
       start_join: indent(START_JOIN),
       print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),

@@ -35,22 +35,12 @@ host_path=$binary_directory:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/s
 work=$(mktemp -d)
 trap 'jobs -p | xargs kill 2> /dev/null || true; rm -rf "$work"' EXIT
 
-fail() {
-  echo "$*" >&2
-  exit 1
-}
-
 # run_installer HOST MODE OPTION...
 run_installer() { on "$@" ${KVORUM_WAIT:+"--wait=$KVORUM_WAIT"} < "hosts/$1/install.sh"; }
 
 # @includes@
 
 # --- the run
-
-reject() {
-  echo "$*" >&2
-  exit 64
-}
 
 parse_arguments() {
   selected=() only_check=false may_create=false action=apply runbook_step=
@@ -166,4 +156,6 @@ cd "$(dirname "$0")/$cluster_directory"
 read_logins .
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
 ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1) # GNU only, with a fallback
+# Programs read the output of these actions.
+if [[ $action = list_changes || -n $runbook_step ]]; then is_quiet=true; fi
 "$action"

@@ -11,7 +11,29 @@ is_selected() { contains "$1" "${selected[@]}"; }
 # The runbooks that the last synth has found necessary, by comparing the program with the lock.
 pending_runbooks() { sed -n '/^  "runbooks": {$/,/^  }/s/^    "\([a-z-]*\)": .*/\1/p' plan.json 2> /dev/null || true; }
 
+# add_warnings HOST: keeps each line of standard input for `print_warnings`.
+add_warnings() {
+  local line
+  while read -r line; do echo "$1 $line"; done >> "$work/warnings"
+}
+
+# Prints each warning once, with all of its hosts. The runs of one `kvorum apply` share the list of printed warnings.
+print_warnings() {
+  local printed=${KVORUM_RUN_FOLDER:-$work}/printed-warnings
+  [ -s "$work/warnings" ] || return 0
+  : >> "$printed"
+  awk '
+    seen[$0]++ || FILENAME == ARGV[1] { next }
+    { text = substr($0, length($1) + 2) }
+    text in hosts { hosts[text] = hosts[text] ", " $1; next }
+    { hosts[text] = $1; texts[++count] = text }
+    END { for (i = 1; i <= count; i++) print "warning: " hosts[texts[i]] ": " texts[i] }' "$printed" "$work/warnings"
+  cat "$work/warnings" >> "$printed"
+  : > "$work/warnings"
+}
+
 stop_on_problems() {
+  print_warnings
   [ ${#problems[@]} != 0 ] || return 0
   printf 'error: %s\n' "${problems[@]}" >&2
   fail 'Nothing was changed.'
@@ -62,7 +84,7 @@ check_state() {
   local line
   check_reachable "$1" || return 0
   while read -r line; do problems+=("$1: $line"); done < <(fact "$1" problem)
-  fact "$1" warning | sed "s/^/warning: $1: /"
+  fact "$1" warning | add_warnings "$1"
 }
 
 # is_validated HOST: `kvorum apply` starts this script several times, and has a folder in which a run marks the hosts that have passed.

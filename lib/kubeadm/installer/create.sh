@@ -49,7 +49,7 @@ pull_images() {
 # create_cluster FIRST_MASTER OTHER_HOST...
 create_cluster() {
   $has_installer || run_step pause 'waits for its turn' "${@:2}"
-  if $pulls_images; then in_parallel pull_images "${@:2}" & fi
+  if $pulls_images; then is_quiet=true in_parallel pull_images "${@:2}" & fi
   run_step init 'created the cluster' "$1"
   wait
   control=$1
@@ -63,7 +63,8 @@ apply_network() {
   local manifest=
   $has_network || return 0
   [ -n "$network_path" ] || manifest=$(< create/network.yaml)
-  retry call "$control" apply_manifest "$network_path" "$manifest" || fail "$control: cannot apply the manifest of the Pod network."
+  with_progress 'the Pod network to be applied' retry call "$control" apply_manifest "$network_path" "$manifest" ||
+    fail "$control: cannot apply the manifest of the Pod network. Fix the cause, and run the same command again."
 }
 
 # An earlier run may have been interrupted before these steps.

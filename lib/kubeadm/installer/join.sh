@@ -87,7 +87,7 @@ prepare_resolver() {
   ! $sets_resolver_path || return 0
   for host; do
     [ "$(fact "$host" systemd-resolved)" = absent ] || continue
-    retry call "$control" unset_resolver_path || fail "$control: cannot change the ConfigMap kubelet-config for $host. See runbooks/status.sh"
+    retry call "$control" unset_resolver_path || fail "$control: cannot change the ConfigMap kubelet-config for $host. See $(runbook_command status runbooks)"
     return
   done
 }
@@ -108,7 +108,7 @@ join_hosts() {
   [ $# != 0 ] || return 0
   prepare_resolver "$@"
   discovery=$(call "$control" create_discovery $((60 + $# + ${KVORUM_WAIT:-0} / 60))) || true
-  [[ $discovery =~ token:\ ([a-z0-9]{6})\.[a-z0-9]{16} ]] || fail "$control: cannot create a bootstrap token. See runbooks/status.sh"
+  [[ $discovery =~ token:\ ([a-z0-9]{6})\.[a-z0-9]{16} ]] || fail "$control: cannot create a bootstrap token. See $(runbook_command status runbooks)"
   token=${BASH_REMATCH[1]}
   for host; do
     if is_master "$host"; then run_step join joined "$host"; else new_workers+=("$host"); fi
@@ -134,13 +134,9 @@ spread_coredns() {
     kube --namespace kube-system rollout status deployment/coredns "--timeout=${ready_seconds}s" > /dev/null
 }
 
-# wait_until_ready HOST...
-wait_until_ready() {
+# wait_for_nodes HOST...
+wait_for_nodes() {
   local error deadline=$((SECONDS + ready_seconds))
-  if ! $has_network; then
-    echo 'The hosts have joined. They become Ready once you have installed a Pod network.'
-    return
-  fi
   # kubeadm join can end before the kubelet has registered its Node, and kubectl does not wait for a missing object.
   until error=$(kube wait --for=condition=Ready "--timeout=${ready_seconds}s" "${@/#/node/}" 2>&1 > /dev/null); do
     if [[ $error != *'(NotFound)'* ]] || ((SECONDS > deadline)); then
@@ -150,7 +146,16 @@ wait_until_ready() {
     fi
     sleep 1
   done
-  if $has_coredns && ! spread_coredns; then
+}
+
+# wait_until_ready HOST...
+wait_until_ready() {
+  if ! $has_network; then
+    echo 'The hosts have joined. They become Ready once you have installed a Pod network.'
+    return
+  fi
+  with_progress 'the nodes to become Ready' wait_for_nodes "$@"
+  if $has_coredns && ! with_progress CoreDNS spread_coredns; then
     kube --namespace kube-system get pods --selector k8s-app=kube-dns --output wide >&2 || true
     kube --namespace kube-system logs --selector k8s-app=kube-dns --tail 2 --prefix >&2 || true
     time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."

@@ -20,14 +20,25 @@ kube() { call "$control" run_kubectl "$@"; }
 
 # in_parallel FUNCTION HOST...: each call prints to $work/HOST.FUNCTION, and leaves its exit code in $work/HOST.FUNCTION.code.
 in_parallel() {
-  local claims running=()
+  local host claims running=() step_name=$1 step_hosts=("${@:2}")
   [ $# != 1 ] || return 0
+  for host in "${@:2}"; do [ ! -e "$work/$host.$1.code" ] || rm "$work/$host.$1.code"; done
   claims=$(mktemp -d "$work/claims.XXXXXX")
   while ((${#running[@]} < MAX_PARALLEL && ${#running[@]} < $# - 1)); do
     call_unclaimed "$claims" "$@" < /dev/null &
     running+=($!)
   done
-  wait "${running[@]}"
+  with_progress "the step \"$1\"" wait "${running[@]}"
+}
+
+is_quiet=false
+# print_progress SUBJECT SECONDS: during `in_parallel`, it also names the hosts that have not finished.
+print_progress() {
+  local host pending=()
+  ! $is_quiet || return 0
+  for host in "${step_hosts[@]}"; do [ -s "$work/$host.$step_name.code" ] || pending+=("$host"); done
+  if ((${#pending[@]} > 5)); then pending=("${#pending[@]} hosts"); fi
+  echo "Waiting for $1${pending:+ on ${pending[*]}} ($2 s)"
 }
 
 # call_unclaimed FOLDER FUNCTION HOST...: a process takes the next host that no other has taken, so a slow host holds up no others.
@@ -62,7 +73,6 @@ last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${addre
 # run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one. The exit code 124 is a timeout.
 run_step() {
   local host failed=() late=() stops_at_failure=true
-  for host in "${@:3}"; do [ ! -e "$work/$host.$1.code" ] || rm "$work/$host.$1.code"; done
   in_parallel "$1" "${@:3}"
   for host in "${@:3}"; do
     [ -e "$work/$host.$1.code" ] || continue
@@ -95,9 +105,9 @@ silent_hosts() {
   done
 }
 
-# verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
-verify_host_keys() {
-  local host answer silent reported='' unknown=()
+# wait_for_boot HOST...
+wait_for_boot() {
+  local silent reported=''
   in_parallel connect "$@"
   while ((SECONDS < boot_seconds)) && silent=$(silent_hosts "$@") && [ -n "$silent" ]; do
     [ "$silent" = "$reported" ] || echo "Waiting for these hosts to boot: ${silent//$'\n'/ }"
@@ -105,6 +115,12 @@ verify_host_keys() {
     sleep 3
     in_parallel connect "$@"
   done
+}
+
+# verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
+verify_host_keys() {
+  local host answer unknown=()
+  with_progress 'the hosts to answer over SSH' wait_for_boot "$@"
   for host; do
     if succeeded connect "$host"; then continue; fi
     if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then problems+=("$host: $(last_line connect "$host")"); fi
@@ -116,8 +132,7 @@ verify_host_keys() {
   for host in "${unknown[@]}"; do echo "  $host ${address[$host]} $(fingerprint < "$work/$host.connect")"; done
   if [ "${KVORUM_ACCEPT_HOST_KEYS-}" != 1 ]; then
     [ -t 0 ] || fail 'Nothing was changed. Run this on a terminal, or with --accept-host-keys.'
-    read -rp 'Trust these keys? [y/N] ' answer
-    [[ $answer = [yY]* ]] || fail 'Nothing was changed.'
+    ask_yes_no 'Trust these keys?' || fail 'Nothing was changed.'
   fi
   for host in "${unknown[@]}"; do
     # A failed login is reported with the other problems.

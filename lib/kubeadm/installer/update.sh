@@ -86,7 +86,7 @@ plan_updates() {
   unfinished_hosts=() changed_workers=() changed_masters=()
   compare_hosts "$@"
   for host; do
-    sed -n "s/^warning: /warning: $host: /p" "$work/$host.compare"
+    sed -n 's/^warning: //p' "$work/$host.compare" | add_warnings "$host"
     check_protected "$host"
     if [ -n "$(fact "$host" update)" ]; then
       unfinished_hosts+=("$host")
@@ -101,11 +101,9 @@ plan_updates() {
   done
 }
 
-# take_lock OWNER: runs on a master, and holds the lock of the runbooks until the connection ends.
-take_lock() {
-  exec 9>> /run/kvorum.lock
-  flock --timeout 10 9 || { echo "lock busy: $(cat /run/kvorum.lock)" && exit; }
-  echo "$1" > /run/kvorum.lock
+# hold_lock OWNER: runs on a master, and holds the lock of the runbooks until the connection ends.
+hold_lock() {
+  take_lock /run/kvorum.lock "$1" 10 || { echo "lock busy: $(cat /run/kvorum.lock)" && exit; }
   echo 'lock held'
   exec cat
 }
@@ -117,7 +115,7 @@ lock_masters() {
     [ "${state[$host]}" = member ] || continue
     : > "$work/$host.lock"
     exec {connection}> >(on "$host" > "$work/$host.lock" 2> /dev/null || true; echo 'lock lost' 2> /dev/null >> "$work/$host.lock")
-    printf '%s\n' "$(declare -f take_lock)" "take_lock $(printf %q "$$ $HOSTNAME apply.sh")" >&"$connection"
+    printf '%s\n' "$(declare -f take_lock hold_lock)" "hold_lock $(printf %q "$$ $HOSTNAME apply.sh")" >&"$connection"
     until answer=$(grep -m 1 '^lock ' "$work/$host.lock"); do sleep 0.05; done
     [ "$answer" = 'lock held' ] || fail "$host: another apply.sh or a runbook may be running ($answer). No member was changed."
   done
@@ -189,7 +187,7 @@ update() {
   if is_master "$1"; then
     for host in "${masters[@]}"; do others+=("${address[$host]}"); done
     call "$1" check_other_masters "${address[$1]}" "${others[@]}" ||
-      fail 'Changing this master could break etcd quorum. Run runbooks/status.sh.'
+      fail "Changing this master could break etcd quorum. Run $(runbook_command status runbooks)."
   fi
   mapfile -t items < "$work/$1.items"
   call "$1" begin_update "${items[@]}"

@@ -42,10 +42,7 @@ add_host() {
 }
 # @cluster@
 
-fail() {
-  echo "apply.sh: $*" >&2
-  exit 10
-}
+# @prelude@
 # has LINE LINES
 has() {
   [[ $'\n'$2$'\n' == *$'\n'"$1"$'\n'* ]]
@@ -328,8 +325,8 @@ if [ -e "$here/ca.crt" ]; then
   grep -q 'BEGIN CERTIFICATE' "$here/ca.crt" || fail 'this is a preview, with placeholders for secrets. Use the output of a real synth'
   identity=$(tr -d ' \r\n' < "$here/ca.crt" | sha 256)
 fi
-exec 7<&0 < /dev/null 8< "$here"
-if [ -z "$check" ] && command -v flock > /dev/null; then flock --nonblock 8 || fail 'another apply.sh is running in this folder'; fi
+exec 7<&0 < /dev/null
+if [ -z "$check" ] && command -v flock > /dev/null; then take_lock "$here/" apply.sh || fail 'another apply.sh is running in this folder'; fi
 
 # An unpacked image may be too large for /tmp.
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/kvorum.XXXXXX")
@@ -342,7 +339,7 @@ if [ "$check" = access ]; then
   stop_on_obstacles
   exit_code=0 && exit
 fi
-survey
+with_progress 'the hypervisors' survey
 if [ "$check" = hypervisors ]; then
   for at in ${nat_network:+"${hypervisors[@]}"}; do
     has "$nat_network" "$(on "$at" net-list --name | tr -d ' ')" || obstacle "$at has no active network $nat_network. Run prepare-hypervisor.sh there"
@@ -363,7 +360,7 @@ if [ "$task" = create ] && [ -z "$only" ]; then
 fi
 if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
 stop_on_obstacles
-if [ -n "$needs_image" ]; then provide_image; fi
+if [ -n "$needs_image" ]; then with_progress 'the image' provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then
   echo 'Nothing to do.'
@@ -372,9 +369,8 @@ elif [ -n "$check" ] || [ ${#doomed[@]} -gt 0 ]; then
 fi
 if [ -z "$check" ]; then
   for host in "${doomed[@]}"; do
-    echo "This cannot be undone. Type $host to destroy its machine:"
-    read -r typed <&7 || true
-    if [ "$typed" != "$host" ]; then exit_code=30 && fail 'it was not confirmed'; fi
+    echo "This cannot be undone. The machine of $host will be destroyed."
+    if ! ask_to_type "$host" <&7; then exit_code=30 && fail 'it was not confirmed'; fi
     # The answer may have taken hours.
     if [ "${role[$host]-}" = master ] && [ "$task" != prune ]; then check_spare "$host"; fi
     if [ ${#obstacles[@]} -gt 0 ]; then fail "${obstacles[0]}"; fi
@@ -382,7 +378,8 @@ if [ -z "$check" ]; then
   exit_code=20
   for i in "${!actions[@]}"; do
     echo "      ${titles[i]}"
-    ${actions[i]}
+    read -ra action <<< "${actions[i]}"
+    with_progress "the step \"${titles[i]}\"" "${action[@]}"
   done
   if [ -n "$is_starting" ] && [ "$setup" = ignition ]; then has_keys=yes; fi
   if [ -n "$is_starting" ] && [ "$setup" = installer ]; then echo "Next, once the machines answer on SSH: $here/../hosts/apply.sh"; fi

@@ -1,5 +1,6 @@
 import { withValues } from '../../core/output/bash-source';
 import { quoteBashWord } from '../../core/output/bash-word';
+import { defineFail, prelude } from '../../core/output/prelude';
 import { HELP, requirements } from '../../runbooks/script/beginning';
 import { DOMAIN_SETTINGS } from '../changes/describe-domains';
 import type { Domain } from '../domain';
@@ -32,6 +33,10 @@ export function applyScript(settings: Settings, domains: readonly Domain[]): str
   return withValues(`#!/usr/bin/env bash\n${source}`, {
     prefix,
     beginning: `${HELP}\n${requirements(10)}`,
+    prelude: [
+      defineFail({ prefix: 'apply.sh: ', code: 10 }),
+      prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress'),
+    ].join('\n'),
     cluster: [
       ...Object.entries(variables).map(([name, value]) => `${name}=${quoteBashWord(value)}`),
       ...reachableHypervisors(settings).map(({ name, uri }) => `add_hypervisor ${name} ${quoteBashWord(uri)}`),

@@ -16,7 +16,7 @@ declare -A stage=() power=() definition=()
 
 # on HYPERVISOR ARGUMENT...
 on() {
-  "${virsh[@]}" --quiet --connect "${uri[$1]}" "${@:2}" 8<&-
+  "${virsh[@]}" --quiet --connect "${uri[$1]}" "${@:2}" 9<&-
 }
 # recorded ATTRIBUTE HOST HYPERVISOR: a value in the metadata of a domain.
 recorded() {

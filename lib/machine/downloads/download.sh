@@ -13,10 +13,7 @@ umask 022
 
 readonly LISTS=/etc/kvorum/downloads RECORDS=/var/lib/kvorum/downloads
 
-fail() {
-  echo "$*" >&2
-  exit 1
-}
+# @fail@
 
 fetch() { curl --fail --silent --show-error --location --globoff --connect-timeout 30 --speed-time 60 --retry 3 "$@"; }
 

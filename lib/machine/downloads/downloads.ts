@@ -1,3 +1,5 @@
+import { withValues } from '../../core/output/bash-source';
+import { defineFail } from '../../core/output/prelude';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { ButaneConfig, ButaneFile } from '../butane/config';
@@ -7,6 +9,9 @@ import source from './download.sh';
 
 /** The script that downloads everything in a host's download lists. */
 export const DOWNLOAD_SCRIPT = '/etc/kvorum/download.sh';
+
+/** The text of that script. */
+export const DOWNLOAD_SOURCE = withValues(source, { fail: defineFail() });
 /** The unit that runs the script on a host that boots from Ignition. */
 export const DOWNLOAD_UNIT = 'kvorum-download.service';
 
@@ -58,7 +63,7 @@ export function addDownloads(
     mode: 0o600,
     overwrite: true,
   });
-  machine.addFile({ path: DOWNLOAD_SCRIPT, contents: source, mode: 0o644, overwrite: true });
+  machine.addFile({ path: DOWNLOAD_SCRIPT, contents: DOWNLOAD_SOURCE, mode: 0o644, overwrite: true });
   if (machine.os.setup === 'installer') return;
   machine.addUnit(UNIT);
   machine.addDropIn(new SystemdDropIn({ of: DOWNLOAD_UNIT, name: `50-${name}`, unit: { Before: before } }));

@@ -30,10 +30,7 @@ only=() skip=() loose=() paths=() shows_entries=false entry=
 # @originals@
 # @config@
 
-fail() {
-  echo "$*" >&2
-  exit 1
-}
+# @prelude@
 
 # time_out SECONDS REASON
 time_out() { fail "timed out after $1 s, and --wait allows more: $2"; }
@@ -298,8 +295,7 @@ main() {
   parse_arguments "$@"
   if [ "$mode" = install ]; then
     # The installer of an interrupted run may still be at work.
-    exec 9> /run/kvorum-install.lock
-    flock --timeout "$installer_lock_seconds" 9 || time_out "$installer_lock_seconds" 'another installer is still running'
+    take_lock /run/kvorum-install.lock $$ "$installer_lock_seconds" || time_out "$installer_lock_seconds" 'another installer is still running'
     keep_record
   fi
   read_origins

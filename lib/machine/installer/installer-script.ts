@@ -1,4 +1,5 @@
 import { bashArray, quoteBashWord, singleQuote } from '../../core/output/bash-word';
+import { defineFail, prelude } from '../../core/output/prelude';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
 import { renderAccountCommands } from './accounts';
@@ -54,6 +55,7 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
   ];
   // Use replacer functions, because `$&` in a file's contents would otherwise be expanded.
   return source
+    .replace('# @prelude@', () => `${defineFail()}\n\n${prelude('take_lock')}`)
     .replace('# @originals@', () => originals)
     .replace('@title@', () => title)
     .replace('# @config@', () => lines.join('\n'));

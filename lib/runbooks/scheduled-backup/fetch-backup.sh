@@ -1,11 +1,6 @@
 tool=@tool@ label=@label@ destination=@destination@ secret=@secret@
 environment=${0%.sh}.env identity='' copy=latest parent='' action=fetch
 
-# fail MESSAGE [CODE]
-fail() {
-  printf '%s\n' "$1" >&2
-  exit "${2:-1}"
-}
 while [ $# -gt 0 ]; do
   case $1:${2+value} in
     --identity:value) identity=$2 && shift ;;
@@ -14,7 +9,7 @@ while [ $# -gt 0 ]; do
     --lang:value) language=$2 && shift ;;
     --list:*) action=list ;;
     --own-environment:*) environment='' ;;
-    *) fail "$(tell '%s is not an option, or needs a value. See --help' "$1")" 2 ;;
+    *) reject "$(tell '%s is not an option, or needs a value. See --help' "$1")" ;;
   esac
   shift
 done
@@ -66,7 +61,7 @@ if [[ $name = snapshot.db* ]]; then
 fi
 for file in "$folder"/*.age; do
   if [ ! -e "$file" ]; then continue; fi
-  [ -n "$identity" ] || fail "$(tell 'The copy is encrypted. Pass the file with the private age key: --identity FILE')" 2
+  [ -n "$identity" ] || reject "$(tell 'The copy is encrypted. Pass the file with the private age key: --identity FILE')"
   age --decrypt --identity "$identity" --output "${file%.age}" "$file" || fail "$(tell 'The copy cannot be decrypted with the key in %s' "$identity")"
   rm -f "$file" "$folder/SHA256SUMS"
 done

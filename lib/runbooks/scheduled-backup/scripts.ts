@@ -1,4 +1,5 @@
 import { quoteBashWord } from '../../core/output/bash-word';
+import { defineFail } from '../../core/output/prelude';
 import { HELP, KUBECTL, requirements } from '../script/beginning';
 import { ASK_KUBECTL, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
@@ -40,7 +41,12 @@ export function renderFetchScript(source: CopySource): string {
     'Exit codes: 0 fetched, 1 failed, 2 invalid or missing options.',
   ];
   const values = Object.entries<string>({ ...source }).map(([name, value]) => [name, quoteBashWord(value)] as const);
-  return assemble(header, [loadIdentity(source.cluster), part(fetchBackup, Object.fromEntries(values))]);
+  return assemble(header, [
+    defineFail(),
+    defineFail({ name: 'reject', code: 2 }),
+    loadIdentity(source.cluster),
+    part(fetchBackup, Object.fromEntries(values)),
+  ]);
 }
 
 /**

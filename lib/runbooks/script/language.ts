@@ -11,7 +11,7 @@ const ALWAYS: readonly RunbookText[] = [
   text('Nothing was changed.'),
   text('Stopped. Completed steps are kept: run the same command to resume.'),
   text('Rollback: %s'),
-  text('      This cannot be undone. Type %s to go on:'),
+  text('      This cannot be undone. Type %s to continue:'),
   text('It was not confirmed.'),
   text('      it failed, retrying: %s'),
   text('      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:'),

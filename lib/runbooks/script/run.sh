@@ -1,8 +1,8 @@
 # --- this run
 
-take_lock="exec 9>> /run/kvorum.lock
-if flock -n 9; then
-  echo $$ $HOSTNAME $operation > /run/kvorum.lock
+# @prelude@
+lock_command="$(declare -f take_lock)
+if take_lock /run/kvorum.lock \"$$ $HOSTNAME $operation\"; then
   if [ ! -s /var/lib/kvorum/format ]; then mkdir -p /var/lib/kvorum; echo format @format@ > /var/lib/kvorum/format; fi
   echo held
   exec cat
@@ -16,11 +16,8 @@ report() {
   say "$*"
   say "      $*" >&8
 }
-# refuse WHY: nothing was changed. An option is wrong, or somebody else is at work.
-refuse() {
-  say "$operation: $*" >&2
-  exit 10
-}
+# refuse REASON: stops before anything is changed, for example because an option is invalid.
+# @refuse@
 # answer COMMAND...: yes, when it succeeds.
 answer() {
   if "$@"; then echo yes; else echo no; fi
@@ -77,7 +74,7 @@ hold() {
   while :; do
     : > "$lock"
     # The lock lives as long as its connection, which this shell keeps open and never writes to.
-    exec {connection}> >({ in_time=() && remote "$1" "$take_lock" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
+    exec {connection}> >({ in_time=() && remote "$1" "$lock_command" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
     until [ -s "$lock" ]; do sleep 0.05; done
     read -r state pid machine what < "$lock"
     if [ "$state" = held ]; then return; fi
@@ -150,12 +147,9 @@ run() {
 }
 # confirm PHRASE: the operator types it, or the run ends.
 confirm() {
-  local typed=''
   # kvorum restore asks before it installs the masters.
   if [ "${KVORUM_CONFIRMED-}" = "$1" ]; then return; fi
-  tell '      This cannot be undone. Type %s to go on:' "$1"
-  read -r typed <&7 || true
-  if [ "$typed" != "$1" ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
+  ask_to_type "$1" "$(tell '      This cannot be undone. Type %s to continue:' "$1")" <&7 || give_up 30 "$(tell 'It was not confirmed.')"
 }
 # show_failure OUTPUT SECONDS_LEFT: reports a failed attempt. A failure that repeats is shown with its output, twice a minute.
 show_failure() {

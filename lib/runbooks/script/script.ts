@@ -1,5 +1,6 @@
 import { withValues } from '../../core/output/bash-source';
 import { quoteBashWord } from '../../core/output/bash-word';
+import { defineFail, prelude } from '../../core/output/prelude';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
 import type { RunbookCommand, RunbookCopy, Step } from '../step';
@@ -78,7 +79,10 @@ export function renderScript(input: ScriptInput): string {
     ].join('\n'),
     ...(cluster.hasKubernetes ? [part(kubectl)] : []),
     languageOf([...steps.flatMap(wordsOf), ...identityMessages, ...extractBashMessages(warning), afterwards]),
-    part(run),
+    part(run, {
+      prelude: prelude('ask_to_type', 'take_lock'),
+      refuse: defineFail({ name: 'refuse', prefix: '$operation: ', code: 10 }),
+    }),
     ['# --- what is asked and done', '', ...[...kinds.values()].flatMap((step) => functionsOf(step, cluster))].join(
       '\n',
     ),

@@ -11,7 +11,7 @@ do_salvage() {
 umask 077
 folder=/var/lib/kvorum/salvage pid=''
 trap 'if [ -n "$pid" ]; then kill -9 "$pid" 2> /dev/null || true; fi; rm -rf "$folder/data" "$folder"/etcd.db*' EXIT
-fail() { echo "$host: $*" && exit 1; }
+# @fail@
 fail_if_full() {
   if ! grep -qi 'no space left' <<< "$1" && [ "$(df -Pk /var/lib/kvorum | awk 'END { print $4 }')" -gt 1024 ]; then return; fi
   fail "the disk of /var/lib/kvorum is full. Free $(($(du -sm @data_dir@/member | cut -f1) * 2)) MB there, for example with journalctl --vacuum-size=100M. Delete nothing in @data_dir@/member"

@@ -1,3 +1,4 @@
+import { defineFail } from '../../core/output/prelude';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { ScriptOption } from '../script/option';
@@ -25,7 +26,7 @@ export const WARN_OF_LOSS = BASH.lines('warn_of_loss');
 export function salvage({ places, etcd }: RunbookCluster): Step {
   const pki = places.ca.slice(0, places.ca.lastIndexOf('/'));
   return {
-    ...BASH.step('salvage', { data_dir: places.dataDir, pki }),
+    ...BASH.step('salvage', { data_dir: places.dataDir, pki, fail: defineFail({ prefix: '$host: ' }) }),
     id: 'salvage',
     title: text('The data of the surviving master is saved in a snapshot'),
     hosts: ['$survivor'],

@@ -17,8 +17,8 @@ const settings = (more = ''): string =>
   `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34.3\n${more}`;
 const withFlag = (name: string, value: string): string =>
   settings(`scheduler: {extraArgs: [{name: ${name}, value: "${value}"}]}\n`);
-const DROP = { after: 'to go on:', line: 'drop-edits' };
-const PASSES = { code: 0, stdout: expect.not.stringContaining('to go on') };
+const DROP = { after: 'to continue:', line: 'drop-edits' };
+const PASSES = { code: 0, stdout: expect.not.stringContaining('to continue') };
 
 const runbooks = (props: Partial<KubeadmRunbooksProps> = {}) =>
   new KubeadmRunbooks({

@@ -58,7 +58,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
   }
 
   function replaceMaster(name: string, ...reactions: readonly Reaction[]): Promise<string> {
-    return journey.reacting([[new RegExp(`Type ${name} to go on`), name], ...reactions], () =>
+    return journey.reacting([[new RegExp(`Type ${name} to continue`), name], ...reactions], () =>
       journey.reader.follow(
         'broken/master.md',
         'Replace a master that has failed permanently',

@@ -13,7 +13,7 @@ import { BOTH_RELEASES, createOldCluster, INPUTS, NODES, STEP_LIMIT, upgradeClus
 
 const PAGE = 'broken/quorum.md';
 const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map((word): Reaction => [
-  new RegExp(`Type ${word} to go on`),
+  new RegExp(`Type ${word} to continue`),
   word,
 ]);
 

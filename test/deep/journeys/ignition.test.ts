@@ -65,7 +65,7 @@ describeConformance('the journey "ignition"', { judges: labJudges() }, () => {
         commands.replace('ADDRESS', `${dead.address} -f ${lab.ssh.knownHosts}`),
       );
     const reactions = [
-      [/Type master-2 to go on/, 'master-2'],
+      [/Type master-2 to continue/, 'master-2'],
       [/Boot a machine with the Ignition config/, provideMachine],
     ] as const;
     await dead.destroy();

@@ -130,7 +130,7 @@ describe('after a prompt', () => {
     const { code, stdout } = await run(() => undefined);
     expect(code).toBe(0);
     expect(stdout.split('\n')).toEqual([
-      ...['ok    there: there', '      work: work', '      This cannot be undone. Type prod to go on:'],
+      ...['ok    there: there', '      work: work', '      This cannot be undone. Type prod to continue: '],
       ...['ok    work: work', 'Done.', ''],
     ]);
     expect(world.find('home/done')).toBe('');

@@ -73,7 +73,7 @@ describe.each([
   function restore(identity: string, more: readonly string[] = [], line = '') {
     world.keep('snapshot', database(identity));
     const args = ['--snapshot', world.path('snapshot'), '--until', 'tools', ...more];
-    return world.run(planOf(Operation.restoreCluster(), platform).script(), args, { after: 'to go on:', line });
+    return world.run(planOf(Operation.restoreCluster(), platform).script(), args, { after: 'to continue:', line });
   }
 
   test("needs --foreign for another cluster's snapshot", async () => {

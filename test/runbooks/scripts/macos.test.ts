@@ -39,7 +39,6 @@ const GNU_ONLY: readonly (readonly [example: string, pattern: RegExp])[] = [
 function gnuOnlyLines(script: string): readonly string[] {
   return script
     .replace(HOST_BLOCK, '')
-    .replace(/^take_lock="[^"]*"/m, '')
     .replace(/if command -v flock .*then\n.*/, '')
     .split('\n')
     .filter((line) => !/^ *#(?!!)|GNU only, with a fallback|command -v |in_time=\(timeout /.test(line))

@@ -15,7 +15,7 @@ export const COMMON: RunbookCatalogue = {
   'Stopped. Completed steps are kept: run the same command to resume.':
     'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.',
   'Rollback: %s': 'Откат: %s',
-  '      This cannot be undone. Type %s to go on:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
+  '      This cannot be undone. Type %s to continue:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
   'It was not confirmed.': 'Нет подтверждения.',
   '      it failed, retrying: %s': '      не удалось, пробуем ещё раз: %s',
   '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:':

@@ -122,8 +122,9 @@ while read -r mode owner; do
 done <<< "$file_modes"
 HOST
   }
+  # read_reply PROMPT
   read_reply() {
-    read -r reply <&7 || [ -n "$reply" ] || give_up 30 "$(tell 'There is no answer, and --yes does not give one. Run this in a terminal, or put the files on %s yourself.' "$target")"
+    read_answer "$1" <&7 || give_up 30 "$(tell 'There is no answer, and --yes does not give one. Run this in a terminal, or put the files on %s yourself.' "$target")"
   }
   # show_files STATES
   show_files() { awk -v states="^($1)\$" '$1 ~ states { print "        " $5 " (" $3 ")" }' "$work/extra-files"; }
@@ -131,16 +132,14 @@ HOST
   if grep -q '^equal ' "$work/extra-files"; then
     tell '      %s lacks these files, which are equal on all other healthy masters:' "$target"
     show_files equal
-    tell '      They may hold keys. Type copy to copy them over SSH, or no:'
-    if [ "${KVORUM_CONFIRMED-}" = copy ]; then reply=copy; else read_reply; fi
+    if [ "${KVORUM_CONFIRMED-}" = copy ]; then reply=copy; else read_reply "$(tell '      They may hold keys. Type copy to copy them over SSH, or no:')"; fi
   elif grep -q '^single ' "$work/extra-files"; then
     tell '      %s lacks these files. Only one master is there to compare with, so check that they do not hold its own address, interface or priority:' "$target"
     show_files single
   fi
   while read -r file_state file_kind file_pod file_digest file_name origin; do
     if [ "$file_state" = single ]; then
-      tell '      Type copy to copy %s (%s) from %s, or no:' "$file_name" "$file_pod" "$origin"
-      read_reply
+      read_reply "$(tell '      Type copy to copy %s (%s) from %s, or no:' "$file_name" "$file_pod" "$origin")"
     fi
     if [[ $reply != copy || ! $file_state =~ ^(equal|single)$ ]]; then continue; fi
     changed=yes
@@ -165,8 +164,7 @@ HOST
       give_up 20 "$(tell '%s cannot join, because its control plane needs:%s. Put each file there, with the mode and owner that it has on the other masters.' "$target" "$lacking_files")"
     fi
     lacking_files=$(awk '$1 !~ /^(own|some|skipped)$/ { printf " %s", $5 }' "$work/extra-files")
-    tell '      %s still lacks:%s. Put them there, static Pods into /etc/kubernetes/kept-manifests, and press Enter. Or type skip to join without them:' "$target" "$lacking_files"
-    read_reply
+    read_reply "$(tell '      %s still lacks:%s. Put them there, static Pods into /etc/kubernetes/kept-manifests, and press Enter. Or type skip to join without them:' "$target" "$lacking_files")"
     if [ "$reply" != skip ]; then continue; fi
     shared="$shared lacking_files" on "$target" >> "$log" 2>&1 << 'HOST' || give_up 20 "$(tell 'It failed: %s' "$(tail -n 1 "$log")")"
 mkdir -p /etc/kubernetes/kept-manifests

@@ -58,6 +58,60 @@ fail() {
   echo "apply.sh: $*" >&2
   exit 1
 }
+# read_answer PROMPT: reads a line into `reply`. Fails at the end of the input.
+read_answer() {
+  local status=0
+  reply=''
+  printf '%s ' "$1"
+  read -r reply || status=$?
+  # Only a terminal echoes the line break.
+  if [ ! -t 0 ] || [ "$status" != 0 ]; then echo; fi
+  [ "$status" = 0 ] || [ -n "$reply" ]
+}
+# ask_to_type WORD [TRANSLATED_PROMPT]: the confirmation for what cannot be undone.
+ask_to_type() {
+  local reply
+  read_answer "${2:-Type $1 to continue:}" && [ "$reply" = "$1" ]
+}
+# take_lock PATH OWNER [SECONDS_TO_WAIT]: locks a file, or a FOLDER/, for as long as any process has descriptor 9 open.
+# Returns 1 if it is locked already, and 2 if it cannot be opened. Hosts also run it in `sh -c`, so it has no single quotes.
+take_lock() {
+  case $1 in */) exec 9< "$1" ;; *) exec 9>> "$1" ;; esac || return 2
+  if command -v flock > /dev/null; then
+    if [ -n "${3-}" ]; then flock -w "$3" 9; else flock -n 9; fi || return 1
+  else
+    perl -MFcntl=:flock -e "flock(STDIN, LOCK_EX | LOCK_NB) or exit 1" <&9 || return 1
+  fi
+  [ -d "$1" ] || echo "$2" > "$1" || true
+}
+# repeat_progress SUBJECT: ends at its first line of input, or with the script. It is detached, so `wait` ignores it.
+repeat_progress() {
+  local seconds=0 interval=${KVORUM_PROGRESS_SECONDS:-15}
+  until read -rt "$interval" _; do
+    if [ $? -le 128 ] || ! kill -0 $$ 2> /dev/null; then return; fi
+    seconds=$((seconds + interval))
+    print_progress "$1" "$seconds" || true
+  done
+}
+# with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
+# 15 seconds. Of nested calls, only the outermost reports.
+with_progress() {
+  local status is_nested=${reports_progress-}
+  local reports_progress=yes
+  if [ -n "$is_nested" ]; then
+    "${@:2}"
+    return
+  fi
+  {
+    "${@:2}"
+    status=$?
+    (echo >&6) 2> /dev/null || true
+  } 6> >(repeat_progress "$1" <&0 9>&- &)
+  return "$status"
+}
+print_progress() {
+  echo "      waiting for $1 ($2 s)"
+}
 
 while [ $# -gt 0 ]; do
   case $1 in
@@ -95,25 +149,16 @@ trap 'exit 129' HUP
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-# lock_open_file: flock, or the same by Perl where the computer has no flock.
-lock_open_file() {
-  if command -v flock > /dev/null; then
-    flock -n 9
-  else
-    perl -e 'use Fcntl ":flock"; open(LOCK, ">>&=", 9) && flock(LOCK, LOCK_EX | LOCK_NB) or exit 1'
-  fi
-}
-
 # one_run: two runs could take two masters down. The lock is that of an open file, and Terraform has it open, too: it ends with the
 # run, however that ends, and not before the last Terraform of a run that was killed.
 one_run() {
-  local lock id pid machine what
+  local lock id pid machine what status=0
   read -r id _ <<< "${stacks[0]}"
   lock=$folder/$id/kvorum-apply.lock
   command -v flock > /dev/null || command -v perl > /dev/null || fail 'flock is missing: install it. It prevents concurrent runs'
-  exec 9>> "$lock" || fail "$lock cannot be written. It is needed to prevent concurrent runs"
-  if lock_open_file; then
-    echo "$$ $(uname -n) apply.sh $words" > "$lock"
+  take_lock "$lock" "$$ $(uname -n) apply.sh $words" || status=$?
+  [ "$status" != 2 ] || fail "$lock cannot be written. It is needed to prevent concurrent runs"
+  if [ "$status" = 0 ]; then
     # A run that was killed by force has left its files.
     clean_up
     return
@@ -134,6 +179,8 @@ in_stack() {
   "$tf" -chdir="$folder/$id" "$@"
 }
 
+init_stack() { in_stack "$1" init -input=false -no-color > /dev/null; }
+
 # is_ready ADDRESS: whether the API server of a master is ready, and one of this cluster.
 is_ready() {
   local one
@@ -147,16 +194,22 @@ is_ready() {
   return 1
 }
 
+# poll COMMAND...: repeats the command until it succeeds. Fails when the time limit is reached.
+poll() {
+  local end=$((SECONDS + limit))
+  until "$@"; do
+    [ "$SECONDS" -lt "$end" ] || return 1
+    sleep 2
+  done
+}
+
 # wait_for ADDRESS WHY: sets waited when it was not ready at once.
 wait_for() {
-  local end=$((SECONDS + limit)) url=https://${1//,/ or }:6443/readyz
+  local url=https://${1//,/ or }:6443/readyz
   is_ready "$1" && return
   waited=yes
   echo "waiting for $url: $2"
-  until is_ready "$1"; do
-    [ "$SECONDS" -lt "$end" ] || fail "$url was not ready for $limit s: $2. Check the host, and run this again"
-    sleep 2
-  done
+  with_progress "$url" poll is_ready "$1" || fail "$url was not ready for $limit s: $2. Check the host, and run this again"
 }
 
 # has_machine ID: whether the machine of a stack was made. Where nobody can tell, nothing is changed.
@@ -164,7 +217,7 @@ has_machine() {
   local state
   # A computer that has not seen the stack yet gets no answer before it knows the backend.
   if ! state=$(in_stack "$1" state pull 2> /dev/null); then
-    in_stack "$1" init -input=false -no-color > /dev/null || fail "$1 cannot be initialized, and it may have a master"
+    init_stack "$1" || fail "$1 cannot be initialized, and it may have a master"
     state=$(in_stack "$1" state pull) || fail "the state of $1 cannot be read, and it may have a master"
   fi
   grep -q '"yandex_compute_instance"' <<< "$state"
@@ -235,15 +288,15 @@ machines() {
 
 # ask_for MACHINE...: nothing brings a machine back. One that somebody has named may go.
 ask_for() {
-  local name typed=
+  local name
   for name; do
     case "${destroy//-/_} " in *" $name "*) ;; *) set -- "$@" "${name//_/-}" ;; esac
     shift
   done
   [ $# -gt 0 ] || return 0
   [ -t 0 ] || fail "this would destroy the machine of $*. If their nodes have left the cluster, confirm with:$(printf ' --destroy %s' "$@")"
-  read -r -p "This destroys the machine of $*. Type yes if their nodes have left the cluster: " typed || true
-  [ "$typed" = yes ] || fail 'nothing was destroyed'
+  echo "This destroys the machine of $*. Their nodes must have left the cluster."
+  ask_to_type yes || fail 'nothing was destroyed'
 }
 
 # nodes_wait HOST...: the first of them whose node is not Ready. One that has no node yet is none.
@@ -259,16 +312,18 @@ nodes_wait() {
   done
 }
 
-# wait_for_nodes HOST...: until all of them are Ready.
+# are_nodes_ready HOST...: if not, sets `host` to what is missing.
+are_nodes_ready() {
+  host=$(nodes_wait "$@") || host='kubectl, which does not answer'
+  [ -z "$host" ]
+}
+
+# wait_for_nodes HOST...
 wait_for_nodes() {
-  local end=$((SECONDS + limit)) host told=
-  while :; do
-    if host=$(nodes_wait "$@"); then [ -n "$host" ] || return 0; else host='kubectl, which does not answer'; fi
-    [ -n "$told" ] || echo "waiting for $host: workers change one at a time, while all others are Ready"
-    told=yes
-    [ "$SECONDS" -lt "$end" ] || fail "timed out after $limit s waiting for $host. Check it, and run this again"
-    sleep 2
-  done
+  local host
+  are_nodes_ready "$@" && return
+  echo "waiting for $host: workers change one at a time, while all others are Ready"
+  with_progress 'all workers to be Ready' poll are_nodes_ready "$@" || fail "timed out after $limit s waiting for $host. Check it, and run this again"
 }
 
 # same_cluster: whether kubectl talks to this cluster, and not to the one of yesterday.
@@ -333,14 +388,14 @@ replace_machine() {
   echo "$replace has a new machine. Continue with the runbook"
 }
 
+is_node_ready() {
+  [ "$("${kubectl[@]}" --request-timeout=15s get nodes "$1" \
+    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null 9>&-)" = True ]
+}
+
 # wait_for_join HOST: until its node is Ready. It has read its config by then.
 wait_for_join() {
-  local end=$((SECONDS + limit))
-  until [ "$("${kubectl[@]}" --request-timeout=15s get nodes "$1" \
-    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null 9>&-)" = True ]; do
-    [ "$SECONDS" -lt "$end" ] || fail "the node $1 was not Ready for $limit s, so its config is not erased. See BOOT.md"
-    sleep 2
-  done
+  with_progress "the node $1 to be Ready" poll is_node_ready "$1" || fail "the node $1 was not Ready for $limit s, so its config is not erased. See BOOT.md"
 }
 
 # erase_configs ID ADDRESS HOST...: removes the user data from machines. The stacks ignore it, so no later apply restores it.
@@ -351,7 +406,7 @@ erase_configs() {
     hosts+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
   done
   [ -n "$machines" ] || return 0
-  in_stack "$id" init -input=false -no-color > /dev/null
+  with_progress "$tf init" init_stack "$id"
   make_plan "$id" "${targets[@]}" > /dev/null || fail "$id differs from the program, or its plan failed. Run apply.sh first"
   echo "{\"resource\": {\"$machine_type\": {$machines}}}" > "$folder/$id/$override"
   make_plan "$id" "${targets[@]}" > /dev/null || status=$?
@@ -382,7 +437,7 @@ apply_stack() {
   destroy="$destroy $lets_go"
   shift 3
   echo "== $id"
-  in_stack "$id" init -input=false -no-color > /dev/null
+  with_progress "$tf init" init_stack "$id"
   if [ -n "$replace" ]; then
     replace_machine "$id" "$address"
     clean_up

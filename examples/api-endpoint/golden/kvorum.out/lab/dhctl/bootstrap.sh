@@ -310,12 +310,42 @@ container=kvorum-dhctl-${state##*/}
 kept=$HOME/.kvorum/addresses/$local_name
 
 fail() {
-  printf 'bootstrap.sh: %s\n' "$@" >&2
+  echo "bootstrap.sh: $*" >&2
   exit 1
+}
+# repeat_progress SUBJECT: ends at its first line of input, or with the script. It is detached, so `wait` ignores it.
+repeat_progress() {
+  local seconds=0 interval=${KVORUM_PROGRESS_SECONDS:-15}
+  until read -rt "$interval" _; do
+    if [ $? -le 128 ] || ! kill -0 $$ 2> /dev/null; then return; fi
+    seconds=$((seconds + interval))
+    print_progress "$1" "$seconds" || true
+  done
+}
+# with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
+# 15 seconds. Of nested calls, only the outermost reports.
+with_progress() {
+  local status is_nested=${reports_progress-}
+  local reports_progress=yes
+  if [ -n "$is_nested" ]; then
+    "${@:2}"
+    return
+  fi
+  {
+    "${@:2}"
+    status=$?
+    (echo >&6) 2> /dev/null || true
+  } 6> >(repeat_progress "$1" <&0 9>&- &)
+  return "$status"
+}
+print_progress() {
+  echo "      waiting for $1 ($2 s)"
 }
 warn() { echo "warning: $1" >&2; }
 stop_on_problems() {
-  if [ ${#problems[@]} -gt 0 ]; then fail "${problems[@]}"; fi
+  if [ ${#problems[@]} = 0 ]; then return; fi
+  printf 'bootstrap.sh: %s\n' "${problems[@]}" >&2
+  exit 1
 }
 
 # --- The installer container
@@ -665,10 +695,13 @@ verify_finished() {
   if [ -n "$prefix" ]; then
     cleanup="In the console of the cloud, delete the machines, disks, addresses and networks whose names start with $prefix"
   fi
-  fail 'an earlier run has marked the installation as finished, but dhctl has left no proof of that, and Deckhouse does not answer.' \
-    'If the cluster works, make it reachable (login in the program, or KUBECONFIG in a cloud), and run this again.' \
-    "Otherwise dhctl was interrupted and has deleted its state, so it can neither continue nor abort. $cleanup." \
+  problems+=(
+    'an earlier run has marked the installation as finished, but dhctl has left no proof of that, and Deckhouse does not answer.'
+    'If the cluster works, make it reachable (login in the program, or KUBECONFIG in a cloud), and run this again.'
+    "Otherwise dhctl was interrupted and has deleted its state, so it can neither continue nor abort. $cleanup."
     "To install again after that, remove $state"
+  )
+  stop_on_problems
 }
 
 # Whether the first master of a finished installation has been reinstalled since.
@@ -687,13 +720,14 @@ check_not_created() {
   fi
 }
 
+read_exit_code() { status=$("${docker[@]}" wait "$container"); }
 # A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
 wait_for_container() {
   local status
   status=$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null) || return 0
   if [ "$status" = running ]; then echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"; fi
   [[ $status =~ ^(running|exited|stopped)$ ]] || return 0
-  status=$("${docker[@]}" wait "$container") || fail "cannot wait for the container $container"
+  with_progress "the container $container" read_exit_code || fail "cannot wait for the container $container"
   # The signal that made dhctl delete its state may have stopped the script of version 0.3.0, too.
   if [[ $status = 0 && -e $state && ! -e $state/own-mount ]] && ! has_begun && ! has_tombstone; then
     touch "$state/finished"
@@ -730,7 +764,8 @@ install() {
   local outcome='dhctl was interrupted. Run this again: it continues.'
   run_dhctl bootstrap || outcome='dhctl has failed. Fix the problem that it reports, and run this again: it continues.'
   if has_tombstone; then return; fi
-  fail "$outcome" "To start over, run \`$(quote_words "$0" --abort)\` (dhctl bootstrap-phase abort). That is also needed after an edit of config.yml, once the API server runs: dhctl then repeats its check for free ports."
+  problems+=("$outcome" "To start over, run \`$(quote_words "$0" --abort)\` (dhctl bootstrap-phase abort). That is also needed after an edit of config.yml, once the API server runs: dhctl then repeats its check for free ports.")
+  stop_on_problems
 }
 
 reject_abort() { fail 'the installation has finished, so only "dhctl destroy" can delete the cluster'; }
@@ -786,7 +821,7 @@ mount "$here/config.yml" /config/config.yml ro
 # dhctl empties its temporary directory when it gets a signal, so the state has a mount of its own.
 mount "$state/cache" /state
 if [ -n "$needs_verbose" ]; then flags+=(--verbose); fi
-probe_hosts
+with_progress 'the host checks' probe_hosts
 choose_login
 if [ -n "$asks_password" ]; then
   if [ ! -t 0 ]; then problems+=('dhctl before 1.76 asks for the sudo password. Run this on a terminal'); fi

@@ -620,7 +620,7 @@ in_russian() {
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
-    '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
+    '      This cannot be undone. Type %s to continue:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:') printf '%s\n' '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:' ;;
@@ -666,9 +666,34 @@ in_russian() {
 
 # --- this run
 
-take_lock="exec 9>> /run/kvorum.lock
-if flock -n 9; then
-  echo $$ $HOSTNAME $operation > /run/kvorum.lock
+# read_answer PROMPT: reads a line into `reply`. Fails at the end of the input.
+read_answer() {
+  local status=0
+  reply=''
+  printf '%s ' "$1"
+  read -r reply || status=$?
+  # Only a terminal echoes the line break.
+  if [ ! -t 0 ] || [ "$status" != 0 ]; then echo; fi
+  [ "$status" = 0 ] || [ -n "$reply" ]
+}
+# ask_to_type WORD [TRANSLATED_PROMPT]: the confirmation for what cannot be undone.
+ask_to_type() {
+  local reply
+  read_answer "${2:-Type $1 to continue:}" && [ "$reply" = "$1" ]
+}
+# take_lock PATH OWNER [SECONDS_TO_WAIT]: locks a file, or a FOLDER/, for as long as any process has descriptor 9 open.
+# Returns 1 if it is locked already, and 2 if it cannot be opened. Hosts also run it in `sh -c`, so it has no single quotes.
+take_lock() {
+  case $1 in */) exec 9< "$1" ;; *) exec 9>> "$1" ;; esac || return 2
+  if command -v flock > /dev/null; then
+    if [ -n "${3-}" ]; then flock -w "$3" 9; else flock -n 9; fi || return 1
+  else
+    perl -MFcntl=:flock -e "flock(STDIN, LOCK_EX | LOCK_NB) or exit 1" <&9 || return 1
+  fi
+  [ -d "$1" ] || echo "$2" > "$1" || true
+}
+lock_command="$(declare -f take_lock)
+if take_lock /run/kvorum.lock \"$$ $HOSTNAME $operation\"; then
   if [ ! -s /var/lib/kvorum/format ]; then mkdir -p /var/lib/kvorum; echo format 1 > /var/lib/kvorum/format; fi
   echo held
   exec cat
@@ -682,9 +707,9 @@ report() {
   say "$*"
   say "      $*" >&8
 }
-# refuse WHY: nothing was changed. An option is wrong, or somebody else is at work.
+# refuse REASON: stops before anything is changed, for example because an option is invalid.
 refuse() {
-  say "$operation: $*" >&2
+  echo "$operation: $*" >&2
   exit 10
 }
 # answer COMMAND...: yes, when it succeeds.
@@ -743,7 +768,7 @@ hold() {
   while :; do
     : > "$lock"
     # The lock lives as long as its connection, which this shell keeps open and never writes to.
-    exec {connection}> >({ in_time=() && remote "$1" "$take_lock" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
+    exec {connection}> >({ in_time=() && remote "$1" "$lock_command" > "$lock" || echo gone >> "$lock"; } 2> /dev/null)
     until [ -s "$lock" ]; do sleep 0.05; done
     read -r state pid machine what < "$lock"
     if [ "$state" = held ]; then return; fi
@@ -816,12 +841,9 @@ run() {
 }
 # confirm PHRASE: the operator types it, or the run ends.
 confirm() {
-  local typed=''
   # kvorum restore asks before it installs the masters.
   if [ "${KVORUM_CONFIRMED-}" = "$1" ]; then return; fi
-  tell '      This cannot be undone. Type %s to go on:' "$1"
-  read -r typed <&7 || true
-  if [ "$typed" != "$1" ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
+  ask_to_type "$1" "$(tell '      This cannot be undone. Type %s to continue:' "$1")" <&7 || give_up 30 "$(tell 'It was not confirmed.')"
 }
 # show_failure OUTPUT SECONDS_LEFT: reports a failed attempt. A failure that repeats is shown with its output, twice a minute.
 show_failure() {

@@ -89,6 +89,60 @@ fail() {
   echo "apply.sh: $*" >&2
   exit 10
 }
+# read_answer PROMPT: reads a line into `reply`. Fails at the end of the input.
+read_answer() {
+  local status=0
+  reply=''
+  printf '%s ' "$1"
+  read -r reply || status=$?
+  # Only a terminal echoes the line break.
+  if [ ! -t 0 ] || [ "$status" != 0 ]; then echo; fi
+  [ "$status" = 0 ] || [ -n "$reply" ]
+}
+# ask_to_type WORD [TRANSLATED_PROMPT]: the confirmation for what cannot be undone.
+ask_to_type() {
+  local reply
+  read_answer "${2:-Type $1 to continue:}" && [ "$reply" = "$1" ]
+}
+# take_lock PATH OWNER [SECONDS_TO_WAIT]: locks a file, or a FOLDER/, for as long as any process has descriptor 9 open.
+# Returns 1 if it is locked already, and 2 if it cannot be opened. Hosts also run it in `sh -c`, so it has no single quotes.
+take_lock() {
+  case $1 in */) exec 9< "$1" ;; *) exec 9>> "$1" ;; esac || return 2
+  if command -v flock > /dev/null; then
+    if [ -n "${3-}" ]; then flock -w "$3" 9; else flock -n 9; fi || return 1
+  else
+    perl -MFcntl=:flock -e "flock(STDIN, LOCK_EX | LOCK_NB) or exit 1" <&9 || return 1
+  fi
+  [ -d "$1" ] || echo "$2" > "$1" || true
+}
+# repeat_progress SUBJECT: ends at its first line of input, or with the script. It is detached, so `wait` ignores it.
+repeat_progress() {
+  local seconds=0 interval=${KVORUM_PROGRESS_SECONDS:-15}
+  until read -rt "$interval" _; do
+    if [ $? -le 128 ] || ! kill -0 $$ 2> /dev/null; then return; fi
+    seconds=$((seconds + interval))
+    print_progress "$1" "$seconds" || true
+  done
+}
+# with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
+# 15 seconds. Of nested calls, only the outermost reports.
+with_progress() {
+  local status is_nested=${reports_progress-}
+  local reports_progress=yes
+  if [ -n "$is_nested" ]; then
+    "${@:2}"
+    return
+  fi
+  {
+    "${@:2}"
+    status=$?
+    (echo >&6) 2> /dev/null || true
+  } 6> >(repeat_progress "$1" <&0 9>&- &)
+  return "$status"
+}
+print_progress() {
+  echo "      waiting for $1 ($2 s)"
+}
 # has LINE LINES
 has() {
   [[ $'\n'$2$'\n' == *$'\n'"$1"$'\n'* ]]
@@ -250,7 +304,7 @@ declare -A stage=() power=() definition=()
 
 # on HYPERVISOR ARGUMENT...
 on() {
-  "${virsh[@]}" --quiet --connect "${uri[$1]}" "${@:2}" 8<&-
+  "${virsh[@]}" --quiet --connect "${uri[$1]}" "${@:2}" 9<&-
 }
 # recorded ATTRIBUTE HOST HYPERVISOR: a value in the metadata of a domain.
 recorded() {
@@ -673,8 +727,8 @@ if [ -e "$here/ca.crt" ]; then
   grep -q 'BEGIN CERTIFICATE' "$here/ca.crt" || fail 'this is a preview, with placeholders for secrets. Use the output of a real synth'
   identity=$(tr -d ' \r\n' < "$here/ca.crt" | sha 256)
 fi
-exec 7<&0 < /dev/null 8< "$here"
-if [ -z "$check" ] && command -v flock > /dev/null; then flock --nonblock 8 || fail 'another apply.sh is running in this folder'; fi
+exec 7<&0 < /dev/null
+if [ -z "$check" ] && command -v flock > /dev/null; then take_lock "$here/" apply.sh || fail 'another apply.sh is running in this folder'; fi
 
 # An unpacked image may be too large for /tmp.
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/kvorum.XXXXXX")
@@ -687,7 +741,7 @@ if [ "$check" = access ]; then
   stop_on_obstacles
   exit_code=0 && exit
 fi
-survey
+with_progress 'the hypervisors' survey
 if [ "$check" = hypervisors ]; then
   for at in ${nat_network:+"${hypervisors[@]}"}; do
     has "$nat_network" "$(on "$at" net-list --name | tr -d ' ')" || obstacle "$at has no active network $nat_network. Run prepare-hypervisor.sh there"
@@ -708,7 +762,7 @@ if [ "$task" = create ] && [ -z "$only" ]; then
 fi
 if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
 stop_on_obstacles
-if [ -n "$needs_image" ]; then provide_image; fi
+if [ -n "$needs_image" ]; then with_progress 'the image' provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then
   echo 'Nothing to do.'
@@ -717,9 +771,8 @@ elif [ -n "$check" ] || [ ${#doomed[@]} -gt 0 ]; then
 fi
 if [ -z "$check" ]; then
   for host in "${doomed[@]}"; do
-    echo "This cannot be undone. Type $host to destroy its machine:"
-    read -r typed <&7 || true
-    if [ "$typed" != "$host" ]; then exit_code=30 && fail 'it was not confirmed'; fi
+    echo "This cannot be undone. The machine of $host will be destroyed."
+    if ! ask_to_type "$host" <&7; then exit_code=30 && fail 'it was not confirmed'; fi
     # The answer may have taken hours.
     if [ "${role[$host]-}" = master ] && [ "$task" != prune ]; then check_spare "$host"; fi
     if [ ${#obstacles[@]} -gt 0 ]; then fail "${obstacles[0]}"; fi
@@ -727,7 +780,8 @@ if [ -z "$check" ]; then
   exit_code=20
   for i in "${!actions[@]}"; do
     echo "      ${titles[i]}"
-    ${actions[i]}
+    read -ra action <<< "${actions[i]}"
+    with_progress "the step \"${titles[i]}\"" "${action[@]}"
   done
   if [ -n "$is_starting" ] && [ "$setup" = ignition ]; then has_keys=yes; fi
   if [ -n "$is_starting" ] && [ "$setup" = installer ]; then echo "Next, once the machines answer on SSH: $here/../hosts/apply.sh"; fi

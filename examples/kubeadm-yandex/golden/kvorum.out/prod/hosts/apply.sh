@@ -63,13 +63,73 @@ host_path=$binary_directory:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/s
 work=$(mktemp -d)
 trap 'jobs -p | xargs kill 2> /dev/null || true; rm -rf "$work"' EXIT
 
+# run_installer HOST MODE OPTION...
+run_installer() { on "$@" ${KVORUM_WAIT:+"--wait=$KVORUM_WAIT"} < "hosts/$1/install.sh"; }
+
+reject() {
+  echo "$*" >&2
+  exit 64
+}
+# take_lock PATH OWNER [SECONDS_TO_WAIT]: locks a file, or a FOLDER/, for as long as any process has descriptor 9 open.
+# Returns 1 if it is locked already, and 2 if it cannot be opened. Hosts also run it in `sh -c`, so it has no single quotes.
+take_lock() {
+  case $1 in */) exec 9< "$1" ;; *) exec 9>> "$1" ;; esac || return 2
+  if command -v flock > /dev/null; then
+    if [ -n "${3-}" ]; then flock -w "$3" 9; else flock -n 9; fi || return 1
+  else
+    perl -MFcntl=:flock -e "flock(STDIN, LOCK_EX | LOCK_NB) or exit 1" <&9 || return 1
+  fi
+  [ -d "$1" ] || echo "$2" > "$1" || true
+}
+# runbook_command NAME [FOLDER]: the command that starts a runbook. `kvorum` sets KVORUM_RUN.
+runbook_command() {
+  if [ -n "${KVORUM_RUN-}" ]; then echo "$KVORUM_RUN $1"; else echo "${2:-.}/$1.sh"; fi
+}
 fail() {
   echo "$*" >&2
   exit 1
 }
 
-# run_installer HOST MODE OPTION...
-run_installer() { on "$@" ${KVORUM_WAIT:+"--wait=$KVORUM_WAIT"} < "hosts/$1/install.sh"; }
+# read_answer PROMPT: reads a line into `reply`. Fails at the end of the input.
+read_answer() {
+  local status=0
+  reply=''
+  printf '%s ' "$1"
+  read -r reply || status=$?
+  # Only a terminal echoes the line break.
+  if [ ! -t 0 ] || [ "$status" != 0 ]; then echo; fi
+  [ "$status" = 0 ] || [ -n "$reply" ]
+}
+# ask_yes_no QUESTION
+ask_yes_no() {
+  local reply
+  read_answer "$1 [y/N]" && [[ $reply = [yY]* ]]
+}
+# repeat_progress SUBJECT: ends at its first line of input, or with the script. It is detached, so `wait` ignores it.
+repeat_progress() {
+  local seconds=0 interval=${KVORUM_PROGRESS_SECONDS:-15}
+  until read -rt "$interval" _; do
+    if [ $? -le 128 ] || ! kill -0 $$ 2> /dev/null; then return; fi
+    seconds=$((seconds + interval))
+    print_progress "$1" "$seconds" || true
+  done
+}
+# with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
+# 15 seconds. Of nested calls, only the outermost reports.
+with_progress() {
+  local status is_nested=${reports_progress-}
+  local reports_progress=yes
+  if [ -n "$is_nested" ]; then
+    "${@:2}"
+    return
+  fi
+  {
+    "${@:2}"
+    status=$?
+    (echo >&6) 2> /dev/null || true
+  } 6> >(repeat_progress "$1" <&0 9>&- &)
+  return "$status"
+}
 
 # --- SSH
 
@@ -251,6 +311,7 @@ ssh_reason() {
     echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
   fi
 }
+
 # --- hosts
 
 # An installation takes as long as it takes. Only the checks have time limits.
@@ -273,14 +334,25 @@ kube() { call "$control" run_kubectl "$@"; }
 
 # in_parallel FUNCTION HOST...: each call prints to $work/HOST.FUNCTION, and leaves its exit code in $work/HOST.FUNCTION.code.
 in_parallel() {
-  local claims running=()
+  local host claims running=() step_name=$1 step_hosts=("${@:2}")
   [ $# != 1 ] || return 0
+  for host in "${@:2}"; do [ ! -e "$work/$host.$1.code" ] || rm "$work/$host.$1.code"; done
   claims=$(mktemp -d "$work/claims.XXXXXX")
   while ((${#running[@]} < MAX_PARALLEL && ${#running[@]} < $# - 1)); do
     call_unclaimed "$claims" "$@" < /dev/null &
     running+=($!)
   done
-  wait "${running[@]}"
+  with_progress "the step \"$1\"" wait "${running[@]}"
+}
+
+is_quiet=false
+# print_progress SUBJECT SECONDS: during `in_parallel`, it also names the hosts that have not finished.
+print_progress() {
+  local host pending=()
+  ! $is_quiet || return 0
+  for host in "${step_hosts[@]}"; do [ -s "$work/$host.$step_name.code" ] || pending+=("$host"); done
+  if ((${#pending[@]} > 5)); then pending=("${#pending[@]} hosts"); fi
+  echo "Waiting for $1${pending:+ on ${pending[*]}} ($2 s)"
 }
 
 # call_unclaimed FOLDER FUNCTION HOST...: a process takes the next host that no other has taken, so a slow host holds up no others.
@@ -315,7 +387,6 @@ last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${addre
 # run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one. The exit code 124 is a timeout.
 run_step() {
   local host failed=() late=() stops_at_failure=true
-  for host in "${@:3}"; do [ ! -e "$work/$host.$1.code" ] || rm "$work/$host.$1.code"; done
   in_parallel "$1" "${@:3}"
   for host in "${@:3}"; do
     [ -e "$work/$host.$1.code" ] || continue
@@ -348,9 +419,9 @@ silent_hosts() {
   done
 }
 
-# verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
-verify_host_keys() {
-  local host answer silent reported='' unknown=()
+# wait_for_boot HOST...
+wait_for_boot() {
+  local silent reported=''
   in_parallel connect "$@"
   while ((SECONDS < boot_seconds)) && silent=$(silent_hosts "$@") && [ -n "$silent" ]; do
     [ "$silent" = "$reported" ] || echo "Waiting for these hosts to boot: ${silent//$'\n'/ }"
@@ -358,6 +429,12 @@ verify_host_keys() {
     sleep 3
     in_parallel connect "$@"
   done
+}
+
+# verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
+verify_host_keys() {
+  local host answer unknown=()
+  with_progress 'the hosts to answer over SSH' wait_for_boot "$@"
   for host; do
     if succeeded connect "$host"; then continue; fi
     if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then problems+=("$host: $(last_line connect "$host")"); fi
@@ -369,8 +446,7 @@ verify_host_keys() {
   for host in "${unknown[@]}"; do echo "  $host ${address[$host]} $(fingerprint < "$work/$host.connect")"; done
   if [ "${KVORUM_ACCEPT_HOST_KEYS-}" != 1 ]; then
     [ -t 0 ] || fail 'Nothing was changed. Run this on a terminal, or with --accept-host-keys.'
-    read -rp 'Trust these keys? [y/N] ' answer
-    [[ $answer = [yY]* ]] || fail 'Nothing was changed.'
+    ask_yes_no 'Trust these keys?' || fail 'Nothing was changed.'
   fi
   for host in "${unknown[@]}"; do
     # A failed login is reported with the other problems.
@@ -450,7 +526,29 @@ is_selected() { contains "$1" "${selected[@]}"; }
 # The runbooks that the last synth has found necessary, by comparing the program with the lock.
 pending_runbooks() { sed -n '/^  "runbooks": {$/,/^  }/s/^    "\([a-z-]*\)": .*/\1/p' plan.json 2> /dev/null || true; }
 
+# add_warnings HOST: keeps each line of standard input for `print_warnings`.
+add_warnings() {
+  local line
+  while read -r line; do echo "$1 $line"; done >> "$work/warnings"
+}
+
+# Prints each warning once, with all of its hosts. The runs of one `kvorum apply` share the list of printed warnings.
+print_warnings() {
+  local printed=${KVORUM_RUN_FOLDER:-$work}/printed-warnings
+  [ -s "$work/warnings" ] || return 0
+  : >> "$printed"
+  awk '
+    seen[$0]++ || FILENAME == ARGV[1] { next }
+    { text = substr($0, length($1) + 2) }
+    text in hosts { hosts[text] = hosts[text] ", " $1; next }
+    { hosts[text] = $1; texts[++count] = text }
+    END { for (i = 1; i <= count; i++) print "warning: " hosts[texts[i]] ": " texts[i] }' "$printed" "$work/warnings"
+  cat "$work/warnings" >> "$printed"
+  : > "$work/warnings"
+}
+
 stop_on_problems() {
+  print_warnings
   [ ${#problems[@]} != 0 ] || return 0
   printf 'error: %s\n' "${problems[@]}" >&2
   fail 'Nothing was changed.'
@@ -501,7 +599,7 @@ check_state() {
   local line
   check_reachable "$1" || return 0
   while read -r line; do problems+=("$1: $line"); done < <(fact "$1" problem)
-  fact "$1" warning | sed "s/^/warning: $1: /"
+  fact "$1" warning | add_warnings "$1"
 }
 
 # is_validated HOST: `kvorum apply` starts this script several times, and has a folder in which a run marks the hosts that have passed.
@@ -1022,7 +1120,7 @@ readonly MEMBER_CHECKS='clock cpu memory cgroups interface leftovers sysctl'
 readonly JOINING_CHECKS="$MEMBER_CHECKS firewall registry downloads apt docker containerd"
 readonly EMPTY_CHECKS="$JOINING_CHECKS system address ports"
 
-# validate_hosts HOST...: prints warnings, and adds to `problems`. It needs their states from `inspect_hosts`, and changes nothing.
+# validate_hosts HOST...: adds warnings and `problems`. It needs their states from `inspect_hosts`, and changes nothing.
 validate_hosts() {
   local host examined=() new_hosts=() witness='' has_members=false
   local -A checks_of=()
@@ -1064,6 +1162,7 @@ validate_installed_hosts() {
   for host; do checks_of[$host]=containerd; done
   in_parallel examine "$@"
   for host; do report_findings "$host"; done
+  print_warnings
 }
 
 # examine HOST: runs the checks that the caller has put into `checks_of`.
@@ -1103,8 +1202,8 @@ list_peers() {
 
 # add_finding HOST LEVEL CHECK MESSAGE
 add_finding() {
-  local text="$1: $4 [skipChecks: $3]"
-  if [ "$2" = fail ]; then problems+=("$text"); else echo "warning: $text"; fi
+  local text="$4 [skipChecks: $3]"
+  if [ "$2" = fail ]; then problems+=("$1: $text"); else add_warnings "$1" <<< "$text"; fi
 }
 
 # report_findings HOST: interprets what `examine` has written.
@@ -1269,7 +1368,7 @@ prepare_resolver() {
   ! $sets_resolver_path || return 0
   for host; do
     [ "$(fact "$host" systemd-resolved)" = absent ] || continue
-    retry call "$control" unset_resolver_path || fail "$control: cannot change the ConfigMap kubelet-config for $host. See runbooks/status.sh"
+    retry call "$control" unset_resolver_path || fail "$control: cannot change the ConfigMap kubelet-config for $host. See $(runbook_command status runbooks)"
     return
   done
 }
@@ -1290,7 +1389,7 @@ join_hosts() {
   [ $# != 0 ] || return 0
   prepare_resolver "$@"
   discovery=$(call "$control" create_discovery $((60 + $# + ${KVORUM_WAIT:-0} / 60))) || true
-  [[ $discovery =~ token:\ ([a-z0-9]{6})\.[a-z0-9]{16} ]] || fail "$control: cannot create a bootstrap token. See runbooks/status.sh"
+  [[ $discovery =~ token:\ ([a-z0-9]{6})\.[a-z0-9]{16} ]] || fail "$control: cannot create a bootstrap token. See $(runbook_command status runbooks)"
   token=${BASH_REMATCH[1]}
   for host; do
     if is_master "$host"; then run_step join joined "$host"; else new_workers+=("$host"); fi
@@ -1316,13 +1415,9 @@ spread_coredns() {
     kube --namespace kube-system rollout status deployment/coredns "--timeout=${ready_seconds}s" > /dev/null
 }
 
-# wait_until_ready HOST...
-wait_until_ready() {
+# wait_for_nodes HOST...
+wait_for_nodes() {
   local error deadline=$((SECONDS + ready_seconds))
-  if ! $has_network; then
-    echo 'The hosts have joined. They become Ready once you have installed a Pod network.'
-    return
-  fi
   # kubeadm join can end before the kubelet has registered its Node, and kubectl does not wait for a missing object.
   until error=$(kube wait --for=condition=Ready "--timeout=${ready_seconds}s" "${@/#/node/}" 2>&1 > /dev/null); do
     if [[ $error != *'(NotFound)'* ]] || ((SECONDS > deadline)); then
@@ -1332,7 +1427,16 @@ wait_until_ready() {
     fi
     sleep 1
   done
-  if $has_coredns && ! spread_coredns; then
+}
+
+# wait_until_ready HOST...
+wait_until_ready() {
+  if ! $has_network; then
+    echo 'The hosts have joined. They become Ready once you have installed a Pod network.'
+    return
+  fi
+  with_progress 'the nodes to become Ready' wait_for_nodes "$@"
+  if $has_coredns && ! with_progress CoreDNS spread_coredns; then
     kube --namespace kube-system get pods --selector k8s-app=kube-dns --output wide >&2 || true
     kube --namespace kube-system logs --selector k8s-app=kube-dns --tail 2 --prefix >&2 || true
     time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."
@@ -1391,7 +1495,7 @@ pull_images() {
 # create_cluster FIRST_MASTER OTHER_HOST...
 create_cluster() {
   $has_installer || run_step pause 'waits for its turn' "${@:2}"
-  if $pulls_images; then in_parallel pull_images "${@:2}" & fi
+  if $pulls_images; then is_quiet=true in_parallel pull_images "${@:2}" & fi
   run_step init 'created the cluster' "$1"
   wait
   control=$1
@@ -1405,7 +1509,8 @@ apply_network() {
   local manifest=
   $has_network || return 0
   [ -n "$network_path" ] || manifest=$(< create/network.yaml)
-  retry call "$control" apply_manifest "$network_path" "$manifest" || fail "$control: cannot apply the manifest of the Pod network."
+  with_progress 'the Pod network to be applied' retry call "$control" apply_manifest "$network_path" "$manifest" ||
+    fail "$control: cannot apply the manifest of the Pod network. Fix the cause, and run the same command again."
 }
 
 # An earlier run may have been interrupted before these steps.
@@ -1568,7 +1673,7 @@ plan_updates() {
   unfinished_hosts=() changed_workers=() changed_masters=()
   compare_hosts "$@"
   for host; do
-    sed -n "s/^warning: /warning: $host: /p" "$work/$host.compare"
+    sed -n 's/^warning: //p' "$work/$host.compare" | add_warnings "$host"
     check_protected "$host"
     if [ -n "$(fact "$host" update)" ]; then
       unfinished_hosts+=("$host")
@@ -1583,11 +1688,9 @@ plan_updates() {
   done
 }
 
-# take_lock OWNER: runs on a master, and holds the lock of the runbooks until the connection ends.
-take_lock() {
-  exec 9>> /run/kvorum.lock
-  flock --timeout 10 9 || { echo "lock busy: $(cat /run/kvorum.lock)" && exit; }
-  echo "$1" > /run/kvorum.lock
+# hold_lock OWNER: runs on a master, and holds the lock of the runbooks until the connection ends.
+hold_lock() {
+  take_lock /run/kvorum.lock "$1" 10 || { echo "lock busy: $(cat /run/kvorum.lock)" && exit; }
   echo 'lock held'
   exec cat
 }
@@ -1599,7 +1702,7 @@ lock_masters() {
     [ "${state[$host]}" = member ] || continue
     : > "$work/$host.lock"
     exec {connection}> >(on "$host" > "$work/$host.lock" 2> /dev/null || true; echo 'lock lost' 2> /dev/null >> "$work/$host.lock")
-    printf '%s\n' "$(declare -f take_lock)" "take_lock $(printf %q "$$ $HOSTNAME apply.sh")" >&"$connection"
+    printf '%s\n' "$(declare -f take_lock hold_lock)" "hold_lock $(printf %q "$$ $HOSTNAME apply.sh")" >&"$connection"
     until answer=$(grep -m 1 '^lock ' "$work/$host.lock"); do sleep 0.05; done
     [ "$answer" = 'lock held' ] || fail "$host: another apply.sh or a runbook may be running ($answer). No member was changed."
   done
@@ -1671,7 +1774,7 @@ update() {
   if is_master "$1"; then
     for host in "${masters[@]}"; do others+=("${address[$host]}"); done
     call "$1" check_other_masters "${address[$1]}" "${others[@]}" ||
-      fail 'Changing this master could break etcd quorum. Run runbooks/status.sh.'
+      fail "Changing this master could break etcd quorum. Run $(runbook_command status runbooks)."
   fi
   mapfile -t items < "$work/$1.items"
   call "$1" begin_update "${items[@]}"
@@ -1802,11 +1905,6 @@ step_kubelet() { upgrade_binaries kubelet kubectl; }
 
 # --- the run
 
-reject() {
-  echo "$*" >&2
-  exit 64
-}
-
 parse_arguments() {
   selected=() only_check=false may_create=false action=apply runbook_step=
   while [ $# != 0 ]; do
@@ -1921,4 +2019,6 @@ cd "$(dirname "$0")/$cluster_directory"
 read_logins .
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
 ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1) # GNU only, with a fallback
+# Programs read the output of these actions.
+if [[ $action = list_changes || -n $runbook_step ]]; then is_quiet=true; fi
 "$action"

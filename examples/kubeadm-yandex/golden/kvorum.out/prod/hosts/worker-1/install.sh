@@ -821,6 +821,18 @@ fail() {
   exit 1
 }
 
+# take_lock PATH OWNER [SECONDS_TO_WAIT]: locks a file, or a FOLDER/, for as long as any process has descriptor 9 open.
+# Returns 1 if it is locked already, and 2 if it cannot be opened. Hosts also run it in `sh -c`, so it has no single quotes.
+take_lock() {
+  case $1 in */) exec 9< "$1" ;; *) exec 9>> "$1" ;; esac || return 2
+  if command -v flock > /dev/null; then
+    if [ -n "${3-}" ]; then flock -w "$3" 9; else flock -n 9; fi || return 1
+  else
+    perl -MFcntl=:flock -e "flock(STDIN, LOCK_EX | LOCK_NB) or exit 1" <&9 || return 1
+  fi
+  [ -d "$1" ] || echo "$2" > "$1" || true
+}
+
 # time_out SECONDS REASON
 time_out() { fail "timed out after $1 s, and --wait allows more: $2"; }
 
@@ -1084,8 +1096,7 @@ main() {
   parse_arguments "$@"
   if [ "$mode" = install ]; then
     # The installer of an interrupted run may still be at work.
-    exec 9> /run/kvorum-install.lock
-    flock --timeout "$installer_lock_seconds" 9 || time_out "$installer_lock_seconds" 'another installer is still running'
+    take_lock /run/kvorum-install.lock $$ "$installer_lock_seconds" || time_out "$installer_lock_seconds" 'another installer is still running'
     keep_record
   fi
   read_origins

@@ -1,0 +1,77 @@
+# How every generated script fails, prompts, locks and reports progress. A script includes only the functions that it calls.
+
+fail() {
+  echo "@prefix@$*" >&2
+  exit @code@
+}
+
+# read_answer PROMPT: reads a line into `reply`. Fails at the end of the input.
+read_answer() {
+  local status=0
+  reply=''
+  printf '%s ' "$1"
+  read -r reply || status=$?
+  # Only a terminal echoes the line break.
+  if [ ! -t 0 ] || [ "$status" != 0 ]; then echo; fi
+  [ "$status" = 0 ] || [ -n "$reply" ]
+}
+
+# ask_yes_no QUESTION
+ask_yes_no() {
+  local reply
+  read_answer "$1 [y/N]" && [[ $reply = [yY]* ]]
+}
+
+# ask_to_type WORD [TRANSLATED_PROMPT]: the confirmation for what cannot be undone.
+ask_to_type() {
+  local reply
+  read_answer "${2:-Type $1 to continue:}" && [ "$reply" = "$1" ]
+}
+
+# take_lock PATH OWNER [SECONDS_TO_WAIT]: locks a file, or a FOLDER/, for as long as any process has descriptor 9 open.
+# Returns 1 if it is locked already, and 2 if it cannot be opened. Hosts also run it in `sh -c`, so it has no single quotes.
+take_lock() {
+  case $1 in */) exec 9< "$1" ;; *) exec 9>> "$1" ;; esac || return 2
+  if command -v flock > /dev/null; then
+    if [ -n "${3-}" ]; then flock -w "$3" 9; else flock -n 9; fi || return 1
+  else
+    perl -MFcntl=:flock -e "flock(STDIN, LOCK_EX | LOCK_NB) or exit 1" <&9 || return 1
+  fi
+  [ -d "$1" ] || echo "$2" > "$1" || true
+}
+
+# with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
+# 15 seconds. Of nested calls, only the outermost reports.
+with_progress() {
+  local status is_nested=${reports_progress-}
+  local reports_progress=yes
+  if [ -n "$is_nested" ]; then
+    "${@:2}"
+    return
+  fi
+  {
+    "${@:2}"
+    status=$?
+    (echo >&6) 2> /dev/null || true
+  } 6> >(repeat_progress "$1" <&0 9>&- &)
+  return "$status"
+}
+
+# repeat_progress SUBJECT: ends at its first line of input, or with the script. It is detached, so `wait` ignores it.
+repeat_progress() {
+  local seconds=0 interval=${KVORUM_PROGRESS_SECONDS:-15}
+  until read -rt "$interval" _; do
+    if [ $? -le 128 ] || ! kill -0 $$ 2> /dev/null; then return; fi
+    seconds=$((seconds + interval))
+    print_progress "$1" "$seconds" || true
+  done
+}
+
+print_progress() {
+  echo "      waiting for $1 ($2 s)"
+}
+
+# runbook_command NAME [FOLDER]: the command that starts a runbook. `kvorum` sets KVORUM_RUN.
+runbook_command() {
+  if [ -n "${KVORUM_RUN-}" ]; then echo "$KVORUM_RUN $1"; else echo "${2:-.}/$1.sh"; fi
+}
