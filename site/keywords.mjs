@@ -6,7 +6,7 @@ export const KEYWORDS = {
   installation:
     'node cli npm npx package prerequisites nodejs version macos windows · утилита пакет версия зависимости',
   'existing-clusters':
-    'adopt running migrate brownfield legacy takeover kubespray lint validate · перенести миграция подключить взять под управление линтер валидация действующий живой',
+    'adopt running migrate brownfield legacy takeover kubespray lint validate · перенести миграция подключить взять под управление линтер валидация действующий живой уже есть',
   support:
     'supported versions compatibility matrix ipv6 dual stack arm production ready · поддерживаемые версии совместимость ограничения матрица',
   'start/kubeadm':
