@@ -11,11 +11,13 @@ echo yes
 HOST
 }
 
+# shellcheck disable=SC2154 # the restore sets restored
 unless_restored() {
   if [ -e "$restored" ]; then echo yes && return; fi
 }
 
 # A member that is not running has no connections, even while API servers run.
+# shellcheck disable=SC2154 # `on` sets host
 warn_if_stopped() {
   if ! runs_etcd; then echo "yes: warning: etcd is not running on $host, so this cannot be checked there. Make sure that every API server is stopped" && return; fi
 }
