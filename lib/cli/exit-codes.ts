@@ -14,7 +14,7 @@ export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
   ok: 'success; warnings may have been printed',
   failure: 'errors were found, or the command failed',
   differences:
-    '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects; `apply`: changes are left for a person',
+    '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects; `apply`, `destroy`: changes are left for a person',
   runbookNeeded: '`plan`: a change needs a runbook',
   notAsPlanned: '`status`, `verify`, `apply`, `restore`: a cluster has problems, or differs from the program',
   unknown:

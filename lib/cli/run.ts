@@ -15,6 +15,7 @@ import type * as Backup from './commands/backup';
 import type * as Butane from './commands/butane';
 import type * as Check from './commands/check';
 import type * as Completion from './commands/completion';
+import type * as Destroy from './commands/destroy';
 import type * as Diff from './commands/diff';
 import type * as Explain from './commands/explain';
 import type * as Graph from './commands/graph';
@@ -48,6 +49,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   backup: () => (require('./commands/backup') as typeof Backup).backup,
   run: () => (require('./commands/run') as typeof Run).runRunbook,
   restore: () => (require('./commands/restore') as typeof Restore).restore,
+  destroy: () => (require('./commands/destroy') as typeof Destroy).destroy,
   diff: () => (require('./commands/diff') as typeof Diff).diff,
   accept: () => (require('./commands/accept') as typeof Accept).accept,
   verify: () => (require('./commands/verify') as typeof Verify).verify,

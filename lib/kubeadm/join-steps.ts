@@ -2,6 +2,7 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterStep, StepCondition } from '../topology/cluster-step';
 import { applyObjectsStep } from './apply-step';
 import type { ClusterPlan } from './cluster-plan';
+import { hostsTeardown } from './destroy/teardown';
 import { applyScriptPath, createsMachines } from './installer/apply-script';
 import { hasApplyScript, usesInstaller } from './installer/installed-hosts';
 import { recordedNetwork } from './network/recorded-network';
@@ -13,7 +14,9 @@ const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30s'];
 export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
   const folder = `files/${context.folder}`;
   return [
-    ...(hasApplyScript(plan) ? scriptSteps(plan, folder) : [bootStep(plan, folder, nodesAreReady(plan))]),
+    ...(hasApplyScript(plan)
+      ? scriptSteps(plan, folder)
+      : [{ ...bootStep(plan, folder, nodesAreReady(plan)), _teardown: hostsTeardown(plan) }]),
     ...networkSteps(context, plan),
     applyObjectsStep(context),
   ];
@@ -55,6 +58,7 @@ function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] 
     needs: ['ssh'],
     delivers: 'host update',
     until: nodesAreReady(plan),
+    _teardown: hostsTeardown(plan),
   };
   return [
     ...(hasInstaller || createsMachines(plan) ? [] : [bootStep(plan, folder, booted)]),

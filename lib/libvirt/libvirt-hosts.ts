@@ -164,7 +164,7 @@ function nodeOptions(ofRole: LibvirtNodeOptions, own: LibvirtNodeOptions): Libvi
   return { ...mergeNodeOptions(ofRole, own), ...(taints && { taints }) };
 }
 
-function steps(folder: string, { os }: Settings): MachinePlan {
+function steps(folder: string, { os, prefix }: Settings): MachinePlan {
   const apply = { file: `${folder}/apply.sh` };
   // It has no `delivers`: a new machine is a change of the infrastructure, but joins only after that and its runbook.
   const erase: ClusterStep = {
@@ -190,6 +190,7 @@ function steps(folder: string, { os }: Settings): MachinePlan {
     delivers: 'stack',
     needs: ['curl'],
     check: [apply, '--check'],
+    _teardown: { type: 'machines', list: [apply, '--list-machines'], run: [apply, '--destroy', prefix] },
   };
   return { steps: [prepare, create], lastSteps: os.setup === 'ignition' ? [erase] : [] };
 }

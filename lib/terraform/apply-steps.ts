@@ -2,7 +2,7 @@ import { OutputFile } from '../core/output/output-file';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionPlan, MachinePlan } from '../roles/plans';
 import { recordedHosts } from '../roles/runbook-hosts';
-import type { ClusterStep, StepFile } from '../topology/cluster-step';
+import type { ClusterStep, StepFile, Teardown } from '../topology/cluster-step';
 import type { MachineResource } from './apply-script';
 import { applyScript } from './apply-script';
 import type { ClusterStack } from './cluster-stacks';
@@ -72,5 +72,20 @@ function applyStep(script: StepFile, stack: ClusterStack, isFirst: boolean, join
     ...(isFirst ? { check: [script, '--plan', '--only', id] } : {}),
     ...(master === undefined ? {} : { listMasters: [script, '--list-masters', '--only', id] }),
     ...(joinsAtBoot && master !== undefined ? { until } : {}),
+    _teardown: destroyStack(id),
+  };
+}
+
+function destroyStack(id: string): Teardown {
+  const folder = { file: `terraform/stacks/${id}` };
+  const unprotect = 's/"prevent_destroy": true/"prevent_destroy": false/';
+  return {
+    type: 'manual',
+    title: `Lift the protection of the stack ${id}, and destroy it`,
+    commands: [
+      ['sed', '-i.orig', unprotect, { file: `${folder.file}/cdk.tf.json` }],
+      ['terraform', { ...folder, option: '-chdir' }, 'init'],
+      ['terraform', { ...folder, option: '-chdir' }, 'destroy'],
+    ],
   };
 }

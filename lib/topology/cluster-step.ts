@@ -41,6 +41,41 @@ export interface StepCondition {
 export type StepDelivery = 'stack' | 'host update' | 'manifest' | 'network';
 
 /**
+ * kubeadm hosts that stay, and from which the cluster is removed.
+ *
+ * @internal
+ */
+export interface HostsTeardown {
+  readonly type: 'hosts';
+  /** Whether an installer can set them up again. Otherwise they must boot from their Ignition configs again. */
+  readonly hasInstaller: boolean;
+  /** The folder with kubeadm and kubectl. */
+  readonly binaries: string;
+  readonly criSocket: string;
+  /** The systemd units of the API endpoint, by the role of a host. */
+  readonly endpointUnits: Readonly<Record<string, readonly string[]>>;
+}
+
+/**
+ * How `kvorum destroy` reverts a step.
+ * - `machines`: `list` prints a line for each machine, and `run` destroys them with their disks.
+ * - `manual`: a person runs the commands.
+ *
+ * @internal
+ */
+export type Teardown =
+  | HostsTeardown
+  | { readonly type: 'machines'; readonly list: readonly StepWord[]; readonly run: readonly StepWord[] }
+  | { readonly type: 'manual'; readonly title: string; readonly commands: readonly (readonly TeardownWord[])[] };
+
+/**
+ * An argument. A file with an option is written as `OPTION=PATH`.
+ *
+ * @internal
+ */
+export type TeardownWord = string | (StepFile & { readonly option?: string });
+
+/**
  * Something to do with the output of a synth. Steps are data: arguments of commands, names of hosts and files. The
  * report contains them, and `kvorum apply` runs them.
  */
@@ -141,6 +176,8 @@ export interface ClusterStep {
    * @internal
    */
   readonly _needsObjects?: boolean;
+  /** @internal */
+  readonly _teardown?: Teardown;
 }
 
 const STEPS = Symbol.for('kvorum/ClusterSteps');

@@ -52,7 +52,7 @@ const REAL_PROGRAMS = [
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/etcd-backup',
-  'conformance/cli/(identity|node-counts|live-selectors)',
+  'conformance/cli/(identity|node-counts|live-selectors|destroy)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',
   // Leaks.

@@ -153,7 +153,7 @@ export class Journey {
     await waitForTraffic(this.lab, this.kubeconfig, nodes);
     expect(await this.reader.type('npx kvorum plan')).toContain('nothing changes');
     expect(await this.reader.type('kvorum.out/prod/apply.sh --check')).toContain('All hosts are up to date.');
-    expect(await this.reader.type('kvorum.out/prod/runbooks/status.sh')).toContain('No problems found');
+    expect(await this.reader.type('npx kvorum status')).toContain('No problems found');
   }
 
   /** Checks a flag that the hardened program has only from Kubernetes 1.34 on. */

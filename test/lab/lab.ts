@@ -1,5 +1,5 @@
 /** Hosts, a network and servers in namespaces of this machine. See README.md. */
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { CI_RELEASE } from '../judges/kubernetes/releases';
@@ -20,6 +20,7 @@ import { makeUsed, USED_CARDS } from './used-host';
 /** The disks cannot be on an overlay, which the temporary folder often is. */
 const LABS = process.env.KVORUM_LAB_DISKS || '/var/tmp/kvorum-lab';
 export const HALF_AN_HOUR = 1_800_000;
+const HOST_DISKS_GIB = 7;
 /** All hosts share the cores and the disk of one machine, so their etcd is slower than status.sh accepts by default. */
 export const THRESHOLDS = { KVORUM_SLOW_ETCD_MS: '5000' };
 
@@ -76,6 +77,7 @@ export class Lab {
   public async up(releases: readonly LabRelease[] = [CI_RELEASE]): Promise<void> {
     await this.down();
     write(join(this.folder, 'prefix'), this.network.prefix);
+    requireFreeSpace(this.folder);
     mkdirSync(this.home);
     await this.network.create();
     await this.ssh.setUp();
@@ -137,4 +139,12 @@ function checkedName(name: string): string {
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
     throw new Error(`"${name}" is not a name of lowercase letters, digits and "-"`);
   return name;
+}
+
+/** The hosts share this machine's disk, and a kubelet evicts its Pods once less than 15% of it is free. */
+function requireFreeSpace(folder: string): void {
+  const { bavail, blocks, bsize } = statfsSync(folder);
+  const [free, needed] = [(bavail * bsize) / 2 ** 30, (0.15 * blocks * bsize) / 2 ** 30 + HOST_DISKS_GIB];
+  if (free < needed)
+    throw new Error(`a lab needs ${Math.ceil(needed)} GiB free in ${folder}, which has ${Math.floor(free)}`);
 }

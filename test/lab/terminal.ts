@@ -13,11 +13,13 @@ import { inNamespace } from './network';
 /** What the operator does when the terminal shows a text: type a line, or something else, such as booting a host. */
 export type Reaction = readonly [shown: RegExp, reaction: string | (() => Promise<void>)];
 
+const COLOR = /\u001b\[[\d;]*m/g; // eslint-disable-line no-control-regex
+
 /** What is left of a line that progress messages have redrawn. */
 const asSeen = (line: string): string => stripVTControlCharacters(line.trimEnd().split('\r').at(-1)!);
 
 /**
- * Runs a bash script, and returns what the terminal has shown.
+ * Runs a bash script, and returns what the terminal has shown, without colors. The terminal has 80 columns.
  *
  * @param limits When the script counts as hung. Default: after half an hour, with or without output.
  * @throws if the script fails or hangs, or a reaction fails.
@@ -28,7 +30,7 @@ export async function runOnTerminal(
   reactions: readonly Reaction[],
   limits: Partial<TimeLimits> = {},
 ): Promise<string> {
-  const command = ['script', '--quiet', '--return', '--command', 'bash -c "$SCRIPT"', '/dev/null'];
+  const command = ['script', '--quiet', '--return', '--command', 'stty cols 80; bash -c "$SCRIPT"', '/dev/null'];
   const child = spawn('ip', inNamespace(lab.network.namespace, ...command), {
     env: { ...lab.environment, SHELL: '/bin/bash', SCRIPT: script },
     stdio: ['pipe', 'pipe', 'inherit'],
@@ -63,5 +65,5 @@ export async function runOnTerminal(
   // `script` exits with 0 when it is terminated.
   if (watchdog.reason !== undefined) throw new Error(`${watchdog.reason}:\n${lastLines}`);
   if (code !== 0) throw new Error(`exit code ${code}:\n${lastLines}`);
-  return shown;
+  return shown.replace(COLOR, '');
 }

@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import { constructsOf, markedClusters, membersOf } from '../../topology/cluster-mark';
-import type { ClusterStep, StepWord } from '../../topology/cluster-step';
+import type { ClusterStep, StepWord, Teardown } from '../../topology/cluster-step';
 import { stepsOf } from '../../topology/cluster-step';
 
 /** A step of a cluster in the report. */
@@ -28,6 +28,8 @@ export interface StepPhase extends Pick<
   readonly dependsOn: readonly string[];
   /** The condition that must be true before the next step. */
   readonly until: ClusterStep['until'];
+  /** @internal */
+  readonly teardown?: Teardown | undefined;
 }
 
 /** The steps of all clusters of an app, in their order. */
@@ -57,6 +59,7 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
     applies: applies.flatMap((path) => chartsAppliedWith(cluster, path)),
     dependsOn: after.map(pathOf),
     until,
+    teardown: step._teardown,
   };
 }
 

@@ -342,6 +342,29 @@ export const COMMANDS = {
       ...runOptions,
     },
   },
+  destroy: {
+    positionals: '[CLUSTER]',
+    summary: 'delete a kubeadm cluster that kvorum has installed, or what a failed creation has left',
+    details:
+      "It checks each host's identity, lists what goes, asks for the cluster's name, and takes a last backup. Then it removes the cluster " +
+      'from existing hosts, or its machines from libvirt, and its entry from the lock. Backups and secrets stay, and so do persistent volumes ' +
+      'on existing hosts. If it is interrupted, run it again. For Terraform and dhctl, it only prints the commands.',
+    options: {
+      confirm: { type: 'string', value: 'NAME', description: "the cluster's name, instead of typing it" },
+      'without-backup': { type: 'boolean', description: 'go on without asking if the last backup fails' },
+      'skip-host': {
+        type: 'string',
+        multiple: true,
+        value: 'NAME',
+        description: 'leave this host as it is, for example if it is lost',
+      },
+      'dry-run': { type: 'boolean', description: 'check the hosts and list what would go, and change nothing' },
+      yes: { type: 'boolean', short: 'y', description: 'has no effect: use --confirm' },
+      'accept-host-keys': runOptions['accept-host-keys'],
+      timeout: runOptions.timeout,
+      app,
+    },
+  },
   diff: {
     positionals: '[CLUSTER]',
     summary: 'show what an apply of the manifests would change, by reading the running cluster',

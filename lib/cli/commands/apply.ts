@@ -4,7 +4,7 @@ import type { ApplyOptions } from '../../tools/apply/apply-run';
 import { ApplyRun } from '../../tools/apply/apply-run';
 import { changeCluster } from '../../tools/apply/change-cluster';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
-import { idOf, synthesizeCluster } from '../../tools/apply/cluster-output';
+import { idOf, synthesizeAgain, synthesizeCluster } from '../../tools/apply/cluster-output';
 import { createOrAdopt, describeCreation } from '../../tools/apply/creation/create-cluster';
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
@@ -14,7 +14,6 @@ import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/appl
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
 import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { parseTimeout } from '../../tools/project/planned-apps';
-import type { Program } from '../../tools/project/program';
 import { requireProgram } from '../../tools/project/program';
 import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
 import { invocationOf } from '../../tools/system/invocation';
@@ -103,17 +102,6 @@ function describeRun(cluster: ClusterOutput, options: ApplyOptions, style: Termi
     steps +
     describeOpenRows(cluster.name, manual)
   );
-}
-
-/** The warnings of the program have been printed once, so its messages are shown only if it fails. */
-async function synthesizeAgain(program: Program, seconds: number, name: string, err: TextSink): Promise<ClusterOutput> {
-  const messages: string[] = [];
-  try {
-    return await synthesizeCluster(program, seconds, name, { write: (text) => messages.push(text) });
-  } catch (e) {
-    err.write(messages.join(''));
-    throw e;
-  }
 }
 
 function rejectSharedFiles({ name, sharedFiles }: ClusterOutput): void {

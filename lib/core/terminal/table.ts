@@ -58,7 +58,7 @@ function stackCells({ cells: [title = '', ...cells], color }: TableRow, width: n
   ];
 }
 
-/** Breaks a text into lines at spaces. A longer word stays whole, so that it can be copied. */
+/** Breaks a string into lines at spaces. A longer word stays whole, so that it can be copied. */
 export function wrapWords(text: string, width: number): readonly string[] {
   const [first = '', ...words] = text.split(' ');
   const lines = [first];

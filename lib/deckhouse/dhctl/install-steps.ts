@@ -9,6 +9,7 @@ import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import { hostsAfterDhctl } from '../nodes/cluster-hosts';
 import { joinsByScript } from '../nodes/managed-hosts';
 import { writeCheckNodesScript } from './check-nodes-script';
+import { abortInstallation, destroyWithDhctl } from './destroy-commands';
 import type { DhctlConfiguration } from './dhctl-configuration';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
@@ -35,6 +36,10 @@ export function installSteps(
       where: 'workstation',
       applies: [context.chart.node.path],
       delivers: 'manifest',
+      _teardown: destroyWithDhctl(
+        cluster,
+        plan.hosts.find(({ role }) => role === 'master'),
+      ),
     },
     ...(dhctl === undefined ? [] : waitForNodes(context, cluster, dhctl, plan)),
     ...byScript.map((host, i) => joinByScript(context, host, i)),
@@ -61,6 +66,7 @@ function bootstrap(
       run: [fileOf(script.path)],
       check: [fileOf(script.path), '--check'],
       needs: ['docker|podman'],
+      _teardown: abortInstallation(fileOf(script.path)),
     }),
     until:
       firstMaster === undefined

@@ -117,6 +117,15 @@ function ofPublicKey(pem: string): string {
   return digestOf(pem.trim(), DIGITS);
 }
 
+/** Whether a certificate is that of the cluster's CA. Undefined if it is damaged. */
+export function isClusterCa(pem: string, keys: KeyDigests): boolean | undefined {
+  try {
+    return ofCertificate(pem) === keys[AUTHORITIES.kubernetesCa.certificate];
+  } catch {
+    return undefined;
+  }
+}
+
 /** A certificate may be renewed with the same key. */
 function ofCertificate(pem: string): string {
   const key = new X509Certificate(pem).publicKey.export({ type: 'spki', format: 'pem' }) as string;

@@ -60,7 +60,7 @@ export const NO_CHOICES: Omit<ApplyOptions, 'invocation' | 'synthesize'> = {
   ask: undefined,
 };
 
-/** What the parts of one `kvorum apply` or `kvorum restore` share. */
+/** What the parts of one `kvorum apply`, `restore` or `destroy` share. */
 export class ApplyRun {
   public readonly log: RunLog;
   public readonly steps: StepCounter;
@@ -82,7 +82,7 @@ export class ApplyRun {
     public cluster: ClusterOutput,
     public readonly options: ApplyOptions,
     out: TextSink,
-    private readonly command: 'apply' | 'restore' = 'apply',
+    private readonly command: 'apply' | 'restore' | 'destroy' = 'apply',
   ) {
     const { folder, wanted } = cluster;
     this.journal = new Journal(folder, command);

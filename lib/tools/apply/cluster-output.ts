@@ -74,6 +74,22 @@ export function synthesizeCluster(
   });
 }
 
+/** Runs the program again. Its warnings have been printed once, so its messages are shown only if it fails. */
+export async function synthesizeAgain(
+  program: Program,
+  seconds: number,
+  name: string,
+  err: TextSink,
+): Promise<ClusterOutput> {
+  const messages: string[] = [];
+  try {
+    return await synthesizeCluster(program, seconds, name, { write: (text) => messages.push(text) });
+  } catch (e) {
+    err.write(messages.join(''));
+    throw e;
+  }
+}
+
 /** Reads what a synth has written for one cluster of an app. */
 export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): ClusterOutput {
   if (app.lock === null) throw new CommandError(`apply needs a lock, but the app of ${name} has \`lock: false\``);

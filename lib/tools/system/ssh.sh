@@ -1,4 +1,4 @@
-# Follows the SSH functions of the scripts. Arguments: FOLDER ADDRESS NAME FUNCTION VALUE
+# Follows the SSH functions of the scripts. Arguments: FOLDER ADDRESS NAME FUNCTION ARGUMENT...
 
 print_command() {
   ssh_batch=$1
@@ -9,7 +9,14 @@ print_jump_command() {
   build_ssh "$address"
   if [ -n "$jump_host" ]; then printf '%s\0' "${jump_words[@]}" "ssh://$jump_host"; fi
 }
-print_reason() { ssh_reason 255 "$1" "$address"; }
+# print_reason ERRORS EXIT_CODE
+print_reason() { ssh_reason "$2" "$1" "$address"; }
+# run_in_time SECONDS COMMAND
+run_in_time() {
+  set -o pipefail
+  in_time=(timeout "$1")
+  run_ssh "$address" "$2"
+}
 
 read_logins "$1"
 address=$2 login_name=$3

@@ -10,6 +10,9 @@ import source from './ssh.sh';
 /** The variable that tells ssh and the generated scripts to trust the keys of new hosts. */
 export const ACCEPT_HOST_KEYS = 'KVORUM_ACCEPT_HOST_KEYS';
 
+/** The command that runs the bash script on its standard input as root. */
+export const ROOT_SHELL = 'if [ "$(id -u)" = 0 ]; then exec bash -s; else exec sudo -n bash -s; fi';
+
 /** A host to log in to. */
 export interface SshTarget {
   /** The cluster's output folder, which has the program's login. */
@@ -38,18 +41,27 @@ export function jumpHostCommand(target: SshTarget): readonly string[] | undefine
   return words.length === 0 ? undefined : words;
 }
 
+/** The command that runs the bash script on its standard input as root on a host. Its output omits what the login prints. */
+export function rootScriptCommand(target: SshTarget, seconds: number): readonly string[] {
+  return ['bash', ...transportArguments(target, ['run_in_time', String(seconds), ROOT_SHELL])];
+}
+
 /** Why ssh failed, in one line, given its error output. For a host key, the line ends with the fix. */
-export function sshReason(target: SshTarget, errors: string): string {
-  return callTransport(target, 'print_reason', errors.replaceAll('\0', '').slice(-10_000)).trim();
+export function sshReason(target: SshTarget, errors: string, exitCode = 255): string {
+  return callTransport(target, 'print_reason', errors.replaceAll('\0', '').slice(-10_000), String(exitCode)).trim();
 }
 
 /** Commands use the scripts' own bash functions, so that both always log in the same way. */
-function callTransport({ folder, address, name = '' }: SshTarget, ...call: readonly string[]): string {
-  const { status, stdout, stderr, error } = spawnSync(
-    'bash',
-    ['-c', `${SSH_FUNCTIONS}\n${source}`, 'kvorum', folder, address, name, ...call],
-    { encoding: 'utf8', env: process.env, stdio: ['ignore', 'pipe', 'pipe'] },
-  );
+function transportArguments({ folder, address, name = '' }: SshTarget, call: readonly string[]): readonly string[] {
+  return ['-c', `${SSH_FUNCTIONS}\n${source}`, 'kvorum', folder, address, name, ...call];
+}
+
+function callTransport(target: SshTarget, ...call: readonly string[]): string {
+  const { status, stdout, stderr, error } = spawnSync('bash', transportArguments(target, call), {
+    encoding: 'utf8',
+    env: process.env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   if (status !== 0) throw new CommandError(`SSH access needs bash, which failed: ${error?.message ?? stderr.trim()}`);
   return stdout;
 }

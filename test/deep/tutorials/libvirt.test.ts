@@ -53,11 +53,16 @@ describeConformance('the libvirt tutorial', { judges: [...LIBVIRT_JUDGES, 'xorri
     );
   });
 
-  test('the page on deleting a cluster leaves only the image, and the machines of others', async () => {
+  test('kvorum destroy clears that creation, and leaves the network and the volumes of others', async () => {
     await lab.virsh('node3', 'vol-create-as default prod-test-master01.qcow2 1M');
-    await reader.follow('how-to/delete.md', 'libvirt');
+    await reader.follow('how-to/delete.md', 'kubeadm on existing hosts or libvirt', (commands) =>
+      commands.replace(
+        'npx kvorum destroy',
+        'KVORUM_SSH=no-answer KVORUM_KUBECTL=false $& --confirm prod --without-backup',
+      ),
+    );
     expect(await lab.domains('node3')).toEqual([]);
     expect(lab.volumes('node3').filter((name) => name.startsWith('prod-'))).toEqual(['prod-test-master01.qcow2']);
-    expect(await lab.virsh('node3', 'net-list --all --name')).not.toContain('kvorum');
+    expect(await lab.virsh('node3', 'net-list --name')).toContain('kvorum-prod0');
   });
 });

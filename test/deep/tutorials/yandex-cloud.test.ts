@@ -70,8 +70,9 @@ describeConformance('the Yandex Cloud tutorial', terraformNeeds, () => {
     expect(output).toContain('the cluster is created only if every master answers');
   });
 
-  test('the page on deleting a cluster destroys every resource', async () => {
-    await reader.follow('how-to/delete.md', 'Yandex Cloud', (commands) => commands.replace(/ destroy$/m, '$& <<< yes'));
+  test('the commands that kvorum destroy prints destroy every resource', async () => {
+    const commands = await reader.type('npx kvorum destroy 2> /dev/null || [ $? = 2 ]');
+    await reader.type(commands.replace(/ destroy$/gm, '$& <<< yes'));
     expect(changes('delete')).toEqual(changes('create'));
   });
 });

@@ -6,7 +6,7 @@ import type { Stream } from 'node:stream';
 import { quoteBashWord } from '../../../core/output/bash-word';
 import { hostIdentity } from '../../../runbooks/script/identity';
 import type { SshTarget } from '../../system/ssh';
-import { sshCommand, sshReason } from '../../system/ssh';
+import { ROOT_SHELL, sshCommand, sshReason } from '../../system/ssh';
 import source from './hold-master.sh';
 
 /** The input of a connection. The master keeps its lock as long as any process has it open. */
@@ -31,7 +31,6 @@ export type MasterState =
   | { readonly type: 'busy'; readonly pid: number; readonly machine: string }
   | { readonly type: 'unreachable'; readonly reason: string; readonly hostKey?: 'new' | 'changed' };
 
-const ROOT_SHELL = 'if [ "$(id -u)" = 0 ]; then exec bash -s; else exec sudo -n bash -s; fi';
 const ANSWER_MS = 60_000;
 const HEARTBEAT_MS = 30_000;
 const CLOSE_MS = 2000;

@@ -1,0 +1,63 @@
+import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
+import type { ClusterOutput } from '../../tools/apply/cluster-output';
+import { synthesizeAgain, synthesizeCluster } from '../../tools/apply/cluster-output';
+import { destroyCluster } from '../../tools/destroy/destroy-cluster';
+import { hostsOf } from '../../tools/destroy/hosts';
+import { describeManualTeardown, destructionOf } from '../../tools/destroy/teardowns';
+import { parseTimeout } from '../../tools/project/planned-apps';
+import { requireProgram } from '../../tools/project/program';
+import { suggestSimilar, UsageError } from '../../tools/system/errors';
+import { invocationOf } from '../../tools/system/invocation';
+import { terminalQuestion } from '../../tools/system/question';
+import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
+import type { TextSink } from '../../tools/system/text-sink';
+import { printableSink } from '../../tools/system/text-sink';
+import type { Args } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+/** Destroys a kubeadm cluster that kvorum has installed. For Terraform and dhctl, it prints the commands. */
+export async function destroy({ positionals, values }: Args<'destroy'>, out: TextSink, err: TextSink): Promise<number> {
+  const [name, another] = positionals;
+  if (another !== undefined) throw new UsageError('destroy removes one cluster at a time');
+  const seconds = parseTimeout(values.timeout);
+  const program = requireProgram(values.app);
+  const cluster = await synthesizeCluster(program, seconds, name, err);
+  if (values.confirm !== undefined && values.confirm !== cluster.name) {
+    throw new UsageError(`--confirm is ${JSON.stringify(values.confirm)}, but the cluster is ${cluster.name}`);
+  }
+  const commands = describeManualTeardown(cluster);
+  if (commands !== undefined) {
+    printableSink(out).write(commands);
+    return EXIT.differences;
+  }
+  const destruction = destructionOf(cluster);
+  const choices = {
+    isConfirmed: values.confirm !== undefined,
+    allowsNoBackup: values['without-backup'] === true,
+    isDryRun: values['dry-run'] === true,
+    skippedHosts: knownHosts(cluster, values['skip-host'] ?? []),
+  };
+  if (destruction.machines !== undefined && choices.skippedHosts.length > 0) {
+    throw new UsageError(`--skip-host is for existing hosts: all machines of ${cluster.name} are destroyed`);
+  }
+  if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
+  const options = {
+    ...NO_CHOICES,
+    yes: values.yes === true,
+    ask: terminalQuestion(),
+    invocation: invocationOf(['destroy', ...positionals], values, name),
+    synthesize: (): Promise<ClusterOutput> => synthesizeAgain(program, seconds, cluster.name, err),
+  };
+  const run = new ApplyRun(cluster, options, out, 'destroy');
+  return run.perform(async () => {
+    await destroyCluster(run, destruction, choices);
+    return EXIT.ok;
+  });
+}
+
+function knownHosts(cluster: ClusterOutput, given: readonly string[]): readonly string[] {
+  const names = hostsOf(cluster).map(({ name }) => name);
+  const unknown = given.find((name) => !names.includes(name));
+  if (unknown === undefined) return given;
+  throw new UsageError(`${cluster.name} has no host ${JSON.stringify(unknown)}${suggestSimilar(unknown, names)}`);
+}

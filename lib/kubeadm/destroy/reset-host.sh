@@ -1,0 +1,167 @@
+# Removes a cluster from a host. Packages, users, disks and network settings stay. Every step can be repeated.
+
+# The installer needs these to update or restore the files and users that stay.
+readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,file-origins,originals,users,ssh-keys})
+# It shows whose host this is, so it is deleted last.
+readonly CA_FILE=/etc/kvorum/pki/ca.crt
+readonly POD_GRACE_SECONDS=15
+
+# reset_host CRI_SOCKET ENDPOINT_UNIT...
+reset_host() {
+  shopt -s nullglob dotglob
+  take_lock /run/kvorum.lock "$$ $HOSTNAME destroy" || fail "another operation has the lock: $(< /run/kvorum.lock)"
+  stop_units 'kvorum-*' kubelet.service
+  stop_pods
+  unmount_volumes
+  remove_pods "$1"
+  if [ $# -gt 1 ]; then stop_units "${@:2}"; fi
+  remove_pod_network
+  delete_files
+  remove_units
+  sync
+  rm -f "$CA_FILE"
+  rmdir "${CA_FILE%/*}" /etc/kvorum 2> /dev/null || true
+  sync
+}
+
+# --- services and Pods
+
+# stop_units PATTERN...
+stop_units() {
+  local unit
+  while read -r unit _; do
+    systemctl disable --quiet --now "$unit" || fail "cannot stop $unit"
+    systemctl reset-failed "$unit" 2> /dev/null || true
+  done < <(systemctl list-unit-files --no-legend --type=service,timer,path "$@")
+}
+
+remove_units() {
+  local file
+  rm -f /etc/systemd/system/kvorum-*.{service,timer,path} /etc/systemd/system/kvorum-*.d/*.conf
+  for file in /etc/systemd/system/*.service.d/*.conf; do
+    if grep -qE '/etc/kvorum/|kvorum-[a-z-]+\.service' "$file"; then rm "$file"; fi
+  done
+  systemctl daemon-reload
+}
+
+# A Pod's cgroup is named after its UID, in which systemd replaces the hyphens.
+pod_processes() {
+  local uid
+  for uid in /var/lib/kubelet/pods/*; do
+    uid=${uid##*/}
+    echo "kubepods.*pod${uid//-/[-_]}"
+  done | grep -lsf - /proc/[0-9]*/cgroup | cut -d / -f 3 || true
+}
+
+# Databases get time to close the files in their volumes.
+stop_pods() {
+  local signal deadline
+  for signal in TERM KILL; do
+    pod_processes | xargs --no-run-if-empty kill "-$signal" 2> /dev/null || true
+    deadline=$((SECONDS + POD_GRACE_SECONDS))
+    while [ -n "$(pod_processes)" ] && ((SECONDS < deadline)); do sleep 0.5; done
+  done
+}
+
+# remove_pods CRI_SOCKET: kubeadm is the only client of the container runtime that every host has. It would also delete files
+# across mounts, so it only sees empty folders.
+remove_pods() {
+  local folders=(/var/lib/kubelet /etc/kubernetes)
+  [ -d /var/lib/kubelet/pods ] || return 0
+  mkdir -p "${folders[@]}"
+  # shellcheck disable=SC2016 # the inner shell expands them
+  timeout 300 unshare --mount bash -ec '
+    for folder; do mount -t tmpfs empty "$folder"; done
+    kubeadm reset phase cleanup-node --cri-socket="$0"' "$1" "${folders[@]}" > /dev/null 2>&1 ||
+    echo 'warning the container runtime still lists the stopped Pods. The next kubelet removes them'
+}
+
+# --- the Pod network
+
+remove_pod_network() {
+  local subnet name tool rules
+  subnet=$(sed -n 's/^FLANNEL_NETWORK=//p' /run/flannel/subnet.env 2> /dev/null || true)
+  if [ -n "$subnet" ]; then ip route flush root "$subnet"; fi
+  for name in cni0 flannel.1 kube-ipvs0; do ip link delete "$name" 2> /dev/null || true; done
+  for name in 'ip kube-proxy' 'ip6 kube-proxy' 'ip flannel-ipv4' 'ip6 flannel-ipv6'; do nft "delete table $name" 2> /dev/null || true; done
+  local ours='(^:|^-A | -[jg] )(KUBE-|FLANNEL-|CNI-(HOSTPORT|DN)-)'
+  for tool in ip{,6}tables-{legacy,nft}; do
+    rules=$("$tool-save" 2> /dev/null) && grep -qE "$ours" <<< "$rules" || continue
+    grep -vE "$ours" <<< "$rules" | "$tool-restore" || echo "warning the cluster's rules stay in $tool until a reboot"
+  done
+  for name in /etc/cni/net.d/*.{conf,conflist}; do
+    case $name in
+      *podman* | *nerdctl* | *crio* | *loopback*) continue ;;
+      *flannel*) ;;
+      *) echo "warning reboot it to clear the interfaces and rules of the Pod network in ${name##*/}" ;;
+    esac
+    rm "$name"
+  done
+  rm -f /run/flannel/subnet.env
+}
+
+# --- files
+
+# read_mounts: sets `mounts` to all mount points, the newest first.
+read_mounts() {
+  local path
+  mounts=()
+  while read -r _ _ _ _ path _; do
+    # The kernel writes white space as octal escapes.
+    printf -v path %b "${path//\\/\\0}"
+    mounts=("$path" "${mounts[@]}")
+  done < /proc/self/mountinfo
+}
+
+unmount_volumes() {
+  local root path mounts
+  root=$(realpath -m /var/lib/kubelet)
+  read_mounts
+  for path in "${mounts[@]}"; do
+    [[ $path = "$root"/pods/*/* || $path = "$root"/plugins/*/* ]] || continue
+    # A server that is gone must not block this. A volume that stays mounted is skipped later.
+    timeout -s KILL 30 umount --no-canonicalize "$path" 2> /dev/null || umount --no-canonicalize --lazy "$path" 2> /dev/null || true
+  done
+}
+
+# delete_tree PATH: deletes everything there except mounts and the paths in `kept`. `rm --one-file-system` alone would enter
+# a bind mount of the same filesystem.
+delete_tree() {
+  local path other child has_exceptions=false
+  [[ -e $1 || -L $1 ]] || return 0
+  path=$(realpath "${1%/*}")/${1##*/}
+  for other in "${kept[@]}"; do
+    if [ "$other" = "$path" ]; then return; fi
+    if [[ $other = "$path"/* ]]; then has_exceptions=true; fi
+  done
+  for other in "${mounts[@]}"; do
+    if [ "$other" = "$path" ]; then echo "warning $path is a mount point, so its files stay" && return; fi
+    if [[ $other = "$path"/* ]]; then has_exceptions=true; fi
+  done
+  if $has_exceptions; then
+    for child in "$path"/*; do delete_tree "$child"; done
+  else
+    rm -rf --one-file-system -- "$path"
+  fi
+}
+
+delete_files() {
+  local path mounts kept
+  local cluster_files=(
+    /var/lib/etcd/{member,part-*,restored-*,replaced-*}
+    # Not its folder `plugins`, where a storage driver may keep volumes.
+    /var/lib/kubelet/{pods/*,pki,*.yaml,kubeadm-flags.env,*_state,device-plugins,plugins_registry,pod-resources}
+    /var/lib/cni/{flannel,networks/cbr0} /var/log/{pods,containers}/* /run/kvorum-{join,kubelet,addon}
+    /etc/kubernetes/* /var/lib/kvorum/* /etc/kvorum/*
+  )
+  read_mounts
+  mapfile -d '' kept < <(
+    realpath -mz "$CA_FILE" "${INSTALLER_RECORDS[@]}"
+    # The program may have put its scheduled backups into one of these folders.
+    find -H /etc/kubernetes /etc/kvorum /var/lib/kvorum -xdev -type d -name 'etcd-*T*Z' -exec realpath -z {} + 2> /dev/null
+  )
+  for path in "${cluster_files[@]}"; do delete_tree "$path"; done
+  for path in /etc/hosts /etc/cloud/templates/hosts.debian.tmpl; do
+    if grep -qs ' # kvorum$' "$path"; then sed -i --follow-symlinks '/ # kvorum$/d' "$path"; fi
+  done
+}

@@ -1,0 +1,20 @@
+import type { HostsTeardown } from '../../topology/cluster-step';
+import { endpointServices } from '../balancers';
+import type { ClusterPlan } from '../cluster-plan';
+import { usesInstaller } from '../installer/installed-hosts';
+
+/** What `kvorum destroy` needs to remove a cluster from its hosts. */
+export function hostsTeardown(plan: ClusterPlan): HostsTeardown {
+  const unitsOf = (role: string): readonly string[] => {
+    const hosts = new Set(plan.hosts.flatMap((host) => (host.role === role ? host.name : [])));
+    return [...new Set(endpointServices(plan).flatMap(({ host, unit }) => (hosts.has(host) ? (unit ?? []) : [])))];
+  };
+  return {
+    type: 'hosts',
+    hasInstaller: usesInstaller(plan),
+    binaries: plan.props.programs.directory,
+    criSocket: plan.props.runtime.socket,
+    // By role, because the lock may have hosts that have left the program.
+    endpointUnits: { master: unitsOf('master'), worker: unitsOf('worker') },
+  };
+}

@@ -1,0 +1,64 @@
+import { groupBy } from '../../core/group-by';
+import type { ApplyRun } from '../apply/apply-run';
+import type { ClusterOutput } from '../apply/cluster-output';
+import { runCommand } from '../apply/tasks/run-command';
+import { sshTarget } from '../kubeconfig/api-addresses';
+import { rootScriptCommand, sshReason } from '../system/ssh';
+
+/** A host of the lock or of the program. */
+export interface ClusterHost {
+  /** The name in the lock, if it has a host at this address. */
+  readonly name: string;
+  readonly role: string;
+  readonly address: string | undefined;
+}
+
+/** The result of a script on a host. */
+export interface HostResult {
+  readonly host: ClusterHost;
+  readonly output: string;
+  /** Why the script or the login failed. */
+  readonly error?: string;
+}
+
+/** By default, the sshd of a jump host drops connections once more than 10 are logging in. */
+const MAX_PARALLEL = 10;
+
+/** All hosts that may have a part of the cluster. One that has left the program may still be a node, and a new one may have begun to join. */
+export function hostsOf({ deployed, wanted }: ClusterOutput): readonly ClusterHost[] {
+  const all = [deployed ?? wanted, wanted].flatMap(({ hosts }) =>
+    Object.entries(hosts).map(([name, { role, address }]) => ({ name, role, address })),
+  );
+  return [...groupBy(all, ({ name, address }) => address ?? name).values()].map(([first]) => first!);
+}
+
+/** Runs a bash script as root on several hosts at a time. The results are in the order of the hosts. */
+export async function runOnHosts(
+  run: ApplyRun,
+  hosts: readonly ClusterHost[],
+  scriptFor: (host: ClusterHost) => string,
+  seconds: number,
+): Promise<readonly HostResult[]> {
+  const results: HostResult[] = [];
+  const queue = hosts.entries();
+  const work = async (): Promise<void> => {
+    for (const [i, host] of queue) results[i] = await runOnHost(run, host, scriptFor(host), seconds);
+  };
+  await Promise.all(Array.from({ length: MAX_PARALLEL }, work));
+  return results;
+}
+
+async function runOnHost(
+  { cluster, log, locks }: ApplyRun,
+  host: ClusterHost,
+  script: string,
+  seconds: number,
+): Promise<HostResult> {
+  if (host.address === undefined) return { host, output: '', error: 'the program has no address for it' };
+  const target = sshTarget(cluster, host.address);
+  const command = { words: rootScriptCommand(target, seconds), input: { title: 'a script', text: () => script } };
+  const { status, stdout, output } = await runCommand(command, { keepsOpen: locks.connections });
+  if (status === 0) return { host, output: stdout };
+  log.note(`${host.name}:\n${output}`);
+  return { host, output: stdout, error: sshReason(target, output, status ?? undefined) || `exit code ${status}` };
+}

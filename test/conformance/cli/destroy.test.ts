@@ -1,0 +1,189 @@
+/** The command's guards, with real mounts and the real kubeadm. It needs root. The journey "change" destroys a real cluster. */
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { describeConformance, judge } from '../../judges/shared';
+import { newFolder, removeFolder } from '../../support/folders';
+import { ToyProject } from './toy-project';
+
+const HOSTS = { m1: 1, m2: 2, m3: 3, w1: 9 };
+const NAMES = ['m1', 'm2', 'm3', 'w1'] as const;
+type Name = (typeof NAMES)[number];
+const [OURS, THEIRS] = ['1', '2'].map((digit) => `${digit.repeat(8)}-0000-0000-0000-000000000000`) as [string, string];
+const DB = 'var/lib/etcd/member/snap/db';
+const KUBELET_CONF = 'etc/kubernetes/kubelet.conf';
+const LOCK = 'kvorum.lock.json';
+
+// Both run in the host's folder.
+const SYSTEMCTL = `#!/bin/bash
+case $1 in
+  list-unit-files) printf '%s enabled\\n' "\${@:4}" ;;
+  disable) [ ! -e stuck ] && echo "$4" >> stopped ;;
+  reset-failed | daemon-reload | status | stop) ;;
+  *) exit 64 ;;
+esac`;
+const KUBECTL = `#!/bin/bash
+case $* in */services/kubernetes) cat api ;; *' nodes --output=name') cat nodes ;; *) exit 64 ;; esac`;
+
+describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sops'] }, () => {
+  const secrets = newFolder();
+  const env = { SECRETS: secrets, KVORUM_SSH: join(__dirname, 'isolated-host.sh') };
+  let toy: ToyProject;
+  let lock: string | undefined;
+  const on = (host: Name, path = ''): string => `masters/192.0.2.${HOSTS[host]}/${path}`;
+  const put = (host: Name, path: string, text = 'data'): void => toy.write(on(host, path), text);
+  const has = (host: Name, path: string): boolean => existsSync(toy.at(on(host, path)));
+  const remove = (host: Name, path = ''): void => rmSync(toy.at(on(host, path)), { recursive: true });
+  const members = (): readonly string[] => NAMES.filter((host) => has(host, KUBELET_CONF));
+  const secret = (path: string): string => readFileSync(join(secrets, path), 'utf8');
+  const setIdentity = (host: Name, uid: string): void => put(host, DB, `\n\vkube-system\x12\0\x1a\0"\0*$${uid}`);
+  const destroy = (options = '') => toy.kvorum(`destroy --confirm toy ${options}`.trim(), env);
+
+  function install(host: Name): void {
+    for (const path of ['run', 'var/log']) mkdirSync(toy.at(on(host, path)), { recursive: true });
+    for (const place of ['kvorum', 'kubernetes']) put(host, `etc/${place}/pki/ca.crt`, secret('pki/ca.crt'));
+    for (const path of [KUBELET_CONF, 'var/lib/kvorum/member']) put(host, path);
+    put(host, 'usr/local/bin/systemctl', SYSTEMCTL);
+    put(host, 'usr/local/bin/kubectl', KUBECTL);
+    symlinkSync(judge('kubeadm-1.34'), toy.at(on(host, 'usr/local/bin/kubeadm')));
+    put(host, 'api', '{"uid":"ours"}');
+    if (host === 'w1') return;
+    setIdentity(host, OURS);
+    put(host, 'etc/kubernetes/admin.conf');
+  }
+
+  async function expectRejected(start: () => ReturnType<typeof destroy>, ...reasons: readonly string[]): Promise<void> {
+    const before = [members(), toy.read(LOCK)];
+    const { code, err } = await start();
+    for (const reason of reasons) expect(err).toContain(reason);
+    expect(code).not.toBe(0);
+    expect([members(), toy.read(LOCK)]).toEqual(before);
+    expect(NAMES.filter((host) => has(host, 'stopped'))).toEqual([]);
+  }
+
+  async function adopt(): Promise<string> {
+    await toy.kvorum('apply --dry-run', env);
+    await toy.kvorum('accept --adopt', env);
+    const adopted = JSON.parse(toy.read(LOCK));
+    adopted.clusters.toy.identity = OURS;
+    return JSON.stringify(adopted);
+  }
+
+  beforeAll(() => initSecrets(secrets, 'ECDSA-P256'));
+  afterAll(() => removeFolder(secrets));
+  beforeEach(async () => {
+    toy = new ToyProject('/dev/null');
+    copyFileSync(join(__dirname, 'restore-program.cjs'), toy.at('main.cjs'));
+    NAMES.forEach(install);
+    toy.write(LOCK, (lock ??= await adopt()));
+  });
+  afterEach(() => toy.remove());
+
+  test("needs the cluster's name", async () => {
+    await expectRejected(() => toy.kvorum('destroy --yes', env, 'toy\n'), '--yes is not enough');
+    await expectRejected(() => toy.kvorum('destroy --confirm prod', env), 'but the cluster is toy');
+    put('m1', 'nodes', 'node/m1\nnode/forgotten\n');
+    expect((await destroy('--dry-run')).out).toMatch(/- m1 \(192.0.2.1\) +etcd data[^]*stay:[^]*the node forgotten/);
+    expect([members(), toy.ran()]).toEqual([NAMES, []]);
+  });
+
+  test('removes the cluster, but no backup, no original of a system file, and nothing behind a mount or a link', async () => {
+    const kept = [
+      'volume/data',
+      'var/lib/kubelet/plugins/driver/volume',
+      'var/lib/kvorum/originals/etc/motd',
+      'var/lib/etcd/backups/snapshot.db',
+      'etc/kubernetes/backups/etcd-20260101T000000Z/snapshot.db',
+      'etc/cni/net.d/87-podman.conflist',
+    ];
+    const gone = [
+      'var/lib/kubelet/pods/1/volumes/empty-dir/file',
+      'etc/cni/net.d/10-flannel.conflist',
+      'etc/systemd/system/kvorum-join.service',
+    ];
+    for (const path of [...kept, ...gone]) put('m1', path);
+    put('m1', 'etc/hosts', '127.0.0.1 localhost\n127.0.0.1 api.toy.internal # kvorum\n');
+    symlinkSync(toy.at(on('m1', 'volume')), toy.at(on('m1', 'etc/kubernetes/link')));
+    put(
+      'm1',
+      'boot',
+      `mount --bind /var/lib/etcd /var/lib/etcd
+      for path in /var/lib/kubelet/pods/1/volumes/local '/etc/kubernetes/pki/disk 1' /var/lib/etcd/part-1/disk; do mount --mkdir --bind volume "$path"; done`,
+    );
+    toy.write('kvorum.out/toy/runbooks/replace-master.journal', 'format 1\n');
+
+    const { code, out } = await destroy();
+    expect([code, toy.ran(), members()]).toEqual([0, ['back-up'], []]);
+    expect(out).toContain('m1: /etc/kubernetes/pki/disk 1 is a mount point');
+    expect([...kept, ...gone, DB, 'etc/kvorum', 'var/lib/kubelet/pods/1'].filter((path) => has('m1', path))).toEqual(
+      kept,
+    );
+    expect(toy.read(on('m1', 'etc/hosts'))).toBe('127.0.0.1 localhost\n');
+    expect(toy.read(on('w1', 'stopped'))).toBe('kvorum-*\nkubelet.service\nhaproxy.service\n');
+    expect(JSON.parse(toy.read(LOCK)).clusters).toEqual({});
+    expect(toy.read('kvorum.out/toy/runbooks/replace-master.journal.destroyed')).toBe('format 1\n');
+  });
+
+  test('reports every host of another cluster, also of one with the same keys', async () => {
+    put('m1', 'etc/kubernetes/pki/ca.crt', secret('pki/etcd/ca.crt'));
+    setIdentity('m2', THEIRS);
+    remove('m3', 'etc/kvorum');
+    put('w1', 'api', '{"uid":"theirs"}');
+    await expectRejected(
+      destroy,
+      'with another CA',
+      `its identity is ${THEIRS}`,
+      'has not installed it',
+      'not the cluster of these masters',
+    );
+  });
+
+  test('reports a node with another name, data without a CA, and a running runbook', async () => {
+    const request = 'req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=system:node:w7'.split(' ');
+    put(
+      'w1',
+      'var/lib/kubelet/pki/kubelet-client-current.pem',
+      execFileSync('openssl', request, { stdio: 'pipe' }).toString(),
+    );
+    for (const place of ['kvorum', 'kubernetes']) remove('m1', `etc/${place}/pki`);
+    put('m2', 'run/kvorum.lock', '7 laptop replace-master');
+    put('m2', 'boot', 'exec 5< /run/kvorum.lock; flock --shared 5');
+    await expectRejected(destroy, 'as the node w7', "but not this cluster's CA", '7 laptop replace-master');
+  });
+
+  test('checks the hosts again after the backup', async () => {
+    toy.on('back-up', `echo '{"uid":"theirs"}' > ${on('w1', 'api')}`);
+    await expectRejected(destroy, 'not the cluster of these masters');
+  });
+
+  test('a lost host and a failed backup each need their own consent', async () => {
+    remove('m3');
+    toy.on('back-up', 'exit 10');
+    await expectRejected(
+      () => destroy('--without-backup'),
+      'No route to host. To leave it as it is, add --skip-host m3',
+    );
+    await expectRejected(() => destroy('--yes --skip-host m3'), '--skip-host m3 --without-backup');
+    expect((await destroy('--skip-host m3 --skip-host w1 --without-backup')).code).toBe(0);
+    expect(members()).toEqual(['w1']);
+  });
+
+  test('keeps the masters and the lock if a worker fails, and continues later', async () => {
+    put('w1', 'stuck');
+    await expectRejected(destroy, 'w1: cannot stop', 'npx kvorum destroy --confirm toy');
+    remove('w1', 'stuck');
+    expect([(await destroy()).code, members()]).toEqual([0, []]);
+  });
+
+  test('without a lock entry, clears only a creation that has not finished', async () => {
+    rmSync(toy.at(LOCK));
+    toy.write('kvorum.out/toy/apply.journal', 'format 1\ntodo create\n');
+    await expectRejected(destroy, 'the masters have a complete cluster');
+    put('m1', 'var/lib/kvorum/creating');
+    for (const path of ['etc/kvorum/pki', 'etc/kubernetes']) remove('w1', path);
+    expect([(await destroy()).code, members(), has('w1', 'stopped')]).toEqual([0, [], false]);
+    expect([toy.read(LOCK), toy.read('kvorum.out/toy/apply.journal')]).toEqual(['', '']);
+  });
+});
