@@ -29,6 +29,11 @@ export class BashFile {
     return this.source.body(name, { format: FORMAT, ...values });
   }
 
+  /** A whole function with its comment, for code that calls it. A script keeps one copy: see `script/link.ts`. */
+  public definition(name: string, values?: BashValues): string {
+    return this.source.definition(name, { format: FORMAT, ...values });
+  }
+
   /** The commands of a function, each with where it runs. Empty if the function does not exist. */
   public commandsOf(name: string, values?: BashValues): readonly (RunbookCommand | RunbookCopy)[] {
     const known = this.commands.get(name) ?? split(this.source.has(name) ? this.source.body(name) : '');

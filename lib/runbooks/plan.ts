@@ -125,6 +125,7 @@ export class Plan {
       usesKubectl,
       steps,
       hash: this.hash,
+      afterApply: this.procedure.afterApply,
       ...(afterwards === undefined ? {} : { afterwards }),
     });
   }

@@ -80,6 +80,12 @@ export interface Procedure {
    */
   readonly afterwards?: RunbookText;
   /**
+   * What is left to do under `kvorum apply`, which accepts the change and delivers the next synth.
+   *
+   * @default - `afterwards`
+   */
+  readonly afterApply?: RunbookText;
+  /**
    * Whether it is only for a cluster whose etcd has lost its quorum.
    *
    * @default false

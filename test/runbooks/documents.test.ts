@@ -2,6 +2,7 @@ import { EtcdVersion } from 'kvorum/etcd';
 import type { ClusterShape, Plan } from 'kvorum/operations';
 import { Operation, runbooksOf } from 'kvorum/operations';
 
+import { hostBlocks } from './host-blocks';
 import { planOf } from './plan-of';
 import { deckhouseShape, etcdShape, hosts, kubeadmShape } from './shapes';
 
@@ -22,21 +23,28 @@ test('documents and script have the same steps, in the same order', () => {
   expect(blocksOf(plan.markdown('en'))).toEqual(blocksOf(plan.markdown('ru')));
 });
 
+/** A function with its comment, other than the one that wraps a block of a document. */
+const DEFINITION = /^(?:#.*\n)*(?!step\()\w+\(\) [{(](?:.*\}|\n[^]*?^[})])\n/gm;
+const withoutFunctions = (code: string): string => code.replace(DEFINITION, '');
+
 test('each command in a document is also in the script', () => {
   const script = plan.script();
   for (const { commands } of plan.steps) {
     for (const command of commands) {
-      if ('run' in command) expect(script).toContain(command.run);
+      if (!('run' in command) || script.includes(command.run)) continue;
+      // The script defines the functions that several commands share in another place.
+      for (const definition of command.run.match(DEFINITION) ?? []) expect(script).toContain(definition);
+      expect(hostBlocks(script).map(withoutFunctions)).toContain(withoutFunctions(`${command.run}\n`));
     }
   }
 });
 
-test('commands in a document name their host: only scripts have arguments', () => {
+test('commands in a document name their host: only functions have arguments', () => {
   const away = Operation.scaleMasters({ to: ['master-1'] }).plan(kubeadmShape(3)) as Plan;
   expect(away.markdown()).toContain('kubectl drain master-3 --ignore-daemonsets');
   expect(plan.markdown()).toContain('kubectl delete node "$dead"');
   for (const { name, text } of runbooksOf(kubeadmShape(3))) {
-    if (name.endsWith('.md')) expect([name, text().includes('"$1"')]).toEqual([name, false]);
+    if (name.endsWith('.md')) expect([name, withoutFunctions(text()).includes('"$1"')]).toEqual([name, false]);
   }
 });
 

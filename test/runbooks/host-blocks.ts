@@ -5,3 +5,9 @@ export const HOST_BLOCK = /(<< '(HOST|FUNCTIONS)'.*\n)([^]*?\n)\2$/gm;
 export function hostBlocks(script: string): readonly string[] {
   return [...script.matchAll(HOST_BLOCK)].map((match) => match[3]!);
 }
+
+/** The functions that a script defines more than once, whether for hosts or for itself. */
+export function repeatedFunctions(script: string): readonly string[] {
+  const names: readonly string[] = script.match(/(?<=^ *)\w+(?=\(\) [{(])/gm) ?? [];
+  return [...new Set(names.filter((name, i) => names.indexOf(name) !== i))];
+}

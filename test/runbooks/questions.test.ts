@@ -15,7 +15,7 @@ const folder = freshFolder();
 /** The output of a function of a runbook. The world is bash, too: it has the functions that reach the cluster. */
 async function said(operation: Operation, shape: ClusterShape, world: string, call: string): Promise<string> {
   const script = (operation.plan(shape) as Plan).script();
-  const [, steps = ''] = /\n# --- what is asked and done\n([^]*)\n# --- options\n/.exec(script)!;
+  const [, steps = ''] = /\n# --- checks and actions\n([^]*)\n# --- options\n/.exec(script)!;
   const lines = [
     'set -euo pipefail',
     'shopt -s inherit_errexit',

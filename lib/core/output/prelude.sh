@@ -43,18 +43,19 @@ take_lock() {
 # with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
 # 15 seconds. Of nested calls, only the outermost reports.
 with_progress() {
-  local status is_nested=${reports_progress-}
+  # The command sees these variables, so their names are unusual.
+  local progress_status progress_is_nested=${reports_progress-}
   local reports_progress=yes
-  if [ -n "$is_nested" ]; then
+  if [ -n "$progress_is_nested" ]; then
     "${@:2}"
     return
   fi
   {
     "${@:2}"
-    status=$?
-    (echo >&6) 2> /dev/null || true
+    progress_status=$?
+    end_progress
   } 6> >(repeat_progress "$1" <&0 9>&- &)
-  return "$status"
+  return "$progress_status"
 }
 
 # repeat_progress SUBJECT: ends at its first line of input, or with the script. It is detached, so `wait` ignores it.
@@ -65,6 +66,11 @@ repeat_progress() {
     seconds=$((seconds + interval))
     print_progress "$1" "$seconds" || true
   done
+}
+
+# The subshell takes the SIGPIPE if a signal has already ended repeat_progress.
+end_progress() {
+  (echo >&6) 2> /dev/null || true
 }
 
 print_progress() {

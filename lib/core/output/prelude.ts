@@ -8,7 +8,7 @@ const DEPENDENCIES = {
   ask_yes_no: ['read_answer'],
   ask_to_type: ['read_answer'],
   take_lock: [],
-  with_progress: ['repeat_progress'],
+  with_progress: ['repeat_progress', 'end_progress'],
   print_progress: [],
   runbook_command: [],
 } as const;

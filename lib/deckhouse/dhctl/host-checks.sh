@@ -19,7 +19,7 @@ probe() {
   echo "$code" > "$file.code"
 }
 
-# Deckhouse's login takes the operator's way to the host. ssh uses the first value of an option.
+# Deckhouse's login is tried through the operator's jump host. ssh uses the first value of an option.
 probe_host() (
   read_host "$1"
   login_name=$host_name
@@ -62,7 +62,7 @@ accepted_key() {
   if has_answered "$1" "$2"; then sed -nE 's/.*Server accepts key: .* (SHA256:[A-Za-z0-9+/]+).*/\1/p' "$work/$1.$2.errors" | tail -n 1; fi
 }
 
-# Whether the host itself has rejected Deckhouse's key. ssh then goes on with the operator's keys.
+# Whether the host itself has rejected Deckhouse's key. ssh then tries the operator's keys.
 is_key_rejected() {
   local accepted
   accepted=$(accepted_key "$1" deckhouse)
@@ -113,7 +113,7 @@ check_host_name() {
   if [[ -z $actual || ${actual,,} = "$host_name" ]]; then return; fi
   problem="the host name of $host_address is $actual, but the program calls it $host_name. Deckhouse names the node after the host."
   problem+=" Rename it in the program, or run there: sudo hostnamectl set-hostname $host_name"
-  # Such a worker joins, and only the runbooks that remove it miss its node.
+  # Such a worker can join, but the runbooks that remove it will not find its node.
   if [ "$host_role" = worker ]; then warn "$problem"; else problems+=("$problem"); fi
 }
 

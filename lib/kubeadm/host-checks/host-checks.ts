@@ -67,7 +67,7 @@ function renderHostVariables(plan: ClusterPlan): readonly string[] {
     mirrors.flatMap(({ mirror, ca }) => (ca === undefined ? [] : [[mirror.replace(/\/.*/, ''), ca]])),
   );
   return [
-    `virtual_ip=${virtualIp?.address ?? ''} virtual_ip_port=${virtualIp?.port ?? ''}`,
+    `virtual_ip=${virtualIp?.address ?? "''"} virtual_ip_port=${virtualIp?.port ?? ''}`,
     `virtual_ip_interface=${quoteBashWord(virtualIp?.interface ?? '')}`,
     `kubelet_binary=${programs.directory}/kubelet`,
     `own_cni_config=${podNetwork._needsStandardPlugins ? '10-flannel.conflist' : "''"}`,

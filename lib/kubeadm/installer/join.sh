@@ -119,7 +119,7 @@ join_hosts() {
   retry call "$control" delete_token "$token" "$scope" || echo "warning: the bootstrap token $token is valid until it expires"
 }
 
-# retry COMMAND...: the API can be away for a moment after etcd has gained a member.
+# retry COMMAND...: the API can be briefly unavailable after etcd has gained a member.
 retry() { "$@" 2> /dev/null || { sleep 5 && "$@"; }; }
 
 # A cluster that began with one host has both CoreDNS Pods there, and losing it would take DNS down for minutes.

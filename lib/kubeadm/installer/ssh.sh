@@ -1,6 +1,6 @@
 # --- hosts
 
-# An installation takes as long as it takes. Only the checks have time limits.
+# Installations have no time limit, but checks do.
 in_time=()
 
 # on HOST ARGUMENT...: runs the bash script on standard input as root.
@@ -55,7 +55,7 @@ call_unclaimed() {
   done
 }
 
-# The output of a step is shown when it has failed. This is for what the operator must see before.
+# A step's output is shown only if it fails. This descriptor is for messages that cannot wait.
 exec {terminal}>&1
 # show_now HOST: prints standard input. A runbook logs this script's output, and passes its terminal in KVORUM_TERMINAL_FD.
 show_now() {

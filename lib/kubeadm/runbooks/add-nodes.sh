@@ -1,4 +1,4 @@
-# Ends a question with yes if the cluster has this node. Its owner may have joined it before the program listed it.
+# Ends a check with yes if the cluster has this node. Its owner may have joined it before the program listed it.
 unless_node() {
   node=$(kube get node "$1" --ignore-not-found -o name)
   if [ -n "$node" ]; then echo yes && return; fi

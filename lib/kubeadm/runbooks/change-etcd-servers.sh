@@ -5,10 +5,10 @@ pid=$(pgrep -o -f '^kube-apiserver ') || { echo 'no: the API server does not run
 flag() { tr "\0" "\n" < "/proc/$pid/cmdline" | sed -n "s/^--$1=//p"; }
 identity='' wanted='@servers@'
 for server in $(flag etcd-servers | tr , ' ') $wanted; do
-  # Only a member in the majority answers this. "a3ZvcnVt" is a key that nobody has.
-  said=$(curl --silent --fail --max-time 5 --cacert "$(flag etcd-cafile)" --cert "$(flag etcd-certfile)" \
+  # This read needs a quorum. The key, "kvorum" in base64, does not exist.
+  output=$(curl --silent --fail --max-time 5 --cacert "$(flag etcd-cafile)" --cert "$(flag etcd-certfile)" \
     --key "$(flag etcd-keyfile)" --data '{"key":"a3ZvcnVt"}' "$server/v3/kv/range" || true)
-  found=$(sed -n 's/.*"cluster_id":"\([0-9]*\)".*/\1/p' <<< "$said")
+  found=$(sed -n 's/.*"cluster_id":"\([0-9]*\)".*/\1/p' <<< "$output")
   if [ -z "$found" ]; then
     case " $wanted " in *" $server "*) echo "no: $server does not serve yet" && return ;; esac
   elif [ "${identity:-$found}" != "$found" ]; then

@@ -1,17 +1,18 @@
-# A host that moves has its old address until it has left the cluster. Then its name belongs to the new machine.
+# A moving host has its old address until it has left the cluster. Then its name belongs to the new machine.
 places() {
-  eval "former_$(declare -f address_of)"
-  address_of() {
-    if [ ! -e "$work/left-$1" ]; then former_address_of "$1" && return; fi
+  # moved_address_of HOST: `address_of` tries this first.
+  moved_address_of() {
+    [ -e "$work/left-$1" ] || return 1
     case $1 in
       # @places@
       *) return 1 ;;
     esac
   }
-  addresses="$addresses @coming@"
+  former_address_of() { hosts_move='' address_of "$1"; }
+  hosts_move=yes addresses="$addresses @coming@"
 }
 
-# Ends a question with yes when etcd has no member at the address that a master leaves.
+# Ends a check with yes when etcd has no member at the address that a master leaves.
 until_no_member() {
   its_address=$(former_address_of "$1")
   state=$(on serving << 'HOST'

@@ -81,6 +81,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
       ]),
       ...updateBalancers(cluster),
     ],
+    afterApply: text('Done.'),
     afterwards: text(
       'Run `kvorum accept`, and run the program again. The next `apply.sh` removes subnets that are empty.',
     ),

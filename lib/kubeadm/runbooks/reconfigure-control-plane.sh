@@ -1,5 +1,5 @@
 opening() {
-  # It tells the masters a repeated step from a new run.
+  # Lets the masters distinguish a retried step from a new run.
   run_id=$$-$(date +%s)
   # The settings that an interrupted run has replaced.
   replaced=$(cat ~/.kvorum/"${local_name:-$cluster}"-ClusterConfiguration.yaml 2> /dev/null || true)
@@ -60,7 +60,7 @@ HOST
 # Ends the script after a failed step. If the first master was rolled back, the whole change is: joins and upgrades must not find its
 # settings in the ConfigMap, and the synth must not keep this script. A later master has a problem of its own, so that run stays open.
 abandon_change() {
-  # Any other failure may pass, so the step is tried again.
+  # Any other failure may be temporary, so the step is retried.
   on "$1" <<< '@has_rolled_back@' 2>> "$log" || return 75
   on "$1" <<< '@rollback_succeeded@' 2>> "$log" || return 1
   if [ "$1" != "${masters%% *}" ]; then
@@ -90,7 +90,7 @@ unless_policy() {
   if [ "$(cat @path@ || true)" != "$policy" ]; then echo "no: the host has a different audit policy" && return; fi
 }
 
-# Lets kubeadm write the manifests to a folder aside, and tells whether a component runs with its own.
+# Lets kubeadm write the manifests to a temporary folder, and defines has_settings.
 new_manifests() {
   new=/run/kvorum-manifests
   rm -rf "$new"
@@ -104,7 +104,7 @@ new_manifests() {
   # kubeadm 1.31 writes them to a subfolder.
   find "$new" -mindepth 2 -name 'kube-*.yaml' -exec mv {} "$new" ';'
   # @new_files@
-  # has_settings POD: whether it was started with the new manifest, and after each file that this one names.
+  # has_settings POD: whether it runs with the new manifest, and has started since its mounted files last changed.
   has_settings() {
     local file pid running
     cmp -s "$new/$1.yaml" "/etc/kubernetes/manifests/$1.yaml" || return 1
@@ -140,13 +140,13 @@ cd @pki@
 install -m 600 "$new/apiserver.key" apiserver.key.new
 install -m 644 "$new/apiserver.crt" apiserver.crt.new
 sync apiserver.key.new apiserver.crt.new
-# The API server reads them by itself, as soon as both match.
+# The API server reloads them as soon as the key and the certificate match.
 mv apiserver.key.new apiserver.key
 mv apiserver.crt.new apiserver.crt
 HOST
 }
 
-# `kubeadm certs renew` would keep the old names. kubeadm takes those of its settings only in a folder without a certificate.
+# `kubeadm certs renew` would keep the old names. kubeadm uses the configured ones only in a folder without a certificate.
 new_certificate() {
   new=$(mktemp -d /run/kvorum-certificate.XXXXXX)
   trap 'rm -rf "$new"' EXIT

@@ -1,4 +1,4 @@
-# Ends a question with yes when the API has no such node. Its machine may be gone, too.
+# Ends a check with yes when the API has no such node. Its machine may be gone, too.
 unless_gone() {
   node=$(kube get node "$1" --ignore-not-found -o name)
   if [ -z "$node" ]; then echo yes && return; fi

@@ -41,6 +41,7 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
       nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker to remove') }] : [],
     steps: [checkMembers(cluster), checkKubectlTarget(), ...machines.flatMap(takeOutNode)],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
+    afterApply: text('Done.'),
     afterwards: text(
       'Run `kvorum accept`, and run the program again. If Terraform created the machine, the next `apply.sh` destroys it after asking for confirmation.',
     ),

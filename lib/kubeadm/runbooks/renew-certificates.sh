@@ -1,8 +1,8 @@
 # No certificate has expired
-is_renew_ended() {
+is_renew_expired() {
   status=0
   on "$1" << 'HOST' || status=$?
-# Where it is missing, the next step tells: a member with an expired certificate is unreachable.
+# Without openssl, the next step finds the problem: a member with an expired certificate is unreachable.
 if ! command -v openssl > /dev/null; then echo yes && return; fi
 for file in @files@; do
   case $file in */ca.crt | */front-proxy-ca.crt) continue ;; esac
@@ -13,19 +13,19 @@ echo yes
 HOST
   skip_if_lost "$1" "$status"
 }
-do_renew_ended() {
+do_renew_expired() {
   on "$1" << 'HOST'
-# Only where one has expired.
+# Run this only on hosts with an expired certificate.
 umask 077
 mkdir -p /var/lib/kvorum
 tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
 kubeadm certs renew all@cert_dir@
-# The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
+# Restarting the kubelet resets the back-off of crashing Pods.
 systemctl restart kubelet
 HOST
 }
 
-# Only the CA of an external etcd signs for its clients.
+# kubeadm cannot renew the client certificate for an external etcd, which has its own CA.
 of_etcd_elsewhere() {
   client=$(sed -n 's/^ *- --etcd-certfile=//p' /etc/kubernetes/manifests/kube-apiserver.yaml 2> /dev/null || true)
   client=${client:-@pki@/apiserver-etcd-client.crt}
@@ -77,7 +77,7 @@ stop() {
   for pod; do while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done; done
 }
 # @move_copies@
-# The API server goes before the etcd that it uses, and comes after it: the kubelet may be waiting for its answer, and would start nothing.
+# The API server stops before etcd and starts after it. Otherwise the kubelet may hang in a request, and start nothing.
 stop kube-apiserver kube-controller-manager kube-scheduler
 # @stop_etcd@
 for pod in @pods@; do

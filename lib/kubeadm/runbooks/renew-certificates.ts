@@ -64,7 +64,7 @@ function renewEnded({ hasEtcd, masterNames, pki }: KubeadmRunbookCluster): Step 
     ? `${pki}/*.crt ${pki}/etcd/*.crt`
     : `${pki}/apiserver.crt ${pki}/apiserver-kubelet-client.crt ${pki}/front-proxy-client.crt`;
   return {
-    ...BASH.step('renew_ended', {
+    ...BASH.step('renew_expired', {
       files,
       cert_dir: certificatesFlag(pki),
       of_etcd_elsewhere: hasEtcd ? '' : BASH.lines('of_etcd_elsewhere', { pki }),

@@ -3,12 +3,12 @@ opening() {
   if [[ ! $key =~ ^[A-Za-z0-9+/]{43}=$ ]]; then refuse "--key: $key_file does not hold 32 bytes in base64"; fi
 }
 
-# Sets keys: their names on this host, in order. The API server writes with the first one, and reads with all.
+# Sets keys to the key names on this host, in order. The API server encrypts with the first one, and decrypts with any.
 keys_of_host() {
   config=/etc/kubernetes/encryption/config.yaml
   keys=$(awk '$2 == "name:" { printf "%s%s", space, $3; space = " " }' "$config")
 }
-# Documents put the name of the host in the place of the first argument, so this one takes all of them.
+# Defines `secret_of KEY_NAME`.
 secret_of() {
   secret_of() { awk -v name="$*" '$2 == "name:" { here = $3 == name } here && $1 == "secret:" { print $2 }' "$config" | tr -d "\"'"; }
 }
@@ -22,7 +22,7 @@ case $keys in
   '@old@' | '@old@ @new@' | '@new@ @old@' | '@new@') ;;
   *) echo "no: $host has the keys $keys" && return ;;
 esac
-# The file is written again, and must not lose what somebody has added.
+# The rotation rewrites the file, which would drop manual additions.
 if grep -q -v -E '^[ -]*((apiVersion|kind|resources|providers|secretbox|keys|name|secret|identity):|secrets$|$)' "$config"; then
   echo "no: $config on $host has more than Secrets and secretbox configured, and the rotation would overwrite the rest" && return
 fi
@@ -66,7 +66,7 @@ case $keys in
     sync "${config%/*}"
     ;;
 esac
-# The kubelet starts it again. A second signal, from a run that goes on, only ends it sooner.
+# The kubelet restarts it. A second signal from a resumed run only makes it exit sooner.
 if pid=$(pgrep -o -f '^kube-apiserver '); then kill "$pid"; fi
 HOST
 }
@@ -93,7 +93,7 @@ touch /var/lib/kvorum/secrets-rewritten
 HOST
 }
 
-# Masters cannot look into an external etcd. Each remembers that it has written all Secrets since it began to use the new key.
+# Masters cannot inspect an external etcd. A marker file shows that all Secrets were rewritten with the new key.
 is_rewritten_by_host() {
   on "$1" << 'HOST'
 answer test -e /var/lib/kvorum/secrets-rewritten

@@ -81,6 +81,9 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
       rewriteSecrets(cluster, keys),
       ...useKeys(cluster, keys, drop),
     ],
+    afterApply: text(
+      'When the apply has finished, make a new etcd snapshot. Keep the old key for as long as you keep older snapshots.',
+    ),
     afterwards: text(
       'Run `kvorum accept` and the program, then make a new etcd snapshot right away. Keep the old key for as long as you keep older snapshots.',
     ),

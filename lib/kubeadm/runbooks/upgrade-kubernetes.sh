@@ -50,11 +50,11 @@ HOST
 }
 
 forget_programs() {
-  # Copies of the old programs of etcd.
+  # Remove the copies of the old etcd binaries.
   rm -f /var/lib/kvorum/bin/etcd*
 }
 
-# Ends a question with yes if the kubelet has the new version.
+# Ends a check with yes if the kubelet has the new version.
 unless_upgraded() {
   state=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}')
   if [ "${state% *}" = v@version@ ]; then echo yes && return; fi

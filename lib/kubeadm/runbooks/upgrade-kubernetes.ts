@@ -87,6 +87,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     ),
     options: cluster.installer === undefined ? programsOption(folder, ['kubeadm', 'kubelet']) : [],
     ...(cluster.installer !== undefined && {
+      afterApply: text('Done.'),
       afterwards: text(
         'Run `kvorum accept`, then the synth, and then `apply.sh` to deliver the remaining files of the new version.',
       ),

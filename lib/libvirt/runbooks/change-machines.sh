@@ -1,6 +1,6 @@
 opening() {
   apply=$(dirname "$0")/../libvirt/apply.sh
-  # A run that was begun keeps its script, but every synth writes apply.sh again.
+  # An unfinished runbook keeps its script, but every synth rewrites apply.sh.
   while read -r line; do
     grep -qxF -- "$line" "$apply" || refuse "$apply is for another change. Revert the later change to the program, or remove $journal and run the program"
   done <<< @machines@
@@ -15,7 +15,7 @@ do_resume_change() {
   "$apply" --resume
 }
 
-# Ends a question with yes if the machine needs no change.
+# Ends a check with yes if the machine needs no change.
 unless_changed() {
   todo=$("$apply" --check --update "$1")
   case $todo in *todo*) ;; *) echo yes && return ;; esac
@@ -30,7 +30,7 @@ do_change_machine() {
   "$apply" --update "$1"
 }
 do_change_master() {
-  # After a failed try the master may be off, and leads nothing.
+  # After a failed attempt the master may be off, so there is no leadership to move.
   todo=$("$apply" --check --resume)
   case $todo in *todo*) "$apply" --resume; return ;; esac
   on "$1" << 'HOST'

@@ -69,6 +69,7 @@ export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }:
         uncordon(host),
       ]),
     ],
+    afterApply: text('Done.'),
     afterwards: text('Record the change with `kvorum accept`.'),
   };
 }

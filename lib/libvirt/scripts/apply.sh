@@ -52,7 +52,7 @@ has() {
 
 # --- the plan: everything is checked before anything is changed
 
-titles=() actions=() obstacles=() doomed=() needs_image='' is_starting='' has_keys=''
+titles=() actions=() obstacles=() to_destroy=() needs_image='' is_starting='' has_keys=''
 
 # plan TITLE FUNCTION ARGUMENT...
 plan() {
@@ -86,7 +86,7 @@ is_up() {
   return 1
 }
 
-# check_names HOST: nobody else has the names of its domain and volumes.
+# check_names HOST: the names of its domain and volumes are not in use.
 check_names() {
   local at=${home[$1]} present own volume
   if [ "${stage[$1/$at]-}" = foreign ]; then
@@ -116,7 +116,7 @@ check_spare() {
     obstacle "$1 is a working master. The runbook rebuild-masters takes it out of etcd first. If it is new, remove \`replacing\` from the program"
   fi
 }
-# check_definition HOST HYPERVISOR: the definition of the program would take nothing away from the machine.
+# check_definition HOST HYPERVISOR: redefining the domain would not remove a disk, an interface or a saved state.
 check_definition() {
   local wanted file info
   wanted=$(volumes_of "$1")
@@ -146,7 +146,7 @@ plan_unfinished() {
 }
 # plan_destruction HOST HYPERVISOR [VOLUME_TO_KEEP]
 plan_destruction() {
-  if [[ " ${doomed[*]} " != *" $1 "* ]]; then doomed+=("$1"); fi
+  if [[ " ${to_destroy[*]} " != *" $1 "* ]]; then to_destroy+=("$1"); fi
   plan "destroy $1 on $2 with its disks${3:+, except $3}" remove "$@"
 }
 
@@ -185,7 +185,7 @@ plan_replace() {
   for at in "${hypervisors[@]}"; do
     if [ "${stage[$1/$at]-foreign}" != foreign ]; then plan_destruction "$1" "$at"; fi
   done
-  if [ "${role[$1]}" = master ] && [[ " ${doomed[*]} " == *" $1 "* ]]; then check_spare "$1"; fi
+  if [ "${role[$1]}" = master ] && [[ " ${to_destroy[*]} " == *" $1 "* ]]; then check_spare "$1"; fi
   plan_new "$1"
 }
 
@@ -364,14 +364,14 @@ if [ -n "$needs_image" ]; then with_progress 'the image' provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then
   echo 'Nothing to do.'
-elif [ -n "$check" ] || [ ${#doomed[@]} -gt 0 ]; then
+elif [ -n "$check" ] || [ ${#to_destroy[@]} -gt 0 ]; then
   printf 'todo  %s\n' "${titles[@]}"
 fi
 if [ -z "$check" ]; then
-  for host in "${doomed[@]}"; do
+  for host in "${to_destroy[@]}"; do
     echo "This cannot be undone. The machine of $host will be destroyed."
     if ! ask_to_type "$host" <&7; then exit_code=30 && fail 'it was not confirmed'; fi
-    # The answer may have taken hours.
+    # The prompt may have been open for hours, so check again.
     if [ "${role[$host]-}" = master ] && [ "$task" != prune ]; then check_spare "$host"; fi
     if [ ${#obstacles[@]} -gt 0 ]; then fail "${obstacles[0]}"; fi
   done

@@ -7,7 +7,7 @@
 #   copying    the same, and the originals are on another hypervisor
 #   changing   it is being shut down and changed
 #   starting   it is complete, and has to be started
-#   ready      nothing is left to do. If it is off, somebody wants it to be
+#   ready      nothing is left to do. If it is off, it was shut down on purpose
 #   removing   its destruction was confirmed
 
 namespace=urn:kvorum:libvirt:1

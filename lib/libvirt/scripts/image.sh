@@ -22,7 +22,7 @@ read_published_digest() {
   fail "$checksums_url has no SHA-256 or SHA-512 digest of $name"
 }
 
-# Sets image to a qcow2 file that comes from one with the right digest.
+# Verifies the digest of the download, and sets image to the unpacked qcow2 file.
 provide_image() {
   local cache=${XDG_CACHE_HOME:-$HOME/.cache}/kvorum/images found unpack=''
   if [ -n "$checksums_url" ]; then read_published_digest; fi

@@ -43,7 +43,7 @@ size_disks() {
       found=$(capacity "$at" "$volume")
       if [ "$found" -lt "$bytes" ]; then on "$at" vol-resize --pool "$pool" "$volume" "$bytes"; fi
     else
-      # etcd must not wait for space, or run out of it because of a neighbour.
+      # Preallocate, so that etcd neither waits for an allocation nor loses its space to another volume.
       if [ "${disk%:*}" = etcd ]; then allocation=(--allocation "$bytes" --prealloc-metadata); fi
       on "$at" vol-create-as "$pool" "$volume" "$bytes" --format qcow2 "${allocation[@]}"
     fi

@@ -154,7 +154,8 @@ function commandText(
     ];
   }
   const { on, run, prints } = command;
-  const shown = withKubectl(withHost(run, hosts));
+  // On a host, `$1` is the argument of a function.
+  const shown = withKubectl(on === 'workstation' ? withHost(run, hosts) : run);
   const printed = text('Save the output as `${variable}`: later steps use it.', { variable: prints ?? '' });
   return [PLACES[on][language], code(asBlock(shown)), ...(prints === undefined ? [] : [printed[language]])];
 }

@@ -1,14 +1,13 @@
 # The etcd history is compacted
 is_compact() {
   # Once in a run is enough: expiring leases keep adding revisions. `step` sets the variable.
-  # shellcheck disable=SC2154
   if [ -n "$acted" ]; then echo yes && return; fi
   on serving << 'HOST'
 alarms=$(etcdctl alarm list)
 if [ -z "$alarms" ]; then echo yes && return; fi
 revision=$(etcdctl endpoint status -w fields | sed -n 's/^"Revision" : //p')
-said=$(etcdctl get kvorum --rev=$((revision - 1)) 2>&1 || true)
-case $said in *compacted*) echo yes ;; *) echo no ;; esac
+output=$(etcdctl get kvorum --rev=$((revision - 1)) 2>&1 || true)
+case $output in *compacted*) echo yes ;; *) echo no ;; esac
 HOST
 }
 do_compact() {
@@ -24,7 +23,7 @@ is_defragment() {
 status=$(etcdctl endpoint status -w json)
 size=$(sed 's/.*"dbSize":\([0-9]*\).*/\1/' <<< "$status")
 used=$(sed 's/.*"dbSizeInUse":\([0-9]*\).*/\1/' <<< "$status")
-# The quota counts the empty space, too. While etcd refuses writes, a few percent decide; below 10 MB nothing is worth the pause.
+# The quota includes unused space, so during NOSPACE even a few percent matter. A database below 10 MB is not worth the pause.
 case $(etcdctl alarm list) in *NOSPACE*) percent=98 ;; *) percent=90 ;; esac
 if [ "$size" -lt 10000000 ] || [ $((used * 100)) -gt $((size * percent)) ]; then echo yes; else echo "no: $used of $size bytes are used"; fi
 HOST
@@ -45,7 +44,7 @@ case $alarms in
   *CORRUPT*) echo 'no: the data of a member differ (alarm CORRUPT). Replace that master' && return ;;
   *) echo 'no: the alarm NOSPACE is on. If it comes back, the data are too large: delete what fills etcd and run this again, or raise --quota-backend-bytes' && return ;;
 esac
-# Health checks are content without space. Only a write proves that there is some.
+# Health checks pass even if the database is full, so try a write.
 etcdctl put kvorum/write-test ok > /dev/null
 etcdctl del kvorum/write-test > /dev/null
 echo yes
@@ -53,7 +52,7 @@ HOST
 }
 do_disarm() {
   on serving << 'HOST'
-# This would disarm every alarm, and a member with other data would serve them again.
+# `alarm disarm` clears all alarms, and a corrupt member would serve its data again.
 alarms=$(etcdctl alarm list)
 case $alarms in *CORRUPT*) echo 'the etcd CORRUPT alarm is active: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm

@@ -1,6 +1,6 @@
 # The kubelet has a certificate that is valid
 is_renew_own_kubelet() {
-  # A master that does not answer is a matter of later steps: the others need their certificates more than ever.
+  # Skip an unreachable master: the others still need their certificates.
   status=0
   on "$1" << 'HOST' || status=$?
 # @unless_kubelet@
@@ -18,17 +18,17 @@ HOST
 # Lines for a host: whether its kubelet can talk to the API with the certificate that it has.
 unless_kubelet() {
   pem=/var/lib/kubelet/pki/kubelet-client-current.pem
-  # Without openssl nobody can tell, and without the file the kubelet has another one.
+  # The check needs openssl. If the file is missing, the kubelet uses another certificate.
   if [ ! -e "$pem" ] || ! command -v openssl > /dev/null; then echo yes && return; fi
   if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has expired"; fi
 }
 
-# Lines for a host: its node may have another name than the plan knows.
+# Lines for a host: reads the node's name from its certificate, because it may differ from the plan.
 name_of_kubelet() {
   user=$(openssl x509 -noout -subject -in /var/lib/kubelet/pki/kubelet-client-current.pem | sed 's/.*CN *= *\([^,/]*\).*/\1/')
 }
 
-# Lines for a host: kubelet.conf names this file, and the kubelet renews it by itself from now on.
+# Lines for a host: installs the certificate that kubelet.conf refers to. The kubelet then renews it automatically.
 take_credentials() {
   umask 077
   case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm did not create a certificate' >&2 && exit 1 ;; esac
@@ -69,7 +69,7 @@ if [ "$ready" = True ]; then echo yes; else echo "no: $its_name is not Ready"; f
 HOST
 }
 
-# Sets node to the hosts whose kubelet has a certificate that has expired, where none is named.
+# Without --node, sets node to the hosts whose kubelet certificate has expired.
 find_kubelets() {
   known='@nodes@'
   if [ -n "$node" ]; then
@@ -78,7 +78,7 @@ find_kubelets() {
     waiting=$(on serving << 'HOST'
 kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}'
 HOST
-    ) || refuse 'no API server answers. Run renew-certificates.sh first'
+    ) || refuse "no API server answers. Run $(runbook_command renew-certificates) first"
     while read -r one ready; do
       if [ "$ready" = True ]; then continue; fi
       state=$(on "$one" 2> /dev/null << 'HOST' || true

@@ -3,7 +3,7 @@ choose_helper() {
   helper=$(serving 2> /dev/null || true)
   if [ -z "$helper" ]; then refuse "no master is part of an etcd quorum"; fi
   if [ "$object_kind" = all ] && [ -z "$object_namespace" ]; then refuse '--kind all needs a --namespace'; fi
-  # Nothing of the snapshot goes on being served.
+  # Stop the temporary servers if the run fails.
   clean_up() { do_stop_serving "$helper"; }
   found=$backups/$(cksum < "$snapshot" | tr " " -)-$object_kind-${object_namespace:-cluster}-${object_name:-all}.yaml
 }
@@ -26,12 +26,12 @@ rm -rf data
 # @to_snapshot@
 @tool@ snapshot restore snapshot.db --data-dir=data
 cp "/proc/$(pgrep -o -x kube-apiserver)/exe" apiserver
-# It is started as the real one, so that it reads encrypted values, too.
+# It gets the flags of the real API server, so that it can decrypt Secrets.
 flags=()
 while IFS= read -r -d '' flag; do
   if [[ $flag == --* && ! $flag =~ ^--(etcd-servers|secure-port|bind-address|advertise-address|audit-|authorization-) ]]; then flags+=("$flag"); fi
 done < "/proc/$(pgrep -o -x kube-apiserver)/cmdline"
-# Both end by themselves where nobody ends them.
+# The timeouts stop both servers even if this script is killed.
 systemd-run --quiet --collect --unit=kvorum-objects-etcd timeout 900 "$(command -v etcd)" --data-dir="$PWD/data" \
   --listen-client-urls=https://127.0.0.1:23790 --advertise-client-urls=https://127.0.0.1:23790 --listen-peer-urls=http://127.0.0.1:23800 \
   --client-cert-auth --trusted-ca-file=@pki@/etcd/ca.crt --cert-file=@pki@/etcd/server.crt --key-file=@pki@/etcd/server.key
@@ -51,7 +51,7 @@ do_find_objects() {
 server=(kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes)
 get=("${server[@]}" get ${object_namespace:+--namespace="$object_namespace"})
 if [ "$object_kind" = all ]; then
-  # First what others need. Objects with an owner are made again by it, and some kinds by the cluster.
+  # Dependencies come first. Objects that their owner or the cluster recreates are left out.
   first='serviceaccounts secrets configmaps persistentvolumeclaims roles.rbac.authorization.k8s.io services'
   made='events|events.events.k8s.io|endpoints|endpointslices.discovery.k8s.io|leases.coordination.k8s.io'
   others=$("${server[@]}" api-resources --namespaced --verbs=list,create -o name | grep -vxE "$made|${first// /|}")
@@ -84,13 +84,13 @@ is_create_objects() {
   if kube get -f - < "$found" > /dev/null; then echo yes; else echo no; fi
 }
 do_create_objects() {
-  # Only those that are gone. What is there stays as it is. kubectl may run elsewhere, and sees no files of this machine.
+  # Only missing objects are created. They are passed on standard input, because kubectl may run on another machine.
   rm -f "$work"/object-* "$work/missing"
   awk -v file="$work/object-" '/^---$/ { close(file n); n++; next } { print > (file n) }' "$found"
   for one in "$work"/object-*; do
     there=$(kube get --ignore-not-found -o name -f - < "$one")
     if [ -n "$there" ]; then continue; fi
-    # The server takes nothing into a namespace that is not there.
+    # The namespace must exist before the dry run of its objects.
     if grep -q '^kind: Namespace$' "$one"; then
       kube create -o name -f - < "$one" >> "$found.created"
     else
@@ -98,7 +98,7 @@ do_create_objects() {
     fi
   done
   if [ ! -e "$work/missing" ]; then return; fi
-  # First the server says whether it would take all of them.
+  # A dry run first, so that one invalid object does not leave a partial restore.
   kube create --dry-run=server -f - < "$work/missing"
   kube create -o name -f - < "$work/missing" >> "$found.created"
 }

@@ -48,7 +48,7 @@ if [[ $parent != /* ]]; then parent=$PWD/$parent; fi
 mkdir -p "$parent"
 work=$(mktemp -d "$parent/.incomplete-XXXXXX")
 trap 'rm -rf "$work"' EXIT
-read_storage "$work"
+with_progress 'the download' read_storage "$work" >&2
 
 reject_copy() { fail "$(tell 'The copy %s is missing, incomplete or damaged. Find another one with --list, and fetch it with --copy' "$copy")"; }
 sha256() { if command -v sha256sum > /dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi; }

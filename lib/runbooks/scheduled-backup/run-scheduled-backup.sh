@@ -69,7 +69,7 @@ wait_for_job() {
 if [ -n "$is_new_cluster" ]; then
   ready=$(kube get nodes -o 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}')
   if [[ $ready != *True* ]]; then
-    tell 'No node is Ready, so the scheduled backup was not tested. Install a Pod network, then run %s' "$0"
+    tell 'No node is Ready, so the scheduled backup was not tested. Install a Pod network, then run %s' "$(runbook_command run-scheduled-backup "$(dirname "$0")")"
     exit 0
   fi
 fi
@@ -81,6 +81,6 @@ for cron_job in "${cron_jobs[@]}"; do
   # The name ends with the minute, like that of a scheduled Job: the retention of rclone copies reads it.
   prefix=${name:0:32}
   job=${prefix%.}-manual-$RANDOM-$((now / 60))
-  in_namespace create job "$job" --from="cronjob/$name" && wait_for_job || code=1
+  in_namespace create job "$job" --from="cronjob/$name" && with_progress "the backup $job" wait_for_job || code=1
 done
 exit "$code"

@@ -1,5 +1,5 @@
 import { quoteBashWord } from '../../core/output/bash-word';
-import { defineFail } from '../../core/output/prelude';
+import { defineFail, prelude } from '../../core/output/prelude';
 import { HELP, KUBECTL, requirements } from '../script/beginning';
 import { ASK_KUBECTL, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
@@ -74,11 +74,17 @@ export function renderRunScript(cluster: string, all: readonly string[], atCreat
     all: all.map(quoteBashWord).join(' '),
     at_creation: atCreation.map(quoteBashWord).join(' '),
   };
-  return assemble(header, [KUBECTL, loadIdentity(cluster), part(jobFailure), part(runScheduledBackup, values)]);
+  return assemble(header, [
+    prelude('runbook_command'),
+    KUBECTL,
+    loadIdentity(cluster),
+    part(jobFailure),
+    part(runScheduledBackup, values),
+  ]);
 }
 
 function assemble(header: readonly string[], parts: readonly string[]): string {
   const language = languageOf(parts.flatMap(extractBashMessages));
   const start = `#!/usr/bin/env bash\n${toComment(header.join('\n'))}`;
-  return `${[start, HELP, requirements(1), language, ...parts].join('\n\n')}\n`;
+  return `${[start, HELP, requirements(1), prelude('with_progress', 'print_progress'), language, ...parts].join('\n\n')}\n`;
 }

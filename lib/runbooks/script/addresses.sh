@@ -7,6 +7,7 @@ fixed() {
   backups=$HOME/.kvorum/backups/$local_name
   address_of() {
     # A new machine may have another address.
+    if [ -n "${hosts_move-}" ] && moved_address_of "$1"; then return; fi
     if [ "$1" = "${dead-}" ] && [ -n "${new_address-}" ]; then echo "$new_address" && return; fi
     case $1 in
       # @hosts@
@@ -15,8 +16,8 @@ fixed() {
   }
 }
 
-# Only the API knows them. find_masters asks it again: while a runbook works, machines come and go. What it said last is kept in a file, because it
-# says nothing when most masters are lost.
+# Only the API has the addresses, and they change during a runbook. The last result is cached in a file, because the API is down
+# when most masters are lost.
 asked() {
   backups=$HOME/.kvorum/backups/$local_name
   masters='@masters@'
@@ -24,7 +25,7 @@ asked() {
   known='' addresses='' api=''
   if is_known "$kept"; then known=$(sed '1{/^format /d;}' "$kept" 2> /dev/null || true); fi
   address_of() { awk -v name="$1" '$1 == name { print $2; found = 1; exit } END { exit !found }' <<< "$known"; }
-  # find_masters: asks the API. After a minute, where it did not answer.
+  # find_masters: refreshes the addresses from the API. After a failure, it does not try again for a minute.
   find_masters() {
     local now
     if [ -z "$(find "${work:-$kept}/silent" -mmin -1 2> /dev/null)" ]; then
@@ -53,7 +54,7 @@ ask() {
   if [ -z "$api" ]; then echo "kubectl does not answer${known:+. Using the last known master addresses: $kept}" >&2; fi
 }
 
-# Takes addresses from the operator. They count for as long as the API does not answer.
+# Handles --address. These addresses are used only while the API is down.
 give_address() {
   give_address() {
     if [[ ! $1 =~ ^([a-z0-9.-]+)=([0-9]{1,3}(\.[0-9]{1,3}){3})$ ]]; then refuse "--address: $1 is not NAME=IP"; fi
@@ -62,7 +63,7 @@ give_address() {
   }
 }
 
-# Ends a script that does not know where the masters are.
+# Exits if the addresses of the masters are unknown.
 demand_addresses() {
   if [ -z "$api" ]; then touch "$work/silent" && find_masters; fi
   if [ -z "${addresses// /}" ]; then
@@ -81,15 +82,15 @@ ssh_settings() {
 
 # Runs a command on a host.
 remote() {
-  # remote HOST COMMAND: runs a command there as root. It has no single quotes in it.
+  # remote HOST COMMAND: runs the command as root. It must not contain single quotes.
   remote() {
     login_name=$1 run_ssh "$(address_of "$1")" "if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi"
   }
 }
 
-# The same after the host has said its name: another machine may have the address by now. status.sh looks for the marker `wrong-host:`.
+# Verifies the hostname first, because another machine may have the address by now. status.sh looks for the marker `wrong-host:`.
 remote_by_name() {
-  # remote HOST COMMAND: runs a command there as root, if that is still the same master. It has no single quotes in it.
+  # remote HOST COMMAND: runs the command as root, if the host still has that name. It must not contain single quotes.
   remote() {
     local login_name=$1 command
     set -- "$(address_of "$1")" "$2"

@@ -1,4 +1,6 @@
 # The lines with which every script begins.
+#
+# Locks track prepare-hypervisor.sh, which includes `requirements` and `help`: any edit inside them becomes a task in users' plans.
 
 requirements() {
   if [ "${BASH_VERSINFO[0]}${BASH_VERSINFO[1]}" -lt 44 ]; then
@@ -14,7 +16,7 @@ requirements() {
   umask 077
 }
 
-# Prints the comment at the head of the script. This comes first: help asks nobody, and needs no other program than sed.
+# Prints the script's header comment. It comes first, so that --help contacts no host and needs only sed.
 help() {
   # Hosts get variables by their names.
   # shellcheck disable=SC2034
@@ -29,7 +31,7 @@ help() {
 }
 
 is_known() {
-  # is_known FILE: whether this script knows the format that its first line names. One without a number is the first.
+  # is_known FILE: whether this script supports the format version in the file's first line. The default is 1.
   is_known() {
     local number
     number=$(sed -nE '1s/^format ([0-9]+)$/\1/p' "$1" 2> /dev/null || true)
@@ -37,7 +39,7 @@ is_known() {
   }
 }
 
-# The kubectl of the operator's machine, for a script that only looks.
+# The operator's kubectl, for a read-only script.
 kubectl() {
   read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
   # shellcheck disable=SC2317 # not every script calls it

@@ -1,4 +1,4 @@
-# Functions that answer questions on a host. What cannot tell ends the shell before it answers.
+# Functions for checks on a host. If a result cannot be determined, the shell exits without printing one.
 
 opening() {
   set -euo pipefail
@@ -7,15 +7,16 @@ opening() {
   unset ETCDCTL_API
   # @environment@
 
-  # answer COMMAND...: yes, when it succeeds.
-  answer() {
-    if "$@"; then echo yes; else echo no; fi
-  }
-  # @is_known@
-  # newer_state: says so where a newer script has left its state: it may mean something else.
+  # @general@
+  # newer_state: prints a message if a newer script has left state that this one could misread.
   newer_state() {
     if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
   }
+}
+
+# answer COMMAND...: prints yes if it succeeds, and no otherwise.
+answer() {
+  if "$@"; then echo yes; else echo no; fi
 }
 
 use_own_curl() {
@@ -23,7 +24,7 @@ use_own_curl() {
 }
 
 etcd() {
-  # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
+  # members: prints each member's ID, state, name, peer URL, client URL and learner flag. Fails without a quorum.
   members() {
     local list
     etcdctl get kvorum > /dev/null
@@ -39,12 +40,13 @@ etcd() {
       $4 == url { print ($2 != "started" ? "unstarted" : $6 == "true" ? "learner" : "voter"); found = 1 }
       END { if (!found) print "absent" }' <<< "$list"
   }
-  # serves ADDRESS: whether the member there takes part in the majority.
+  # serves ADDRESS: whether the member there is part of the quorum.
   serves() {
     ETCDCTL_ENDPOINTS=https://$1:@client_port@ etcdctl get kvorum > /dev/null 2>&1
   }
-  # in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses. A member that does not answer is
+  # in_order [ADDRESS...]: checks that all members, except those at the addresses, are planned, vote and respond. An unresponsive one is
   # stored in $silent_member, and $silent_hint is added to the reason.
+  # shellcheck disable=SC2120 # the addresses are optional
   in_order() {
     local list state name peer other
     list=$(members)
@@ -68,7 +70,7 @@ etcd() {
     status=$(etcdctl endpoint status -w fields)
     [ "$(sed -n 's/^"MemberID" : //p' <<< "$status")" = "$(sed -n 's/^"Leader" : //p' <<< "$status")" ]
   }
-  # runs PATTERN: whether a process with such a command line runs. pgrep tells nothing from a mistake by 1.
+  # runs PATTERN: whether a process matches. pgrep exits with 1 if none does, and with a higher code on errors.
   runs() {
     local status=0
     pgrep -f "$1" > /dev/null || status=$?
@@ -81,10 +83,10 @@ etcd() {
   }
 }
 
-# A host has the name of the plan in its cluster. The flag of etcd is read first: a member without a majority takes seconds to say that it does not
-# know, and so does one that is stopped, while nobody can write. A new machine has no name yet.
-stranger_in_etcd() {
-  # stranger: says so where this host works for another cluster: etcd knows it by another name.
+# Compares the host's member name with the plan. It reads etcd's flag first, because a query takes seconds if the member is
+# stopped or has no quorum. A new machine has no member name yet.
+member_name_check() {
+  # stranger: prints a message if the host's etcd member has an unexpected name, and so belongs to another cluster.
   stranger() {
     local own
     own=$(@name@ || true)
@@ -92,19 +94,19 @@ stranger_in_etcd() {
       own=$(etcdctl member list -w simple 2> /dev/null | awk -F ', ' -v url="https://$address:@peer_port@" '$4 == url { print $3 }' || true)
     fi
     own=${own%%$'\n'*}
-    # @is_strange@
+    # @compare_names@
   }
 }
 name_of_pod() {
   cat /etc/kubernetes/{manifests,stopped}/etcd.yaml 2> /dev/null | sed -n 's/^ *- --name=\([A-Za-z0-9.-]*\)$/\1/p'
 }
-# A unit may name a container, too.
+# Reads the process, because a --name in the unit may be that of a container.
 name_of_process() {
   tr '\0' '\n' < "/proc/$(pgrep -o -x etcd)/cmdline" 2> /dev/null | sed -n -e 's/^--name=//p' -e '/^--name$/{n;p;}'
 }
 
-# Names of hosts may have their domain, or not. Somebody whose hosts never had the names of the program must get on at night, too.
-is_strange() {
+# Domains are ignored. KVORUM_NAMES=differ is for clusters whose hosts never had the names in the program.
+compare_names() {
     case " $own $(uname -n) " in
       *" ${host%%.*}"[.\ ]*) ;;
       *)
@@ -115,21 +117,20 @@ is_strange() {
     esac
 }
 
-# The same questions about masters that carry no etcd member: their API servers are asked. Nodes that are gone may have had an address, too.
+# The same checks for masters without etcd, based on their API servers. A stale Node may have the same address as a current one.
 masters() {
   # serves ADDRESS: whether the API server there is ready.
   serves() {
     curl --silent --fail --insecure --connect-timeout 2 --max-time 5 --output /dev/null "https://$1:6443/readyz"
   }
-  # standing ADDRESS: of the host that the step is about. voter: a master that answers; unstarted: one that does not; absent: no master.
+  # standing ADDRESS: for the step's host, prints voter (a master that responds), unstarted (one that does not) or absent.
   standing() {
     local node
-    # shellcheck disable=SC2154 # only steps call this function, and they send its_name
     node=$(kubectl get node "$its_name" --ignore-not-found -o 'jsonpath={.metadata.labels}')
     case $node in *node-role.kubernetes.io/control-plane*) ;; *) echo absent && return ;; esac
     if serves "$1"; then echo voter; else echo unstarted; fi
   }
-  # in_order: whether every master answers, but for those that leave or are lost, and those without Pods. One that does not answer is
+  # in_order: checks that all masters respond, except those that are leaving, lost or cordoned. An unresponsive one is
   # stored in $silent_api, and $silent_hint is added to the reason.
   in_order() {
     local list name place closed
@@ -140,12 +141,12 @@ masters() {
     done <<< "$list"
     echo yes
   }
-  # stranger: says so where this host works for another cluster: its API knows it by another name.
+  # stranger: prints a message if the host's Node has an unexpected name, and so belongs to another cluster.
   stranger() {
     local own
     own=$(kubectl --request-timeout=5s get nodes \
       -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}' 2> /dev/null |
       awk -v address="$address" '$2 == address { printf "%s ", $1 }' || true)
-    # @is_strange@
+    # @compare_names@
   }
 }

@@ -5,7 +5,7 @@ import { IS_KNOWN } from './beginning';
 import source from './host-functions.sh';
 
 const BASH = new BashFile(source);
-const IS_STRANGE = BASH.lines('is_strange');
+const COMPARE_NAMES = BASH.lines('compare_names');
 
 /**
  * The first lines of a shell on a host, in documents and scripts. They set where binaries are, and how to reach the
@@ -29,8 +29,24 @@ export function environment({ places, parts, hasKubernetes, hasEtcd }: RunbookCl
   ].join('\n');
 }
 
-/** The helper functions for checks on a host. They are kept in a variable and sent along with each check. */
-export function hostFunctions(cluster: RunbookCluster): string {
+/** The shell function that turns an exit code into the result of a check. */
+export const ANSWER = BASH.definition('answer');
+
+/** Functions that are useful on the workstation, too. */
+const GENERAL = { answer: ANSWER, is_known: IS_KNOWN };
+
+/**
+ * The functions for hosts. They are kept in a variable, and sent along with each command.
+ *
+ * @param defined The functions that the script has already defined for itself.
+ * @param stepFunctions More definitions, with a final line break.
+ */
+export function hostFunctions(
+  cluster: RunbookCluster,
+  defined: readonly (keyof typeof GENERAL)[] = [],
+  stepFunctions = '',
+): string {
+  const general = Object.entries(GENERAL).flatMap(([key, code]) => (defined.some((one) => one === key) ? [] : [code]));
   const { places, unit, hasEtcd } = cluster;
   const values = {
     peer_port: places.peerPort,
@@ -40,10 +56,11 @@ export function hostFunctions(cluster: RunbookCluster): string {
   const name = BASH.lines(unit === undefined ? 'name_of_pod' : 'name_of_process');
   return [
     "IFS= read -r -d '' host_functions << 'FUNCTIONS' || true",
-    BASH.lines('opening', { environment: environment(cluster), is_known: IS_KNOWN }),
+    BASH.lines('opening', { environment: environment(cluster), general: general.join('\n') }),
     ...(hasEtcd
-      ? [BASH.lines('etcd', values), BASH.lines('stranger_in_etcd', { ...values, name, is_strange: IS_STRANGE })]
-      : [BASH.lines('masters', { is_strange: IS_STRANGE })]),
-    'FUNCTIONS',
+      ? [BASH.lines('etcd', values), BASH.lines('member_name_check', { ...values, name, compare_names: COMPARE_NAMES })]
+      : [BASH.lines('masters', { compare_names: COMPARE_NAMES })]),
+    `${stepFunctions}FUNCTIONS`,
+    ...(defined.length === 0 ? [] : [`host_functions+=$(declare -f ${defined.join(' ')})`]),
   ].join('\n');
 }

@@ -1,8 +1,8 @@
-# about HOST: the name and address of the host that a step is about. Other hosts get them, too.
+# about HOST: sets its_name and its_address to the step's host. Commands on other hosts can read them, too.
 about() {
   its_name=$1 its_address=$(address_of "$1" || true)
 }
-# serving: a master whose etcd takes part in the majority. Those that leave, or are lost, are none.
+# serving: prints a master whose etcd member is part of the quorum. It skips masters that are leaving or lost.
 serving() {
   local host answer
   if [ ! -s "$work/serving" ]; then
@@ -24,10 +24,11 @@ HOST
   fi
   cat "$work/serving"
 }
-# send FILE HOST PATH, fetch HOST PATH FILE: a copy takes its name when it is whole.
+# send FILE HOST PATH: the copy is renamed into place once it is complete.
 send() {
   remote "$2" "mkdir -p ${3%/*} && umask 077 && cat > $3.part && mv $3.part $3" < "$1"
 }
+# fetch HOST PATH FILE
 fetch() {
   local host=$1
   if [ "$host" = serving ]; then host=$(serving); fi

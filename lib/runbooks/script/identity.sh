@@ -28,6 +28,7 @@ question() {
   identity_question() {
     if [ -z "$cluster_identity" ]; then return; fi
     printf 'cluster_identity=%q\n' "$cluster_identity"
+    declare -f @reader@
     cat << 'IDENTITY'
 # @host_identity@
 printf '\nidentity %s\n' "$(host_identity)"
@@ -128,7 +129,7 @@ reject_other_kubectl() {
 }
 reject_other_hosts() {
   for host in $masters; do
-    one=$(sed -n 's/^identity //p' "$work/unfit-$host")
+    one=$(sed -n 's/^identity //p' "$work/identity-$host")
     if is_other_identity "$one"; then refuse "$(describe_other_host "$host" "$one")"; fi
   done
 }
@@ -143,7 +144,7 @@ check_restore() {
     elif [[ -n $snapshot_identity && $foreign != yes ]]; then
       refuse "$(tell 'the snapshot is of another cluster: its identity is %s, but the lock has %s. Use --foreign yes to restore it anyway' "$snapshot_identity" "$cluster_identity")"
     fi
-    host_identities=$(sed -n 's/^identity \(.\)/\1/p' "$work"/unfit-*)
+    host_identities=$(sed -n 's/^identity \(.\)/\1/p' "$work"/identity-*)
     if [[ -n $host_identities && $host_identities != *"$kubectl_identity"* ]]; then refuse "$(describe_other_kubectl)"; fi
     for one in $host_identities $kubectl_identity; do
       if ! is_other_identity "$one"; then continue; fi

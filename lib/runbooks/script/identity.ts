@@ -41,14 +41,17 @@ export function hostIdentity(dataDir: string | undefined): string {
     : `${BASH.lines('data')}\n${BASH.lines('member', { data_dir: dataDir })}`;
 }
 
-/** Code that defines `identity_question`. */
+/** Code that defines `identity_question`. It sends a function of `LOCAL_FILES`, or without etcd one of `ASK_KUBECTL`. */
 export function identityQuestion({ hasEtcd, places }: RunbookCluster): string {
-  return BASH.lines('question', { host_identity: hostIdentity(hasEtcd ? places.dataDir : undefined) });
+  return BASH.lines('question', {
+    reader: hasEtcd ? 'identity_in' : 'api_identity',
+    host_identity: hasEtcd ? BASH.lines('member', { data_dir: places.dataDir }) : BASH.lines('master_without_etcd'),
+  });
 }
 
 /** A runbook's checks: of kubectl before it takes addresses from there, and of the masters once they have answered. */
 export function identityChecks(
-  { hasKubernetes, parts }: RunbookCluster,
+  { hasKubernetes, hasEtcd, parts }: RunbookCluster,
   options: readonly ScriptOption[],
   usesKubectl: boolean,
 ): { readonly ofKubectl: string; readonly ofHosts: string } {
@@ -58,8 +61,9 @@ export function identityChecks(
   const ofSnapshot = takes('snapshot') ? [BASH.lines('warn_of_other_snapshot')] : [];
   // In a cloud, every script finds the masters with kubectl.
   const needsKubectl = usesKubectl || parts.itself !== undefined;
+  const withoutKubectl = hasEtcd ? '' : BASH.lines('api');
   return {
-    ofKubectl: needsKubectl ? `${ASK_KUBECTL}\n${BASH.lines('reject_other_kubectl')}` : '',
+    ofKubectl: needsKubectl ? `${ASK_KUBECTL}\n${BASH.lines('reject_other_kubectl')}` : withoutKubectl,
     ofHosts: [HOST_MESSAGES, BASH.lines('reject_other_hosts'), ...ofSnapshot].join('\n'),
   };
 }

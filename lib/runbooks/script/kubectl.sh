@@ -5,23 +5,23 @@ kube() {
   if [ -e "$work/kubectl-is-free" ]; then same_cluster < /dev/null || return 1; fi
   "${kubectl[@]}" --request-timeout=15s "$@"
 }
-# keep_cluster: from here on kubectl talks to the cluster of this moment, whatever context is chosen meanwhile.
-keep_cluster() {
+# pin_cluster: pins kubectl to the current cluster, even if the operator switches the context during the run.
+pin_cluster() {
   local kept=$work/kubeconfig view=(config view --flatten)
   "${kubectl[@]}" "${view[@]}" > "$kept" 2> /dev/null || view+=(--minify)
-  # Other contexts may name files that are gone. Words of one's own may name their users.
+  # --flatten fails if another context refers to a missing file. --minify avoids that, but may drop a user that KVORUM_KUBECTL names.
   if [ "${#view[@]}" = 4 ] && [ "${#kubectl[@]}" = 1 ]; then "${kubectl[@]}" "${view[@]}" > "$kept" 2> /dev/null || true; fi
-  # Paths that are left in it begin at the folder of the old one.
+  # Relative paths would break in the copy.
   if [ -s "$kept" ] && ! grep -qE '^ *(tokenFile: [^/]|command: [^/]+/)' "$kept" &&
-    shows "$kept" "${view[@]}" && ! shows /dev/null "${view[@]}"; then
+    prints_pinned_config "$kept" "${view[@]}" && ! prints_pinned_config /dev/null "${view[@]}"; then
     kubectl+=("--kubeconfig=$kept")
   else
     rm "$kept"
     touch "$work/kubectl-is-free"
   fi
 }
-# shows FILE WORD...: whether kubectl, told to use the file, shows what was kept.
-shows() {
+# prints_pinned_config FILE ARGUMENT...: whether kubectl prints the pinned configuration when it is given this kubeconfig.
+prints_pinned_config() {
   "${kubectl[@]}" "--kubeconfig=$1" "${@:2}" 2> /dev/null | cmp -s - "$work/kubeconfig"
 }
 # same_cluster: fails when kubectl talks to another cluster than the first time.

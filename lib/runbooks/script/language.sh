@@ -1,13 +1,13 @@
 # --- language
 
-# in_language TEXT: the text in the language of the operator: that of the shell, or of --lang. Reasons come from hosts, in English.
+# in_language TEXT: translates it for the locale, or for --lang. Messages from hosts stay in English.
 in_language() {
   case $language in
     ru*) in_russian "$1" ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
-# tell FORMAT VALUE...: says it in that language.
+# tell FORMAT VALUE...: prints a translated message.
 tell() {
   local format
   format=$(in_language "$1")

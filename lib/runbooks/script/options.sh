@@ -1,13 +1,15 @@
 # --- options
 
 # @give_address@
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' rollback='there is nothing to roll back'
 again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
 harmless=@harmless@ in_turn=@in_turn@
 # The seconds of `--wait`, or 0. Hosts get it too, for the waits inside a step.
 given_seconds=$(at_least 0)
 # @unset@
-# What an operator types again to go on with this run.
+own_command=$(quote_words "$0" "$@")
+if [ -n "${KVORUM_RUN-}" ]; then own_command="$KVORUM_RUN $(quote_words "$operation" "$@")"; fi
+# The options for the journal, from which status.sh builds the command that resumes this run.
 typed='' word_of=''
 for word; do
   case $word_of$word in
@@ -18,17 +20,6 @@ for word; do
   esac
 done
 value() { if [ $# -lt 2 ]; then refuse "$1 needs a value"; fi; }
-# parse_time TEXT: prints seconds since 1970. The date of macOS, which has -j, needs a complete time and its format.
-parse_time() {
-  local time=${1%Z} midnight='0000-00-00 00:00:00' flags=-j
-  if ! date -j > /dev/null 2>&1; then
-    date -d "$1" +%s # GNU only, with a fallback
-    return
-  fi
-  if [ "$time" != "$1" ]; then flags=-ju; fi
-  if [ "$1" = now ]; then date +%s && return; fi
-  [ ${#time} -le ${#midnight} ] && date "$flags" -f '%Y-%m-%d %H:%M:%S' "${time/T/ }${midnight:${#time}}" +%s
-}
 while [ $# -gt 0 ]; do
   case $1 in
     --check) mode=check ;;
@@ -43,6 +34,9 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+# Reports the progress until the first step.
+exec 6> >(repeat_progress "$operation" <&0 &)
+set_progress "$(tell 'checking %s' "$masters")"
 # @choose_cluster@
 # @check_kubectl@
 # @check@
@@ -53,7 +47,7 @@ journal=${0%.sh}.journal log=${0%.sh}.log
 ids='@ids@'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
 trap 'give_up 30 "The script was interrupted."' INT TERM
-# Answers of the operator come from here. Nothing else may read them.
+# Only prompts read the operator's input, from descriptor 7.
 exec 7<&0 < /dev/null
 # The terminal, for steps whose output goes to the log.
 exec 8>&1
@@ -62,8 +56,9 @@ mkdir -p "$backups"
 # @demand_addresses@
 command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
-meet "${hosts[@]}"
+identify_hosts "${hosts[@]}"
 # @check_hosts@
+set_progress "$(tell 'reading the state of the cluster')"
 # @opening@
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
@@ -77,5 +72,8 @@ if [ "$mode" = run ]; then
   if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format @format@' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
-  for host in $masters; do hold "$host"; done
+  for host in $masters; do
+    set_progress "$(tell 'waiting for the lock on %s' "$host")"
+    lock_host "$host"
+  done
 fi

@@ -1,7 +1,10 @@
 # --- the plan
 
 # @all_steps@
+set_progress "$(tell 'reading the state of the cluster')"
 # @warning@
+end_progress
+exec 6>&-
 again=yes
 while [ -n "$again" ]; do
   again=''
@@ -11,5 +14,7 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language @last@)"
+last_message=@last@
+# @last_under_apply@
+say "$(in_language "$last_message")"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

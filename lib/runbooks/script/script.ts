@@ -9,17 +9,19 @@ import { extractBashMessages, text } from '../text';
 import { addresses, askedOnly, remoteFunction } from './addresses';
 import { HELP, IS_KNOWN, requirements } from './beginning';
 import { FORMAT } from './format';
-import { hostFunctions } from './host-functions';
+import { ANSWER, hostFunctions } from './host-functions';
 import hosts from './hosts.sh';
 import { identityChecks, identityQuestion, loadIdentity } from './identity';
 import kubectl from './kubectl.sh';
 import { formatMessage, languageOf } from './language';
+import { removeUnusedFunctions, SharedFunctions } from './link';
 import type { ScriptOption } from './option';
 import { checkOf, variableOf } from './option';
 import optionsPart from './options.sh';
 import planPart from './plan.sh';
 import { quoteExpanding, toComment } from './quote';
 import run from './run.sh';
+import stepsPart from './steps.sh';
 import transport from './transport.sh';
 import { unusedSpaceWarning } from './unused-space';
 
@@ -52,6 +54,8 @@ export interface ScriptInput {
    * @default - nothing
    */
   readonly afterwards?: RunbookText;
+  /** Replaces it under `kvorum apply`. @default - `afterwards` */
+  readonly afterApply?: RunbookText | undefined;
 }
 
 /** A part of a script, with its placeholders filled in. */
@@ -61,39 +65,55 @@ export function part(text: string, values?: Readonly<Record<string, string>>): s
 
 /** Renders a runbook as a single bash file. */
 export function renderScript(input: ScriptInput): string {
-  const { cluster, steps, afterwards = text('Done.') } = input;
+  const { cluster, steps, afterwards = text('Done.'), afterApply = afterwards } = input;
   // Steps of one kind have the same commands. See stepsProblem.
-  const kinds = new Map(steps.map((step) => [step.kind, step]));
+  const kinds = [...new Map(steps.map((step) => [step.kind, step])).values()];
   const identityMessages = Object.values(identityChecks(cluster, input.options, input.usesKubectl)).flatMap(
     extractBashMessages,
   );
   const warning = unusedSpaceWarning(cluster, steps);
-  const sections = [
-    renderHeader(input),
-    HELP,
-    renderDefinitions(input),
+  const shared = new SharedFunctions([...kinds.flatMap(codeOf), input.opening]);
+  const messages = [...steps.flatMap(wordsOf), ...identityMessages, ...extractBashMessages(warning)];
+  const library = [
+    renderDefinitions(input, shared.hostCode),
     [
       part(transport, { remote: remoteFunction(cluster) }),
       // The arbiter runs only an etcd member, so nothing else can be checked on it.
       part(hosts, { arbiter: cluster.arbiter === undefined ? '' : `${cluster.arbiter} ` }),
     ].join('\n'),
     ...(cluster.hasKubernetes ? [part(kubectl)] : []),
-    languageOf([...steps.flatMap(wordsOf), ...identityMessages, ...extractBashMessages(warning), afterwards]),
+    languageOf([
+      ...messages,
+      ...extractBashMessages(hosts + run + stepsPart + optionsPart + planPart),
+      afterwards,
+      afterApply,
+    ]),
     part(run, {
-      prelude: prelude('ask_to_type', 'take_lock'),
+      prelude: prelude('ask_to_type', 'take_lock', 'with_progress', 'runbook_command'),
       refuse: defineFail({ name: 'refuse', prefix: '$operation: ', code: 10 }),
     }),
-    ['# --- what is asked and done', '', ...[...kinds.values()].flatMap((step) => functionsOf(step, cluster))].join(
-      '\n',
-    ),
-    renderPreamble(input),
+    part(stepsPart),
+  ];
+  const stepFunctions = shared.removeFrom(kinds.flatMap((step) => functionsOf(step, cluster)).join('\n'));
+  const sections = [
+    renderHeader(input),
+    HELP,
+    ...library,
+    `# --- checks and actions\n\n${shared.workstationCode}${stepFunctions}`,
+    renderPreamble({ ...input, opening: shared.removeFrom(`${input.opening}\n`).trimEnd() }),
     part(planPart, {
       all_steps: `all_steps() {\n${steps.map(stepCall).join('\n')}\n}`,
       warning,
       last: formatMessage(afterwards.en),
+      last_under_apply:
+        afterApply === afterwards ? '' : `if is_under_apply; then last_message=${formatMessage(afterApply.en)}; fi`,
     }),
   ];
-  return `${sections.join('\n\n')}\n`;
+  return removeUnusedFunctions(`${sections.join('\n\n')}\n`, library);
+}
+
+function codeOf({ question, commands, fallback = '', toType = '', interactive = '' }: Step): readonly string[] {
+  return [question, ...commands.map(commandLines), fallback, toType, interactive];
 }
 
 function renderHeader({ cluster, operation, purpose, options, notice = cluster.parts.notice }: ScriptInput): string {
@@ -128,7 +148,7 @@ function renderHeader({ cluster, operation, purpose, options, notice = cluster.p
   return `#!/usr/bin/env bash\n${toComment(lines.join('\n'))}`;
 }
 
-function renderDefinitions(input: ScriptInput): string {
+function renderDefinitions(input: ScriptInput, stepFunctions: string): string {
   const { cluster, operation, hash, options, variables, newHosts, runsEtcd, steps } = input;
   const { name, etcd, hasEtcd } = cluster;
   const tools = new Set(['etcdctl', etcd.snapshotTool, ...(runsEtcd ? ['etcd'] : [])]);
@@ -143,6 +163,7 @@ function renderDefinitions(input: ScriptInput): string {
     requirements(10),
     '',
     IS_KNOWN,
+    ANSWER,
     '',
     '# --- the cluster',
     '',
@@ -154,7 +175,7 @@ function renderDefinitions(input: ScriptInput): string {
     addresses(cluster, newHosts),
     '# Hosts get these variables.',
     `shared=${quoteBashWord(shared.join(' '))}`,
-    hostFunctions(cluster),
+    hostFunctions(cluster, ['answer', 'is_known'], stepFunctions),
   ].join('\n');
 }
 
@@ -218,7 +239,7 @@ function renderPreamble({ cluster, options, opening, steps, usesKubectl }: Scrip
       ...(isAsked ? ['    --address) value "$@" && given+=("$2") && shift ;;'] : []),
     ]),
     choose_cluster: cluster.hasKubernetes
-      ? 'command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"\nkeep_cluster'
+      ? 'command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"\npin_cluster'
       : '',
     check: lines([
       ...(isAsked ? [askedOnly(cluster, 'ask'), 'for one in "${given[@]}"; do give_address "$one"; done'] : []),

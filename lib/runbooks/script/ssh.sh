@@ -164,7 +164,7 @@ ssh_reason() {
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
-      # These only follow the cause.
+      # These lines are consequences of an earlier error.
       *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac

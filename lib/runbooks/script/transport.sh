@@ -1,6 +1,6 @@
 # @remote@
-# on HOST: runs the text on standard input there, in a shell that knows the functions for hosts. The text is one function: of one
-# that arrives in part, nothing runs.
+# on HOST: runs standard input on the host, with the host functions. The code is wrapped in a function, so that nothing runs if
+# it arrives truncated.
 on() {
   local host=$1 name text
   text=$(cat)

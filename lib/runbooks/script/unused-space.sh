@@ -17,6 +17,6 @@ HOST
   )
   if [ -n "$unused" ]; then
     tell 'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.' \
-      "${unused% *}" "${unused#* }" ./free-space.sh >&2
+      "${unused% *}" "${unused#* }" "$(runbook_command free-space)" >&2
   fi
 }

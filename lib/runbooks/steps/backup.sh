@@ -18,20 +18,20 @@ HOST
 do_find_tools() {
   on "$1" << 'HOST'
 mkdir -p /var/lib/kvorum/bin
-fits() {
-  local it=$1
-  case "$("$it" version 2> /dev/null || "$it" --version 2> /dev/null || true)" in *" $etcd."*) ;; *) return 1 ;; esac
+has_right_version() {
+  local binary=$1
+  case "$("$binary" version 2> /dev/null || "$binary" --version 2> /dev/null || true)" in *" $etcd."*) ;; *) return 1 ;; esac
 }
 for tool in $tools; do
-  # One of an earlier run may be that of an older etcd.
+  # A copy from an earlier run may be for an older etcd.
   if [ -e "/var/lib/kvorum/bin/$tool" ]; then
-    if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
+    if has_right_version "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
   program=''
   # Another version may come first on the PATH.
   for one in $(type -aP "$tool" || true); do
-    if fits "$one"; then program=$one && break; fi
+    if has_right_version "$one"; then program=$one && break; fi
   done
   # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
   # and Deckhouse keeps one running.
@@ -41,11 +41,11 @@ for tool in $tools; do
       echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
     done
     while IFS= read -r one; do
-      if fits "$one"; then program=$one; fi
+      if has_right_version "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
     rm /var/lib/kvorum/found
   fi
-  # Images of etcd 3.5 may lack etcdutl. There, etcdctl restores, too.
+  # etcd 3.5 images may lack etcdutl, but their etcdctl can restore.
   if [ -z "$program" ] && [ "$tool $etcd" = 'etcdutl 3.5' ]; then
     printf '#!/bin/sh\nexec etcdctl "$@"\n' > /var/lib/kvorum/bin/etcdutl
     chmod 755 /var/lib/kvorum/bin/etcdutl
@@ -75,8 +75,10 @@ missing_keys() {
     flag() { manifest "$1" | sed -nE "s/^ *- [\"']?--$2(=[^\"' ]*).*/\1/p" || true; }
     # path_on_host PATH: where a file of the API server's Pod is on the master. The longest mount point wins.
     path_on_host() {
-      # shellcheck disable=SC2016,SC2086 # these are variables of the template, and the command may have several words
-      manifest kube-apiserver | ${KVORUM_KUBECTL:-kubectl} patch --local --type=merge --patch={} --filename=- --output=go-template='
+      local own_kubectl
+      read -ra own_kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+      # shellcheck disable=SC2016 # these are variables of the template
+      manifest kube-apiserver | "${own_kubectl[@]}" patch --local --type=merge --patch={} --filename=- --output=go-template='
         {{- range $mount := (index .spec.containers 0).volumeMounts}}{{range $.spec.volumes}}
         {{- if eq .name $mount.name}}{{println $mount.mountPath .hostPath.path}}{{end}}{{end}}{{end}}' 2> /dev/null | awk -v path="$1" '
         { sub(/\/$/, "", $1); sub(/\/$/, "", $2) }
@@ -103,7 +105,7 @@ is_backup_has_keys() {
 
 # A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
-  # When this step began. An earlier start of the same command counts only if it went on to a later step.
+  # When this step began. An earlier run of the same command counts only if it reached a later step.
   begun=$(awk -v operation="$operation" -v mode="$mode" '
     $1 == "END" { begun = resumes = "" }
     $2 == operation { $1 = ""; if (!resumes || $0 != command) begun = resumes = ""; command = $0 }
@@ -131,7 +133,7 @@ rm -rf /var/lib/kvorum/backup
 mkdir -p /var/lib/kvorum/backup
 cd /var/lib/kvorum/backup
 ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save etcd.db
-# Only a restore proves that a snapshot is whole.
+# Only a restore proves that a snapshot is intact.
 @tool@ snapshot restore etcd.db --data-dir=proof
 rm -rf proof
 # @archive@
@@ -146,7 +148,7 @@ HOST
   )
   if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
   echo format @format@ > "$backups/new/format"
-  # In the folder of a snapshot of the same second this one would not be found.
+  # If a folder with this timestamp existed, mv would put the new one inside it.
   until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
   mv "$backups/new" "$made"
   on serving << 'HOST'
@@ -166,7 +168,7 @@ use_earlier_snapshot() {
 # The upgrade or recovery has succeeded, even without its last snapshot.
 warn_of_no_snapshot() {
   tell 'warn  %s: no new snapshot could be taken: %s' final-backup "$reason"
-  tell 'Warning: there is no snapshot of the result. Take one: ./back-up.sh' >> "$work/at-the-end"
+  tell 'Warning: there is no snapshot of the result. Take one: %s' "$(runbook_command back-up)" >> "$work/at-the-end"
 }
 
 # Lines for a master that set etcd to the minor version that runs there.
@@ -175,7 +177,7 @@ running_version() {
   etcd=${running:-$etcd}
 }
 
-# The same for an etcd that is no part of a Kubernetes cluster.
+# The backup of an etcd that is not part of a Kubernetes cluster.
 do_back_up_etcd() {
   on serving << 'HOST'
 umask 077
@@ -183,7 +185,7 @@ rm -rf /var/lib/kvorum/backup
 mkdir -p /var/lib/kvorum/backup
 cd /var/lib/kvorum/backup
 ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save etcd.db
-# Only a restore proves that a snapshot is whole.
+# Only a restore proves that a snapshot is intact.
 @tool@ snapshot restore etcd.db --data-dir=proof
 rm -rf proof
 HOST
@@ -196,7 +198,7 @@ HOST
   )
   if [ "$(cd "$backups/new" && cksum etcd.db)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
   echo format @format@ > "$backups/new/format"
-  # In the folder of a snapshot of the same second this one would not be found.
+  # If a folder with this timestamp existed, mv would put the new one inside it.
   until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
   mv "$backups/new" "$made"
   on serving << 'HOST'

@@ -107,7 +107,7 @@ export function backUpResult(cluster: RunbookCluster): Step {
     title: text('A snapshot of the result is verified and copied to your machine'),
     commands: [{ on: 'serving', run: `${BASH.lines('running_version')}\n${tools!.run}` }, ...step.commands],
     fallback: BASH.lines('warn_of_no_snapshot'),
-    messages: [NO_SNAPSHOT, text('Warning: there is no snapshot of the result. Take one: ./back-up.sh')],
+    messages: [NO_SNAPSHOT, text('Warning: there is no snapshot of the result. Take one: %s')],
     back: text('nothing to roll back'),
     effects: [],
   };

@@ -25,7 +25,7 @@ budget_lists() {
 
 budgets() {
   # @list_budgets@
-  # has_other_node POD CLOSED_NODES: whether the node selector and the tolerations in a line of list_pods allow another node.
+  # has_other_node POD CORDONED_NODES: whether the node selector and the tolerations in a line of list_pods allow another node.
   has_other_node() {
     local selector tolerations patterns pattern nodes name taints taint
     local template='{{range .items}}{{if not .spec.unschedulable}}{{.metadata.name}}{{range .spec.taints}} {{.key}}={{or .value ""}}:{{.effect}}{{end}}{{"\n"}}{{end}}{{end}}'
@@ -45,24 +45,24 @@ budgets() {
     done <<< "$nodes"
     return 1
   }
-  # warn_of_budgets NODES...: each argument lists the nodes that are closed during one drain, the drained one last.
+  # warn_of_budgets NODES...: each argument lists the nodes that are cordoned during one drain, the drained one last.
   warn_of_budgets() {
-    local budgets namespace name expected required healthy allowed selector pods closed evicted
+    local budgets namespace name expected required healthy allowed selector pods cordoned_nodes evicted
     budgets=$(list_budgets --all-namespaces) || return 1
     while read -r namespace name expected required healthy allowed selector; do
       if [ "${required:-0}" = 0 ]; then continue; fi
       pods=$(list_pods "$namespace" "$selector") || return 1
-      for closed; do
-        evicted=$(awk -F '|' -v closed=" $closed " 'index(closed, " " $1 " ")' <<< "$pods")
+      for cordoned_nodes; do
+        evicted=$(awk -F '|' -v cordoned_nodes=" $cordoned_nodes " 'index(cordoned_nodes, " " $1 " ")' <<< "$pods")
         if [ "$(grep -c . <<< "$evicted")" -le "$allowed" ]; then continue; fi
         if [ "$required" -ge "$expected" ]; then
-          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: it requires %s of %s Pods. Add a replica.' "$namespace/$name" "${closed##* }" "$required" "$expected"
-        elif ! has_other_node "$evicted" "$closed"; then
-          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: its Pods have no other node to run on. Add a node.' "$namespace/$name" "${closed##* }"
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: it requires %s of %s Pods. Add a replica.' "$namespace/$name" "${cordoned_nodes##* }" "$required" "$expected"
+        elif ! has_other_node "$evicted" "$cordoned_nodes"; then
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: its Pods have no other node to run on. Add a node.' "$namespace/$name" "${cordoned_nodes##* }"
         elif [ "$allowed" = 0 ]; then
-          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: only %s of %s Pods are healthy. Fix the others.' "$namespace/$name" "${closed##* }" "$healthy" "$expected"
-        elif @has_batches@ && [[ $closed = *' '* ]]; then
-          tell 'warning: the PodDisruptionBudget %s will block the drain of %s, unless its Pods fit on the other nodes. If they do not, lower maxUnavailable.' "$namespace/$name" "$closed"
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s: only %s of %s Pods are healthy. Fix the others.' "$namespace/$name" "${cordoned_nodes##* }" "$healthy" "$expected"
+        elif @has_batches@ && [[ $cordoned_nodes = *' '* ]]; then
+          tell 'warning: the PodDisruptionBudget %s will block the drain of %s, unless its Pods fit on the other nodes. If they do not, lower maxUnavailable.' "$namespace/$name" "$cordoned_nodes"
           break
         else
           continue
@@ -103,7 +103,7 @@ draining() {
     local cordoned status=0 marks=$work/cordoned/${current%%,*}
     cordoned=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable}') || return 1
     mkdir -p "$marks" "$work/drains"
-    # A node that the operator has cordoned stays so. The folder has the name of the step, because later steps need the cordon.
+    # Keep the operator's own cordons. The marks are per step, so that a later failure does not uncordon a drained node.
     if [ "$cordoned" != true ]; then touch "$marks/$1"; fi
     {
       echo "$BASHPID" > "$work/drains/$1" && [ ! -e "$work/stopping" ] && exec "${kubectl[@]}" --request-timeout=15s drain "$@" 2>&1
@@ -114,7 +114,7 @@ draining() {
   clean_up() {
     local file node
     touch "$work/stopping"
-    # A background process ignores Ctrl-C, and would go on evicting Pods.
+    # A background process ignores Ctrl-C, and would keep evicting Pods.
     for file in "$work"/drains/*; do
       if [ -s "$file" ]; then kill "$(cat "$file")" || true; fi
     done

@@ -1,6 +1,6 @@
 # Defines has_ended.
 has_ended() {
-  # has_ended KUBECONFIG: where it cannot be told, it is good.
+  # has_ended KUBECONFIG: whether its client certificate has expired. False if that cannot be checked.
   has_ended() {
     sed -n 's/.*client-certificate-data: //p' "$1" | head -n 1 | base64 -d > "$work/own.crt"
     [ -s "$work/own.crt" ] && command -v openssl > /dev/null && ! openssl x509 -noout -checkend 0 -in "$work/own.crt" > /dev/null
@@ -29,7 +29,7 @@ do_own_kubeconfig() {
 echo "$address"
 HOST
   )
-  # The server in admin.conf may exist only on nodes. That of your old kubeconfig may be an ingress, which takes no certificates.
+  # The server in admin.conf may be reachable only from nodes. The old kubeconfig may name an ingress, which ignores client certificates.
   old_server=$("${kubectl[@]}" config view --minify | sed -n 's/^ *server: //p' || true)
   for server in $old_server "https://$master_address:6443"; do
     sed "s#server: .*#server: $server#" "$work/admin.conf" > "$HOME/.kvorum/${local_name:-$cluster}.conf"

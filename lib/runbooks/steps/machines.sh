@@ -3,7 +3,7 @@ is_provide_machine() {
   on "$1" << 'HOST'
 why=$(stranger; newer_state)
 if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. If the host is no longer in use, wipe it first" && return; fi
-# The kernel does not write to a disk that fails.
+# The kernel remounts a failing disk read-only.
 for place in /var/lib/etcd /var/lib; do
   if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place is read-only because its disk has failed. Replace the disk or the machine" && return; fi
 done

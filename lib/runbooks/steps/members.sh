@@ -12,7 +12,7 @@ in_order "$coming"
 HOST
 }
 
-# The same question, which passes over a master that is halfway in.
+# The same check, except for a master that is still joining.
 is_members_answer_but_one() {
   on serving << 'HOST'
 # @but_halfway@
@@ -20,9 +20,9 @@ in_order "$coming"
 HOST
 }
 
-# Lines for a host: coming is the address of another master that is on its way in.
+# Lines for a host: sets coming to the address of another master that is still joining.
 but_halfway() {
-  # Another master may be halfway in, when a run goes on.
+  # A resumed run may find another master half joined.
   coming=''
   for one in $addresses; do
     if [ "$one" = "$address" ]; then continue; fi
@@ -44,8 +44,8 @@ in_order "@address@" "$new_address"
 HOST
 }
 
-# The same where other masters may be lost, too.
-is_others_answer_beside_lost() {
+# The same check if more masters may be lost.
+is_others_answer_except_lost() {
   on serving << 'HOST'
 silent_hint='. If its master is lost permanently, too, add --lost with its name'
 in_order "@address@" "$new_address" $lost_addresses
@@ -59,7 +59,7 @@ if serves "$its_address"; then echo yes; else in_order "$its_address"; fi
 HOST
 }
 
-# The connections to a lost member for which a removal is too early: it has sent something in the last 15 s, or the send buffer will be full
+# Lists the connections that make removing a lost member unsafe: it has sent data in the last 15 s, or the send buffer will be full
 # within 15 s at its average rate so far. A full buffer blocks etcd, and a removal then stops all writes for seconds.
 early_connections() {
   ss -Htnim state established dst "@address@" and '( sport = :@port@ or dport = :@port@ )' |
@@ -79,7 +79,7 @@ early_connections() {
 is_wait_for_silence() {
   on "$1" << 'HOST'
 for one in @lost@; do
-  # One that was removed already may still try to connect. One that answers is the new one.
+  # A removed member may still try to connect. A member that responds is the replacement.
   state=$(standing "$one")
   if [ "$state" = absent ] || serves "$one"; then continue; fi
   recent=$(@connections@)
@@ -95,7 +95,7 @@ is_remove_lost_member() {
 state=$(standing "@address@")
 if [ "$state" = absent ]; then echo yes && return; fi
 if [ "$state" = voter ]; then answer serves "@address@" && return; fi
-echo "no: the version and Ready status of the node are $state"
+echo "no: etcd still lists its member: $state"
 HOST
 }
 do_remove_lost_member() {
@@ -111,7 +111,7 @@ is_remove_others_lost() {
 state=$(standing "$its_address")
 if [ "$state" = absent ]; then echo yes && return; fi
 if serves "$its_address"; then echo "$its_name is healthy. Rerun this script without listing it in --lost" >&2 && exit 1; fi
-echo "no: the version and Ready status of the node are $state"
+echo "no: etcd still lists its member: $state"
 HOST
 }
 
@@ -142,7 +142,7 @@ answer grep -qx "node/$its_name" <<< "$node"
 HOST
 }
 
-# Ends a question with yes when the host is no longer an etcd member.
+# Ends a check with yes when the host is no longer an etcd member.
 unless_absent() {
   state=$(on serving << 'HOST'
 standing "$its_address"
@@ -151,10 +151,10 @@ HOST
   if [ "$state" = absent ]; then echo yes && return; fi
 }
 
-# Sets others to the masters that work, beside a lost one.
+# Sets others to the healthy masters, except the one that is replaced.
 find_others() {
   avoid=$dead others=''
-  # After a recovery other masters may be gone, too. Those that work are asked.
+  # After a recovery, other masters may be down, too.
   for host in $masters; do
     if [ "$host" = "$dead" ]; then continue; fi
     answer=$(on "$host" 2> /dev/null << 'HOST' || true
@@ -165,7 +165,7 @@ HOST
   done
 }
 
-# Sets lost_addresses to those of the other masters that are lost.
+# Sets lost_addresses to the addresses of the masters in --lost.
 find_others_lost() {
   lost=${lost//,/ } lost_addresses=''
   for host in $lost; do
@@ -174,10 +174,10 @@ find_others_lost() {
   done
 }
 
-# Adds the masters that do not answer to avoid, where none of them carries an etcd member.
+# For masters without etcd: adds those that do not respond to avoid.
 find_silent_masters() {
   avoid=$dead others=''
-  # After a recovery other masters may be gone, too. Those that work are asked.
+  # After a recovery, other masters may be down, too.
   for host in $masters; do
     if [ "$host" = "$dead" ]; then continue; fi
     answer=$(on "$host" 2> /dev/null << 'HOST' || true
@@ -188,7 +188,7 @@ HOST
   done
 }
 
-# Ends the script when the master that is called lost works. An earlier run may have brought it back, and have more to do.
+# Exits if the master in --dead is healthy, unless an unfinished run has replaced it and has steps left.
 end_if_it_works() {
   if ! awk '$2 == "begins" { begun = 1 } $1 == "END" { begun = 0 } END { exit !begun }' "$journal" 2> /dev/null; then
     answer=$(on "$dead" 2> /dev/null << 'HOST' || true

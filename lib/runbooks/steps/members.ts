@@ -90,7 +90,7 @@ export function canLoseMore({ hasEtcd, masterNames: { length } }: RunbookCluster
 export function checkOtherMembers(cluster: RunbookCluster, { address, name }: Machine): Step {
   const more = canLoseMore(cluster);
   return checkMembers(cluster, {
-    ...BASH.step(more ? 'others_answer_beside_lost' : 'others_answer', { address }),
+    ...BASH.step(more ? 'others_answer_except_lost' : 'others_answer', { address }),
     id: 'others',
     title: text('Every other etcd member answers'),
     expect: more

@@ -50,7 +50,7 @@ do_forget_worker() {
 }
 
 do_drain_for_restart() {
-  # Pods without a controller would not come back: they are left to you. No node stays closed for a drain that fails.
+  # No --force, because Pods without a controller would not be recreated. A failed drain uncordons the node.
   kube_drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=300s || { kube uncordon "$1"; return 1; }
 }
 

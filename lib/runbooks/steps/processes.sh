@@ -1,7 +1,7 @@
 # The API servers on these masters are stopped
 is_stop_api() {
   on "$1" << 'HOST'
-# What is restored already is not stopped again.
+# Do not stop a master whose data is already restored.
 if [ -n "${restored-}" ] && [ -e "$restored" ]; then echo yes && return; fi
 if runs '(^|/)kube-(apiserver|controller-manager|scheduler) '; then echo no; else echo yes; fi
 HOST
@@ -101,14 +101,14 @@ stop_static_pods() {
   done
 }
 
-# Lines for a host: what is stopped does not start again from a copy of its manifest.
+# Lines for a host: moves copies of manifests away, so that a stopped component cannot start from one.
 move_copies() {
   mkdir -p /var/lib/kvorum/before-repair
   # @copies@
   for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 }
 
-# Sets copies. The kubelet starts what it finds in every file there, whatever its name is. Of two files for one Pod either may win.
+# Sets copies. The kubelet runs every file in that folder, and may choose either of two files for one Pod.
 copies() {
   copies=()
   for file in /etc/kubernetes/manifests/*; do

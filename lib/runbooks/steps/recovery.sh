@@ -1,6 +1,6 @@
-# Finds the master with the newest data. Each master says how far it is; one that is in the middle of a recovery goes on with it.
+# Finds the master with the newest data. If a recovery has already begun on a master, that one is chosen.
 find_survivor() {
-  # progress_of HOST: how far its data are. serves: it takes writes.
+  # progress_of HOST: prints its raft term and index as one number, or `serves`, `recovering ID`, `expired FILE` or `unknown`.
   progress_of() {
     on "$1" << 'HOST'
 if serves "$address"; then
@@ -9,7 +9,7 @@ fi
 if [ -e /var/lib/kvorum/recovery ]; then echo "recovering $(cat /var/lib/kvorum/recovery)" && return; fi
 for file in @certificates@; do
   if openssl x509 -noout -in "$file" 2> /dev/null && ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then
-    echo "ended $file" && return
+    echo "expired $file" && return
   fi
 done
 status=$(etcdctl endpoint status -w fields) || { echo unknown && return; }
@@ -26,12 +26,12 @@ HOST
       '') refuse "$host is reachable, but the check printed nothing" ;;
       serves) refuse "etcd has quorum: $host accepts writes. There is nothing to recover" ;;
       recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
-      ended*) refuse "a certificate on $host has expired, so its etcd is unreachable: ${progress#ended }. @renewal@" ;;
+      expired*) refuse "a certificate on $host has expired, so its etcd is unreachable: ${progress#expired }. @renewal@" ;;
       unknown) stopped=$host ;;
       *) if [ "$progress" -gt "$newest" ]; then newest=$progress found=$host; fi ;;
     esac
   done
-  # A run that goes on has stopped the others itself.
+  # In a resumed recovery, the script itself has stopped the other members.
   if [ -n "$stopped" ] && [ -z "$survivor" ] && [ "$newest" != 999999999999999999 ]; then
     refuse "etcd on $stopped is not running and may have the newest data. Start it, or choose a master with --survivor"
   fi
@@ -55,7 +55,7 @@ only_survivor_serves() {
   avoid=" $masters " && avoid=${avoid/ $survivor / }
 }
 
-# Lines for the survivor: from here on a run that was ended can be known.
+# Lines for the survivor: marks it, so that an interrupted recovery can be resumed.
 begin_recovery() {
   mkdir -p /var/lib/kvorum
   echo "$identity" > /var/lib/kvorum/recovery

@@ -1,4 +1,4 @@
-# Sets identity: the same for the same snapshot.
+# Sets identity, which depends only on the snapshot and the round.
 name_restore() {
   identity=restore-$(cksum < "$snapshot" | tr ' ' -)-$round
 }
@@ -41,7 +41,7 @@ mv @data_dir@/part-"$identity" @data_dir@/restored-"$identity"
 HOST
 }
 
-# A backup of Deckhouse is an archive. A copy of member/snap/db lacks the hash that ends a snapshot: one that is cut off is found by its pages.
+# Unpacks a Deckhouse backup. A copy of member/snap/db lacks a snapshot's final hash, so it gets one, and its pages are verified instead.
 to_snapshot() {
   file=@file@
   if gzip -t "$file" 2> /dev/null; then
@@ -61,7 +61,7 @@ to_snapshot() {
   fi
 }
 
-# A snapshot names the members that it was made of. One of another cluster names others.
+# A snapshot contains the peer URLs of its members, which tell whether it comes from this cluster.
 own_snapshot() {
   known=$foreign
   for one in $addresses; do

@@ -1,4 +1,4 @@
-# Sets etcd to the version of the programs on a master that serves.
+# Sets etcd to the version of the binaries on a healthy master.
 either_version() {
   found=$(on serving << 'HOST'
 etcdctl version | sed -n 's/^etcdctl version: \(3\.[0-9]*\).*/\1/p'
@@ -7,7 +7,7 @@ HOST
   etcd=${found:-$etcd}
 }
 
-# Ends a question with yes once there is a snapshot.
+# Ends a check with yes once there is a snapshot.
 unless_backed_up() {
   case $(is_back_up workstation) in yes*) echo yes && return ;; esac
 }

@@ -113,7 +113,7 @@ localAPIEndpoint: {advertiseAddress: ${ADDRESS}}\nnodeRegistration: {name: maste
       'kube-scheduler: env KEY',
       'kube-scheduler: image',
     ]);
-    expect(outcome).toMatchObject({ code: 30, stdout: expect.stringContaining('run save-settings.sh') });
+    expect(outcome).toMatchObject({ code: 30, stdout: expect.stringContaining('run ./save-settings.sh') });
     expect(outcome.stderr).toContain('Nothing was changed.');
     expect(await world.run(upgrade(), [], DROP)).toMatchObject({ code: 0 });
     expect(outcome.stdout + outcome.stderr + world.find('runbook.log')).not.toContain('hunter');

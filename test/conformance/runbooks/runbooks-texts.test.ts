@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { removeUnusedFunctions } from '../../../lib/runbooks/script/link';
 import { run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { scriptsOf, SHAPES } from '../../runbooks/every-plan';
@@ -28,19 +29,26 @@ function markIntendedLines(code: string): string {
   );
 }
 
-/** The distinct blocks that run on hosts. Each begins with the variables that its script sends along. */
+/** The distinct blocks that run on hosts, each with the variables that its script sends along, and the functions that it calls. */
 function hostPrograms(scripts: readonly string[]): readonly string[] {
-  const programs = scripts.flatMap((script) => {
+  const seen = new Set<string>();
+  return scripts.flatMap((script) => {
     const lists = [...script.matchAll(/\bshared=(?:'|"\$shared )([\w ]+)/g)];
     const sent = new Set(['host', 'address', ...lists.flatMap(([, names]) => names!.split(' '))]);
-    return hostBlocks(script).map((block) => {
-      const used = [...new Set(block.match(/\w+/g))].filter((word) => sent.has(word));
+    const functions = [...script.matchAll(HOST_BLOCK)].find((match) => match[2] === 'FUNCTIONS')?.[3] ?? '';
+    const blocks = hostBlocks(script).filter((block) => block !== functions);
+    return blocks.flatMap((block) => {
+      const code = removeUnusedFunctions(functions + block, [functions]);
+      const used = [...new Set(code.match(/\w+/g))].filter((word) => sent.has(word));
+      // Most programs differ only in how they combine the same lines.
+      const traits = [`${used.toSorted().join()}\n${block}`, ...code.split('\n')];
+      if (traits.every((trait) => seen.has(trait))) return [];
+      for (const trait of traits) seen.add(trait);
       // With a constant value, shellcheck would not ask for quotes.
       const variables = used.map((name) => `${name}=$1\n`).join('');
-      return `#!/usr/bin/env bash\nset -euo pipefail\n${variables}main() {\n${markIntendedLines(block)}}\nmain\n`;
+      return `#!/usr/bin/env bash\nset -euo pipefail\n${variables}main() {\n${markIntendedLines(code)}}\nmain\n`;
     });
   });
-  return [...new Set(programs)];
 }
 
 /** The distinct programs that run on the operator's machine. To shellcheck, host blocks and translations are only strings. */
@@ -87,8 +95,11 @@ describeConformance('the runbook scripts', { judges: ['shellcheck'] }, () => {
     ['ls $sent', ['SC2086']],
     ['ls "$kept"', ['SC2154']],
     ['ls "$sent"', null],
+    ['list', ['SC2154']],
+    ['folder=/; list', null],
   ])('%s on a host has the findings %j', async (command, codes) => {
-    const script = `shared='sent'\nsent=a kept=b\non "$1" << 'HOST'\n${command}\nHOST\n`;
+    const functions = `read << 'FUNCTIONS'\nlist() { ls "$folder"; }\nFUNCTIONS\n`;
+    const script = `shared='sent'\nsent=a kept=b\n${functions}on "$1" << 'HOST'\n${command}\nHOST\n`;
     const { stdout } = await shellcheck(hostPrograms([script]), EXCLUDED_ON_HOSTS);
     expect(stdout.match(/SC\d+(?= \()/g)).toEqual(codes);
   });

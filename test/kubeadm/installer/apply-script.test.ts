@@ -63,7 +63,7 @@ function apply(phase: Phase | 'preview', states: readonly string[], ...args: rea
     ].filter((one) => !facts.some((fact) => fact.split(' ')[0] === one.split(' ')[0]));
     if (state !== 'down') writeFileSync(join(hosts(), address), `${[...facts, ...defaults].join('\n')}\n`);
   });
-  const env = { PATH: `${__dirname}:${process.env.PATH}`, HOSTS: hosts() };
+  const env = { PATH: `${__dirname}:${process.env.PATH}`, HOSTS: hosts(), KVORUM_PROGRESS_SECONDS: '3600' };
   const { status, stdout, stderr } = spawnSync(join(output, phase, 'out/lab/apply.sh'), args, {
     env,
     encoding: 'utf8',
@@ -501,6 +501,13 @@ it.each<readonly [string, Phase, readonly string[], readonly string[], string]>(
     stderr: expect.stringContaining(message),
     steps: '',
   });
+});
+
+it('folds equal warnings of several hosts into one', () => {
+  const clock = 'empty; warning its clock';
+  expect(apply('bootstrap', [clock, 'empty; warning its disk', clock, clock], '--check').stdout).toMatch(
+    /^warning: m1, m3, w1: its clock\nwarning: m2: its disk\nChecks passed/,
+  );
 });
 
 it('--check changes nothing, and a warning does not fail it', () => {

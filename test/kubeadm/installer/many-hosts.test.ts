@@ -61,7 +61,7 @@ function setState(state: 'empty' | 'member', names: readonly string[]): void {
 /** @param onOutput Gets all output so far. */
 function apply(args: readonly string[], env: object = {}, onOutput?: (text: string) => unknown, folder = output) {
   const child = spawn(join(folder, 'out/lab/apply.sh'), args, {
-    env: { PATH: `${__dirname}:${process.env.PATH}`, HOSTS: hosts(), ...env },
+    env: { PATH: `${__dirname}:${process.env.PATH}`, HOSTS: hosts(), KVORUM_PROGRESS_SECONDS: '3600', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let text = '';
@@ -75,6 +75,15 @@ function apply(args: readonly string[], env: object = {}, onOutput?: (text: stri
     child.on('close', (code) => resolve({ code, text })),
   );
 }
+
+it('a long step names the hosts that it waits for', async () => {
+  setState('member', Object.keys(MASTERS));
+  setState('empty', workers(2));
+  put('install.hook', `[ "$address" != ${ADDRESSES.w2} ] || until [ -e "$HOSTS/seen" ]; do sleep 0.1; done`);
+  const line = 'Waiting for the step "install" on w2 (';
+  const outcome = await apply(workers(2), { KVORUM_PROGRESS_SECONDS: '1' }, (text) => text.includes(line) && put('seen', ''));
+  expect(outcome).toEqual({ code: 0, text: expect.stringContaining(line) });
+});
 
 it('installs 100 workers ten at a time, and a slow one holds up no other', async () => {
   setState('member', Object.keys(MASTERS));
@@ -220,6 +229,13 @@ describe('a new cluster', () => {
         expect(await apply(args, env())).toMatchObject({ code: 0 });
       }
       expect(read('examined').toSorted()).toEqual(NAMES);
+    });
+
+    it('prints a warning once, and again in a run of its own', async () => {
+      put(ADDRESSES.w1!, 'state empty\nwarning its disk is small');
+      expect((await apply(create('--check'), env())).text).toContain('warning: w1: its disk is small');
+      expect((await apply(create('--check'), env())).text).not.toContain('its disk');
+      expect((await apply(create('--check'))).text).toContain('its disk');
     });
 
     it('checks a host again that has failed, or that was a member before', async () => {

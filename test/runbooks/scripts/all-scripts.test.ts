@@ -7,6 +7,7 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { Operation, runbooksOf } from 'kvorum/operations';
 import type { ClusterShape, Step } from 'kvorum/operations';
 
+import type { ScriptInput } from '../../../lib/runbooks/script/script';
 import { renderScript } from '../../../lib/runbooks/script/script';
 import { entriesOf, freshFolder, pathsBelow } from '../../support/folders';
 import { scriptsOf, SHAPES } from '../every-plan';
@@ -29,10 +30,18 @@ function step(id: string, change: Partial<Step>): Step {
 }
 
 /** A script with these steps. */
-function script(steps: readonly Step[], shape: ClusterShape = THREE): string {
+function script(steps: readonly Step[], more: Partial<ScriptInput> = {}): string {
   const purpose = 'Tries something.';
   const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false, usesKubectl: true };
-  return renderScript({ ...none, cluster: clusterOf(shape), operation: 'runbook', purpose, steps, hash: '0123' });
+  return renderScript({
+    ...none,
+    cluster: clusterOf(THREE),
+    operation: 'runbook',
+    purpose,
+    steps,
+    hash: '0123',
+    ...more,
+  });
 }
 
 describe('--help', () => {
@@ -130,7 +139,11 @@ describe('after a prompt', () => {
     const { code, stdout } = await run(() => undefined);
     expect(code).toBe(0);
     expect(stdout.split('\n')).toEqual([
-      ...['ok    there: there', '      work: work', '      This cannot be undone. Type prod to continue: '],
+      ...[
+        'ok    there: there',
+        '      work: starting. Goal: work',
+        '      This cannot be undone. Type prod to continue: ',
+      ],
       ...['ok    work: work', 'Done.', ''],
     ]);
     expect(world.find('home/done')).toBe('');
@@ -333,5 +346,56 @@ describe('the log that a run names at its end', () => {
 
   test('is not named if there was no output', async () => {
     expect((await world.run(fails('echo no'))).stderr).not.toContain('Command output');
+  });
+});
+
+describe('a long wait says what it waits for', () => {
+  const WAIT = 'until [ -e "$HOME/seen" ]; do command sleep 0.1; done';
+  const question = 'answer test -e "$HOME/seen"';
+  const seconds = 1_000_000;
+
+  test.each([
+    [
+      'its commands are running (workstation)',
+      script([step('slow', { question, commands: [{ on: 'workstation', run: WAIT }] })]),
+    ],
+    ['waiting for the goal: slow', script([step('slow', { question, seconds })])],
+    ['checking workstation', script([step('slow', { question: `${WAIT}\necho yes` })])],
+    ['reading the state of the cluster', script([step('slow', {})], { opening: WAIT })],
+  ])('%s', async (after, text) => {
+    const typed = { after, line: '', meanwhile: () => world.keep('home/seen', '') };
+    const { code, stdout } = await world.run(text, [], typed, { KVORUM_PROGRESS_SECONDS: '1' });
+    expect([code, stdout]).toEqual([0, expect.stringContaining(` s, ${after}`)]);
+  });
+
+  test('but not while it waits for the operator', async () => {
+    const interactive = 'print_progress dialog 15; touch "$HOME/seen"';
+    const { code, stdout } = await world.run(script([step('asks', { question, interactive })]));
+    expect([code, stdout]).toEqual([0, expect.not.stringContaining('dialog')]);
+  });
+});
+
+describe('the last lines', () => {
+  const KVORUM_RUN = 'npx kvorum run --cluster prod';
+  const underApply = { KVORUM_RUN, KVORUM_RUN_FOLDER: '/none' };
+
+  test.each([
+    [{}, /disk is full\nTo try again, run: \S+\/runbook\.sh --until full\n$/],
+    [{ KVORUM_RUN }, /disk is full\nTo try again, run: npx kvorum run --cluster prod runbook --until full\n$/],
+    [underApply, /disk is full\n$/],
+  ])('of a failure, with %j', async (env, end) => {
+    const text = script([step('full', { question: 'echo no: the disk is full', seconds: 1 })]);
+    expect((await world.run(text, ['--until', 'full'], undefined, env)).stderr).toMatch(end);
+  });
+
+  test.each([
+    [{}, 'Run ./status.sh.'],
+    [{ KVORUM_RUN }, `Run ${KVORUM_RUN} status.`],
+    [{ KVORUM_RUN, LANG: 'ru_RU.UTF-8' }, `Запустите ${KVORUM_RUN} status.`],
+    [underApply, 'Done.'],
+  ])('of a success, with %j', async (env, last) => {
+    const afterwards = { en: 'Run `./status.sh`.', ru: 'Запустите `./status.sh`.' };
+    const text = script([step('easy', {})], { afterwards, afterApply: { en: 'Done.', ru: 'Готово.' } });
+    expect((await world.run(text, [], undefined, env)).stdout.trimEnd().split('\n').at(-1)).toBe(last);
   });
 });

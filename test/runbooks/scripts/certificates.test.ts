@@ -67,7 +67,7 @@ test('a master with valid certificates is left alone, and a powered-off one does
 test("with an external etcd, the client certificate is left to that etcd's CA", async () => {
   const alone = planOf(Operation.renewCertificates(), mastersAlone(3)).script();
   world.write('10.0.0.1', 'etc/kubernetes/pki/apiserver-etcd-client.crt', 'ended');
-  const outcome = await world.run(alone.replace('ended renew_ended 60 ', 'ended renew_ended 1 '));
+  const outcome = await world.run(alone.replace('ended renew_expired 60 ', 'ended renew_expired 1 '));
   expect(outcome).toMatchObject({ code: 20, stderr: expect.stringContaining('signed by the external etcd CA') });
 });
 

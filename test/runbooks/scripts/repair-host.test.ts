@@ -72,7 +72,8 @@ beforeEach(() => {
   }
   // The masters compare their answers, so these must not name the folder that stands for a disk.
   const ssh = world.find('programs/ssh')!.replace('| sh -c "$command" ;;', '| sh -c "$command" | sed "s#$disk##g" ;;');
-  world.keep('programs/ssh', ssh.replace('\n', '\nset -o pipefail\n'), 0o755);
+  // Unbuffered, sed reads the many host functions of this script one byte at a time.
+  world.keep('programs/ssh', ssh.replace('sed -u', 'sed').replace('\n', '\nset -o pipefail\n'), 0o755);
   for (const pod of PODS) world.write(AT, `${MANIFESTS}/${pod}.yaml`, `planned\n  name: ${pod}\n`);
   world.write(AT, 'var/lib/etcd/member/wal/0.wal');
   for (const [name, text] of [

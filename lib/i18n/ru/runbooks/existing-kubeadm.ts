@@ -6,8 +6,8 @@ export const EXISTING_KUBEADM: RunbookCatalogue = {
     'в манифестах на %s есть ручные правки, которых kubeadm не запишет:',
   '      To keep them, stop here, and add them to the program or to a kubeadm patch.':
     '      Чтобы сохранить их, остановитесь и добавьте их в программу или в патч kubeadm.',
-  '      To keep them, stop here and run save-settings.sh, which saves the edits that the program has.':
-    '      Чтобы не потерять их, остановитесь и запустите save-settings.sh: он сохранит правки, которые есть в программе.',
+  '      To keep them, stop here and run %s, which saves the edits that the program has.':
+    '      Чтобы не потерять их, остановитесь и запустите %s: он сохранит правки, которые есть в программе.',
   '      Add the others to the program first, or to a kubeadm patch.':
     '      Остальные сначала добавьте в программу или в патч kubeadm.',
   '      To keep them, stop here, and add them to the ConfigMap kubeadm-config or to a kubeadm patch.':

@@ -12,6 +12,8 @@ export const KUBEADM: RunbookCatalogue = {
     'Резервная копия нового ключа. Каждый API-сервер перезапускается трижды.',
   'the file with the new key (default: the one that the synth has written)':
     'файл с новым ключом (по умолчанию тот, что записал synth)',
+  'When the apply has finished, make a new etcd snapshot. Keep the old key for as long as you keep older snapshots.':
+    'После завершения apply сделайте новый снимок etcd. Храните старый ключ, пока храните старые снимки.',
   'Run `kvorum accept` and the program, then make a new etcd snapshot right away. Keep the old key for as long as you keep older snapshots.':
     'Выполните `kvorum accept`, запустите программу и сразу сделайте новый снимок etcd. Храните старый ключ, пока храните прежние снимки.',
   'The masters have no keys other than the old and the new one':

@@ -17,8 +17,8 @@ export const SNAPSHOTS: RunbookCatalogue = {
     '      Используется снимок, сделанный %s мин назад: %s',
   'A snapshot of the result is verified and copied to your machine':
     'Снимок итогового состояния проверен и скопирован на вашу машину',
-  'Warning: there is no snapshot of the result. Take one: ./back-up.sh':
-    'Внимание: снимка итогового состояния нет. Сделайте его: ./back-up.sh',
+  'Warning: there is no snapshot of the result. Take one: %s':
+    'Внимание: снимка итогового состояния нет. Сделайте его: %s',
   'etcd has the data of the snapshot, and the masters have its keys':
     'В etcd — данные снимка, и на master-узлах есть его ключи',
   'The namespaces that the cluster had when the snapshot was taken.':

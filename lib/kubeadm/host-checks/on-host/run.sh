@@ -1,6 +1,6 @@
 # A check is a function `examine_NAME`. It prints lines: `fail`, `warn` or `note` with its NAME and a message, or a fact for host-checks.sh.
 
-# run_checks HAS_INSTALLER STATE ADDRESS CHECKS PEER...: runs those of the checks that the host's profile has, side by side.
+# run_checks HAS_INSTALLER STATE ADDRESS CHECKS PEER...: runs those of the checks that the host's profile has, in parallel.
 run_checks() {
   local is_installed_host=$1 host_state=$2 own_address=$3 wanted=" $4 " peers=("${@:5}")
   set +eo pipefail
@@ -19,8 +19,8 @@ start_checks() {
 # report LEVEL MESSAGE...
 report() { echo "$1 $check ${*:2}"; }
 
-# report_problem MESSAGE...: a member works already, so its problems must not block an update. Neither must files with which it has
-# worked block its return, after a runbook has removed it from the cluster.
+# report_problem MESSAGE...: only warns on a member, so that it can still be updated. The same applies to the old files of a host
+# that a runbook has removed from the cluster, and that joins again.
 report_problem() {
   if [[ $host_state = member || (-e /var/lib/kvorum/delivered/list && $check =~ ^(sysctl|leftovers)$) ]]; then
     report warn "$@"

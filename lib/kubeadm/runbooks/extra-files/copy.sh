@@ -110,7 +110,7 @@ if [[ $file_digest != folder && $(sha256sum < /var/lib/kvorum/incoming) != "$fil
 if [ "$file_kind" = pod ]; then file_name=/etc/kubernetes/kept-manifests/${file_name##*/}; fi
 printf -v rest %b "${file_name#/}/"
 path=''
-# Each missing folder, and then the file, gets its name only when it is complete.
+# Each missing folder, and then the file, is renamed into place once it is complete.
 while read -r mode owner; do
   part=$path/.kvorum-part path+=/${rest%%/*} rest=${rest#*/}
   if [ -e "$path" ]; then continue; fi

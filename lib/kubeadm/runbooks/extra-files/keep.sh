@@ -49,7 +49,7 @@ save_files() {
   fi
 }
 
-# A file gets its name only when it is complete: otherwise a second run would save a truncated file over the good copy.
+# Rename each file into place. Otherwise a second run could save a truncated file over the good copy.
 restore_files() {
   while IFS= read -r -d '' file; do
     if [ -e "/$file" ] || [ -L "/$file" ]; then continue; fi
@@ -84,7 +84,7 @@ for file in "$kept_pods"/*; do
   find_obstacle "$file"
   if [ -z "$obstacle" ]; then echo no && return; fi
   obstacle="$(encode "$file") was not started: $obstacle"
-  # The operator has agreed to go on without the other files, but was not asked about kubeadm's.
+  # The operator has agreed to skip the other files, but was not asked about kubeadm's.
   if [[ $obstacle = *admin.conf,* ]]; then echo "no: $obstacle. Let the Pod mount an existing kubeconfig, such as /etc/kubernetes/admin.conf" && return; fi
   left+="$obstacle. "
 done

@@ -1,5 +1,4 @@
-# Functions for a master that find what its owner has added to kubeadm's files. Documents replace a quoted first argument with the
-# step's host, so arguments are given names first.
+# Functions for a master that find what its owner has added to kubeadm's files.
 
 pods() {
   pod_folder=/etc/kubernetes/manifests kept_pods=/etc/kubernetes/kept-manifests

@@ -111,9 +111,9 @@ write_pod_security() {
 # A dry run of the label makes the API server check the running Pods of a namespace.
 list_rejected() {
   label=pod-security.kubernetes.io/enforce
-  said=$(kubectl label namespaces --selector='!'"$label,kubernetes.io/metadata.name notin (@exempt@)" "$label=baseline" --dry-run=server 2>&1) ||
-    { echo "$said" >&2 && exit 1; }
-  rejected=$(sed -n 's/^Warning: //p' <<< "$said")
+  output=$(kubectl label namespaces --selector='!'"$label,kubernetes.io/metadata.name notin (@exempt@)" "$label=baseline" --dry-run=server 2>&1) ||
+    { echo "$output" >&2 && exit 1; }
+  rejected=$(sed -n 's/^Warning: //p' <<< "$output")
   if [ -z "$rejected" ]; then
     rejected='No running Pod would be rejected. CronJobs and workloads without Pods were not checked.'
   else

@@ -76,7 +76,7 @@ services() {
   }
 }
 
-# Expiry is left to renew-certificates and renew-kubelets. Without the CA or openssl nothing can be told.
+# Expiry is left to renew-certificates and renew-kubelets. The checks need the CA and openssl.
 credentials() {
   pki=@pki@
   can_verify() { command -v openssl > /dev/null && [[ -f $pki/$1.crt && $(< "$pki/$1.crt") = *'BEGIN CERTIFICATE'* ]]; }

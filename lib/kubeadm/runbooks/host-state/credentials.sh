@@ -13,7 +13,7 @@ sign_kubeconfig() {
   }
 }
 
-# Lines for a host. The kubelet renews the certificate in this file from now on.
+# Installs $kubeconfig, with its certificate in the file that the kubelet renews automatically.
 write_kubelet_kubeconfig() {
   pem=/var/lib/kubelet/pki/kubelet-client-current.pem
   new=${pem%current.pem}$(date +%Y-%m-%d-%H-%M-%S).pem
@@ -49,10 +49,12 @@ for name in $(damaged_credentials admin controller-manager scheduler kubelet | s
     continue
   fi
 # @write_kubelet_kubeconfig@
+  write_kubelet_kubeconfig
 done
 damaged=$(damaged_credentials certificates | sed 's/\.crt$//')
 if [ -z "$damaged" ]; then return; fi
 # @find_settings@
+find_settings
 # kubeadm creates a certificate only in a folder that does not have it yet.
 new=$(mktemp -d /run/kvorum-certificate.XXXXXX)
 trap 'rm -rf "$new"' EXIT
@@ -85,10 +87,11 @@ HOST
   on "$1" << 'HOST'
 # @replace_files@
 # @write_kubelet_kubeconfig@
+write_kubelet_kubeconfig
 HOST
 }
 
-# Lines for a master: sets settings to the ClusterConfiguration. The host's balancer may be what is broken, so each API server is asked directly.
+# Sets settings to the ClusterConfiguration. It queries each API server directly, because the host's balancer may be broken.
 find_settings() {
   settings=''
   for one in $addresses; do

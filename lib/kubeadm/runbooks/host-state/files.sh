@@ -2,18 +2,18 @@
 
 # Functions for a host. The list of replaced files is a file, so that the next run finishes an interrupted one.
 replace_files() {
-  # put_away PATH: keeps the old file, and notes that its readers have to restart.
-  put_away() {
+  # back_up_file PATH: backs up the file, and records that the services that read it must restart.
+  back_up_file() {
     local path=$1 kept=/var/lib/kvorum/before-repair
     mkdir -p "$kept" "${path%/*}"
     chmod 700 "$kept"
     echo "$path" >> /var/lib/kvorum/repaired-files
     if [ -e "$path" ]; then cp -a --backup=numbered "$path" "$kept/${path##*/}-$(date +%s)"; fi
   }
-  # put_back PATH MODE: the file gets the standard input.
+  # put_back PATH MODE: replaces the file with standard input.
   put_back() {
     local path=$1 mode=$2
-    put_away "$path"
+    back_up_file "$path"
     (umask 077 && cat > "$path.kvorum-new")
     chmod "$mode" "$path.kvorum-new"
     sync "$path.kvorum-new"
@@ -23,13 +23,12 @@ replace_files() {
   # find_original DIGEST PATH: prints a file of this host that has the digest.
   find_original() {
     local digest=$1 path=$2
-    # shellcheck disable=SC2154 # the steps that call this function set record
     printf '%s\n' "$path" "$record/copies$path" "/etc/kvorum/pki/${path#@pki@/}" "@pki@/${path#/etc/kvorum/pki/}" | describe_files |
       awk -v digest="$digest" '$1 == digest && !found++ { print substr($0, length($1 $2) + 3) }'
   }
 }
 
-# Sets restorable. Manifests, and what the masters share, have their own steps. The installer restores binaries.
+# Sets restorable to the files that have a good copy on the host. Manifests, shared keys and binaries have their own steps.
 find_restorable() {
   restorable=$(compare_files | while read -r state path; do
     if [[ $path = /etc/kubernetes/manifests/* || $'\n'$agreed$'\n' = *" $path"$'\n'* ]]; then continue; fi
@@ -42,6 +41,7 @@ is_restore_files() {
   on "$1" << 'HOST'
 # @functions@
 # @find_restorable@
+find_restorable
 if [ -n "$restorable" ]; then echo "no: ${restorable//$'\n'/, }"; elif has_record; then echo yes; else echo 'yes: it has no record of them'; fi
 HOST
 }
@@ -49,10 +49,11 @@ do_restore_files() {
   on "$1" << 'HOST'
 # @functions@
 # @find_restorable@
+find_restorable
 while read -r state path; do
   if [ -z "$path" ]; then continue; fi
   if [ "$state" = added ]; then
-    put_away "$path"
+    back_up_file "$path"
     rm "$path"
     continue
   fi
@@ -121,9 +122,9 @@ vote() {
   done
 }
 
-# Sets odd to the lines of $agreed that this host's file or its record does not match.
-find_odd() {
-  odd=$(while read -r digest path; do
+# Sets mismatches to the lines of $agreed that differ from this host's files or from its record.
+find_mismatches() {
+  mismatches=$(while read -r digest path; do
     if [ -z "$path" ]; then continue; fi
     delivered=$(recorded_digest "$path")
     if [ "$(describe_files <<< "$path" | cut -d ' ' -f 1)" != "$digest" ]; then echo "$digest $path"; elif [ "${delivered:-$digest}" != "$digest" ]; then echo "$digest $path"; fi
@@ -134,14 +135,15 @@ find_odd() {
 is_restore_shared() {
   state=$(on "$1" << 'HOST'
 # @functions@
-# @find_odd@
+# @find_mismatches@
+find_mismatches
 while read -r digest path; do
   if [ "$digest" = none ]; then
     undecided="${undecided-} $path"
   elif [ -n "$path" ]; then
     echo "no: $path differs" && return
   fi
-done <<< "$odd"
+done <<< "$mismatches"
 echo "yes${undecided+: left unchanged, because no majority of the masters agrees on:$undecided}"
 HOST
   )
@@ -152,10 +154,11 @@ HOST
 do_restore_shared() {
   needed=$(on "$1" << 'HOST'
 # @functions@
-# @find_odd@
+# @find_mismatches@
+find_mismatches
 while read -r digest path; do
   if [ -n "$path" ] && [ "$digest" != none ] && [ -z "$(find_original "$digest" "$path")" ]; then echo "$digest $path"; fi
-done <<< "$odd"
+done <<< "$mismatches"
 HOST
   )
   originals=$(on serving << 'HOST'
@@ -170,7 +173,8 @@ HOST
   )
   on "$1" << 'HOST'
 # @functions@
-# @find_odd@
+# @find_mismatches@
+find_mismatches
 while read -r digest path; do
   if [ -z "$path" ] || [ "$digest" = none ]; then continue; fi
   case $path in *.crt | *.pub) mode=644 ;; *) mode=600 ;; esac
@@ -183,11 +187,11 @@ while read -r digest path; do
     put_back "$path" "$mode" < "$original"
   fi
   if has_record; then bash /etc/kvorum/record.sh add "$path"; fi
-done <<< "$odd"
+done <<< "$mismatches"
 HOST
 }
 
-# Sets problems.
+# Sets problems to the reasons for restarting a service or setting a kernel parameter.
 find_problems() {
   problems=$(
     compare_services
@@ -202,6 +206,7 @@ is_restart_services() {
   on "$1" << 'HOST'
 # @compare_host@
 # @find_problems@
+find_problems
 if [ -z "$problems" ]; then echo yes; else echo "no: ${problems//$'\n'/, }"; fi
 HOST
 }
@@ -209,6 +214,7 @@ do_restart_services() {
   on "$1" << 'HOST'
 # @compare_host@
 # @find_problems@
+find_problems
 if grep -qE '^unset |/sysctl\.d/|/modules-load\.d/' <<< "$problems"; then
   systemctl restart systemd-modules-load.service || true
   for parameter in $(compare_parameters); do sysctl --write "$parameter"; done
@@ -225,7 +231,7 @@ done
 systemctl daemon-reload
 for service in "${services[@]}"; do
   case $service in
-    # It also waits longer and longer for a Pod that fails again and again, until it is started itself.
+    # Restarting it also resets the back-off of crashing Pods.
     kubelet) reads='kubelet|/kubernetes/' ;;
     haproxy) reads='haproxy|/pki/ca\.crt' ;;
     *) reads=$service ;;

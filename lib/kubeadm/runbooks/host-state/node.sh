@@ -91,7 +91,7 @@ find_stale_bridge() {
   fi
 }
 
-# Sets stranded to the Pods of the node that still have an address of such a former subnet, as NAMESPACE/NAME. Their controllers replace them.
+# Sets stranded to the node's Pods whose address is outside its subnet, as NAMESPACE/NAME. Only Pods with a controller count.
 find_stranded() {
   stranded=''
   if [[ $subnet = *.* ]]; then
@@ -111,10 +111,12 @@ HOST
   )
   subnet=$(on "$1" << 'HOST'
 # @flannel_subnet@
+flannel_subnet
 HOST
   )
   state=$(on "$1" << 'HOST'
 # @find_stale_bridge@
+find_stale_bridge
 if [ -n "$stale" ]; then
   echo "no: the bridge cni0 has $stale, but the Node has the subnet $subnet"
 elif [ -n "$subnet" ] && [ ! -s /run/flannel/subnet.env ]; then
@@ -125,6 +127,7 @@ HOST
   if [ -n "$state" ]; then echo "$state" && return; fi
   on serving << 'HOST'
 # @find_stranded@
+find_stranded
 if [ -n "$stranded" ]; then echo "no: these Pods have addresses of another subnet: ${stranded//$'\n'/ }" && return; fi
 if [ -n "$subnet" ]; then
   # flannel annotates its Node only when it starts. If no Node has the annotation, flannel stores its data elsewhere.
@@ -136,6 +139,7 @@ fi
 reason=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}')
 if [[ $reason != *NetworkPluginNotReady* ]]; then echo yes && return; fi
 # @find_agents@
+find_agents
 if [ -n "$agents" ]; then echo 'no: it has no valid CNI configuration'; else echo 'yes: no Pod network is installed'; fi
 HOST
 }
@@ -146,16 +150,20 @@ HOST
   )
   subnet=$(on "$1" << 'HOST'
 # @flannel_subnet@
+flannel_subnet
 HOST
   )
   on "$1" << 'HOST'
 # @find_stale_bridge@
+find_stale_bridge
 # The next Pod creates the bridge again, so it must not find the old subnet.
 if [ -n "$stale" ]; then rm -f /run/flannel/subnet.env && ip link delete cni0; fi
 HOST
   on serving << 'HOST'
 # @find_agents@
+find_agents
 # @find_stranded@
+find_stranded
 for pod in $agents $stranded; do kubectl delete pod --namespace "${pod%/*}" "${pod#*/}" --wait=false; done
 HOST
 }
@@ -166,6 +174,7 @@ is_node_reports() {
 state=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={range .status.conditions[?(@.type=="Ready")]}{.status} {.message}{end}')
 if [[ $state = True* ]]; then echo yes && return; fi
 # @find_agents@
+find_agents
 if [[ $state = *NetworkPluginNotReady* && -z $agents ]]; then echo 'yes: except that the cluster has no Pod network'; else echo "no: ${state#* }"; fi
 HOST
 }

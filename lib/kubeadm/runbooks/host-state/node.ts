@@ -29,10 +29,10 @@ export function missingMarks(marks: PlannedMarks): string {
 export function restoreNode(marks: PlannedMarks): readonly Step[] {
   const values = {
     read_marks: BASH.lines('read_marks', { missing_marks: missingMarks(marks), marks: MARKS }),
-    find_agents: BASH.lines('find_agents'),
-    flannel_subnet: BASH.lines('flannel_subnet'),
-    find_stranded: BASH.lines('find_stranded'),
-    find_stale_bridge: BASH.lines('find_stale_bridge'),
+    find_agents: BASH.definition('find_agents'),
+    flannel_subnet: BASH.definition('flannel_subnet'),
+    find_stranded: BASH.definition('find_stranded'),
+    find_stale_bridge: BASH.definition('find_stale_bridge'),
   };
   const common = {
     hosts: ['$node'],

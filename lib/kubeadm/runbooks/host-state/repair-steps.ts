@@ -32,7 +32,7 @@ export function credentialLines(
     endpoint: cluster.endpoint,
     credentials: checkCredentials(cluster),
     sign_kubeconfig: CREDENTIALS.lines('sign_kubeconfig', values),
-    find_settings: CREDENTIALS.lines('find_settings', {
+    find_settings: CREDENTIALS.definition('find_settings', {
       use_accepted: accepted === undefined ? '' : useAcceptedSettings(accepted),
     }),
     write_settings: CREDENTIALS.lines('write_settings', {
@@ -60,18 +60,18 @@ export function restoreFiles(cluster: KubeadmRunbookCluster, accepted?: Accepted
   const credentials = {
     ...files,
     ...credentialLines(cluster, accepted),
-    write_kubelet_kubeconfig: CREDENTIALS.lines('write_kubelet_kubeconfig'),
+    write_kubelet_kubeconfig: CREDENTIALS.definition('write_kubelet_kubeconfig'),
   };
   return [
     {
-      ...FILES.step('restore_shared', { ...files, find_odd: FILES.lines('find_odd') }),
+      ...FILES.step('restore_shared', { ...files, find_mismatches: FILES.definition('find_mismatches') }),
       ...COMMON,
       id: 'shared',
       title: text('The master has the keys and CAs that most masters have'),
       expect: text('`sha256sum` gives the same digests on all masters. A worker needs nothing.'),
     },
     {
-      ...FILES.step('restore_files', { ...files, find_restorable: FILES.lines('find_restorable') }),
+      ...FILES.step('restore_files', { ...files, find_restorable: FILES.definition('find_restorable') }),
       ...COMMON,
       id: 'delivered',
       title: text('The host has the files that were delivered to it'),
@@ -97,7 +97,7 @@ export function restoreFiles(cluster: KubeadmRunbookCluster, accepted?: Accepted
 /** The step that sets kernel parameters, starts the services, and restarts what reads a restored file. */
 export function restartServices(): Step {
   return {
-    ...FILES.step('restart_services', { compare_host: COMPARE_HOST, find_problems: FILES.lines('find_problems') }),
+    ...FILES.step('restart_services', { compare_host: COMPARE_HOST, find_problems: FILES.definition('find_problems') }),
     ...COMMON,
     id: 'services',
     title: text('The services run with the restored files'),

@@ -1,4 +1,4 @@
-# Ends a question with yes once the host is an etcd member.
+# Ends a check with yes once the host is an etcd member.
 unless_master() {
   state=$(on serving << 'HOST'
 standing "$its_address"

@@ -2,9 +2,9 @@
 is_policy_refused() {
   on "$1" << 'HOST'
 if curl --silent --fail --insecure --max-time 5 --output /dev/null "https://$address:6443/readyz"; then echo yes && return; fi
-# A run that goes on has replaced it already.
+# An interrupted run has already replaced the policy.
 if [ -n "$(find /var/lib/kvorum -name 'refused-policy-*' -mmin -60 2> /dev/null)" ]; then echo yes && return; fi
-# The newest container may only have begun.
+# Read two logs, because the newest container may have just started.
 logs=$(find /var/log/pods -path '*_kube-apiserver-*/kube-apiserver/*.log' -size +0 -printf '%T@ %p\n' 2> /dev/null | sort -rn | head -n 2 | cut -d ' ' -f 2-)
 if [ -z "$logs" ]; then echo "no: it has no log in /var/log/pods, so the cause is unknown. Run repair-host to check its manifest" && return; fi
 last=$(while read -r log; do tail -n 3 "$log"; done <<< "$logs")
@@ -35,7 +35,7 @@ END
 fi
 while pgrep -f '^kube-apiserver ' > /dev/null; do sleep 0.5; done
 mv /etc/kubernetes/stopped/kube-apiserver.yaml "$manifest"
-# The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
+# Restarting the kubelet resets the back-off of crashing Pods.
 systemctl restart kubelet
 HOST
 }

@@ -1,4 +1,4 @@
-# Shows what is not as planned on the host, before anything is changed.
+# Shows how the host differs from the plan, before anything is changed.
 show_differences() {
   planned=$(cd "$(dirname "$0")/.." && pwd)/hosts/$node
   case " $masters " in *" $node "*) role=master ;; *) role=worker ;; esac
@@ -9,7 +9,7 @@ show_differences() {
   esac
   # @find_agreed@
   {
-    on "$node" 2> "$work/said" << 'HOST' || echo "Its manifests could not be compared: $(tail -n 1 "$work/said")"
+    on "$node" 2> "$work/compare-errors" << 'HOST' || echo "Its manifests could not be compared: $(tail -n 1 "$work/compare-errors")"
 # @compare_files@
 compare_files | sed -n '\#/manifests/#!s/^\([a-z]*\) \(.*\)/\2: \1/p'
 # @copies@
@@ -19,13 +19,14 @@ if [ "$role" != master ]; then damaged_credentials kubelet | sed 's/$/: damaged/
 damaged_credentials certificates admin controller-manager scheduler kubelet | sed 's/$/: damaged/'
 # @works@
 # @planned_manifests@
+write_planned_manifests
 for pod in @pods@; do
-  # People add flags by hand. They stay while what they are for works.
-  if as_planned "$pod"; then continue; fi
+  # Manual edits are kept as long as the component is healthy.
+  if is_as_planned "$pod"; then continue; fi
   if [ "$pod" != "$manifest" ] && works "$pod"; then
     echo "$pod.yaml differs from the planned file. It is left unchanged because $pod works. To replace it, add --manifest $pod"
   else
-    differences "$pod" || true
+    diff_manifest "$pod" || true
   fi
 done
 HOST
@@ -35,7 +36,7 @@ HOST
     done
   } > "$work/differences"
   if [ -s "$work/differences" ]; then
-    # Somebody may look over a shoulder.
+    # Mask secrets in the diff.
     sed -E 's/((@secret_words@)[a-z_-]*[\ =:]+).*/\1.../I' "$work/differences"
   else
     say "$node has all files as planned."
@@ -56,25 +57,26 @@ do_put_copies_away() {
 HOST
 }
 
-# Lets kubeadm write the manifests to a folder aside.
 planned_manifests() {
-  new=/run/kvorum-planned
-  rm -rf "$new"
-  mkdir -p "$new"
   # @find_settings@
-  # @write_settings@
-  KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
-  # @etcd_too@
-  # kubeadm 1.31 writes them to a subfolder.
-  find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
-  # differences POD. A member that has data no longer reads how the first members found each other.
-  differences() {
+  # write_planned_manifests: lets kubeadm write them to the temporary folder $new.
+  write_planned_manifests() {
+    new=/run/kvorum-planned
+    rm -rf "$new"
+    mkdir -p "$new"
+    find_settings
+    # @write_settings@
+    KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
+    # @etcd_too@
+    # kubeadm 1.31 writes them to a subfolder.
+    find "$new" -mindepth 2 -name '*.yaml' -exec mv {} "$new" ';'
+  }
+  # diff_manifest POD: ignores the --initial-cluster flags, which a member with data does not read.
+  diff_manifest() {
     local file=/etc/kubernetes/manifests/$1.yaml
     diff -U 0 --label "$file" --label planned <(grep -v -e --initial-cluster "$file") <(grep -v -e --initial-cluster "$new/$1.yaml")
   }
-  as_planned() {
-    differences "$@" > /dev/null
-  }
+  is_as_planned() { diff_manifest "$1" > /dev/null; }
 }
 
 etcd_too() {
@@ -83,7 +85,7 @@ etcd_too() {
   sed -i -e '/--initial-cluster-state=/d' -e '/^ *- etcd$/{p;s/etcd/--initial-cluster-state=existing/;}' "$new/etcd.yaml"
 }
 
-# Ends a question about the edits on a master with yes if no manifest is replaced. The edits on the broken master may be the cause,
+# Ends a check about the edits on a master with yes if no manifest is replaced. The edits on the broken master may be the cause,
 # so they count only if there is no other master.
 unless_manifests_stay() {
   if [ "$role" != master ] || { [ "$1" = "$node" ] && [ "$masters" != "$node" ]; }; then echo yes && return; fi
@@ -97,66 +99,72 @@ HOST
   if [ -z "$broken$manifest" ]; then echo yes && return; fi
 }
 
-# What does not answer has its planned manifest, and so has what --manifest names.
+# Each component that is down, or is named in --manifest, has its planned manifest.
 is_put_manifests_back() {
   on "$1" << 'HOST'
 if [ "$role" != master ]; then echo yes && return; fi
 # @works@
-silent='' named=''
-for pod in @pods@; do
-  if [ "$pod" = "$manifest" ]; then named=$pod; fi
-  if ! works "$pod"; then silent="$silent $pod"; fi
-done
-if [ -z "$silent$named" ]; then echo yes && return; fi
-# @unless_needed@
 # @planned_manifests@
-for pod in $silent $named; do
-  if ! as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
-done
 # @compare_files@
-if [ -n "$named" ] && [[ $(compare_files) = *"/manifests/$named.yaml"* ]]; then echo "no: $named.yaml is not recorded yet" && return; fi
-if [ -z "$silent" ]; then echo yes && return; fi
-for pod in $silent; do
-  if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
-done
-echo "yes: the manifest is correct, but this component still does not answer:$silent"
+# check_manifests DEPENDENCY POD...: while the component that they depend on is down, their failure says nothing about their manifests.
+check_manifests() {
+  local pod silent='' named=''
+  for pod in "${@:2}"; do
+    if [ "$pod" = "$manifest" ]; then named=$pod; fi
+    if ! works "$pod"; then silent="$silent $pod"; fi
+  done
+  if [ -z "$silent$named" ]; then echo yes && return; fi
+  if [ -n "$1" ] && ! works "$1"; then echo "yes: $1 does not answer and must be fixed first" && return; fi
+  write_planned_manifests
+  for pod in $silent $named; do
+    if ! is_as_planned "$pod"; then echo "no: $pod.yaml differs from the planned file" && return; fi
+  done
+  if [ -n "$named" ] && [[ $(compare_files) = *"/manifests/$named.yaml"* ]]; then echo "no: $named.yaml is not recorded yet" && return; fi
+  if [ -z "$silent" ]; then echo yes && return; fi
+  for pod in $silent; do
+    if [ -n "$(find "/etc/kubernetes/manifests/$pod.yaml" -mmin -2)" ]; then echo "no: $pod does not answer yet" && return; fi
+  done
+  echo "yes: the manifest is correct, but this component still does not answer:$silent"
+}
+check_manifests '@needs@' @pods@
 HOST
 }
 do_put_manifests_back() {
   on "$1" << 'HOST'
 # @works@
 # @planned_manifests@
+# replace_manifests POD...
+replace_manifests() {
+  mkdir -p /var/lib/kvorum/before-repair
+  for pod; do
+    if [ "$pod" != "$manifest" ] && works "$pod"; then continue; fi
+    file=/etc/kubernetes/manifests/$pod.yaml
+    if ! is_as_planned "$pod"; then
+      if [ -e "$file" ]; then mv "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
+      # A kubelet that could not read the manifest does not notice that it is gone.
+      for ((i = 0; i < 180; i++)); do
+        if ! pgrep -f "^$pod " > /dev/null; then break; fi
+        sleep 0.5
+      done
+      install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
+      mkdir -p /etc/kubernetes/manifests
+      mv "/etc/kubernetes/$pod.new" "$file"
+    fi
+    if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add "$file"; fi
+  done
+  # Restarting the kubelet resets the back-off of crashing Pods.
+  systemctl restart kubelet
+}
+write_planned_manifests
 # @only_with_data@
-mkdir -p /var/lib/kvorum/before-repair
-for pod in @pods@; do
-  if [ "$pod" != "$manifest" ] && works "$pod"; then continue; fi
-  file=/etc/kubernetes/manifests/$pod.yaml
-  if ! as_planned "$pod"; then
-    if [ -e "$file" ]; then mv "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
-    # A kubelet that could not read the manifest does not notice that it is gone.
-    for ((i = 0; i < 180; i++)); do
-      if ! pgrep -f "^$pod " > /dev/null; then break; fi
-      sleep 0.5
-    done
-    install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
-    mkdir -p /etc/kubernetes/manifests
-    mv "/etc/kubernetes/$pod.new" "$file"
-  fi
-  if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add "$file"; fi
-done
-# The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
-systemctl restart kubelet
+replace_manifests @pods@
 HOST
 }
 
-# What a component needs has to answer first: until then nobody can tell whether its manifest is bad.
-unless_needed() {
-  if ! works @needs@; then echo "yes: @needs@ does not answer and must be fixed first" && return; fi
-}
-# An etcd without data would begin a cluster of its own.
+# An etcd without data would start a new cluster.
 only_with_data() {
   if [ -z "$(ls @data_dir@/member/wal 2> /dev/null)" ]; then echo 'there is no etcd data: use replace-master' >&2 && exit 1; fi
-  # A member that works is stopped only while the others do.
+  # Stop a healthy member only if all others are healthy, too.
   if works etcd && [ "$addresses" != "$address" ]; then
     for one in $addresses; do
       if [ "$one" != "$address" ] && ! serves "$one"; then echo "the etcd member at $one does not answer: repair it first" >&2 && exit 1; fi
@@ -164,7 +172,7 @@ only_with_data() {
   fi
 }
 
-# The program of a balancer runs with its planned configuration.
+# haproxy or keepalived runs with its planned configuration.
 is_put_configuration_back() {
   if [ ! -e "$planned/@name@" ]; then echo yes && return; fi
   state=$(on "$1" << 'HOST'
@@ -184,16 +192,16 @@ do_put_configuration_back() {
 mkdir -p /var/lib/kvorum/before-repair
 if [ -e @path@ ]; then cp -a @path@ "/var/lib/kvorum/before-repair/@name@-$(date +%s)"; fi
 # @prepare@
-# The file keeps its owner and its rights.
+# Writing in place keeps the owner and the mode.
 cat /var/lib/kvorum/planned/@name@ > @path@
 if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add @path@; fi
-# Otherwise systemd may refuse another start, and status.sh takes the restarts that it has counted for new ones.
+# Reset the restart counter: systemd may have reached its start limit, and status.sh would report a crash loop.
 systemctl reset-failed @program@ || true
 systemctl restart @program@
 HOST
 }
 
-# A master that booted while the program named its interface has nothing that writes this file, which keepalived.conf may include now.
+# keepalived.conf may include this file. A master that was installed with an explicit interface does not create it.
 write_interface() {
   interface_file=$(dirname @path@)/interface.conf
   if [ ! -e "$interface_file" ]; then ip -o address show to "$address" | awk 'NR == 1 { print "interface " $2 }' > "$interface_file"; fi

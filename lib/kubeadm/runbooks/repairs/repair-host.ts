@@ -126,13 +126,13 @@ function moveDuplicatesAway(): Step {
  *
  * @param needs Another component, which must respond before these can.
  */
-function restoreManifests(lines: Lines, id: string, pods: readonly string[], needs?: string): Step {
+function restoreManifests(lines: Lines, id: string, pods: readonly string[], needs = ''): Step {
   const isEtcd = id === 'etcd';
   const values = {
     ...lines,
     compare_files: COMPARE_FILES,
     pods: pods.join(' '),
-    unless_needed: needs === undefined ? '' : BASH.lines('unless_needed', { needs }),
+    needs,
     only_with_data: isEtcd ? lines.only_with_data : '',
   };
   return {

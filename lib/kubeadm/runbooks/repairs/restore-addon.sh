@@ -69,12 +69,12 @@ while read -r workload namespace; do
   if ! kubectl -n "$namespace" rollout status --timeout=10s "$workload" > /dev/null 2>&1; then echo "no: $workload is not ready" && return; fi
 done < /run/kvorum-addon/workloads
 set +e
-# A Pod that cannot reach the API is ready all the same.
+# A Pod is Ready even if it cannot reach the API.
 while read -r workload namespace; do
   error=$(kubectl -n "$namespace" logs --since=1m "$workload" 2> /dev/null | grep -E 'Failed to (watch|retrieve node)' | tail -n +3 | tail -n 1)
   if [ -n "$error" ]; then echo "no: $workload cannot read from the API" && return; fi
 done < /run/kvorum-addon/workloads
-# What is wrong with CoreDNS itself is no reason to replace the settings of another add-on.
+# A CoreDNS failure must not cause another add-on's settings to be replaced.
 failure='^[^o]'
 if [ "$addon" != coredns ]; then
   failure=^timeout

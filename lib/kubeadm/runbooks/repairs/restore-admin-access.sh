@@ -7,7 +7,7 @@ if ! can_verify ca; then echo "openssl or $pki/ca.crt is missing on $host. Run r
 if [ -n "$(damaged_credentials admin)" ]; then echo "no: it is missing or damaged on $host" && return; fi
 collect_kubeconfig admin.conf
 certificate=${certificate_of[admin.conf]-}
-# It has a token.
+# A kubeconfig with a token has no certificate to check.
 if [ -z "$certificate" ]; then echo yes && return; fi
 if ! printf '%s\n' "$certificate" | openssl x509 -noout -checkend 0 > /dev/null; then echo "no: it has expired on $host" && return; fi
 subject=$(printf '%s\n' "$certificate" | openssl x509 -noout -subject)
@@ -34,18 +34,18 @@ find_server() {
   for one in $address $addresses; do
     if curl --silent --fail --insecure --max-time 5 --output /dev/null "https://$one:6443/readyz"; then server=https://$one:6443 && break; fi
   done
-  if [ -z "$server" ]; then echo 'no API server is ready. Run status.sh' >&2 && exit 1; fi
+  if [ -z "$server" ]; then echo 'no API server is ready. Run the runbook status' >&2 && exit 1; fi
 }
 
 # Administrators have all permissions
 is_bind_admins() {
   on serving << 'HOST'
 # @find_server@
-said=$(kubectl "--server=$server" --request-timeout=10s auth can-i '*' '*' --all-namespaces 2>&1 | tail -n 1 || true)
-case $said in
+output=$(kubectl "--server=$server" --request-timeout=10s auth can-i '*' '*' --all-namespaces 2>&1 | tail -n 1 || true)
+case $output in
   yes) echo yes ;;
   no*) echo 'no: the group kubeadm:cluster-admins is not bound to an intact cluster-admin role' ;;
-  *) echo "$said" >&2 && exit 1 ;;
+  *) echo "$output" >&2 && exit 1 ;;
 esac
 HOST
 }
@@ -54,10 +54,10 @@ do_bind_admins() {
 # @find_server@
 # @sign_kubeconfig@
 # The group system:masters needs no binding, and cannot be revoked. So its key is only in memory, and is valid for ten minutes.
-aside=$(mktemp -d /run/kvorum-admin.XXXXXX)
-trap 'rm -rf "$aside"' EXIT
-sign_kubeconfig "$server" --client-name=restore-admin-access --org=system:masters --validity-period=10m > "$aside/kubeconfig"
-kubectl "--kubeconfig=$aside/kubeconfig" --request-timeout=20s auth reconcile -f - << END
+scratch=$(mktemp -d /run/kvorum-admin.XXXXXX)
+trap 'rm -rf "$scratch"' EXIT
+sign_kubeconfig "$server" --client-name=restore-admin-access --org=system:masters --validity-period=10m > "$scratch/kubeconfig"
+kubectl "--kubeconfig=$scratch/kubeconfig" --request-timeout=20s auth reconcile -f - << END
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: cluster-admin}
@@ -77,8 +77,8 @@ is_admin_accepted() {
   status=0
   on "$1" << 'HOST' || status=$?
 if ! curl --silent --insecure --max-time 5 --output /dev/null "https://$address:6443/readyz"; then echo "yes: the API server of $host does not run" && return; fi
-said=$(kubectl "--server=https://$address:6443" --request-timeout=10s auth can-i '*' '*' --all-namespaces 2>&1 | tail -n 1 || true)
-if [ "$said" = yes ]; then echo yes; else echo "no: $said. Run repair-host.sh --node $host"; fi
+output=$(kubectl "--server=https://$address:6443" --request-timeout=10s auth can-i '*' '*' --all-namespaces 2>&1 | tail -n 1 || true)
+if [ "$output" = yes ]; then echo yes; else echo "no: $output. Run the runbook repair-host with --node $host"; fi
 HOST
   skip_if_lost "$1" "$status"
 }

@@ -23,7 +23,7 @@ functions() {
     sync "$part"
     mv "$part" "$2"
   }
-  # save_file PATH: what an interrupted run has saved is older, and is the state that has worked.
+  # save_file PATH: keeps a copy from an interrupted run, because that is the last working version.
   save_file() {
     if [ -e "@previous@/files$1" ] || grep -qsxF "$1" @previous@/added; then return 0; fi
     if [ -e "$1" ]; then put_file "$1" "@previous@/files$1"; else echo "$1" >> @previous@/added; fi

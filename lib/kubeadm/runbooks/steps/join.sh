@@ -14,7 +14,7 @@ upload_from_folder() {
   kubeadm init phase upload-certs --upload-certs --config="$settings" > /dev/null
 }
 
-# Joins a host that has no machine config. The token and the key are in files of root, and in no list of processes.
+# Joins a host that has no machine config. The token and the key are in root's files, so the process list does not show them.
 run_kubeadm_join() {
   umask 077
   mkdir -p /run/kvorum-join
@@ -68,7 +68,7 @@ HOST
 HOST
 }
 
-# Ends a question with no and kubeadm's error, when the host's attempts to join fail.
+# Ends a check with no and kubeadm's error, when the host's attempts to join fail.
 unless_join_fails() {
   failure=$(on "$1" 2> /dev/null << 'HOST' || true
 # @print_join_failure@
@@ -77,7 +77,7 @@ HOST
   if [ -n "$failure" ]; then echo "no: kubeadm has failed, and is tried again until you fix the cause:"$'\n'"$failure" && return; fi
 }
 
-# The host is a master, where the masters carry no etcd member.
+# The host is a master, in a cluster with an external etcd.
 is_master_without_member() {
   on serving << 'HOST'
 state=$(standing "$its_address")

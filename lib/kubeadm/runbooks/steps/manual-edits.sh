@@ -27,7 +27,7 @@ advise_program() {
   tell '      To keep them, stop here, and add them to the program or to a kubeadm patch.'
 }
 advise_saving() {
-  tell '      To keep them, stop here and run save-settings.sh, which saves the edits that the program has.'
+  tell '      To keep them, stop here and run %s, which saves the edits that the program has.' "$(runbook_command save-settings)"
   tell '      Add the others to the program first, or to a kubeadm patch.'
 }
 advise_config_map() {
@@ -45,7 +45,7 @@ find_edits() {
   # @list_planned@
   sort -u "$scratch/old" "$scratch/new" | comm -23 "$scratch/running" - > "$scratch/edits"
   # @add_removals@
-  # Another minor version of kubeadm has other defaults, which cannot be told from edits.
+  # Another minor version of kubeadm has other defaults, which would look like edits.
   if [ -s "$scratch/edits" ] && ! grep -qsF "kube-apiserver:$(kubeadm version -o short | cut -d . -f 1,2)." /etc/kubernetes/manifests/kube-apiserver.yaml; then
     sed -i -E '/^[a-z-]+: ([a-z]+Probe|ports|volume flexvolume-dir)[[:space:]]/d' "$scratch/edits"
   fi
@@ -66,7 +66,7 @@ list_stored_and_wanted() {
   list_planned "$wanted" > "$scratch/new"
 }
 
-# Ends a question with yes for a master that is lost, or that leaves. Its manifests say nothing about the cluster.
+# Ends a check with yes for a master that is lost, or that leaves. Its manifests say nothing about the cluster.
 unless_not_serving() {
   if [[ " ${avoid-} " = *" $1 "* ]]; then echo yes && return; fi
   is_serving=$(on serving << 'HOST'

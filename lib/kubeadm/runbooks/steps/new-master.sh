@@ -17,7 +17,7 @@ HOST
 do_clear_host() {
   on "$1" << 'HOST'
 # @before_reset@
-# Without this phase kubeadm leaves the data of etcd alone: it would delete the last copy, too.
+# The skipped phase would delete the etcd data, which may be the last copy.
 if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member@cert_dir@; fi
 # @after_reset@
 mkdir -p @data_dir@-old

@@ -1,4 +1,4 @@
-# Lines for a master: the CA lies here, so that neither etcd nor an API server is needed.
+# Lines for a master: signs with the local CA, which needs neither etcd nor an API server.
 sign_kubelet() {
   umask 077
   mkdir -p /run/kvorum-kubelet

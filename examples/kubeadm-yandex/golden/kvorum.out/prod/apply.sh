@@ -12,17 +12,17 @@
 #
 #   TF              the program: terraform (default) or tofu
 #   KVORUM_REACH    a command that runs another one where the masters can be reached, for example "ssh bastion"
-#   KVORUM_CA       the certificate of the cluster's CA (default: ca.crt beside this script)
+#   KVORUM_CA       the certificate of the cluster's CA (default: ca.crt next to this script)
 #   KVORUM_KUBECTL  the command that knows whether workers are Ready (default: kubectl)
 #   KVORUM_LIMIT    how many seconds to wait for an API server or a node (default: 900)
 #   KVORUM_STACKS   the folder of the stacks (default: cdktf.out/stacks of the program)
 #
-# One run at a time works with these stacks. Runs on two computers, or in two checkouts, do not see each other: let one place apply.
+# A lock prevents concurrent runs, but only within one checkout. Always apply from the same place.
 set -euo pipefail
 # Plans and states hold the configs of the machines, with the keys of the cluster.
 umask 077
 
-# A stack a line: its folder, the address of its master, the machine that the program lets go, and its hosts. A master that moves has two addresses.
+# One stack per line: its folder, its master's address, the machine that may be destroyed, and its hosts. A moving master has two addresses.
 stacks=(
   'prod-network - -'
   'prod-master-0 10.10.0.10 - master-0'
@@ -93,21 +93,26 @@ repeat_progress() {
     print_progress "$1" "$seconds" || true
   done
 }
+# The subshell takes the SIGPIPE if a signal has already ended repeat_progress.
+end_progress() {
+  (echo >&6) 2> /dev/null || true
+}
 # with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
 # 15 seconds. Of nested calls, only the outermost reports.
 with_progress() {
-  local status is_nested=${reports_progress-}
+  # The command sees these variables, so their names are unusual.
+  local progress_status progress_is_nested=${reports_progress-}
   local reports_progress=yes
-  if [ -n "$is_nested" ]; then
+  if [ -n "$progress_is_nested" ]; then
     "${@:2}"
     return
   fi
   {
     "${@:2}"
-    status=$?
-    (echo >&6) 2> /dev/null || true
+    progress_status=$?
+    end_progress
   } 6> >(repeat_progress "$1" <&0 9>&- &)
-  return "$status"
+  return "$progress_status"
 }
 print_progress() {
   echo "      waiting for $1 ($2 s)"
@@ -137,21 +142,21 @@ if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no 
 command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 
-# clean_up: a plan holds keys, and an override lets a machine go.
+# clean_up: removes plans, which contain keys, and overrides, which allow destroying a machine.
 clean_up() {
   local row
   for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/$plan" "$folder/${row%% *}/$override"; done
 }
 
-# No way out leaves a plan behind. After a signal that is so once Terraform has exited: it is never left alone with a master.
+# Every exit removes the plans. On a signal, bash first waits for Terraform, so that it never changes a master unattended.
 trap '[ -z "$planned" ] || clean_up' EXIT
 trap 'exit 129' HUP
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-# one_run: two runs could take two masters down. The lock is that of an open file, and Terraform has it open, too: it ends with the
-# run, however that ends, and not before the last Terraform of a run that was killed.
-one_run() {
+# lock_stacks: two runs could take two masters down. Terraform inherits the locked descriptor, so even if this script is killed,
+# the lock lasts until Terraform has exited.
+lock_stacks() {
   local lock id pid machine what status=0
   read -r id _ <<< "${stacks[0]}"
   lock=$folder/$id/kvorum-apply.lock
@@ -159,11 +164,11 @@ one_run() {
   take_lock "$lock" "$$ $(uname -n) apply.sh $words" || status=$?
   [ "$status" != 2 ] || fail "$lock cannot be written. It is needed to prevent concurrent runs"
   if [ "$status" = 0 ]; then
-    # A run that was killed by force has left its files.
+    # A killed run may have left its files.
     clean_up
     return
   fi
-  # One that has just begun still writes its name.
+  # A run that has just taken the lock may not have written its name yet.
   sleep 0.2
   read -r pid machine what < "$lock" || true
   if [ "$machine" = "$(uname -n)" ] && ! kill -0 "$pid" 2> /dev/null; then
@@ -181,12 +186,12 @@ in_stack() {
 
 init_stack() { in_stack "$1" init -input=false -no-color > /dev/null; }
 
-# is_ready ADDRESS: whether the API server of a master is ready, and one of this cluster.
+# is_ready ADDRESS: whether the API server there is ready, and has a certificate from this cluster's CA.
 is_ready() {
   local one
   [ -r "$ca" ] || fail "$ca is missing: name the certificate of the cluster's CA in KVORUM_CA"
   for one in ${1//,/ }; do
-    # The certificate goes to the other side of KVORUM_REACH, too. A connection that ssh keeps for later does not keep the lock.
+    # The CA is piped, because KVORUM_REACH may run curl elsewhere. A persistent SSH connection must not inherit the lock.
     if "${reach[@]}" curl --silent --fail --output /dev/null --max-time 5 --cacert /dev/stdin "https://$one:6443/readyz" < "$ca" 9>&-; then
       return
     fi
@@ -212,10 +217,10 @@ wait_for() {
   with_progress "$url" poll is_ready "$1" || fail "$url was not ready for $limit s: $2. Check the host, and run this again"
 }
 
-# has_machine ID: whether the machine of a stack was made. Where nobody can tell, nothing is changed.
+# has_machine ID: whether the stack's state has a machine. Exits if the state cannot be read.
 has_machine() {
   local state
-  # A computer that has not seen the stack yet gets no answer before it knows the backend.
+  # In a new checkout, the backend must be initialized first.
   if ! state=$(in_stack "$1" state pull 2> /dev/null); then
     init_stack "$1" || fail "$1 cannot be initialized, and it may have a master"
     state=$(in_stack "$1" state pull) || fail "the state of $1 cannot be read, and it may have a master"
@@ -230,7 +235,7 @@ wait_for_others() {
     read -r id address _ <<< "$row"
     if [ "$address" != - ] && [ "$id" != "$1" ] && has_machine "$id"; then others+=("$address"); fi
   done
-  # While one is waited for, another may go: in the end all of them are ready one right after the other.
+  # One master may fail while the script waits for another, so repeat until a whole round needs no wait.
   while [ -n "$waited" ]; do
     waited=
     for address in $leaving; do
@@ -242,8 +247,8 @@ wait_for_others() {
   done
 }
 
-# resource_changes ID: those of the plan of a stack, one a line. What has vanished outside of Terraform is in the plan, too, above
-# them: that is gone already, and is made again. It fails if the answer is not a JSON object.
+# resource_changes ID: prints the planned changes, one per line. It skips the drift before them, which lists resources that were
+# deleted outside of Terraform. Fails if the plan is not a JSON object.
 resource_changes() {
   in_stack "$1" show -json "$plan" | grep '^{.*}$' | sed -n 's/.*"resource_changes":\[//p' | sed 's/{"address":"/\
 /g'
@@ -264,7 +269,7 @@ creates() {
   grep -Eq '^yandex_compute_instance\..*"change":\{"actions":\["create"\]' <<< "$changes"
 }
 
-# machines ID: the machines that the plan of a stack stops or destroys, one a line: stops worker_0.
+# machines ID: prints a line such as `stops worker_0` for each machine that the plan stops or destroys.
 machines() {
   resource_changes "$1" | awk -v type='yandex_compute_instance.' '
     index($0, type) != 1 { next }
@@ -286,8 +291,8 @@ machines() {
     }'
 }
 
-# ask_for MACHINE...: nothing brings a machine back. One that somebody has named may go.
-ask_for() {
+# confirm_destruction MACHINE...: prompts, unless --destroy or the program has named them.
+confirm_destruction() {
   local name
   for name; do
     case "${destroy//-/_} " in *" $name "*) ;; *) set -- "$@" "${name//_/-}" ;; esac
@@ -299,8 +304,8 @@ ask_for() {
   ask_to_type yes || fail 'nothing was destroyed'
 }
 
-# nodes_wait HOST...: the first of them whose node is not Ready. One that has no node yet is none.
-nodes_wait() {
+# find_unready_node HOST...: prints the first one whose node is not Ready. Hosts without a node are skipped.
+find_unready_node() {
   local nodes host
   nodes=$("${kubectl[@]}" --request-timeout=15s get nodes \
     -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status} {end}' 9>&-) || return 1
@@ -314,7 +319,7 @@ nodes_wait() {
 
 # are_nodes_ready HOST...: if not, sets `host` to what is missing.
 are_nodes_ready() {
-  host=$(nodes_wait "$@") || host='kubectl, which does not answer'
+  host=$(find_unready_node "$@") || host='kubectl, which does not answer'
   [ -z "$host" ]
 }
 
@@ -326,14 +331,14 @@ wait_for_nodes() {
   with_progress 'all workers to be Ready' poll are_nodes_ready "$@" || fail "timed out after $limit s waiting for $host. Check it, and run this again"
 }
 
-# same_cluster: whether kubectl talks to this cluster, and not to the one of yesterday.
+# same_cluster: whether the current kubectl context has this cluster's CA.
 same_cluster() {
   local known
   known=$("${kubectl[@]}" config view --minify --flatten -o 'jsonpath={.clusters[0].cluster.certificate-authority-data}') || return 1
   [ "$(tr -d '[:space:]' < "$ca" | cksum)" = "$(base64 -d <<< "$known" | tr -d '[:space:]' | cksum)" ]
 }
 
-# make_plan ID OPTION...: 0 where there is nothing to do, 2 for changes.
+# make_plan ID OPTION...: returns 0 if there is nothing to do, and 2 if there are changes.
 make_plan() {
   local id=$1
   shift
@@ -341,14 +346,14 @@ make_plan() {
   in_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
 }
 
-# apply_plan ID [HOW-MANY-AT-ONCE]
+# apply_plan ID [PARALLELISM]
 apply_plan() {
   in_stack "$1" apply -input=false -no-color -parallelism="${2:-10}" "$plan"
   rm -f "$folder/$1/$plan"
 }
 
-# in_turn ID HOSTS MACHINE...: Terraform would stop these machines of workers at the same time, and with them what runs there.
-in_turn() {
+# apply_one_at_a_time ID HOSTS MACHINE...: Terraform would stop all these workers, and their Pods, at once.
+apply_one_at_a_time() {
   local id=$1 hosts name
   read -ra hosts <<< "$2"
   shift 2
@@ -363,8 +368,8 @@ in_turn() {
   wait_for_nodes "${hosts[@]}"
 }
 
-# let_go ID ADDRESS: lets this run recreate a machine, and its disk where that cannot stay. An empty list would leave the old one in force.
-let_go() {
+# allow_replacement ID ADDRESS: lets this run recreate a machine and, if needed, its disk. An empty ignore_changes would not override the original.
+allow_replacement() {
   local name=${replace//-/_} free='{"lifecycle": {"prevent_destroy": false, "ignore_changes": ["labels"]}}' disk=
   [ "$2" = - ] || disk=", \"yandex_compute_disk\": {\"${name}_etcd\": $free}"
   planned=yes
@@ -379,7 +384,7 @@ replace_machine() {
   fi
   options=("-replace=$name")
   [ "$address" != - ] || options+=("-target=$name")
-  let_go "$id" "$address"
+  allow_replacement "$id" "$address"
   make_plan "$id" "${options[@]}" || [ $? = 2 ] || fail "the plan of $id failed"
   [ "$mode" = apply ] || return 0
   [ "$address" = - ] || wait_for_others "$id"
@@ -431,10 +436,10 @@ erase_configs() {
   planned=
 }
 
-# apply_stack ID ADDRESS LETS-GO HOST...
+# apply_stack ID ADDRESS REPLACEABLE_MACHINE HOST...
 apply_stack() {
-  local id=$1 address=$2 lets_go=$3 status=0 found stopping gate=$2 awaited=$2
-  destroy="$destroy $lets_go"
+  local id=$1 address=$2 replaceable=$3 status=0 found destroyed stopping gate=$2 awaited=$2
+  destroy="$destroy $replaceable"
   shift 3
   echo "== $id"
   with_progress "$tf init" init_stack "$id"
@@ -455,18 +460,17 @@ apply_stack() {
   case $status in
     0) [ "$awaited" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
     2)
-      if [ "$address" != - ] && [ "$lets_go" = - ] && destroys "$id"; then
+      if [ "$address" != - ] && [ "$replaceable" = - ] && destroys "$id"; then
         fail "the plan of $id destroys a resource of a master. If that is intended, name the host in \`replacing\` in the program"
       fi
       if [ "$mode" = apply ]; then
         if [ "$address" = - ]; then
           found=$(machines "$id") || fail "the plan of $id cannot be read"
-          # Names of machines are single words.
-          # shellcheck disable=SC2046
-          ask_for $(sed -n 's/^destroys //p' <<< "$found")
+          read -ra destroyed <<< "$(sed -n 's/^destroys //p' <<< "$found" | tr '\n' ' ')"
+          confirm_destruction ${destroyed[@]+"${destroyed[@]}"}
           read -ra stopping <<< "$(sed -n 's/^stops //p' <<< "$found" | tr '\n' ' ')"
           if [ "${#stopping[@]}" -gt 1 ]; then
-            in_turn "$id" "$*" "${stopping[@]}"
+            apply_one_at_a_time "$id" "$*" "${stopping[@]}"
             make_plan "$id" > /dev/null || [ $? = 2 ] || fail "the plan of $id failed"
           fi
         elif [ "$gate" != - ]; then
@@ -482,11 +486,11 @@ apply_stack() {
   planned=
 }
 
-one_run
+lock_stacks
 
 found=
 for row in "${stacks[@]}"; do
-  read -r id address lets_go hosts <<< "$row"
+  read -r id address replaceable hosts <<< "$row"
   names="$id $hosts"
   # Only a host has a machine.
   [ -z "$replace" ] || names=$hosts
@@ -503,8 +507,9 @@ for row in "${stacks[@]}"; do
     [ "$address" = - ] || is_ready "$address" || fail "the API server of $only is not ready"
     continue
   fi
-  # shellcheck disable=SC2086
-  if [ -n "$erase" ]; then erase_configs "$id" "$address" $hosts; else apply_stack "$id" "$address" "$lets_go" $hosts; fi
+  read -ra stack_hosts <<< "$hosts"
+  set -- ${stack_hosts[@]+"${stack_hosts[@]}"}
+  if [ -n "$erase" ]; then erase_configs "$id" "$address" "$@"; else apply_stack "$id" "$address" "$replaceable" "$@"; fi
 done
 [ -n "$found" ] || fail "there is no stack and no host $only"
 if [ "$created/$joins_at_boot" = yes/no ]; then echo "Next, once the machines answer on SSH: $here/hosts/apply.sh"; fi

@@ -202,7 +202,7 @@ ssh_reason() {
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
-      # These only follow the cause.
+      # These lines are consequences of an earlier error.
       *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
@@ -322,21 +322,26 @@ repeat_progress() {
     print_progress "$1" "$seconds" || true
   done
 }
+# The subshell takes the SIGPIPE if a signal has already ended repeat_progress.
+end_progress() {
+  (echo >&6) 2> /dev/null || true
+}
 # with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
 # 15 seconds. Of nested calls, only the outermost reports.
 with_progress() {
-  local status is_nested=${reports_progress-}
+  # The command sees these variables, so their names are unusual.
+  local progress_status progress_is_nested=${reports_progress-}
   local reports_progress=yes
-  if [ -n "$is_nested" ]; then
+  if [ -n "$progress_is_nested" ]; then
     "${@:2}"
     return
   fi
   {
     "${@:2}"
-    status=$?
-    (echo >&6) 2> /dev/null || true
+    progress_status=$?
+    end_progress
   } 6> >(repeat_progress "$1" <&0 9>&- &)
-  return "$status"
+  return "$progress_status"
 }
 print_progress() {
   echo "      waiting for $1 ($2 s)"
@@ -466,7 +471,7 @@ probe() {
   echo "$code" > "$file.code"
 }
 
-# Deckhouse's login takes the operator's way to the host. ssh uses the first value of an option.
+# Deckhouse's login is tried through the operator's jump host. ssh uses the first value of an option.
 probe_host() (
   read_host "$1"
   login_name=$host_name
@@ -509,7 +514,7 @@ accepted_key() {
   if has_answered "$1" "$2"; then sed -nE 's/.*Server accepts key: .* (SHA256:[A-Za-z0-9+/]+).*/\1/p' "$work/$1.$2.errors" | tail -n 1; fi
 }
 
-# Whether the host itself has rejected Deckhouse's key. ssh then goes on with the operator's keys.
+# Whether the host itself has rejected Deckhouse's key. ssh then tries the operator's keys.
 is_key_rejected() {
   local accepted
   accepted=$(accepted_key "$1" deckhouse)
@@ -560,7 +565,7 @@ check_host_name() {
   if [[ -z $actual || ${actual,,} = "$host_name" ]]; then return; fi
   problem="the host name of $host_address is $actual, but the program calls it $host_name. Deckhouse names the node after the host."
   problem+=" Rename it in the program, or run there: sudo hostnamectl set-hostname $host_name"
-  # Such a worker joins, and only the runbooks that remove it miss its node.
+  # Such a worker can join, but the runbooks that remove it will not find its node.
   if [ "$host_role" = worker ]; then warn "$problem"; else problems+=("$problem"); fi
 }
 

@@ -39,17 +39,21 @@ language=${LC_ALL:-${LC_MESSAGES:-${LANG-}}}
 export LC_ALL=C
 umask 077
 
-# is_known FILE: whether this script knows the format that its first line names. One without a number is the first.
+# is_known FILE: whether this script supports the format version in the file's first line. The default is 1.
 is_known() {
   local number
   number=$(sed -nE '1s/^format ([0-9]+)$/\1/p' "$1" 2> /dev/null || true)
   [ "${number:-1}" -le 1 ]
 }
+# answer COMMAND...: prints yes if it succeeds, and no otherwise.
+answer() {
+  if "$@"; then echo yes; else echo no; fi
+}
 
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=ed52db42ea6ff3c7
+plan=fbc05bcc6d52d4f2
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -123,18 +127,8 @@ find_local_name lab
 identity_question() {
   if [ -z "$cluster_identity" ]; then return; fi
   printf 'cluster_identity=%q\n' "$cluster_identity"
+  declare -f identity_in
   cat << 'IDENTITY'
-# identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
-identity_in() (
-  set +e +o pipefail
-  export LC_ALL=C
-  # In protobuf, the name is followed by three empty fields and the UID.
-  match=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
-  # Objects may mention the identities of other clusters, so this is only for data in another encoding.
-  if [ -z "$match" ] && "$@" | grep -aqF -- "$cluster_identity"; then match=$cluster_identity; fi
-  printf '%s\n' "${match##*$}"
-) 2> /dev/null
-is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }
 # A failed disk may never answer.
 host_identity() { identity_in timeout 10 cat /var/lib/etcd/member/snap/db; }
 printf '\nidentity %s\n' "$(host_identity)"
@@ -145,6 +139,7 @@ addresses='10.150.0.161 10.150.0.162 10.150.0.163'
 backups=$HOME/.kvorum/backups/$local_name
 address_of() {
   # A new machine may have another address.
+  if [ -n "${hosts_move-}" ] && moved_address_of "$1"; then return; fi
   if [ "$1" = "${dead-}" ] && [ -n "${new_address-}" ]; then echo "$new_address" && return; fi
   case $1 in
     master01) echo 10.150.0.161 ;;
@@ -172,21 +167,11 @@ export ETCDCTL_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
 export ETCDCTL_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
 export KUBECONFIG=/etc/kubernetes/admin.conf
 
-# answer COMMAND...: yes, when it succeeds.
-answer() {
-  if "$@"; then echo yes; else echo no; fi
-}
-# is_known FILE: whether this script knows the format that its first line names. One without a number is the first.
-is_known() {
-  local number
-  number=$(sed -nE '1s/^format ([0-9]+)$/\1/p' "$1" 2> /dev/null || true)
-  [ "${number:-1}" -le 1 ]
-}
-# newer_state: says so where a newer script has left its state: it may mean something else.
+# newer_state: prints a message if a newer script has left state that this one could misread.
 newer_state() {
   if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
-# members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
+# members: prints each member's ID, state, name, peer URL, client URL and learner flag. Fails without a quorum.
 members() {
   local list
   etcdctl get kvorum > /dev/null
@@ -202,12 +187,13 @@ standing() {
     $4 == url { print ($2 != "started" ? "unstarted" : $6 == "true" ? "learner" : "voter"); found = 1 }
     END { if (!found) print "absent" }' <<< "$list"
 }
-# serves ADDRESS: whether the member there takes part in the majority.
+# serves ADDRESS: whether the member there is part of the quorum.
 serves() {
   ETCDCTL_ENDPOINTS=https://$1:2379 etcdctl get kvorum > /dev/null 2>&1
 }
-# in_order [ADDRESS...]: whether every member is known, votes and answers, but for those at the addresses. A member that does not answer is
+# in_order [ADDRESS...]: checks that all members, except those at the addresses, are planned, vote and respond. An unresponsive one is
 # stored in $silent_member, and $silent_hint is added to the reason.
+# shellcheck disable=SC2120 # the addresses are optional
 in_order() {
   local list state name peer other
   list=$(members)
@@ -231,7 +217,7 @@ leads() {
   status=$(etcdctl endpoint status -w fields)
   [ "$(sed -n 's/^"MemberID" : //p' <<< "$status")" = "$(sed -n 's/^"Leader" : //p' <<< "$status")" ]
 }
-# runs PATTERN: whether a process with such a command line runs. pgrep tells nothing from a mistake by 1.
+# runs PATTERN: whether a process matches. pgrep exits with 1 if none does, and with a higher code on errors.
 runs() {
   local status=0
   pgrep -f "$1" > /dev/null || status=$?
@@ -242,7 +228,7 @@ runs() {
 runs_etcd() {
   runs '(^|/)etcd .*--data-dir=/var/lib/etcd( |$)'
 }
-# stranger: says so where this host works for another cluster: etcd knows it by another name.
+# stranger: prints a message if the host's etcd member has an unexpected name, and so belongs to another cluster.
 stranger() {
   local own
   own=$(cat /etc/kubernetes/{manifests,stopped}/etcd.yaml 2> /dev/null | sed -n 's/^ *- --name=\([A-Za-z0-9.-]*\)$/\1/p' || true)
@@ -260,6 +246,7 @@ stranger() {
   esac
 }
 FUNCTIONS
+host_functions+=$(declare -f answer is_known)
 
 # --- SSH
 
@@ -427,7 +414,7 @@ ssh_reason() {
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
-      # These only follow the cause.
+      # These lines are consequences of an earlier error.
       *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
@@ -448,12 +435,12 @@ ssh_reason() {
 connect_seconds=5
 read_logins "$(dirname "$0")"
 
-# remote HOST COMMAND: runs a command there as root. It has no single quotes in it.
+# remote HOST COMMAND: runs the command as root. It must not contain single quotes.
 remote() {
   login_name=$1 run_ssh "$(address_of "$1")" "if [ \"\$(id -u)\" = 0 ]; then $2; else sudo -n sh -c '$2'; fi"
 }
-# on HOST: runs the text on standard input there, in a shell that knows the functions for hosts. The text is one function: of one
-# that arrives in part, nothing runs.
+# on HOST: runs standard input on the host, with the host functions. The code is wrapped in a function, so that nothing runs if
+# it arrives truncated.
 on() {
   local host=$1 name text
   text=$(cat)
@@ -471,11 +458,11 @@ on() {
 failure_of() { login_name=$1 ssh_reason "$2" "$(< "$3")" "$(address_of "$1" || echo ADDRESS)"; }
 # reachability_of HOST EXIT_CODE ERROR_FILE
 reachability_of() { reachability "$2" "$(< "$3")" "$(address_of "$1" || true)"; }
-# about HOST: the name and address of the host that a step is about. Other hosts get them, too.
+# about HOST: sets its_name and its_address to the step's host. Commands on other hosts can read them, too.
 about() {
   its_name=$1 its_address=$(address_of "$1" || true)
 }
-# serving: a master whose etcd takes part in the majority. Those that leave, or are lost, are none.
+# serving: prints a master whose etcd member is part of the quorum. It skips masters that are leaving or lost.
 serving() {
   local host answer
   if [ ! -s "$work/serving" ]; then
@@ -497,10 +484,7 @@ HOST
   fi
   cat "$work/serving"
 }
-# send FILE HOST PATH, fetch HOST PATH FILE: a copy takes its name when it is whole.
-send() {
-  remote "$2" "mkdir -p ${3%/*} && umask 077 && cat > $3.part && mv $3.part $3" < "$1"
-}
+# fetch HOST PATH FILE
 fetch() {
   local host=$1
   if [ "$host" = serving ]; then host=$(serving); fi
@@ -508,56 +492,6 @@ fetch() {
   mv "$3.part" "$3"
 }
 is_powered_off() { [[ ,$powered_off, = *",$1,"* ]]; }
-# is_host_lost HOST EXIT_CODE ERROR_FILE: whether a failed call shows that the host is off. If ssh cannot tell, the operator must.
-is_host_lost() {
-  # In a cloud, the API no longer lists a machine that was deleted.
-  if [ "$2" = 255 ] && [ -n "${api-}" ] && ! address_of "$1" > /dev/null; then return 0; fi
-  case $(reachability_of "$@") in
-    unreachable) return 0 ;;
-    unknown) is_powered_off "$1" ;;
-    *) return 1 ;;
-  esac
-}
-# skip_if_lost HOST EXIT_CODE: ends a step's check. A lost host has nothing to do.
-skip_if_lost() {
-  if [ "$2" = 0 ]; then return; fi
-  if is_host_lost "$1" "$2" "$work/said-$1"; then echo "yes: $1 does not answer" && return; fi
-  if [ "$(reachability_of "$1" "$2" "$work/said-$1")" = unknown ]; then
-    echo "$1 may be running (if it is off, add --powered-off $1): $(failure_of "$1" "$2" "$work/said-$1")" >&2
-  fi
-  return 1
-}
-log_in() { on "$1" <<< true; }
-# probe_hosts FUNCTION HOST...: calls it for all at once, with the output in $work/probe-HOST, and sets `silent` to the lost hosts.
-# Any other failure ends the script: that host could keep running next to a recovered cluster.
-probe_hosts() {
-  local host code file unknown='' probes=()
-  silent=''
-  for host in "${@:2}"; do
-    "$1" "$host" > "$work/probe-$host" 2> "$work/probe-errors-$host" &
-    probes+=($!)
-  done
-  for host in "${@:2}"; do
-    code=0 file=$work/probe-errors-$host
-    wait "${probes[0]}" || code=$?
-    probes=("${probes[@]:1}")
-    if [ "$code" = 0 ]; then
-      if is_powered_off "$host"; then refuse "$(tell '%s is in --powered-off, but it answers' "$host")"; fi
-    elif is_host_lost "$host" "$code" "$file"; then
-      silent="$silent $host"
-    elif [ "$(reachability_of "$host" "$code" "$file")" = unknown ]; then
-      unknown+=,$host
-      say "$host: $(failure_of "$host" "$code" "$file")" >> "$work/unknown-hosts"
-    else
-      cat "$file" >&2
-      refuse "$host is reachable, but the check failed: exit code $code"
-    fi
-  done
-  if [ -z "$unknown" ]; then return; fi
-  unknown=$powered_off$unknown
-  refuse "$(tell 'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s' "${unknown#,}")
-$(< "$work/unknown-hosts")"
-}
 
 # --- kubectl
 
@@ -566,23 +500,23 @@ kube() {
   if [ -e "$work/kubectl-is-free" ]; then same_cluster < /dev/null || return 1; fi
   "${kubectl[@]}" --request-timeout=15s "$@"
 }
-# keep_cluster: from here on kubectl talks to the cluster of this moment, whatever context is chosen meanwhile.
-keep_cluster() {
+# pin_cluster: pins kubectl to the current cluster, even if the operator switches the context during the run.
+pin_cluster() {
   local kept=$work/kubeconfig view=(config view --flatten)
   "${kubectl[@]}" "${view[@]}" > "$kept" 2> /dev/null || view+=(--minify)
-  # Other contexts may name files that are gone. Words of one's own may name their users.
+  # --flatten fails if another context refers to a missing file. --minify avoids that, but may drop a user that KVORUM_KUBECTL names.
   if [ "${#view[@]}" = 4 ] && [ "${#kubectl[@]}" = 1 ]; then "${kubectl[@]}" "${view[@]}" > "$kept" 2> /dev/null || true; fi
-  # Paths that are left in it begin at the folder of the old one.
+  # Relative paths would break in the copy.
   if [ -s "$kept" ] && ! grep -qE '^ *(tokenFile: [^/]|command: [^/]+/)' "$kept" &&
-    shows "$kept" "${view[@]}" && ! shows /dev/null "${view[@]}"; then
+    prints_pinned_config "$kept" "${view[@]}" && ! prints_pinned_config /dev/null "${view[@]}"; then
     kubectl+=("--kubeconfig=$kept")
   else
     rm "$kept"
     touch "$work/kubectl-is-free"
   fi
 }
-# shows FILE WORD...: whether kubectl, told to use the file, shows what was kept.
-shows() {
+# prints_pinned_config FILE ARGUMENT...: whether kubectl prints the pinned configuration when it is given this kubeconfig.
+prints_pinned_config() {
   "${kubectl[@]}" "--kubeconfig=$1" "${@:2}" 2> /dev/null | cmp -s - "$work/kubeconfig"
 }
 # same_cluster: fails when kubectl talks to another cluster than the first time.
@@ -598,14 +532,14 @@ same_cluster() {
 
 # --- language
 
-# in_language TEXT: the text in the language of the operator: that of the shell, or of --lang. Reasons come from hosts, in English.
+# in_language TEXT: translates it for the locale, or for --lang. Messages from hosts stay in English.
 in_language() {
   case $language in
     ru*) in_russian "$1" ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
-# tell FORMAT VALUE...: says it in that language.
+# tell FORMAT VALUE...: prints a translated message.
 tell() {
   local format
   format=$(in_language "$1")
@@ -615,22 +549,6 @@ tell() {
 }
 in_russian() {
   case $1 in
-    'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
-    'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
-    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
-    '      This cannot be undone. Type %s to continue:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
-    'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
-    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
-    '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:') printf '%s\n' '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:' ;;
-    'It failed: %s') printf '%s\n' 'Не удалось: %s' ;;
-    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
-    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
-    '%s is in --powered-off, but it answers') printf '%s\n' '%s указан в --powered-off, но отвечает' ;;
-    'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s') printf '%s\n' 'эти master-узлы, возможно, ещё работают. Исправьте подключение или убедитесь, что они выключены, и добавьте --powered-off %s' ;;
-    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
-    'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other etcd member answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
     'nothing has been done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
@@ -659,6 +577,30 @@ in_russian() {
     'kubectl leads to another cluster: its identity is %s, but the lock has %s. Switch the context, or run: %s') printf '%s\n' 'kubectl обращается к другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Переключите контекст или выполните: %s' ;;
     '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s') printf '%s\n' '%s принадлежит другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Проверьте сеть и адреса в программе. Если кластер пересоздан намеренно, задайте %s' ;;
     'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.') printf '%s\n' 'предупреждение: база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Чтобы сначала уменьшить её, остановите этот скрипт и запустите %s. Пока один из master-узлов потерян, вместо этого выполните «etcdctl defrag» на участниках по очереди: на это время участник перестаёт отвечать.' ;;
+    '%s is in --powered-off, but it answers') printf '%s\n' '%s указан в --powered-off, но отвечает' ;;
+    'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s') printf '%s\n' 'эти master-узлы, возможно, ещё работают. Исправьте подключение или убедитесь, что они выключены, и добавьте --powered-off %s' ;;
+    '      %s: after %s s, %s') printf '%s\n' '      %s: прошло %s с, %s' ;;
+    'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
+    'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
+    'To try again, run: %s') printf '%s\n' 'Чтобы повторить попытку, выполните: %s' ;;
+    '      This cannot be undone. Type %s to continue:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
+    'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
+    '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
+    '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:') printf '%s\n' '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:' ;;
+    'checking %s') printf '%s\n' 'проверяем %s' ;;
+    '      %s: starting. Goal: %s') printf '%s\n' '      %s: начинаем. Цель: %s' ;;
+    'waiting for the goal: %s') printf '%s\n' 'ждём результата: %s' ;;
+    'its commands are running (%s). Log: %s') printf '%s\n' 'выполняются команды шага (%s). Журнал: %s' ;;
+    'It failed: %s') printf '%s\n' 'Не удалось: %s' ;;
+    '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
+    'reading the state of the cluster') printf '%s\n' 'читаем состояние кластера' ;;
+    'waiting for the lock on %s') printf '%s\n' 'ждём блокировку на %s' ;;
+    'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -692,6 +634,40 @@ take_lock() {
   fi
   [ -d "$1" ] || echo "$2" > "$1" || true
 }
+# repeat_progress SUBJECT: ends at its first line of input, or with the script. It is detached, so `wait` ignores it.
+repeat_progress() {
+  local seconds=0 interval=${KVORUM_PROGRESS_SECONDS:-15}
+  until read -rt "$interval" _; do
+    if [ $? -le 128 ] || ! kill -0 $$ 2> /dev/null; then return; fi
+    seconds=$((seconds + interval))
+    print_progress "$1" "$seconds" || true
+  done
+}
+# The subshell takes the SIGPIPE if a signal has already ended repeat_progress.
+end_progress() {
+  (echo >&6) 2> /dev/null || true
+}
+# with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
+# 15 seconds. Of nested calls, only the outermost reports.
+with_progress() {
+  # The command sees these variables, so their names are unusual.
+  local progress_status progress_is_nested=${reports_progress-}
+  local reports_progress=yes
+  if [ -n "$progress_is_nested" ]; then
+    "${@:2}"
+    return
+  fi
+  {
+    "${@:2}"
+    progress_status=$?
+    end_progress
+  } 6> >(repeat_progress "$1" <&0 9>&- &)
+  return "$progress_status"
+}
+# runbook_command NAME [FOLDER]: the command that starts a runbook. `kvorum` sets KVORUM_RUN.
+runbook_command() {
+  if [ -n "${KVORUM_RUN-}" ]; then echo "$KVORUM_RUN $1"; else echo "${2:-.}/$1.sh"; fi
+}
 lock_command="$(declare -f take_lock)
 if take_lock /run/kvorum.lock \"$$ $HOSTNAME $operation\"; then
   if [ ! -s /var/lib/kvorum/format ]; then mkdir -p /var/lib/kvorum; echo format 1 > /var/lib/kvorum/format; fi
@@ -702,39 +678,41 @@ echo busy \$(cat /run/kvorum.lock)"
 
 say() { printf '%s\n' "$*"; }
 note() { printf '%s\n' "$*" >> "$journal"; }
-# report TEXT: for the commands of a step. Prints on the terminal, and not only in the log.
-report() {
-  say "$*"
-  say "      $*" >&8
-}
 # refuse REASON: stops before anything is changed, for example because an option is invalid.
 refuse() {
   echo "$operation: $*" >&2
   exit 10
 }
-# answer COMMAND...: yes, when it succeeds.
-answer() {
-  if "$@"; then echo yes; else echo no; fi
+is_under_apply() { [ -n "${KVORUM_RUN_FOLDER-}" ]; }
+# set_progress TEXT: what the script is waiting for. It is empty while the script waits for the operator.
+set_progress() { printf '%s\n' "$1" > "$work/progress"; }
+# print_progress SUBJECT SECONDS
+print_progress() {
+  local detail=''
+  read -r detail 2> /dev/null < "$work/progress" || true
+  if [ -n "$detail" ]; then tell '      %s: after %s s, %s' "$1" "$2" "$detail"; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
+# give_up CODE CAUSE: prints the step, the rollback, the cause and the next command. Then it calls the runbook's clean_up, if any.
 give_up() {
   local code=$1
   shift
   # Under `kvorum apply`, one Ctrl-C arrives twice: from the terminal, and forwarded.
   trap '' INT
-  # What a host said to the last question is the diagnosis.
+  set_progress '' || true
+  # The errors of the last check usually explain the failure.
   cat "$work"/said-* >> "$log" 2> /dev/null || true
   {
     say ''
-    say "$*"
     tell 'You are at: %s' "$current"
     if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
       tell 'Stopped. Completed steps are kept: run the same command to resume.'
-      tell 'Rollback: %s' "$way_back"
+      tell 'Rollback: %s' "$rollback"
     fi
+    say "$*"
+    if ! is_under_apply; then tell 'To try again, run: %s' "$own_command"; fi
   } >&2
   # status.sh advises another repair after one that has failed, but not after one that was interrupted.
   if [ -n "$changed" ] && [ "$code" = 20 ]; then note "$(date -u +%FT%TZ) fails" || true; fi
@@ -742,27 +720,27 @@ give_up() {
   if declare -F clean_up > /dev/null; then clean_up >> "$log" 2>&1 || true; fi
   exit "$code"
 }
-# meet HOST...: the first question to them. Another cluster may have their addresses by now, such as that of another site.
-meet() {
+# identify_hosts HOST...: stops if one belongs to another cluster, for example at another site with the same addresses.
+identify_hosts() {
   local host why
   for host; do
     {
       status=0
-      on "$host" > "$work/unfit-$host" 2> "$work/met-$host" <<< $'stranger\nnewer_state\n'"$(identity_question)" || status=$?
-      case $status/$(reachability_of "$host" "$status" "$work/met-$host") in
+      on "$host" > "$work/identity-$host" 2> "$work/login-errors-$host" <<< $'stranger\nnewer_state\n'"$(identity_question)" || status=$?
+      case $status/$(reachability_of "$host" "$status" "$work/login-errors-$host") in
         124/* | */unreachable) touch "$work/no-answer-$host" ;;
-        */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/met-$host")" >&2 ;;
+        */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/login-errors-$host")" >&2 ;;
       esac
     } &
   done
   wait_for_jobs || true
   for host; do
-    read -r why < "$work/unfit-$host" || true
+    read -r why < "$work/identity-$host" || true
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
-hold() {
+# lock_host HOST: keeps other runs off the host until this run and its last command have finished.
+lock_host() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   if [ -e "$work/no-answer-$1" ]; then return; fi
   while :; do
@@ -773,9 +751,9 @@ hold() {
     read -r state pid machine what < "$lock"
     if [ "$state" = held ]; then return; fi
     exec {connection}>&-
-    # A host that does not answer is not worked on.
+    # An unreachable host needs no lock.
     if [ "$state" != busy ]; then return; fi
-    # A run that was killed on this machine: its last command may still be at work there.
+    # Wait only for a killed run from this machine, whose last command may still be running on the host.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
       refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
@@ -786,7 +764,7 @@ hold() {
 
 # --- steps
 
-# ask KIND HOST: yes, yes: REMARK, no, or no: REASON. Everything else is not an answer.
+# ask KIND HOST: prints `yes`, `yes: REMARK`, `no` or `no: REASON`. Any other result becomes `unclear: REASON`.
 ask() {
   local answer status
   set +e
@@ -796,7 +774,7 @@ ask() {
   case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=$((status ? status : 1)) ;; esac
   if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(failure_of "$2" "$status" "$work/said-$2")"; fi
 }
-# look KIND HOST...: sets undone to the hosts on which it is not done, unclear to those that do not say, reason, and remark.
+# look KIND HOST...: checks a step. Sets `undone` and `unclear` to the hosts with those results, and `reason` and `remark`.
 look() {
   local kind=$1 host answer started=0
   shift
@@ -817,14 +795,14 @@ look() {
     esac
   done
 }
-# wait_for_jobs: fails when one of them has failed. The connections of the locks are none.
+# wait_for_jobs: fails if a background job has failed. The connections that hold locks are not jobs.
 wait_for_jobs() {
   local job status=0
   for job in $(jobs -p); do wait "$job" || status=1; done
   return "$status"
 }
-# run KIND HOST...: does it on these hosts, in parallel unless its kind runs on one host at a time.
-run() {
+# run_action KIND HOST...: runs on the hosts in parallel, unless the kind is in `in_turn`.
+run_action() {
   local kind=$1 host job status=0 running=() in_time=()
   shift
   while [ $# != 0 ]; do
@@ -839,10 +817,11 @@ run() {
   done
   return "$status"
 }
-# confirm PHRASE: the operator types it, or the run ends.
+# confirm PHRASE: stops the run unless the operator types it.
 confirm() {
   # kvorum restore asks before it installs the masters.
   if [ "${KVORUM_CONFIRMED-}" = "$1" ]; then return; fi
+  set_progress ''
   ask_to_type "$1" "$(tell '      This cannot be undone. Type %s to continue:' "$1")" <&7 || give_up 30 "$(tell 'It was not confirmed.')"
 }
 # show_failure OUTPUT SECONDS_LEFT: reports a failed attempt. A failure that repeats is shown with its output, twice a minute.
@@ -864,17 +843,19 @@ show_task() {
   if [ -n "$2" ]; then show_hint "$2"; fi
   if declare -F "type_$1" > /dev/null; then "type_$1" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
 }
-# step ID KIND SECONDS HOSTS TITLE WAY_BACK [PHRASE [HINT]]
-step() {
-  local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' told='' shown='' failures=0 is_harmless title
+# step ID KIND SECONDS HOSTS TITLE ROLLBACK [PHRASE [HINT]]: checks, acts, and waits until the check passes.
+step() { with_progress "$1" run_step "$@"; }
+run_step() {
+  local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' has_begun='' shown='' failures=0 is_harmless title goal=''
   local repeats=0 next_report=0 log_size output interacts=''
   if [ -n "$again" ] || [[ " $skipped " = *" $id "* ]]; then return; fi
   read -ra hosts <<< "$4"
   if [ -n "${KVORUM_WAIT-}" ]; then limit=$(at_least "$limit"); fi
   title=$(in_language "$5")
-  current="$id, $title" way_back=$(in_language "$6")
-  # A step without a task has nothing to print in place of its dialog.
+  current="$id, $title" rollback=$(in_language "$6")
+  # Without a hint to print instead, the dialog runs even if the script is not interactive.
   if [[ -n $is_interactive || -z ${8-} ]] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
+  set_progress "$(tell 'checking %s' "$4")"
   while :; do
     look "$kind" "${hosts[@]}"
     if [ -z "$undone$unclear" ]; then break; fi
@@ -882,16 +863,19 @@ step() {
       say "todo  $id: $title${reason:+ ($reason)}"
       return
     fi
-    if [ -z "$told" ]; then
+    if [ -z "$has_begun" ]; then
       case " $announced " in
         *" $id "*) ;;
         *)
-          say "      $id: $title"
+          tell '      %s: starting. Goal: %s' "$id" "$title"
           if [ -z "$interacts" ]; then show_task "$kind" "$(in_language "${8-}")"; fi
           ;;
       esac
-      told=yes announced="$announced $id"
+      goal=$(tell 'waiting for the goal: %s' "$title")
+      has_begun=yes announced="$announced $id"
     fi
+    # The next lines may prompt.
+    set_progress ''
     read -ra hosts_left <<< "$unclear"
     if [ -n "$is_interactive" ] && confirm_host_keys "${hosts_left[@]}"; then
       begin=$SECONDS
@@ -903,7 +887,7 @@ step() {
         # A reason of several lines lists what would be lost.
         case $reason in *$'\n'*) say "      $reason" ;; esac
         confirm "$7"
-        # That may have taken hours. What was true before is asked again, from the first step on.
+        # The prompt may have been open for hours, so all checks are repeated from the first step.
         confirmed=$id again=yes
         return
       fi
@@ -911,15 +895,16 @@ step() {
       note "$(date -u +%FT%TZ) begins $id"
       read -ra hosts_left <<< "$undone"
       : >> "$log"
+      set_progress "$(tell 'its commands are running (%s). Log: %s' "${undone# }" "$log")"
       log_size=$(wc -c < "$log")
-      # Not as the condition of an `if`: bash would go on after the first command that fails.
+      # Not as the condition of an `if`: bash would continue after the first command that fails.
       set +e
       if [[ " ${interruptible-} " = *" $kind "* ]]; then
         # Bash delays a trap until a foreground command has exited, but not during `wait`.
-        (set -e; run "$kind" "${hosts_left[@]}") &
+        (set -e; run_action "$kind" "${hosts_left[@]}") &
         wait "$!"
       else
-        (set -e; run "$kind" "${hosts_left[@]}")
+        (set -e; run_action "$kind" "${hosts_left[@]}")
       fi
       status=$?
       set -e
@@ -931,6 +916,7 @@ step() {
         failures=$((failures + 1)) reason=${output##*$'\n'}
         if [ "$failures" -gt 1 ] && declare -F "fallback_$kind" > /dev/null; then
           status=0
+          set_progress ''
           "fallback_$kind" "${hosts_left[@]}" || status=$?
           if [ "$status" = 0 ]; then
             if [ -n "$again" ]; then return; fi
@@ -942,10 +928,13 @@ step() {
         # A step that changes nothing does not wait for the cluster to settle.
         if [ "$failures" -gt 1 ] && [ "$is_harmless" = yes ]; then give_up 10 "$(tell 'It failed: %s' "$reason")"; fi
         show_failure "$output" "$((begin + limit - SECONDS))"
+        set_progress "$reason"
         sleep 2
       fi
     else
       if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waiting: %s' "$reason" && shown=$reason; fi
+      # Progress lines would scroll the operator's task off the screen.
+      if [[ -z ${8-} || -n $interacts ]]; then set_progress "${reason:-$goal}"; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -956,14 +945,14 @@ step() {
   done
   case " $passed $skipped " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
-  if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
+  if [ -n "$has_begun" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
     tell 'Stopped at the requested step.'
     exit 0
   fi
 }
 
-# --- what is asked and done
+# --- checks and actions
 
 # Every other etcd member answers
 is_others_answer() {
@@ -995,20 +984,20 @@ do_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 mkdir -p /var/lib/kvorum/bin
-fits() {
-  local it=$1
-  case "$("$it" version 2> /dev/null || "$it" --version 2> /dev/null || true)" in *" $etcd."*) ;; *) return 1 ;; esac
+has_right_version() {
+  local binary=$1
+  case "$("$binary" version 2> /dev/null || "$binary" --version 2> /dev/null || true)" in *" $etcd."*) ;; *) return 1 ;; esac
 }
 for tool in $tools; do
-  # One of an earlier run may be that of an older etcd.
+  # A copy from an earlier run may be for an older etcd.
   if [ -e "/var/lib/kvorum/bin/$tool" ]; then
-    if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
+    if has_right_version "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
   program=''
   # Another version may come first on the PATH.
   for one in $(type -aP "$tool" || true); do
-    if fits "$one"; then program=$one && break; fi
+    if has_right_version "$one"; then program=$one && break; fi
   done
   # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
   # and Deckhouse keeps one running.
@@ -1018,11 +1007,11 @@ for tool in $tools; do
       echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
     done
     while IFS= read -r one; do
-      if fits "$one"; then program=$one; fi
+      if has_right_version "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
     rm /var/lib/kvorum/found
   fi
-  # Images of etcd 3.5 may lack etcdutl. There, etcdctl restores, too.
+  # etcd 3.5 images may lack etcdutl, but their etcdctl can restore.
   if [ -z "$program" ] && [ "$tool $etcd" = 'etcdutl 3.5' ]; then
     printf '#!/bin/sh\nexec etcdctl "$@"\n' > /var/lib/kvorum/bin/etcdutl
     chmod 755 /var/lib/kvorum/bin/etcdutl
@@ -1041,7 +1030,7 @@ HOST
 # A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
 about "$1"
-# When this step began. An earlier start of the same command counts only if it went on to a later step.
+# When this step began. An earlier run of the same command counts only if it reached a later step.
 begun=$(awk -v operation="$operation" -v mode="$mode" '
   $1 == "END" { begun = resumes = "" }
   $2 == operation { $1 = ""; if (!resumes || $0 != command) begun = resumes = ""; command = $0 }
@@ -1063,8 +1052,10 @@ missing_keys() {
   flag() { manifest "$1" | sed -nE "s/^ *- [\"']?--$2(=[^\"' ]*).*/\1/p" || true; }
   # path_on_host PATH: where a file of the API server's Pod is on the master. The longest mount point wins.
   path_on_host() {
-    # shellcheck disable=SC2016,SC2086 # these are variables of the template, and the command may have several words
-    manifest kube-apiserver | ${KVORUM_KUBECTL:-kubectl} patch --local --type=merge --patch={} --filename=- --output=go-template='
+    local own_kubectl
+    read -ra own_kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+    # shellcheck disable=SC2016 # these are variables of the template
+    manifest kube-apiserver | "${own_kubectl[@]}" patch --local --type=merge --patch={} --filename=- --output=go-template='
       {{- range $mount := (index .spec.containers 0).volumeMounts}}{{range $.spec.volumes}}
       {{- if eq .name $mount.name}}{{println $mount.mountPath .hostPath.path}}{{end}}{{end}}{{end}}' 2> /dev/null | awk -v path="$1" '
       { sub(/\/$/, "", $1); sub(/\/$/, "", $2) }
@@ -1090,7 +1081,7 @@ rm -rf /var/lib/kvorum/backup
 mkdir -p /var/lib/kvorum/backup
 cd /var/lib/kvorum/backup
 ETCDCTL_COMMAND_TIMEOUT=540s etcdctl snapshot save etcd.db
-# Only a restore proves that a snapshot is whole.
+# Only a restore proves that a snapshot is intact.
 etcdutl snapshot restore etcd.db --data-dir=proof
 rm -rf proof
 tar -cf kubernetes.tar -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
@@ -1105,7 +1096,7 @@ HOST
 )
 if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
 echo format 1 > "$backups/new/format"
-# In the folder of a snapshot of the same second this one would not be found.
+# If a folder with this timestamp existed, mv would put the new one inside it.
 until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
 mv "$backups/new" "$made"
 on serving << 'HOST'
@@ -1141,7 +1132,7 @@ is_wait_for_silence() {
 about "$1"
 on "$1" << 'HOST'
 for one in $dead_address; do
-  # One that was removed already may still try to connect. One that answers is the new one.
+  # A removed member may still try to connect. A member that responds is the replacement.
   state=$(standing "$one")
   if [ "$state" = absent ] || serves "$one"; then continue; fi
   recent=$(ss -Htnim state established dst "$one" and '( sport = :2380 or dport = :2380 )' |
@@ -1168,7 +1159,7 @@ on serving << 'HOST'
 state=$(standing "$dead_address")
 if [ "$state" = absent ]; then echo yes && return; fi
 if [ "$state" = voter ]; then answer serves "$dead_address" && return; fi
-echo "no: the version and Ready status of the node are $state"
+echo "no: etcd still lists its member: $state"
 HOST
 }
 do_remove_lost_member() {
@@ -1200,7 +1191,7 @@ about "$1"
 on "$1" << 'HOST'
 why=$(stranger; newer_state)
 if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. If the host is no longer in use, wipe it first" && return; fi
-# The kernel does not write to a disk that fails.
+# The kernel remounts a failing disk read-only.
 for place in /var/lib/etcd /var/lib; do
   if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place is read-only because its disk has failed. Replace the disk or the machine" && return; fi
 done
@@ -1230,7 +1221,7 @@ about "$1"
 on "$1" << 'HOST'
 if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; then exec 8> >(cat; bash /etc/kvorum/record.sh end); fi
 for unit in kvorum-init kvorum-join; do if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi; done
-# Without this phase kubeadm leaves the data of etcd alone: it would delete the last copy, too.
+# The skipped phase would delete the etcd data, which may be the last copy.
 if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member; fi
 mkdir -p /var/lib/etcd-old
 if [ -e /var/lib/etcd/member ]; then mv /var/lib/etcd/member "/var/lib/etcd-old/$(date +%s)"; fi
@@ -1324,14 +1315,16 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' rollback='there is nothing to roll back'
 again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 # The seconds of `--wait`, or 0. Hosts get it too, for the waits inside a step.
 given_seconds=$(at_least 0)
 dead=''
 new_address=''
-# What an operator types again to go on with this run.
+own_command=$(quote_words "$0" "$@")
+if [ -n "${KVORUM_RUN-}" ]; then own_command="$KVORUM_RUN $(quote_words "$operation" "$@")"; fi
+# The options for the journal, from which status.sh builds the command that resumes this run.
 typed='' word_of=''
 for word; do
   case $word_of$word in
@@ -1342,17 +1335,6 @@ for word; do
   esac
 done
 value() { if [ $# -lt 2 ]; then refuse "$1 needs a value"; fi; }
-# parse_time TEXT: prints seconds since 1970. The date of macOS, which has -j, needs a complete time and its format.
-parse_time() {
-  local time=${1%Z} midnight='0000-00-00 00:00:00' flags=-j
-  if ! date -j > /dev/null 2>&1; then
-    date -d "$1" +%s # GNU only, with a fallback
-    return
-  fi
-  if [ "$time" != "$1" ]; then flags=-ju; fi
-  if [ "$1" = now ]; then date +%s && return; fi
-  [ ${#time} -le ${#midnight} ] && date "$flags" -f '%Y-%m-%d %H:%M:%S' "${time/T/ }${midnight:${#time}}" +%s
-}
 while [ $# -gt 0 ]; do
   case $1 in
     --check) mode=check ;;
@@ -1368,8 +1350,11 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+# Reports the progress until the first step.
+exec 6> >(repeat_progress "$operation" <&0 &)
+set_progress "$(tell 'checking %s' "$masters")"
 command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
-keep_cluster
+pin_cluster
 # api_identity KUBECTL...: empty if it cannot be read. A raw request skips the discovery, which is slow while the API is down.
 api_identity() {
   "$@" --request-timeout=5s get --raw /api/v1/namespaces/kube-system 2> /dev/null < /dev/null | sed -n 's/.*"uid": *"\([^"]*\)".*/\1/p' || true
@@ -1391,7 +1376,7 @@ journal=${0%.sh}.journal log=${0%.sh}.log
 ids='others tools backup kubectl silence remove node machine clear others-wait join works'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
 trap 'give_up 30 "The script was interrupted."' INT TERM
-# Answers of the operator come from here. Nothing else may read them.
+# Only prompts read the operator's input, from descriptor 7.
 exec 7<&0 < /dev/null
 # The terminal, for steps whose output goes to the log.
 exec 8>&1
@@ -1399,18 +1384,19 @@ claim_if_free
 mkdir -p "$backups"
 command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
-meet "${hosts[@]}"
+identify_hosts "${hosts[@]}"
 # describe_other_host HOST IDENTITY
 describe_other_host() {
   tell '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s' "$1" "$2" "$cluster_identity" "KVORUM_IDENTITY=$2"
 }
 for host in $masters; do
-  one=$(sed -n 's/^identity //p' "$work/unfit-$host")
+  one=$(sed -n 's/^identity //p' "$work/identity-$host")
   if is_other_identity "$one"; then refuse "$(describe_other_host "$host" "$one")"; fi
 done
+set_progress "$(tell 'reading the state of the cluster')"
 dead_address=$(new_address= && address_of "$dead")
 avoid=$dead others=''
-# After a recovery other masters may be gone, too. Those that work are asked.
+# After a recovery, other masters may be down, too.
 for host in $masters; do
   if [ "$host" = "$dead" ]; then continue; fi
   answer=$(on "$host" 2> /dev/null << 'HOST' || true
@@ -1438,7 +1424,10 @@ if [ "$mode" = run ]; then
   if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
-  for host in $masters; do hold "$host"; done
+  for host in $masters; do
+    set_progress "$(tell 'waiting for the lock on %s' "$host")"
+    lock_host "$host"
+  done
 fi
 
 # --- the plan
@@ -1457,6 +1446,7 @@ step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix
 step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
 step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, ls /var/log/containers'
 }
+set_progress "$(tell 'reading the state of the cluster')"
 unused=$(on serving 2> /dev/null << 'HOST' || true
 # unused_space SIZE USED: for a large database that is mostly unused, its size in MB and the unused percentage. The arguments are bytes.
 unused_space() {
@@ -1468,8 +1458,10 @@ HOST
 )
 if [ -n "$unused" ]; then
   tell 'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.' \
-    "${unused% *}" "${unused#* }" ./free-space.sh >&2
+    "${unused% *}" "${unused#* }" "$(runbook_command free-space)" >&2
 fi
+end_progress
+exec 6>&-
 again=yes
 while [ -n "$again" ]; do
   again=''
@@ -1479,5 +1471,6 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language Done.)"
+last_message=Done.
+say "$(in_language "$last_message")"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

@@ -124,21 +124,26 @@ repeat_progress() {
     print_progress "$1" "$seconds" || true
   done
 }
+# The subshell takes the SIGPIPE if a signal has already ended repeat_progress.
+end_progress() {
+  (echo >&6) 2> /dev/null || true
+}
 # with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
 # 15 seconds. Of nested calls, only the outermost reports.
 with_progress() {
-  local status is_nested=${reports_progress-}
+  # The command sees these variables, so their names are unusual.
+  local progress_status progress_is_nested=${reports_progress-}
   local reports_progress=yes
-  if [ -n "$is_nested" ]; then
+  if [ -n "$progress_is_nested" ]; then
     "${@:2}"
     return
   fi
   {
     "${@:2}"
-    status=$?
-    (echo >&6) 2> /dev/null || true
+    progress_status=$?
+    end_progress
   } 6> >(repeat_progress "$1" <&0 9>&- &)
-  return "$status"
+  return "$progress_status"
 }
 print_progress() {
   echo "      waiting for $1 ($2 s)"
@@ -172,7 +177,7 @@ read_published_digest() {
   fail "$checksums_url has no SHA-256 or SHA-512 digest of $name"
 }
 
-# Sets image to a qcow2 file that comes from one with the right digest.
+# Verifies the digest of the download, and sets image to the unpacked qcow2 file.
 provide_image() {
   local cache=${XDG_CACHE_HOME:-$HOME/.cache}/kvorum/images found unpack=''
   if [ -n "$checksums_url" ]; then read_published_digest; fi
@@ -265,7 +270,7 @@ size_disks() {
       found=$(capacity "$at" "$volume")
       if [ "$found" -lt "$bytes" ]; then on "$at" vol-resize --pool "$pool" "$volume" "$bytes"; fi
     else
-      # etcd must not wait for space, or run out of it because of a neighbour.
+      # Preallocate, so that etcd neither waits for an allocation nor loses its space to another volume.
       if [ "${disk%:*}" = etcd ]; then allocation=(--allocation "$bytes" --prealloc-metadata); fi
       on "$at" vol-create-as "$pool" "$volume" "$bytes" --format qcow2 "${allocation[@]}"
     fi
@@ -295,7 +300,7 @@ erase_config() {
 #   copying    the same, and the originals are on another hypervisor
 #   changing   it is being shut down and changed
 #   starting   it is complete, and has to be started
-#   ready      nothing is left to do. If it is off, somebody wants it to be
+#   ready      nothing is left to do. If it is off, it was shut down on purpose
 #   removing   its destruction was confirmed
 
 namespace=urn:kvorum:libvirt:1
@@ -454,7 +459,7 @@ remove() {
 
 # --- the plan: everything is checked before anything is changed
 
-titles=() actions=() obstacles=() doomed=() needs_image='' is_starting='' has_keys=''
+titles=() actions=() obstacles=() to_destroy=() needs_image='' is_starting='' has_keys=''
 
 # plan TITLE FUNCTION ARGUMENT...
 plan() {
@@ -488,7 +493,7 @@ is_up() {
   return 1
 }
 
-# check_names HOST: nobody else has the names of its domain and volumes.
+# check_names HOST: the names of its domain and volumes are not in use.
 check_names() {
   local at=${home[$1]} present own volume
   if [ "${stage[$1/$at]-}" = foreign ]; then
@@ -518,7 +523,7 @@ check_spare() {
     obstacle "$1 is a working master. The runbook rebuild-masters takes it out of etcd first. If it is new, remove \`replacing\` from the program"
   fi
 }
-# check_definition HOST HYPERVISOR: the definition of the program would take nothing away from the machine.
+# check_definition HOST HYPERVISOR: redefining the domain would not remove a disk, an interface or a saved state.
 check_definition() {
   local wanted file info
   wanted=$(volumes_of "$1")
@@ -548,7 +553,7 @@ plan_unfinished() {
 }
 # plan_destruction HOST HYPERVISOR [VOLUME_TO_KEEP]
 plan_destruction() {
-  if [[ " ${doomed[*]} " != *" $1 "* ]]; then doomed+=("$1"); fi
+  if [[ " ${to_destroy[*]} " != *" $1 "* ]]; then to_destroy+=("$1"); fi
   plan "destroy $1 on $2 with its disks${3:+, except $3}" remove "$@"
 }
 
@@ -587,7 +592,7 @@ plan_replace() {
   for at in "${hypervisors[@]}"; do
     if [ "${stage[$1/$at]-foreign}" != foreign ]; then plan_destruction "$1" "$at"; fi
   done
-  if [ "${role[$1]}" = master ] && [[ " ${doomed[*]} " == *" $1 "* ]]; then check_spare "$1"; fi
+  if [ "${role[$1]}" = master ] && [[ " ${to_destroy[*]} " == *" $1 "* ]]; then check_spare "$1"; fi
   plan_new "$1"
 }
 
@@ -766,14 +771,14 @@ if [ -n "$needs_image" ]; then with_progress 'the image' provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then
   echo 'Nothing to do.'
-elif [ -n "$check" ] || [ ${#doomed[@]} -gt 0 ]; then
+elif [ -n "$check" ] || [ ${#to_destroy[@]} -gt 0 ]; then
   printf 'todo  %s\n' "${titles[@]}"
 fi
 if [ -z "$check" ]; then
-  for host in "${doomed[@]}"; do
+  for host in "${to_destroy[@]}"; do
     echo "This cannot be undone. The machine of $host will be destroyed."
     if ! ask_to_type "$host" <&7; then exit_code=30 && fail 'it was not confirmed'; fi
-    # The answer may have taken hours.
+    # The prompt may have been open for hours, so check again.
     if [ "${role[$host]-}" = master ] && [ "$task" != prune ]; then check_spare "$host"; fi
     if [ ${#obstacles[@]} -gt 0 ]; then fail "${obstacles[0]}"; fi
   done

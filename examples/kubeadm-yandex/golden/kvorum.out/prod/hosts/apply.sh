@@ -114,21 +114,26 @@ repeat_progress() {
     print_progress "$1" "$seconds" || true
   done
 }
+# The subshell takes the SIGPIPE if a signal has already ended repeat_progress.
+end_progress() {
+  (echo >&6) 2> /dev/null || true
+}
 # with_progress SUBJECT COMMAND...: runs the command in this shell, and meanwhile calls `print_progress SUBJECT SECONDS` every
 # 15 seconds. Of nested calls, only the outermost reports.
 with_progress() {
-  local status is_nested=${reports_progress-}
+  # The command sees these variables, so their names are unusual.
+  local progress_status progress_is_nested=${reports_progress-}
   local reports_progress=yes
-  if [ -n "$is_nested" ]; then
+  if [ -n "$progress_is_nested" ]; then
     "${@:2}"
     return
   fi
   {
     "${@:2}"
-    status=$?
-    (echo >&6) 2> /dev/null || true
+    progress_status=$?
+    end_progress
   } 6> >(repeat_progress "$1" <&0 9>&- &)
-  return "$status"
+  return "$progress_status"
 }
 
 # --- SSH
@@ -297,7 +302,7 @@ ssh_reason() {
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
-      # These only follow the cause.
+      # These lines are consequences of an earlier error.
       *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
@@ -314,7 +319,7 @@ ssh_reason() {
 
 # --- hosts
 
-# An installation takes as long as it takes. Only the checks have time limits.
+# Installations have no time limit, but checks do.
 in_time=()
 
 # on HOST ARGUMENT...: runs the bash script on standard input as root.
@@ -369,7 +374,7 @@ call_unclaimed() {
   done
 }
 
-# The output of a step is shown when it has failed. This is for what the operator must see before.
+# A step's output is shown only if it fails. This descriptor is for messages that cannot wait.
 exec {terminal}>&1
 # show_now HOST: prints standard input. A runbook logs this script's output, and passes its terminal in KVORUM_TERMINAL_FD.
 show_now() {
@@ -685,7 +690,7 @@ supported_containerd=(1.6.39 1.7.28 2.0.6 2.1.3)
 # examine_host PROFILE ARGUMENT...: runs on a host as root, and changes nothing. It contains all that it needs there.
 # shellcheck disable=SC2317 # the checks are called by their names
 examine_host() {
-virtual_ip= virtual_ip_port=
+virtual_ip='' virtual_ip_port=
 virtual_ip_interface=''
 kubelet_binary=/usr/local/bin/kubelet
 own_cni_config=10-flannel.conflist
@@ -709,7 +714,7 @@ esac
 
 # A check is a function `examine_NAME`. It prints lines: `fail`, `warn` or `note` with its NAME and a message, or a fact for host-checks.sh.
 
-# run_checks HAS_INSTALLER STATE ADDRESS CHECKS PEER...: runs those of the checks that the host's profile has, side by side.
+# run_checks HAS_INSTALLER STATE ADDRESS CHECKS PEER...: runs those of the checks that the host's profile has, in parallel.
 run_checks() {
   local is_installed_host=$1 host_state=$2 own_address=$3 wanted=" $4 " peers=("${@:5}")
   set +eo pipefail
@@ -728,8 +733,8 @@ start_checks() {
 # report LEVEL MESSAGE...
 report() { echo "$1 $check ${*:2}"; }
 
-# report_problem MESSAGE...: a member works already, so its problems must not block an update. Neither must files with which it has
-# worked block its return, after a runbook has removed it from the cluster.
+# report_problem MESSAGE...: only warns on a member, so that it can still be updated. The same applies to the old files of a host
+# that a runbook has removed from the cluster, and that joins again.
 report_problem() {
   if [[ $host_state = member || (-e /var/lib/kvorum/delivered/list && $check =~ ^(sysctl|leftovers)$) ]]; then
     report warn "$@"
@@ -1400,7 +1405,7 @@ join_hosts() {
   retry call "$control" delete_token "$token" "$scope" || echo "warning: the bootstrap token $token is valid until it expires"
 }
 
-# retry COMMAND...: the API can be away for a moment after etcd has gained a member.
+# retry COMMAND...: the API can be briefly unavailable after etcd has gained a member.
 retry() { "$@" 2> /dev/null || { sleep 5 && "$@"; }; }
 
 # A cluster that began with one host has both CoreDNS Pods there, and losing it would take DNS down for minutes.

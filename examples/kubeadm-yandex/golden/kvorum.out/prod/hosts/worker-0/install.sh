@@ -1095,7 +1095,7 @@ parse_arguments() {
 main() {
   parse_arguments "$@"
   if [ "$mode" = install ]; then
-    # The installer of an interrupted run may still be at work.
+    # The installer of an interrupted run may still be running.
     take_lock /run/kvorum-install.lock $$ "$installer_lock_seconds" || time_out "$installer_lock_seconds" 'another installer is still running'
     keep_record
   fi

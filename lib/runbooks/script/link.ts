@@ -1,0 +1,116 @@
+/**
+ * Makes one script of self-contained steps. Each command of a step defines the functions that it calls, so that an
+ * operator can paste it from the document. A script defines each function once, and only if something calls it.
+ */
+
+/** A function at the margin of some code. */
+interface Definition {
+  readonly name: string;
+  /** Its lines, with the comment above it, and with the last line break. */
+  readonly text: string;
+}
+
+const OPENING = /^(\w+)\(\) [{(](?: .*; \})?$/;
+
+/** Splits code into parts that alternate: those with an odd index are here-documents for hosts. */
+function splitByPlace(code: string): readonly string[] {
+  const parts = [''];
+  for (const line of code.match(/[^\n]*\n?/g) ?? []) {
+    if (parts.length % 2 === 0 && line.trimEnd() === 'HOST') parts.push('');
+    parts[parts.length - 1] += line;
+    if (parts.length % 2 === 1 && line.includes("<< 'HOST'")) parts.push('');
+  }
+  return parts;
+}
+
+/** The index of the line that closes a block, or -1. Lines from placeholders are not indented, so blocks may nest at the margin. */
+function findEnd(lines: readonly string[], start: number): number {
+  let depth = 0;
+  for (let i = start; i < lines.length; i++) {
+    if (/^[})]/.test(lines[i]!)) depth--;
+    if (/^(?![\s#]).*[{(]$/.test(lines[i]!)) depth++;
+    if (depth === 0) return i;
+  }
+  return -1;
+}
+
+function findDefinitions(code: string): readonly Definition[] {
+  const lines = code.split('\n');
+  const definitions: Definition[] = [];
+  for (let i = 0; i < lines.length; i++) {
+    const name = OPENING.exec(lines[i]!)?.[1];
+    const end = name === undefined ? -1 : findEnd(lines, i);
+    if (name === undefined || end === -1) continue;
+    let start = i;
+    while (lines[start - 1]?.startsWith('#') === true) start--;
+    definitions.push({ name, text: `${lines.slice(start, end + 1).join('\n')}\n` });
+    i = end;
+  }
+  return definitions;
+}
+
+function remove(code: string, definitions: readonly Definition[]): string {
+  return definitions.reduce((rest, { text }) => rest.replaceAll(`\n${text}`, '\n'), `\n${code}`).slice(1);
+}
+
+/** The functions that have several definitions, all of them equal. */
+function findRepeated(blocks: readonly string[]): readonly Definition[] {
+  const code = `\n${blocks.join('\n')}\n`;
+  const count = (start: string): number => code.split(`\n${start}`).length - 1;
+  const byName = new Map(blocks.flatMap(findDefinitions).map((one) => [one.name, one]));
+  return [...byName.values()].filter(({ name, text }) => {
+    const copies = count(`${name}() `);
+    return copies > 1 && count(text.trimEnd()) === copies;
+  });
+}
+
+/** The functions that several pieces of a script define. */
+export class SharedFunctions {
+  private readonly onHosts: readonly Definition[];
+  private readonly onWorkstation: readonly Definition[];
+
+  /** @param pieces Code for the workstation, with here-documents for hosts. */
+  public constructor(pieces: readonly string[]) {
+    const parts = pieces.map(splitByPlace);
+    this.onHosts = findRepeated(parts.flatMap((all) => all.filter((_, i) => i % 2 === 1)));
+    this.onWorkstation = findRepeated(parts.flatMap((all) => all.filter((_, i) => i % 2 === 0)));
+  }
+
+  /** The definitions that hosts need. */
+  public get hostCode(): string {
+    return this.onHosts.map(({ text }) => text).join('');
+  }
+
+  /** The definitions that the workstation needs. */
+  public get workstationCode(): string {
+    return this.onWorkstation.map(({ text }) => text).join('');
+  }
+
+  /** Code without these definitions. */
+  public removeFrom(code: string): string {
+    return splitByPlace(code)
+      .map((part, i) => remove(part, i % 2 === 1 ? this.onHosts : this.onWorkstation))
+      .join('');
+  }
+}
+
+function wordsOf(code: string): readonly string[] {
+  return code.replace(/^ *#.*/gm, '').match(/\w+/g) ?? [];
+}
+
+/**
+ * Removes the functions of a library that a script does not need. Any mention of a name outside comments keeps its function.
+ *
+ * @param library The parts of the script whose functions are only called by their literal names.
+ */
+export function removeUnusedFunctions(script: string, library: readonly string[]): string {
+  const definitions = library.flatMap(findDefinitions);
+  const used = new Set(wordsOf(remove(script, definitions)));
+  let unused = definitions;
+  for (;;) {
+    const reached = unused.filter(({ name }) => used.has(name));
+    if (reached.length === 0) return remove(script, unused);
+    unused = unused.filter((one) => !reached.includes(one));
+    for (const word of reached.flatMap(({ text }) => wordsOf(text))) used.add(word);
+  }
+}
