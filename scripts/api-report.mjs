@@ -1,7 +1,7 @@
 // The public API as text, a file a subpath, in docs/api/. A change of the API is a change of these files, and is reviewed.
 //   node scripts/api-report.mjs          compares, and fails when a report is not up to date
 //   node scripts/api-report.mjs --write  writes them
-import { Extractor, ExtractorConfig } from '@microsoft/api-extractor';
+import { CompilerState, Extractor, ExtractorConfig } from '@microsoft/api-extractor';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,6 +16,11 @@ let stale = 0;
 // What the signatures of a subpath name and it does not export itself, and what any subpath exports.
 const needed = new Map();
 const exported = new Set();
+// One compiler reads the declarations for all subpaths.
+const additionalEntryPoints = Object.values(exports).flatMap(({ types }) =>
+  types === undefined ? [] : join(root, types),
+);
+let compilerState;
 for (const [subpath, target] of Object.entries(exports)) {
   if (target.types === undefined) continue;
   const module = subpath === '.' ? 'kvorum' : subpath.slice(2);
@@ -48,7 +53,9 @@ for (const [subpath, target] of Object.entries(exports)) {
     configObjectFullPath: undefined,
     packageJsonFullPath: join(root, 'package.json'),
   });
+  compilerState ??= CompilerState.create(config, { additionalEntryPoints });
   const result = Extractor.invoke(config, {
+    compilerState,
     localBuild: write,
     messageCallback: (message) => {
       if (message.messageId === 'ae-forgotten-export') {
@@ -63,7 +70,7 @@ for (const [subpath, target] of Object.entries(exports)) {
     console.error(`docs/api/${module}.api.md is not up to date: run npm run api, and review the change`);
   }
   if (!result.succeeded) stale += 1;
-  for (const name of exportedNames(join(root, target.types))) exported.add(name);
+  for (const name of exportedNames(join(root, target.types), compilerState.program)) exported.add(name);
 }
 for (const [name, modules] of needed) {
   // Of two types of one name, the second gets a number.
