@@ -26,6 +26,9 @@ export interface OutputRequest {
 /**
  * Checks and writes all files of a run while holding the lock on its folders.
  *
+ * It installs no signal handler. One that delays Ctrl-C would have to stay until the event loop turns, and would not
+ * stop a program that keeps working or calls `process.exit`.
+ *
  * @returns The folders, with their changes.
  * @throws KvorumError with all errors. Nothing is written in that case.
  */

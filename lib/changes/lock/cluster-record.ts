@@ -139,20 +139,22 @@ export interface ClusterRecord {
   readonly contents?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /**
    * The objects of the Pod network, each with digests of its contents. A manifest in the hosts' image is `file/PATH`.
+   * They are separate from `objects`, because GitOps does not deliver them.
    *
    * @default - the distribution installs no manifest, or the library that wrote the lock did not record it
    */
   readonly network?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /**
    * The objects that wait for their first delivery. People may have edited them, so `kvorum apply` overwrites one only
-   * with consent.
+   * with consent. The synth copies this list from the lock, so only `kvorum apply` shortens it.
    *
    * @default - those that releases up to 0.3.0 did not send. An adopted cluster has this default too
    */
   readonly unsent?: readonly string[];
   /**
    * The objects that were taken over with a running cluster. Another tool may own them, and they may have lost their
-   * namespace, so `kvorum apply` sends one only with consent, even if it is missing.
+   * namespace, so `kvorum apply` sends one only with consent, even if it is missing. One that equals the live object stays
+   * listed, because its owner may change it later.
    *
    * @default - the recorded objects that may come from `kvorum import`
    */

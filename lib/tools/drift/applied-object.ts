@@ -24,7 +24,10 @@ interface Place {
   readonly isBuiltIn: boolean;
 }
 
-/** Predicts the object after an apply, without contacting the server. Secrets keep their values from the cluster. */
+/**
+ * Predicts the object after an apply, without contacting the server. It merges three versions: the program's, the
+ * cluster's, and the fields that were applied last. Secrets keep their values from the cluster.
+ */
 export function predictAppliedObject(live: ClusterObject, manifest: ClusterObject): ClusterObject {
   const isBuiltIn = /^(?:v1$|[a-z]+\/)|\.k8s\.io\//.test(String(manifest.apiVersion));
   return mergeValue({

@@ -1,6 +1,7 @@
 import { createHash, createPublicKey, randomBytes, sign } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 
+// The more convenient @peculiar/x509 would add a polyfill that changes `Reflect` for the whole process.
 import type * as Schema from '@peculiar/asn1-schema';
 import type * as X509 from '@peculiar/asn1-x509';
 
