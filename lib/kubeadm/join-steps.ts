@@ -1,5 +1,5 @@
 import type { ClusterContext } from '../roles/cluster-context';
-import type { ClusterStep, StepCondition } from '../topology/cluster-step';
+import type { ClusterStep, StepCondition, Teardown } from '../topology/cluster-step';
 import { applyObjectsStep } from './apply-step';
 import type { ClusterPlan } from './cluster-plan';
 import { hostsTeardown } from './destroy/teardown';
@@ -13,10 +13,11 @@ const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30s'];
 /** The steps that create the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
 export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
   const folder = `files/${context.folder}`;
+  const teardown = hostsTeardown(context, plan);
   return [
     ...(hasApplyScript(plan)
-      ? scriptSteps(plan, folder)
-      : [{ ...bootStep(plan, folder, nodesAreReady(plan)), _teardown: hostsTeardown(plan) }]),
+      ? scriptSteps(plan, folder, teardown)
+      : [{ ...bootStep(plan, folder, nodesAreReady(plan)), _teardown: teardown }]),
     ...networkSteps(context, plan),
     applyObjectsStep(context),
   ];
@@ -33,7 +34,7 @@ function networkSteps(
   return [{ id: 'network', title: 'Apply the Pod network', where: 'workstation', files, delivers: 'network' }];
 }
 
-function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] {
+function scriptSteps(plan: ClusterPlan, folder: string, teardown: Teardown): readonly ClusterStep[] {
   const script = { file: `${folder}/${applyScriptPath(plan)}` };
   const hasInstaller = usesInstaller(plan);
   const booted = { title: 'every host answers over SSH', run: [script, '--check-boot'] };
@@ -58,7 +59,7 @@ function scriptSteps(plan: ClusterPlan, folder: string): readonly ClusterStep[] 
     needs: ['ssh'],
     delivers: 'host update',
     until: nodesAreReady(plan),
-    _teardown: hostsTeardown(plan),
+    _teardown: teardown,
   };
   return [
     ...(hasInstaller || createsMachines(plan) ? [] : [bootStep(plan, folder, booted)]),

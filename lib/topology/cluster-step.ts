@@ -54,6 +54,8 @@ export interface HostsTeardown {
   readonly criSocket: string;
   /** The systemd units of the API endpoint, by the role of a host. */
   readonly endpointUnits: Readonly<Record<string, readonly string[]>>;
+  /** The folders on the masters with the scheduled backups. */
+  readonly backupFolders: readonly string[];
 }
 
 /**

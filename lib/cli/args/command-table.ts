@@ -356,7 +356,7 @@ export const COMMANDS = {
         type: 'string',
         multiple: true,
         value: 'NAME',
-        description: 'leave this host as it is, for example if it is lost',
+        description: 'leave the host with this name or address as it is, for example if it is lost',
       },
       'dry-run': { type: 'boolean', description: 'check the hosts and list what would go, and change nothing' },
       yes: { type: 'boolean', short: 'y', description: 'has no effect: use --confirm' },

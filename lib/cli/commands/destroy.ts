@@ -2,11 +2,11 @@ import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { synthesizeAgain, synthesizeCluster } from '../../tools/apply/cluster-output';
 import { destroyCluster } from '../../tools/destroy/destroy-cluster';
-import { hostsOf } from '../../tools/destroy/hosts';
+import { findHost } from '../../tools/destroy/hosts';
 import { describeManualTeardown, destructionOf } from '../../tools/destroy/teardowns';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
-import { suggestSimilar, UsageError } from '../../tools/system/errors';
+import { UsageError } from '../../tools/system/errors';
 import { invocationOf } from '../../tools/system/invocation';
 import { terminalQuestion } from '../../tools/system/question';
 import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
@@ -35,7 +35,7 @@ export async function destroy({ positionals, values }: Args<'destroy'>, out: Tex
     isConfirmed: values.confirm !== undefined,
     allowsNoBackup: values['without-backup'] === true,
     isDryRun: values['dry-run'] === true,
-    skippedHosts: knownHosts(cluster, values['skip-host'] ?? []),
+    skippedHosts: (values['skip-host'] ?? []).map((host) => findHost(cluster, host)),
   };
   if (destruction.machines !== undefined && choices.skippedHosts.length > 0) {
     throw new UsageError(`--skip-host is for existing hosts: all machines of ${cluster.name} are destroyed`);
@@ -53,11 +53,4 @@ export async function destroy({ positionals, values }: Args<'destroy'>, out: Tex
     await destroyCluster(run, destruction, choices);
     return EXIT.ok;
   });
-}
-
-function knownHosts(cluster: ClusterOutput, given: readonly string[]): readonly string[] {
-  const names = hostsOf(cluster).map(({ name }) => name);
-  const unknown = given.find((name) => !names.includes(name));
-  if (unknown === undefined) return given;
-  throw new UsageError(`${cluster.name} has no host ${JSON.stringify(unknown)}${suggestSimilar(unknown, names)}`);
 }

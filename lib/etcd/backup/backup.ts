@@ -30,6 +30,8 @@ export class EtcdBackup extends Construct {
   public readonly resource: ApiObject;
   /** The CronJob of the restore drill, if there is one. */
   public readonly drill: ApiObject | undefined;
+  /** @internal */
+  public readonly _hostPath: string;
 
   /**
    * @throws KV12xx for invalid props, KV1306 for a schedule, KV4529 for a time zone, KV4502 and KV4503 for images,
@@ -42,6 +44,7 @@ export class EtcdBackup extends Construct {
     super(scope, id);
     const endpoint = endpointOfNode(named.ipFamily);
     const filled: FilledBackupProps = { ...BACKUP_DEFAULTS, name: id, restoreImage: named.image, endpoint, ...named };
+    this._hostPath = filled.hostPath;
     this.resource = createCronJob(this, 'Resource', filled, backupPod(filled));
     const { schedule = DRILL_DEFAULTS.schedule } = filled.drill ?? {};
     const drill = { ...filled, name: `${filled.name}-drill`, schedule };

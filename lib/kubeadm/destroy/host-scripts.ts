@@ -1,4 +1,5 @@
-import { quoteBashWord } from '../../core/output/bash-word';
+import { withValues } from '../../core/output/bash-source';
+import { bashArray, quoteBashWord } from '../../core/output/bash-word';
 import { defineFail, prelude } from '../../core/output/prelude';
 import { hostIdentity } from '../../runbooks/script/identity';
 import type { HostsTeardown } from '../../topology/cluster-step';
@@ -14,11 +15,13 @@ export interface HostFacts {
   readonly isMember: boolean;
   /** Whether a creation of its cluster has begun, and has not finished. */
   readonly isBeingCreated: boolean;
+  /** Whether an earlier `kvorum destroy` has got past the last backup. */
+  readonly isBeingDestroyed: boolean;
   /** Whether it has etcd data or a kubelet's credentials. */
   readonly hasData: boolean;
   /** The operation that holds its lock. */
   readonly busyWith: string | undefined;
-  /** The identity in its etcd data. */
+  /** The identity in its etcd data, or else that of its API. */
   readonly identity: string | undefined;
   /** The node name in its kubelet's certificate. */
   readonly nodeName: string | undefined;
@@ -35,7 +38,7 @@ export interface HostFacts {
  */
 export function identifyScript(teardown: HostsTeardown, identity = ''): string {
   const definitions = [`cluster_identity=${quoteBashWord(identity)}`, hostIdentity('/var/lib/etcd'), identifyHost];
-  return renderScript(teardown, definitions, ['identify_host']);
+  return renderScript(teardown, definitions, 'identify_host');
 }
 
 /** Reads the output of `identifyScript`. */
@@ -46,6 +49,7 @@ export function parseHostFacts(output: string): HostFacts {
     isInstalled: has('installed'),
     isMember: has('member'),
     isBeingCreated: has('creating'),
+    isBeingDestroyed: has('destroying'),
     hasData: has('data'),
     busyWith: valuesOf(output, 'busy')[0],
     identity: valuesOf(output, 'identity')[0],
@@ -55,10 +59,17 @@ export function parseHostFacts(output: string): HostFacts {
   };
 }
 
-/** The script that removes the cluster from a host. */
-export function resetScript(teardown: HostsTeardown, role: string): string {
-  const call = ['reset_host', teardown.criSocket, ...(teardown.endpointUnits[role] ?? [])];
-  return renderScript(teardown, [defineFail(), prelude('take_lock'), resetHost], call);
+/** The phases that remove a cluster from its hosts. Each runs on all hosts before the next begins. */
+export const RESET_PHASES = ['release_volumes', 'reset_host'] as const;
+
+/** The script of a phase, for a host with this role. */
+export function resetScript(teardown: HostsTeardown, phase: (typeof RESET_PHASES)[number], role: string): string {
+  const config = [
+    `cri_socket=${quoteBashWord(teardown.criSocket)}`,
+    bashArray('endpoint_units', teardown.endpointUnits[role] ?? []),
+    bashArray('backup_folders', teardown.backupFolders),
+  ].join('\n');
+  return renderScript(teardown, [defineFail(), prelude('take_lock'), withValues(resetHost, { config })], phase);
 }
 
 /** The warnings in the output of `resetScript`. */
@@ -67,12 +78,12 @@ export function parseWarnings(output: string): readonly string[] {
 }
 
 /** The call is last, so nothing runs unless the whole script has arrived. */
-function renderScript({ binaries }: HostsTeardown, definitions: readonly string[], call: readonly string[]): string {
+function renderScript({ binaries }: HostsTeardown, definitions: readonly string[], call: string): string {
   return [
     'set -euo pipefail',
     `export LC_ALL=C PATH=${quoteBashWord(binaries)}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
     ...definitions,
-    `{ ${call.map(quoteBashWord).join(' ')} < /dev/null; }\n`,
+    `{ ${call} < /dev/null; }\n`,
   ].join('\n');
 }
 

@@ -1,27 +1,43 @@
 # Removes a cluster from a host. Packages, users, disks and network settings stay. Every step can be repeated.
 
+declare cri_socket endpoint_units backup_folders
+# @config@
+shopt -s nullglob dotglob
+
 # The installer needs these to update or restore the files and users that stay.
-readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,file-origins,originals,users,ssh-keys})
+readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,changed-files,file-origins,originals,users,ssh-keys})
 # It shows whose host this is, so it is deleted last.
 readonly CA_FILE=/etc/kvorum/pki/ca.crt
 readonly POD_GRACE_SECONDS=15
 
-# reset_host CRI_SOCKET ENDPOINT_UNIT...
-reset_host() {
-  shopt -s nullglob dotglob
-  take_lock /run/kvorum.lock "$$ $HOSTNAME destroy" || fail "another operation has the lock: $(< /run/kvorum.lock)"
+# It runs on all hosts before any is reset, while the Pods that serve their network volumes are still running.
+release_volumes() {
+  local volumes=(/var/lib/kubelet/pods/*/volumes/kubernetes.io~{csi,nfs,iscsi,fc}/*)
+  lock_host
+  touch /var/lib/kvorum/destroying 2> /dev/null || true
   stop_units 'kvorum-*' kubelet.service
-  stop_pods
+  stop_pods "${volumes[@]%/volumes/*}"
   unmount_volumes
-  remove_pods "$1"
-  if [ $# -gt 1 ]; then stop_units "${@:2}"; fi
+}
+
+reset_host() {
+  lock_host
+  stop_pods /var/lib/kubelet/pods/*
+  unmount_volumes
+  remove_pods
+  if [ ${#endpoint_units[@]} != 0 ]; then stop_units "${endpoint_units[@]}"; fi
   remove_pod_network
+  set_backups_aside
   delete_files
   remove_units
-  sync
+  # A plain `sync` would wait for a volume whose server is gone.
+  sync --file-system /etc /var/lib /var/lib/{etcd,kubelet}*
   rm -f "$CA_FILE"
   rmdir "${CA_FILE%/*}" /etc/kvorum 2> /dev/null || true
-  sync
+}
+
+lock_host() {
+  take_lock /run/kvorum.lock "$$ $HOSTNAME destroy" || fail "another operation has the lock: $(< /run/kvorum.lock)"
 }
 
 # --- services and Pods
@@ -44,26 +60,26 @@ remove_units() {
   systemctl daemon-reload
 }
 
-# A Pod's cgroup is named after its UID, in which systemd replaces the hyphens.
+# pod_processes POD_FOLDER...: a Pod's cgroup is named after its UID, in which systemd replaces the hyphens.
 pod_processes() {
   local uid
-  for uid in /var/lib/kubelet/pods/*; do
+  for uid; do
     uid=${uid##*/}
     echo "kubepods.*pod${uid//-/[-_]}"
   done | grep -lsf - /proc/[0-9]*/cgroup | cut -d / -f 3 || true
 }
 
-# Databases get time to close the files in their volumes.
+# stop_pods POD_FOLDER...: databases get time to close the files in their volumes.
 stop_pods() {
   local signal deadline
   for signal in TERM KILL; do
-    pod_processes | xargs --no-run-if-empty kill "-$signal" 2> /dev/null || true
+    pod_processes "$@" | xargs --no-run-if-empty kill "-$signal" 2> /dev/null || true
     deadline=$((SECONDS + POD_GRACE_SECONDS))
-    while [ -n "$(pod_processes)" ] && ((SECONDS < deadline)); do sleep 0.5; done
+    while [ -n "$(pod_processes "$@")" ] && ((SECONDS < deadline)); do sleep 0.5; done
   done
 }
 
-# remove_pods CRI_SOCKET: kubeadm is the only client of the container runtime that every host has. It would also delete files
+# kubeadm is the only client of the container runtime that every host has. It would also delete files
 # across mounts, so it only sees empty folders.
 remove_pods() {
   local folders=(/var/lib/kubelet /etc/kubernetes)
@@ -72,7 +88,7 @@ remove_pods() {
   # shellcheck disable=SC2016 # the inner shell expands them
   timeout 300 unshare --mount bash -ec '
     for folder; do mount -t tmpfs empty "$folder"; done
-    kubeadm reset phase cleanup-node --cri-socket="$0"' "$1" "${folders[@]}" > /dev/null 2>&1 ||
+    kubeadm reset phase cleanup-node --cri-socket="$0"' "$cri_socket" "${folders[@]}" > /dev/null 2>&1 ||
     echo 'warning the container runtime still lists the stopped Pods. The next kubelet removes them'
 }
 
@@ -101,6 +117,18 @@ remove_pod_network() {
 }
 
 # --- files
+
+# A new cluster has the same etcd cluster ID. Its backup job would report these as newer than its data, and later prune them.
+set_backups_aside() {
+  local folder backups target
+  for folder in "${backup_folders[@]}"; do
+    backups=("$folder"/etcd-[0-9]*Z)
+    [ ${#backups[@]} != 0 ] || continue
+    target=$folder/destroyed-$(date -u +%Y%m%dT%H%M%SZ)
+    mkdir -p "$target"
+    mv "${backups[@]}" "$target"
+  done
+}
 
 # read_mounts: sets `mounts` to all mount points, the newest first.
 read_mounts() {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { Lock } from '../../changes/lock/lock';
 import { groupBy } from '../../core/group-by';
-import { parseWarnings, resetScript } from '../../kubeadm/destroy/host-scripts';
+import { parseWarnings, RESET_PHASES, resetScript } from '../../kubeadm/destroy/host-scripts';
 import type { HostsTeardown } from '../../topology/cluster-step';
 import { changeLock } from '../accept/locked-file';
 import type { ApplyRun } from '../apply/apply-run';
@@ -33,8 +33,8 @@ export interface DestroyOptions {
   /** Whether to go on without asking if the last backup fails. */
   readonly allowsNoBackup: boolean;
   readonly isDryRun: boolean;
-  /** The names of the hosts not to contact. */
-  readonly skippedHosts: readonly string[];
+  /** The hosts not to contact. */
+  readonly skippedHosts: readonly ClusterHost[];
 }
 
 /**
@@ -45,14 +45,14 @@ export interface DestroyOptions {
 export async function destroyCluster(run: ApplyRun, destruction: Destruction, options: DestroyOptions): Promise<void> {
   const { cluster, log, steps } = run;
   const { skippedHosts } = options;
-  const masters = hostsOf(cluster).filter(({ name, role }) => role === 'master' && !skippedHosts.includes(name));
+  const masters = hostsOf(cluster, skippedHosts).filter(({ role }) => role === 'master');
   await run.locks.hold(
     masters.flatMap(({ address }) => address ?? []),
     run.options.ask !== undefined,
   );
   const inventory = await takeInventory(run, destruction, skippedHosts);
   const removal = destruction.machines === undefined ? RESET_HOSTS : DESTROY_MACHINES;
-  const planned = [...(inventory.mayHaveData ? [BACK_UP] : []), ...(inventory.isEmpty ? [] : [removal]), FORGET];
+  const planned = [...(inventory.needsBackup ? [BACK_UP] : []), ...(inventory.isEmpty ? [] : [removal]), FORGET];
   log.write(describeInventory(run, inventory, skippedHosts));
   log.write(
     section(
@@ -64,7 +64,7 @@ export async function destroyCluster(run: ApplyRun, destruction: Destruction, op
   if (!options.isConfirmed) confirm(run);
 
   steps.expect(planned);
-  if (inventory.mayHaveData) await backUp(run, options);
+  if (inventory.needsBackup) await backUp(run, options);
   // The answer may have taken hours, and the operator may be on another network by now.
   rejectChanges(inventory, await takeInventory(run, destruction, skippedHosts));
   if (!inventory.isEmpty) {
@@ -104,28 +104,32 @@ async function backUp(run: ApplyRun, { allowsNoBackup }: DestroyOptions): Promis
 }
 
 function rejectChanges(shown: Inventory, current: Inventory): void {
-  const summarize = ({ hosts, machines, mayHaveData }: Inventory): string =>
-    JSON.stringify([machines ?? hosts.map(({ address }) => address), mayHaveData]);
+  const summarize = ({ hosts, machines, needsBackup }: Inventory): string =>
+    JSON.stringify([machines ?? hosts.map(({ address }) => address), needsBackup]);
   if (summarize(shown) === summarize(current)) return;
   throw new CommandError('nothing was changed, because the hosts are no longer as listed. Run the same command again');
 }
 
 /** The workers go first, because only a running control plane can tell whose they are. */
 async function resetHosts(run: ApplyRun, teardown: HostsTeardown, hosts: readonly ClusterHost[]): Promise<void> {
-  for (const group of [hosts.filter(({ role }) => role !== 'master'), hosts.filter(({ role }) => role === 'master')]) {
-    const results = await runOnHosts(run, group, ({ role }) => resetScript(teardown, role), RESET_SECONDS);
-    const warnings = results.flatMap(({ host, output }) => parseWarnings(output).map((text) => ({ ...host, text })));
-    for (const [text, where] of groupBy(warnings, (warning) => warning.text))
-      run.log.write(`warning: ${namesOf(where)}: ${text}\n`);
-    const done = results.flatMap(({ host, error }) => (error === undefined ? host : []));
-    if (done.length > 0) run.log.write(`Removed from ${namesOf(done)}\n`);
-    const failures = results.flatMap(({ host, error }) => (error === undefined ? [] : `  ${host.name}: ${error}`));
-    if (failures.length > 0) throw unfinishedError(run, failures.join('\n'));
+  const groups = [hosts.filter(({ role }) => role !== 'master'), hosts.filter(({ role }) => role === 'master')];
+  const warnings: (ClusterHost & { readonly text: string })[] = [];
+  try {
+    for (const phase of RESET_PHASES) {
+      for (const group of groups) {
+        const results = await runOnHosts(run, group, ({ role }) => resetScript(teardown, phase, role), RESET_SECONDS);
+        warnings.push(
+          ...results.flatMap(({ host, output }) => parseWarnings(output).map((text) => ({ ...host, text }))),
+        );
+        const failures = results.flatMap(({ host, error }) => (error === undefined ? [] : `  ${host.name}: ${error}`));
+        if (failures.length > 0) throw unfinishedError(run, failures.join('\n'));
+      }
+    }
+  } finally {
+    for (const [text, where] of groupBy(warnings, (warning) => warning.text)) {
+      run.log.write(`warning: ${where.map(({ name }) => name).join(', ')}: ${text}\n`);
+    }
   }
-}
-
-function namesOf(hosts: readonly ClusterHost[]): string {
-  return hosts.map(({ name }) => name).join(', ');
 }
 
 async function destroyMachines(run: ApplyRun, command: CommandLine): Promise<void> {

@@ -1,8 +1,10 @@
 import { groupBy } from '../../core/group-by';
 import type { ApplyRun } from '../apply/apply-run';
 import type { ClusterOutput } from '../apply/cluster-output';
+import { readCreationRecord } from '../apply/creation/creation-record';
 import { runCommand } from '../apply/tasks/run-command';
 import { sshTarget } from '../kubeconfig/api-addresses';
+import { suggestSimilar, UsageError } from '../system/errors';
 import { rootScriptCommand, sshReason } from '../system/ssh';
 
 /** A host of the lock or of the program. */
@@ -25,11 +27,36 @@ export interface HostResult {
 const MAX_PARALLEL = 10;
 
 /** All hosts that may have a part of the cluster. One that has left the program may still be a node, and a new one may have begun to join. */
-export function hostsOf({ deployed, wanted }: ClusterOutput): readonly ClusterHost[] {
-  const all = [deployed ?? wanted, wanted].flatMap(({ hosts }) =>
+export function hostsOf(
+  { deployed, wanted, folder }: ClusterOutput,
+  except: readonly ClusterHost[] = [],
+): readonly ClusterHost[] {
+  const all = [deployed ?? readCreationRecord(folder) ?? wanted, wanted].flatMap(({ hosts }) =>
     Object.entries(hosts).map(([name, { role, address }]) => ({ name, role, address })),
   );
-  return [...groupBy(all, ({ name, address }) => address ?? name).values()].map(([first]) => first!);
+  const keyOf = ({ name, address }: ClusterHost): string => address ?? name;
+  return [...groupBy(all, keyOf)].flatMap(([key, [first]]) => (except.map(keyOf).includes(key) ? [] : first!));
+}
+
+/**
+ * The host with a name or an address.
+ *
+ * @throws UsageError unless there is exactly one. A host that is moving has two addresses.
+ */
+export function findHost(cluster: ClusterOutput, given: string): ClusterHost {
+  const all = hostsOf(cluster);
+  const [host, another] = all.filter(({ name, address }) => given === name || given === address);
+  if (host === undefined) {
+    throw new UsageError(
+      `${cluster.name} has no host ${JSON.stringify(given)}${suggestSimilar(
+        given,
+        all.map(({ name }) => name),
+      )}`,
+    );
+  }
+  if (another !== undefined)
+    throw new UsageError(`${given} has two addresses; name one: ${host.address}, ${another.address}`);
+  return host;
 }
 
 /** Runs a bash script as root on several hosts at a time. The results are in the order of the hosts. */

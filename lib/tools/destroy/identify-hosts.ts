@@ -6,6 +6,7 @@ import type { HostsTeardown } from '../../topology/cluster-step';
 import { keysIn } from '../accept/accept-changes';
 import type { ApplyRun } from '../apply/apply-run';
 import type { ClusterOutput } from '../apply/cluster-output';
+import { readCreationRecord } from '../apply/creation/creation-record';
 import { stopOnProblems } from '../apply/preflight';
 import { CommandError } from '../system/errors';
 import type { ClusterHost } from './hosts';
@@ -99,13 +100,16 @@ function compareName(
 
 /** Without a lock entry, only an unfinished creation shows that a cluster comes from this program. */
 function validateUnrecorded(
-  { name, lockPath, deployed }: ClusterOutput,
+  { name, lockPath, deployed, folder, steps }: ClusterOutput,
   masters: readonly IdentifiedHost[],
 ): readonly string[] {
   const isComplete =
     masters.some(({ isMember, hasData }) => isMember && hasData) &&
     !masters.some(({ isBeingCreated }) => isBeingCreated);
-  if (deployed !== undefined || !isComplete) return [];
+  // Hosts that form the cluster when they boot get no mark.
+  const isBooting =
+    steps.some(({ creates, run }) => creates === true && run === undefined) && readCreationRecord(folder) !== undefined;
+  if (deployed !== undefined || !isComplete || isBooting) return [];
   return [
     `the masters have a complete cluster, but ${name} is not in ${lockPath}. Pull the lock, or run: npx kvorum apply --adopt`,
   ];

@@ -7,6 +7,7 @@ import { lastLines, runCommand } from '../apply/tasks/run-command';
 import type { CommandLine } from '../apply/tasks/command-line';
 import { CommandError } from '../system/errors';
 import { section } from '../system/section';
+import type { ClusterHost } from './hosts';
 import { hostsOf } from './hosts';
 import type { IdentifiedHost } from './identify-hosts';
 import { identifyHosts } from './identify-hosts';
@@ -20,25 +21,24 @@ export interface Inventory {
   readonly machines: readonly string[] | undefined;
   /** Whether there is no host or machine to change. */
   readonly isEmpty: boolean;
-  /** False only if it is certain that no master has data. */
-  readonly mayHaveData: boolean;
+  /** False if no master has data, or if an earlier run has stopped the cluster after its last backup. */
+  readonly needsBackup: boolean;
 }
 
 /**
  * Inspects the hosts and the machines, and changes nothing.
  *
- * @param skipped The names of the hosts not to contact.
+ * @param skipped The hosts not to contact.
  * @throws CommandError if one of the others cannot be checked, or belongs to another cluster.
  */
 export async function takeInventory(
   run: ApplyRun,
   destruction: Destruction,
-  skipped: readonly string[],
+  skipped: readonly ClusterHost[],
 ): Promise<Inventory> {
   const all = hostsOf(run.cluster);
   const machines = destruction.machines && (await listMachines(run, destruction.machines.list));
-  const asked = all.filter(({ name }) => !skipped.includes(name));
-  const answered = await identifyHosts(run, destruction, asked);
+  const answered = await identifyHosts(run, destruction, hostsOf(run.cluster, skipped));
   const hosts = answered.filter(({ isInCluster }) => isInCluster);
   if (machines?.length === 0 && hosts.length > 0) {
     throw new CommandError(
@@ -48,7 +48,10 @@ export async function takeInventory(
   const isEmpty = (machines ?? hosts).length === 0;
   const withoutData = new Set(answered.flatMap(({ address, hasData }) => (hasData ? [] : address)));
   const mayHaveData = !isEmpty && all.some(({ role, address }) => role === 'master' && !withoutData.has(address));
-  return { hosts, machines, isEmpty, mayHaveData };
+  const masters = hosts.filter(({ role, hasData }) => role === 'master' && hasData);
+  const isStopped =
+    masters.length > 0 && masters.every(({ isBeingDestroyed, api }) => isBeingDestroyed && api === undefined);
+  return { hosts, machines, isEmpty, needsBackup: mayHaveData && !isStopped };
 }
 
 async function listMachines({ log }: ApplyRun, command: CommandLine): Promise<readonly string[]> {
@@ -62,7 +65,7 @@ async function listMachines({ log }: ApplyRun, command: CommandLine): Promise<re
 export function describeInventory(
   { cluster, log }: ApplyRun,
   { hosts, machines, isEmpty }: Inventory,
-  skipped: readonly string[],
+  skipped: readonly ClusterHost[],
 ): string {
   const { name, deployed, wanted, lockPath } = cluster;
   const record = deployed ?? wanted;
@@ -79,11 +82,13 @@ export function describeInventory(
     [`- ${cluster.folder}`, 'the journals, which are renamed'],
   ];
   const staying = [
-    "the backups in ~/.kvorum and off the hosts, and the program's secrets",
+    "the backups in ~/.kvorum, and the program's secrets",
+    'off-cluster backups, until a new cluster with the same storage prunes them',
     ...(machines === undefined
       ? [
-          'on the hosts: scheduled backups, persistent volumes, packages and users',
-          ...skipped.map((host) => `everything on ${host}: reinstall it before it runs again`),
+          'persistent volumes, packages and users on the hosts',
+          'scheduled backups on the masters, which move to a subfolder destroyed-DATE',
+          ...skipped.map((host) => `everything on ${host.name}: reinstall it before it runs again`),
         ]
       : ['pools, networks, the disks of retired masters, and lost hypervisors']),
     ...unknownNodes.map((node) => `the node ${node}, which is in neither the program nor the lock`),

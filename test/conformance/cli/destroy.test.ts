@@ -25,7 +25,7 @@ case $1 in
   *) exit 64 ;;
 esac`;
 const KUBECTL = `#!/bin/bash
-case $* in */services/kubernetes) cat api ;; *' nodes --output=name') cat nodes ;; *) exit 64 ;; esac`;
+case $* in */services/kubernetes) cat api ;; */kube-system) cat namespace ;; *' nodes --output=name') cat nodes ;; *) exit 64 ;; esac`;
 
 describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sops'] }, () => {
   const secrets = newFolder();
@@ -153,6 +153,19 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     await expectRejected(destroy, 'as the node w7', "but not this cluster's CA", '7 laptop replace-master');
   });
 
+  test('without an etcd member, takes the identity from the API', async () => {
+    remove('m1', 'var/lib/etcd');
+    put('m1', 'namespace', `{"uid":"${THEIRS}"}`);
+    await expectRejected(destroy, `its identity is ${THEIRS}`);
+  });
+
+  test('needs no second backup of a cluster that it has stopped', async () => {
+    for (const host of NAMES) put(host, 'var/lib/kvorum/destroying');
+    expect((await destroy('--dry-run')).out).toContain('Take a last backup');
+    for (const host of NAMES) remove(host, 'api');
+    expect([(await destroy()).code, toy.ran(), members()]).toEqual([0, [], []]);
+  });
+
   test('checks the hosts again after the backup', async () => {
     toy.on('back-up', `echo '{"uid":"theirs"}' > ${on('w1', 'api')}`);
     await expectRejected(destroy, 'not the cluster of these masters');
@@ -166,7 +179,7 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
       'No route to host. To leave it as it is, add --skip-host m3',
     );
     await expectRejected(() => destroy('--yes --skip-host m3'), '--skip-host m3 --without-backup');
-    expect((await destroy('--skip-host m3 --skip-host w1 --without-backup')).code).toBe(0);
+    expect((await destroy('--skip-host m3 --skip-host 192.0.2.9 --without-backup')).code).toBe(0);
     expect(members()).toEqual(['w1']);
   });
 

@@ -130,7 +130,7 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
     const worker = lab.host('worker-0');
     await worker.exec(`set -e; mkdir -p /srv/volume /var/lib/kubelet/pods/1/volumes/local; echo precious > /srv/volume/data
       mount --bind /srv/volume /var/lib/kubelet/pods/1/volumes/local; iptables -A INPUT -s 192.0.2.1 -j DROP`);
-    const listScheduled = () => lab.execOn(NODES, 'ls /var/backups/etcd 2> /dev/null || true');
+    const listScheduled = () => lab.execOn(NODES, "find /var/backups -name 'etcd-*Z' -printf '%f\\n' | sort");
     const [backups, scheduled] = [journey.snapshots().length, await listScheduled()];
     expect(scheduled.join()).toContain('etcd-');
 

@@ -20,6 +20,14 @@ import { recordOfProgram } from '../record/record-changes';
 import type { Task } from '../tasks/tasks';
 import { tasksOf } from '../tasks/tasks';
 
+const FILE = 'apply.creation';
+
+/** The record with which an unfinished creation began in this output folder. */
+export function readCreationRecord(folder: string): ClusterRecord | undefined {
+  const file = join(folder, FILE);
+  return existsSync(file) ? unpackRecord(readFileSync(file, 'utf8')) : undefined;
+}
+
 /**
  * The record of the program with which a creation began. A cluster keeps the settings that it was formed with, so a
  * creation that is continued after an edit is planned against that record. It is kept next to the journal, and on the
@@ -31,7 +39,7 @@ export class CreationRecord {
   private readonly file: string;
 
   public constructor(private readonly run: ApplyRun) {
-    this.file = join(run.cluster.folder, 'apply.creation');
+    this.file = join(run.cluster.folder, FILE);
   }
 
   /** The edits of the program since the cluster was formed. */
@@ -49,8 +57,7 @@ export class CreationRecord {
     const creator = tasksOf(cluster).find(({ creates }) => creates)!;
     const withData = [...states.values()].flatMap((state) => (state.type === 'held' && state.hasData ? state : []));
     if (withData.length === 0 && !journal.isDone(creator.id)) return;
-    const local = existsSync(this.file) ? readFileSync(this.file, 'utf8') : '';
-    this.began = [...(await locks.creationRecords()), local].map(unpackRecord).find(Boolean);
+    this.began = (await locks.creationRecords()).map(unpackRecord).find(Boolean) ?? readCreationRecord(cluster.folder);
     // The step repeats a `kubeadm init` that has failed, with the new settings but the old etcd data.
     const startsAgain = !creator.isManual && withData.length > 0 && withData.every((state) => state.hasFailedInit);
     // The step would install a second Pod network next to the first.
@@ -62,7 +69,7 @@ export class CreationRecord {
       ...refused.map(
         (row) =>
           `${describeChange(row)}: the cluster was created with the first value, which cannot change. ` +
-          `Revert this edit, or delete the cluster and ${cluster.folder}/apply.journal, and start again`,
+          'Revert this edit, or run `kvorum destroy` and start again',
       ),
       ...early.map(
         (row) =>

@@ -1,0 +1,55 @@
+import { ClusterApp } from 'kvorum';
+
+import { readOutput } from '../../lib/tools/apply/cluster-output';
+import { describeManualTeardown, destructionOf } from '../../lib/tools/destroy/teardowns';
+import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
+import { changedExamples } from '../changes/changed-examples';
+import type { Program } from '../cluster/changed-programs';
+import { byHand } from '../kubeadm/existing-clusters';
+import { silentStderr } from '../support/stderr';
+
+silentStderr();
+
+function outputOf(program: Program) {
+  const app = ClusterApp.forTesting();
+  program(app);
+  app.synth();
+  const output = app.kvorumOutdir;
+  const folders = { manifests: 'dist', terraform: 'cdktf.out' };
+  return readOutput(clustersBelow(output)[0]!, { folder: output, lock: `${output}/lock`, output, folders, errors: [] });
+}
+const example = (name: string) => outputOf(changedExamples(name).original);
+
+test('existing hosts lose the services of their own role, and the backup folder is known', () => {
+  const cluster = example('kubeadm-bare-metal');
+  expect(describeManualTeardown(cluster)).toBeUndefined();
+  const { hosts, machines } = destructionOf(cluster);
+  expect([hosts.backupFolders, machines]).toEqual([['/var/backups/etcd'], undefined]);
+  expect(hosts.endpointUnits).toEqual({
+    master: ['haproxy.service', 'keepalived.service'],
+    worker: ['haproxy.service'],
+  });
+});
+
+test('on libvirt, the machines go', () => {
+  expect(destructionOf(example('kubeadm-libvirt')).machines?.run.words.join(' ')).toMatch(
+    /libvirt\/apply\.sh --destroy lab$/,
+  );
+});
+
+test('for Terraform, a person destroys the workers first, and the network last', () => {
+  const stacks = describeManualTeardown(example('kubeadm-yandex'))!.match(
+    /(?<=-chdir=cdktf\.out\/stacks\/)\S+(?= destroy)/g,
+  )!;
+  expect([stacks[0], stacks.at(-1)]).toEqual([expect.stringMatching(/-workers$/), expect.stringMatching(/-network$/)]);
+});
+
+test('for Deckhouse, a person runs dhctl', () => {
+  expect(describeManualTeardown(example('deckhouse-static'))).toMatch(
+    /dhctl destroy .* --ssh-host=\d[^]*bootstrap\.sh --abort/,
+  );
+});
+
+test('a cluster that somebody else has built is not destroyed', () => {
+  expect(() => destructionOf(outputOf(byHand()))).toThrow('kvorum has not installed prod');
+});
