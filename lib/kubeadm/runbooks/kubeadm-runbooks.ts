@@ -351,7 +351,7 @@ export class KubeadmRunbooks extends Runbooks {
   public recoverQuorum(): Plan | Refusal {
     return this.ofEtcd('recover-quorum', () =>
       recoverQuorum(this._cluster, {
-        renewal: 'renew-certificates.sh renews them',
+        renewal: '$(runbook_command renew-certificates) renews them',
         fence: fence(this._cluster),
         startApi: startControlPlane(['$survivor']),
         afterwards: ONE_MASTER_NOW,

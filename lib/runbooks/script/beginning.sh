@@ -1,6 +1,6 @@
 # The lines with which every script begins.
 #
-# Locks track prepare-hypervisor.sh, which includes `requirements` and `help`: any edit inside them becomes a task in users' plans.
+# Locks track prepare-hypervisor.sh, which includes `requirements`: any edit inside it becomes a task in users' plans.
 
 requirements() {
   if [ "${BASH_VERSINFO[0]}${BASH_VERSINFO[1]}" -lt 44 ]; then
@@ -18,7 +18,7 @@ requirements() {
 
 # Prints the script's header comment. It comes first, so that --help contacts no host and needs only sed.
 help() {
-  # Hosts get variables by their names.
+  # Variables that are only sent to hosts look unused.
   # shellcheck disable=SC2034
   for word; do
     case $word in

@@ -95,7 +95,8 @@ export class SharedFunctions {
 }
 
 function wordsOf(code: string): readonly string[] {
-  return code.replace(/^ *#.*/gm, '').match(/\w+/g) ?? [];
+  // In a string with code for a host, a name may follow an escaped line break.
+  return code.replace(/^ *#.*|\\[nt]/gm, ' ').match(/\w+/g) ?? [];
 }
 
 /**

@@ -131,7 +131,7 @@ run_step() {
       note "$(date -u +%FT%TZ) begins $id"
       read -ra hosts_left <<< "$undone"
       : >> "$log"
-      set_progress "$(tell 'its commands are running (%s). Log: %s' "${undone# }" "$log")"
+      set_progress "$(tell 'its commands are running; see %s' "$log")"
       log_size=$(wc -c < "$log")
       # Not as the condition of an `if`: bash would continue after the first command that fails.
       set +e

@@ -142,7 +142,7 @@ describeConformance('a Deckhouse restore', platformNeeds, () => {
     await reinstall();
     expect(await restore(snapshot)).toMatchObject({
       code: 10,
-      stderr: expect.stringMatching(/another CA than the snapshot[^]*Nothing was changed/),
+      stderr: expect.stringMatching(/Nothing was changed[^]*another CA than the snapshot/),
     });
     await platform.hosts.healthy(['etcd-1']);
   });

@@ -355,17 +355,14 @@ describe('a long wait says what it waits for', () => {
   const seconds = 1_000_000;
 
   test.each([
-    [
-      'its commands are running (workstation)',
-      script([step('slow', { question, commands: [{ on: 'workstation', run: WAIT }] })]),
-    ],
+    ['its commands are running', script([step('slow', { question, commands: [{ on: 'workstation', run: WAIT }] })])],
     ['waiting for the goal: slow', script([step('slow', { question, seconds })])],
     ['checking workstation', script([step('slow', { question: `${WAIT}\necho yes` })])],
     ['reading the state of the cluster', script([step('slow', {})], { opening: WAIT })],
   ])('%s', async (after, text) => {
     const typed = { after, line: '', meanwhile: () => world.keep('home/seen', '') };
     const { code, stdout } = await world.run(text, [], typed, { KVORUM_PROGRESS_SECONDS: '1' });
-    expect([code, stdout]).toEqual([0, expect.stringContaining(` s, ${after}`)]);
+    expect([code, stdout]).toEqual([0, expect.stringContaining(` s): ${after}`)]);
   });
 
   test('but not while it waits for the operator', async () => {

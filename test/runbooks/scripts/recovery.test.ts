@@ -53,7 +53,7 @@ describe('masters that are unreachable because of their certificates', () => {
     const outcome = await world.run(script, [...args, ...TO_THE_FENCE], { after: 'Type prod', line: 'prod' });
     expect(outcome.code).toBe(10);
     expect(outcome.stderr).toMatch(
-      /a certificate on master-1 has expired.*peer\.crt\. renew-certificates\.sh renews them/,
+      /a certificate on master-1 has expired.*peer\.crt\. \.\/renew-certificates\.sh renews them/,
     );
     expect(world.changes).toEqual([]);
   });

@@ -8,7 +8,7 @@
 #
 # The exit code is 0 if that is true, and 1 otherwise.
 
-# Hosts get variables by their names.
+# Variables that are only sent to hosts look unused.
 # shellcheck disable=SC2034
 for word; do
   case $word in

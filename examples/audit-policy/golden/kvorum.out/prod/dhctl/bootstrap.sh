@@ -12,7 +12,7 @@
 #
 # The state of dhctl is kept in ~/.kvorum/dhctl/. Do not remove it before the cluster is complete: nothing else knows its machines.
 
-# Hosts get variables by their names.
+# Variables that are only sent to hosts look unused.
 # shellcheck disable=SC2034
 for word; do
   case $word in

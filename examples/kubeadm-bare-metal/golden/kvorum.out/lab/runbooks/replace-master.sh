@@ -16,7 +16,7 @@
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
 # Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
-# Hosts get variables by their names.
+# Variables that are only sent to hosts look unused.
 # shellcheck disable=SC2034
 for word; do
   case $word in
@@ -579,7 +579,7 @@ in_russian() {
     'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.') printf '%s\n' 'предупреждение: база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Чтобы сначала уменьшить её, остановите этот скрипт и запустите %s. Пока один из master-узлов потерян, вместо этого выполните «etcdctl defrag» на участниках по очереди: на это время участник перестаёт отвечать.' ;;
     '%s is in --powered-off, but it answers') printf '%s\n' '%s указан в --powered-off, но отвечает' ;;
     'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s') printf '%s\n' 'эти master-узлы, возможно, ещё работают. Исправьте подключение или убедитесь, что они выключены, и добавьте --powered-off %s' ;;
-    '      %s: after %s s, %s') printf '%s\n' '      %s: прошло %s с, %s' ;;
+    'wait  %s (%s s): %s') printf '%s\n' 'wait  %s (%s с): %s' ;;
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
     'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
@@ -593,7 +593,7 @@ in_russian() {
     'checking %s') printf '%s\n' 'проверяем %s' ;;
     '      %s: starting. Goal: %s') printf '%s\n' '      %s: начинаем. Цель: %s' ;;
     'waiting for the goal: %s') printf '%s\n' 'ждём результата: %s' ;;
-    'its commands are running (%s). Log: %s') printf '%s\n' 'выполняются команды шага (%s). Журнал: %s' ;;
+    'its commands are running; see %s') printf '%s\n' 'выполняются команды шага, см. %s' ;;
     'It failed: %s') printf '%s\n' 'Не удалось: %s' ;;
     '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
@@ -690,7 +690,7 @@ set_progress() { printf '%s\n' "$1" > "$work/progress"; }
 print_progress() {
   local detail=''
   read -r detail 2> /dev/null < "$work/progress" || true
-  if [ -n "$detail" ]; then tell '      %s: after %s s, %s' "$1" "$2" "$detail"; fi
+  if [ -n "$detail" ]; then tell 'wait  %s (%s s): %s' "$1" "$2" "$detail"; fi
 }
 # give_up CODE CAUSE: prints the step, the rollback, the cause and the next command. Then it calls the runbook's clean_up, if any.
 give_up() {
@@ -895,7 +895,7 @@ run_step() {
       note "$(date -u +%FT%TZ) begins $id"
       read -ra hosts_left <<< "$undone"
       : >> "$log"
-      set_progress "$(tell 'its commands are running (%s). Log: %s' "${undone# }" "$log")"
+      set_progress "$(tell 'its commands are running; see %s' "$log")"
       log_size=$(wc -c < "$log")
       # Not as the condition of an `if`: bash would continue after the first command that fails.
       set +e

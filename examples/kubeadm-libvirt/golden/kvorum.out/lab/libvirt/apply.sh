@@ -25,7 +25,7 @@
 # Hypervisors are reached with virsh, or with the command in KVORUM_VIRSH.
 # Exit codes: 0 done, 10 nothing was changed, 20 it failed halfway, 30 you did not confirm.
 
-# Hosts get variables by their names.
+# Variables that are only sent to hosts look unused.
 # shellcheck disable=SC2034
 for word; do
   case $word in
