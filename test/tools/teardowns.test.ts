@@ -5,6 +5,7 @@ import { describeManualTeardown, destructionOf } from '../../lib/tools/destroy/t
 import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
 import { changedExamples } from '../changes/changed-examples';
 import type { Program } from '../cluster/changed-programs';
+import { kubeadm, lab } from '../kubeadm/clusters';
 import { byHand } from '../kubeadm/existing-clusters';
 import { silentStderr } from '../support/stderr';
 
@@ -20,12 +21,12 @@ function outputOf(program: Program) {
 }
 const example = (name: string) => outputOf(changedExamples(name).original);
 
-test('existing hosts lose the services of their own role, and the backup folder is known', () => {
-  const cluster = example('kubeadm-bare-metal');
+test('existing hosts are reset, with the services of their role and the folder of their backups', () => {
+  const cluster = outputOf((app) => lab(app, kubeadm(), { namespace: 'kube-system', etcd: { backup: true } }));
   expect(describeManualTeardown(cluster)).toBeUndefined();
   const { hosts, machines } = destructionOf(cluster);
   expect([hosts.backupFolders, machines]).toEqual([['/var/backups/etcd'], undefined]);
-  expect(hosts.endpointUnits).toEqual({
+  expect(destructionOf(example('kubeadm-bare-metal')).hosts.endpointUnits).toEqual({
     master: ['haproxy.service', 'keepalived.service'],
     worker: ['haproxy.service'],
   });
