@@ -1,4 +1,4 @@
-# Lines for a master: the CA lies here, so that neither etcd nor an API server is needed. Deckhouse hosts have no kubeadm.
+# Runs on a master and signs with its CA, so it needs neither etcd nor an API server. Deckhouse hosts have no kubeadm.
 sign_kubelet() {
   umask 077
   new=/run/kvorum-kubelet
@@ -18,47 +18,47 @@ is_sign_ended() {
   status=0
   on "$1" << 'HOST' || status=$?
 if ! command -v openssl > /dev/null; then echo "no: openssl is needed to sign the new certificates and is not installed on the host" && return; fi
-# @find_ended@
-if [ -z "$ended" ]; then echo yes; else echo "no:$ended has expired"; fi
+# @find_expired@
+if [ -z "$expired" ]; then echo yes; else echo "no:$expired has expired"; fi
 HOST
   skip_if_lost "$1" "$status"
 }
 do_sign_ended() {
   on "$1" << 'HOST'
-# Only where one has expired.
+# Only on masters with an expired certificate.
 umask 077
 mkdir -p /var/lib/kvorum
 # @archive@
-# @find_ended@
+# @find_expired@
 # @sign_again@
-for file in $ended; do sign_again "$file"; done
-# What connects with a certificate has read it when it started.
+for file in $expired; do sign_again "$file"; done
+# The components read their client certificates only at startup.
 crictl ps --quiet --name "^kube-(apiserver|controller-manager|scheduler)" | xargs --no-run-if-empty --max-args=1 crictl stop --timeout=10
-# The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
+# Restarting the kubelet resets the back-off of crashing Pods.
 systemctl restart kubelet
 HOST
 }
 
-# A kubeconfig has its certificate inside.
+# Prints the certificate in a PEM file or a kubeconfig.
 certificate_in() {
   certificate_in() {
     case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) cat "$1" ;; esac
   }
 }
 
-# Sets ended to the files whose certificates have expired.
-find_ended() {
+# Sets `expired` to the files whose certificates have expired.
+find_expired() {
   # @certificate_in@
-  ended=''
+  expired=''
   for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt /etc/kubernetes/*.conf; do
     case $file in */ca.crt | */front-proxy-ca.crt) continue ;; esac
     if [ ! -e "$file" ] || [ -z "$(certificate_in "$file")" ]; then continue; fi
-    if ! certificate_in "$file" | openssl x509 -noout -checkend 0 > /dev/null; then ended="$ended $file"; fi
+    if ! certificate_in "$file" | openssl x509 -noout -checkend 0 > /dev/null; then expired="$expired $file"; fi
   done
 }
 
 sign_again() {
-  # sign_again FILE: its certificate for another year, with the same key, the same names and the same uses.
+  # sign_again FILE: renews its certificate for a year, with the same key, names and key usages.
   sign_again() {
     local file=$1 ca=/etc/kubernetes/pki/ca new=/run/kvorum-certificate text names uses
     case $file in
@@ -80,9 +80,9 @@ sign_again() {
     openssl x509 -x509toreq -in "$new/old" -signkey "$new/key" -out "$new/request" 2> /dev/null
     openssl x509 -req -days 365 -in "$new/request" -extfile "$new/uses" -set_serial "0x$(openssl rand -hex 8)" \
       -CA "$ca.crt" -CAkey "$ca.key" -out "$new/certificate" 2> /dev/null
-    # Below a CA that has expired, too, nobody would take it.
+    # Fails if the CA has expired too, because clients would reject the new certificate.
     openssl verify -CAfile "$ca.crt" "$new/certificate"
-    # The file keeps its owner and its rights.
+    # The file keeps its owner and mode.
     case $file in
       *.conf) sed -i "s#client-certificate-data: .*#client-certificate-data: $(base64 -w 0 "$new/certificate")#" "$file" ;;
       *) cat "$new/certificate" > "$file" ;;

@@ -57,11 +57,11 @@ export function renewKubelets(cluster: DeckhouseRunbookCluster): Procedure {
 
 /** Renews expired certificates on all masters at once, because etcd members cannot connect with an expired certificate. */
 function renewExpired({ masterNames }: DeckhouseRunbookCluster): Step {
-  const find_ended = BASH.lines('find_ended', { certificate_in: CERTIFICATE_IN });
+  const find_expired = BASH.lines('find_expired', { certificate_in: CERTIFICATE_IN });
   return {
     ...BASH.step('sign_ended', {
       archive: archiveTo('"/var/lib/kvorum/kubernetes-$(date +%s).tar"'),
-      find_ended,
+      find_expired,
       sign_again: SIGN_AGAIN,
     }),
     id: 'ended',

@@ -1,16 +1,16 @@
 # The API server rejects one of its flags
 is_flag_refused() {
   on "$1" << 'HOST'
-said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
-if [ "$said" = ok ]; then echo yes && return; fi
-# A run that goes on has taken it out already.
+readyz=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
+if [ "$readyz" = ok ]; then echo yes && return; fi
+# A recent copy of the manifest means that an interrupted run has already removed the flag.
 if [ -n "$(find /var/lib/kvorum/before-repair -name 'kube-apiserver.yaml-*' -mmin -60 2> /dev/null)" ]; then echo yes && return; fi
 # @refused@
 if [ -n "$flag" ]; then echo yes; else echo "no: its log shows no flag error. Last line: $last"; fi
 HOST
 }
 
-# Sets flag to what the API server refuses, and last to its last words. The newest container may only have begun.
+# Sets `flag` to the flag that the API server rejects, and `last` to its last log line. Two logs are read, because the newest may have no error yet.
 refused() {
   logs=$(find /var/log/pods -path '*_kube-apiserver-*/kube-apiserver/*.log' -size +0 -printf '%T@ %p\n' 2> /dev/null | sort -rn | head -n 2 | cut -d ' ' -f 2-)
   last=$(while read -r log; do tail -n 3 "$log"; done <<< "$logs" 2> /dev/null | cut -d ' ' -f 4- | cut -c 1-300)
@@ -24,15 +24,15 @@ refused() {
 # The API server on the master responds
 is_take_out_flag() {
   on "$1" << 'HOST'
-said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
-answer test "$said" = ok
+readyz=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
+answer test "$readyz" = ok
 HOST
 }
 do_take_out_flag() {
   on "$1" << 'HOST'
-for one in $addresses; do
-  said=$(kubectl --server="https://$one:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
-  if [ "$said" = ok ]; then
+for server in $addresses; do
+  readyz=$(kubectl --server="https://$server:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
+  if [ "$readyz" = ok ]; then
     echo "another API server answers, so fix the cause with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? @restore_manifest@" >&2
     exit 1
   fi
@@ -45,7 +45,7 @@ cp -p "$manifest" "/var/lib/kvorum/before-repair/kube-apiserver.yaml-$(date +%s)
 grep -v -E "^ *- --$flag(=|\$)" "$manifest" > /etc/kubernetes/kube-apiserver.new
 chmod 600 /etc/kubernetes/kube-apiserver.new
 mv /etc/kubernetes/kube-apiserver.new "$manifest"
-# The kubelet waits longer and longer for a Pod that fails again and again, until it is started itself.
+# Restarting the kubelet resets the back-off of crashing Pods.
 systemctl restart kubelet
 HOST
 }

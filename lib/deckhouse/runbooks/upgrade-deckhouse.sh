@@ -30,7 +30,7 @@ do_approve_release() {
   rows=$(grep '^v@release@\.' <<< "$rows" || true)
   name=$(awk '$2 == "Pending" { name = $1 } END { print name }' <<< "$rows")
   if [ -z "$name" ]; then echo 'the release channel does not have @release@ yet' && return 1; fi
-  # Some patch levels of 1.67 and 1.68 let only the platform itself change the object.
+  # In some patch releases of 1.67 and 1.68, only Deckhouse's service account may change the object.
   kube patch deckhouserelease "$name" --type=merge --patch='{"approved": true}' ||
     kube patch deckhouserelease "$name" --type=merge --patch='{"approved": true}' \
       --as=system:serviceaccount:d8-system:deckhouse --as-group=system:masters

@@ -1,4 +1,4 @@
-# The masters as dhctl is told of them. It is YAML inside of a Secret, and kubectl reads both.
+# Reads a field of dhctl's provider configuration, which is YAML inside a Secret. kubectl parses both.
 configured() {
   @kubectl@ -n kube-system get secret d8-provider-cluster-configuration -o 'jsonpath={.data.cloud-provider-cluster-configuration\.yaml}' |
     base64 -d | @kubectl@ patch --local --filename=- --type=merge --patch={} -o 'jsonpath={@path@}'
@@ -29,7 +29,7 @@ migrated_image() {
   fi
 }
 
-# Answers whether the JSON in spec has all of some values.
+# Checks that the JSON in `spec` contains all the given fields.
 has_fields() {
   for field in @fields@; do
     if [[ $spec != *"$field"[,\}]* ]]; then echo "no: the instance class does not have $field" && return; fi
@@ -107,7 +107,7 @@ converge_planned() {
   read -ra names <<< "$planned_masters"
   converge_masters "$2" "${names[@]}"
 }
-# An interruption leaves work on one master. With a --since before the old machines, every master has passed for new.
+# An interrupted run leaves at most one master unfinished. If several differ, --since was too early, and old machines counted as new.
 converge_last_master() {
   allow_differences "$planned_masters"
   if [[ $differences = *$'\n'* ]]; then
@@ -143,7 +143,7 @@ is_converged() {
   answer test -z "${differences-unknown}"
 }
 
-# The new machine is a master. Another master answers first, because an interrupted converge may have left no machine to log in to.
+# The new machine is a master. Another master is queried first, because an interrupted converge may have left no machine to log in to.
 is_come_back_by_converge() {
   joined=$(@is_master@
 )
@@ -171,12 +171,12 @@ HOST
 
 # The master has left etcd, and its node is gone
 is_leave_by_converge() {
-  left=$(on serving << 'HOST'
+  has_left=$(on serving << 'HOST'
 list=$(members)
 case $list in *", $its_name, "*) ;; *) echo yes ;; esac
 HOST
   )
-  if [ "$left" != yes ]; then echo "no: it is still an etcd member" && return; fi
+  if [ "$has_left" != yes ]; then echo "no: it is still an etcd member" && return; fi
   node=$(kube get node "$1" --ignore-not-found -o name)
   if [ -z "$node" ]; then echo yes; else echo "no: its Node object still exists"; fi
 }
@@ -186,14 +186,14 @@ is_give_up_by_converge() {
   echo "no: it is still the old machine"
 }
 
-# Does a step only while the kubelet of the lost master is silent.
+# Allows a step only while the lost master's kubelet does not report its status.
 unless_kubelet_reports() {
-  said=$(@question@
+  result=$(@question@
 )
-  if [ "$said" = yes ]; then echo yes && return; fi
+  if [ "$result" = yes ]; then echo yes && return; fi
   kubelet=$(kube get node "$dead" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
   case $kubelet in
-    "" | Unknown) echo "$said" ;;
+    "" | Unknown) echo "$result" ;;
     *) echo "the kubelet of $dead reports. If that is the old machine, take its power away" >&2 && return 1 ;;
   esac
 }

@@ -6,13 +6,13 @@ is_pause_converger() {
   echo yes
 }
 do_pause_converger() {
-  known=$(kube get moduleconfig terraform-manager --ignore-not-found -o name)
-  if [ -z "$known" ]; then
+  existing=$(kube get moduleconfig terraform-manager --ignore-not-found -o name)
+  if [ -z "$existing" ]; then
     kube create --filename=- << 'OBJECT'
 {"apiVersion":"deckhouse.io/v1alpha1","kind":"ModuleConfig","metadata":{"name":"terraform-manager"},"spec":{"version":1,"settings":{}}}
 OBJECT
   fi
-  # The annotation tells the last step that it was on, and which kind of runbook may enable it again.
+  # The annotation records that automatic converge was enabled, and which kind of runbook may enable it again.
   kube patch moduleconfig terraform-manager --type=merge \
     --patch='{"metadata":{"annotations":{"kvorum.io/converger":"@mark@"}},"spec":{"version":1,"settings":{"autoConvergerEnabled":false}}}'
 }
@@ -21,24 +21,24 @@ read_mark() {
   mark=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.metadata.annotations.kvorum\.io/converger}')
 }
 
-# A change takes over the pause of a repair, which could otherwise finish first.
+# If a repair has paused automatic converge, a change takes the pause over. Otherwise the repair could end it too early.
 take_over_pause() {
   # @read_mark@
   if [ "$mark" = paused ]; then echo 'no: a repair would enable it again' && return; fi
 }
 
-# After a repair, it would complete a stopped change without the checks of that runbook.
+# A repair must not enable automatic converge during an interrupted change: it would complete the change without the runbook's checks.
 unless_changing() {
   if [ "$mark" = changing ]; then echo 'yes: not yet, because a change of masters was stopped. Run that runbook again' && return; fi
 }
 
-# Answers yes where no task is left. Each is a kind of step and its host.
+# Skips the step if all tasks are done. A task is `STEP_KIND:HOST`.
 unless_converged() {
-  is_left=''
+  has_open_task=''
   for task in @tasks@; do
-    if [ "$(ask "${task%%:*}" "${task#*:}")" != yes ]; then is_left=yes && break; fi
+    if [ "$(ask "${task%%:*}" "${task#*:}")" != yes ]; then has_open_task=yes && break; fi
   done
-  if [ -z "$is_left" ]; then echo 'yes: dhctl has nothing left to do' && return; fi
+  if [ -z "$has_open_task" ]; then echo 'yes: dhctl has nothing left to do' && return; fi
 }
 
 # Automatic converge is enabled again

@@ -1,4 +1,4 @@
-# Finds out where the lost member was. Once its machine is deleted, the API has no node that would tell it, and only etcd knows.
+# Finds the lost member's address in etcd, because its Node is deleted with its machine.
 find_lost() {
   new_address=$(address_of "$dead" || true)
   dead_address=$(on serving << 'HOST' || true

@@ -1,4 +1,4 @@
-# Names the file that holds the state of dhctl during a restore. Only the API can fill it.
+# Sets the path at which dhctl's state is saved during a restore. Saving it needs a working API.
 find_state() {
   dhctl_state=$backups/dhctl-$identity.yaml
   if [ -z "$api" ] && [ "$which_state" = new ] && ! compgen -G "$dhctl_state*" > /dev/null; then
@@ -15,7 +15,7 @@ HOST
   )
   if [ "$swapped" = yes ]; then echo yes && return; fi
   if [ ! -e "$dhctl_state" ]; then echo no && return; fi
-  # A run that was given up days ago has left old machines. Newer ones cannot be found without an API.
+  # A file from an abandoned run may list old machines. Without an API, it cannot be refreshed.
   recent=$(find "$dhctl_state" -mmin -60)
   if [ -n "$recent" ] || [ -z "$api" ]; then echo yes; else echo "no: it is older than an hour"; fi
 }
@@ -32,20 +32,20 @@ do_keep_dhctl_state() {
 
 # The dhctl state lists the current machines
 is_put_dhctl_state_back() {
-  # A file that an earlier run has left does not count against the word of the operator.
+  # With --state old, ignore a file from an earlier run.
   if [ "$which_state" = old ]; then echo yes && return; fi
   if [ -e "$dhctl_state" ]; then echo no && return; fi
   if [ -e "$dhctl_state.done" ]; then echo yes && return; fi
-  over=$(on "$survivor" << 'HOST'
+  is_finished=$(on "$survivor" << 'HOST'
 answer test -e "$restored/over"
 HOST
   )
-  if [ "$over" = yes ]; then echo yes && return; fi
+  if [ "$is_finished" = yes ]; then echo yes && return; fi
   echo "$dhctl_state is on the machine where this runbook was started" >&2
   return 1
 }
 do_put_dhctl_state_back() {
-  # Since 1.66 Deckhouse lets nobody else change its own objects.
+  # From 1.66 on, only Deckhouse's service account may change its objects.
   kube apply --server-side --force-conflicts --filename=- \
     --as=system:serviceaccount:d8-system:deckhouse --as-group=system:masters < "$dhctl_state"
   mv "$dhctl_state" "$dhctl_state.done"

@@ -6,8 +6,8 @@ is_has_script() {
 
 # The host is unused or already joining this cluster
 is_free_host() {
-  known=$(kube get node "$node" --ignore-not-found -o name)
-  if [ -n "$known" ]; then echo yes && return; fi
+  existing=$(kube get node "$node" --ignore-not-found -o name)
+  if [ -n "$existing" ]; then echo yes && return; fi
   on "$1" << 'HOST'
 own=$(uname -n)
 if [ "${own%%.*}" != "${host%%.*}" ]; then echo "no: the hostname is $own, so the node would register under the wrong name" && return; fi
@@ -17,14 +17,14 @@ HOST
 
 # The host has run the bootstrap script and joined the cluster
 is_bootstrap_node() {
-  known=$(kube get node "$node" --ignore-not-found -o name)
-  answer test -n "$known"
+  existing=$(kube get node "$node" --ignore-not-found -o name)
+  answer test -n "$existing"
 }
 do_bootstrap_node() {
   kube -n d8-cloud-instance-manager get secret "manual-bootstrap-for-$node_group" -o 'go-template={{index .data "bootstrap.sh" | base64decode}}' > "$work/bootstrap.sh"
   send "$work/bootstrap.sh" "$1" /var/lib/kvorum/bootstrap.sh
   on "$1" << 'HOST'
-# As a unit it outlives the connection.
+# A systemd unit keeps running if the SSH connection closes.
 if ! systemctl --quiet is-active kvorum-bootstrap; then
   systemd-run --quiet --collect --unit=kvorum-bootstrap --uid=root bash /var/lib/kvorum/bootstrap.sh
 fi

@@ -1,4 +1,4 @@
-# Ends a question with yes when Deckhouse manages the machine already.
+# Skips the step if Deckhouse already manages the machine.
 unless_adopted() {
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" = Running ]; then echo yes && return; fi
@@ -10,12 +10,12 @@ is_can_be_adopted() {
   if [ "$phase" = Running ]; then echo yes && return; fi
   instance=$(kube get staticinstances -o "jsonpath={.items[?(@.status.nodeRef.name==\"$1\")].metadata.name}")
   if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is named $instance, which differs from the node name" && return; fi
-  known=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.machineID}')
-  here=$(on "$1" << 'HOST'
+  node_machine_id=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.machineID}')
+  host_machine_id=$(on "$1" << 'HOST'
 cat /etc/machine-id
 HOST
   )
-  if [ "$here" != "$known" ]; then echo "no: another machine answers at $its_address" && return; fi
+  if [ "$host_machine_id" != "$node_machine_id" ]; then echo "no: another machine answers at $its_address" && return; fi
   found=$(kube get sshcredentials "$credentials" --ignore-not-found -o name)
   if [ -z "$found" ]; then echo "no: apply the SSHCredentials $credentials" && return; fi
   ready=$(kube get node "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
@@ -24,8 +24,8 @@ HOST
   if [ -z "$provider" ]; then echo "no: the node has no providerID, so Deckhouse would not find it" && return; fi
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -n "$instance" ]; then
-    kept=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/node-uid}')
-    if [ -n "$kept" ]; then echo yes; else echo "no: a StaticInstance of its name waits for a new machine: delete that StaticInstance"; fi
+    saved_uid=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/node-uid}')
+    if [ -n "$saved_uid" ]; then echo yes; else echo "no: a StaticInstance of its name waits for a new machine: delete that StaticInstance"; fi
     return
   fi
   group=$(kube get node "$1" -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/group}')
@@ -53,7 +53,7 @@ is_group_has_selector() {
   if [ -n "$labels" ] || [ "${count:-0}" -gt 0 ]; then echo yes; else echo no; fi
 }
 do_group_has_selector() {
-  # Only where the group has neither a selector nor a count.
+  # Only if the group has neither a selector nor a count.
   group=$(kube get node "$1" -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/group}')
   selector="{\"matchLabels\":{\"node-group\":\"$group\"}}"
   kube patch nodegroup "$group" --type=merge --patch="{\"spec\":{\"staticInstances\":{\"labelSelector\":$selector}}}"
@@ -103,9 +103,9 @@ do_make_room() {
 is_is_adopted() {
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" != Running ]; then echo "no: its StaticInstance is ${phase:-new}" && return; fi
-  kept=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/node-uid}')
+  saved_uid=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/node-uid}')
   uid=$(kube get node "$1" -o 'jsonpath={.metadata.uid}')
-  if [ "$uid" != "${kept:-$uid}" ]; then echo "no: the Node object was recreated" && return; fi
+  if [ "$uid" != "${saved_uid:-$uid}" ]; then echo "no: the Node object was recreated" && return; fi
   labels=$(kube get node "$1" -o 'jsonpath={.metadata.labels}')
   case " $masters " in
     *" $1 "*) if [[ $labels != *node-role.kubernetes.io/control-plane* ]]; then echo "no: it has lost the role of a master" && return; fi ;;

@@ -1,4 +1,4 @@
-# Ends a question with yes for a host that has no StaticInstance.
+# Skips the step if the host has no StaticInstance.
 unless_managed() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -z "$instance" ]; then echo yes && return; fi
@@ -12,15 +12,15 @@ is_worker() {
   case $labels in *node-role.kubernetes.io/control-plane*) echo "no: it is a master" && return ;; esac
   instance=$(kube get staticinstances -o "jsonpath={.items[?(@.status.nodeRef.name==\"$1\")].metadata.name}")
   if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is named $instance, which differs from the node name" && return; fi
-  # One that is being emptied does not answer.
+  # A host is unreachable while Deckhouse cleans it.
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" = Cleaning ]; then echo yes && return; fi
-  known=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.machineID}')
-  here=$(on "$1" << 'HOST'
+  node_machine_id=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.machineID}')
+  host_machine_id=$(on "$1" << 'HOST'
 cat /etc/machine-id
 HOST
   )
-  if [ "$here" != "$known" ]; then echo "no: another machine answers at $its_address" && return; fi
+  if [ "$host_machine_id" != "$node_machine_id" ]; then echo "no: another machine answers at $its_address" && return; fi
   echo yes
 }
 
@@ -31,14 +31,14 @@ is_note_group() {
   after=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/group-after}')
   read -r group count <<< "$after"
   if [ -z "$count" ]; then echo no && return; fi
-  # A run that was given up may have left it, and other machines have come or gone since.
+  # The annotation may be from an abandoned run, and the group's count may have changed since.
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" != Running ]; then echo yes && return; fi
-  now=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.count}')
+  current_count=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.count}')
   answer test "$count" = "$((now - 1))"
 }
 do_note_group() {
-  # Only where the host has a StaticInstance.
+  # Only if the host has a StaticInstance.
   group=$(kube get node "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/group}')
   # The node of a lost machine may be gone.
   if [ -z "$group" ]; then group=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.labels.node-group}'); fi
@@ -58,7 +58,7 @@ is_give_back_worker() {
   answer test -z "$node"
 }
 do_give_back_worker() {
-  # Only where the host has a StaticInstance.
+  # Only if the host has a StaticInstance.
   kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
@@ -72,8 +72,8 @@ HOST
 }
 do_clean_up_worker() {
   on "$1" << 'HOST'
-# Only where the host had no StaticInstance.
-# The script of Deckhouse empties the host and boots it again.
+# Only if the host had no StaticInstance.
+# Deckhouse's cleanup script wipes the node and reboots it.
 clean=/var/lib/bashible/cleanup_static_node.sh
 if [ -e "$clean" ]; then bash "$clean" --yes-i-am-sane-and-i-understand-what-i-am-doing; fi
 HOST
@@ -85,8 +85,8 @@ is_lower_count() {
   if [ -z "$instance" ]; then echo yes && return; fi
   after=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/group-after}')
   read -r group count <<< "$after"
-  now=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.count}')
-  answer test "$now" -le "$count"
+  current_count=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.count}')
+  answer test "$current_count" -le "$count"
 }
 do_lower_count() {
   after=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/group-after}')

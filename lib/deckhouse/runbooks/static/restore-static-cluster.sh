@@ -1,12 +1,12 @@
-# Finds the masters beside the one that stays. Once everything is done, they are none of this runbook's business any more.
+# Finds the reachable masters other than the survivor. After a completed restore the list is empty, so that a second run leaves them alone.
 find_others() {
   others='' probed=()
-  over=$(on "$survivor" << 'HOST'
+  is_finished=$(on "$survivor" << 'HOST'
 answer test -e "$restored/over"
 HOST
   ) || refuse "cannot query $survivor. Choose another master to keep with --survivor"
   for host in $masters; do
-    if [ "$over" != yes ] && [ "$host" != "$survivor" ]; then probed+=("$host"); fi
+    if [ "$is_finished" != yes ] && [ "$host" != "$survivor" ]; then probed+=("$host"); fi
   done
   probe_hosts log_in "${probed[@]}"
   for host in "${probed[@]}"; do

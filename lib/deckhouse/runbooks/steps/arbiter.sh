@@ -4,7 +4,7 @@ is_become_node() {
 standing "$its_address"
 HOST
   )
-  # Its group has the label from then on.
+  # Once the host is an etcd member, its group must keep the arbiter label.
   if [ "$state" != absent ]; then echo yes && return; fi
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" != Running ]; then echo "no: its StaticInstance is ${phase:-new}" && return; fi
@@ -36,7 +36,7 @@ is_arbiter_has_room() {
   answer test "${count:-0}" -ge 1
 }
 do_arbiter_has_room() {
-  # Without a selector the group would take any machine that waits, such as a spare worker.
+  # Without a selector, the group would take any pending StaticInstance, such as a spare worker.
   selector=$(kube get nodegroup arbiter -o 'jsonpath={.spec.staticInstances.labelSelector}')
   if [ -z "$selector" ]; then
     kube label staticinstance "$dead" node-group=arbiter --overwrite

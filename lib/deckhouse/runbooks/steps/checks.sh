@@ -9,8 +9,8 @@ is_queue_empty() {
 is_deckhouse_master_works() {
   on "$1" << 'HOST'
 if ! serves "$address"; then echo "no: etcd does not answer" && return; fi
-said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
-if [ "$said" != ok ]; then echo "no: its API server is not ready" && return; fi
+readyz=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
+if [ "$readyz" != ok ]; then echo "no: its API server is not ready" && return; fi
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @manager_is_done@
@@ -25,7 +25,7 @@ manager_is_ready() {
   if [ "$manager" != True ]; then echo "no: its control-plane-manager is not ready" && return; fi
 }
 
-# From 1.77 on that Pod is ready at once. The conditions of a ControlPlaneNode do not look at the Pods before 1.78.
+# From 1.77 on, that Pod is ready immediately. Before 1.78, a ControlPlaneNode's conditions ignore the Pods, so both are checked.
 control_plane_is_done() {
   for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     ready=$(kubectl -n kube-system get pod "$pod-$host" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
@@ -44,11 +44,11 @@ control_plane_is_done() {
 
 # The arbiter works: etcd, node
 is_arbiter_works() {
-  alone=$(on "$1" << 'HOST'
+  is_serving=$(on "$1" << 'HOST'
 answer serves "$address"
 HOST
   )
-  if [ "$alone" != yes ]; then echo "no: its etcd does not answer" && return; fi
+  if [ "$is_serving" != yes ]; then echo "no: its etcd does not answer" && return; fi
   on serving << 'HOST'
 ready=$(kubectl get node "$its_name" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
@@ -58,7 +58,7 @@ HOST
 
 # Each of the other masters is healthy
 is_remaining_work() {
-  # One that was to leave, too, may have left already.
+  # Another master that is being removed may have left etcd already.
   state=''
   case " $avoid " in *" $1 "*) state=$(on serving << 'HOST'
 standing "$its_address"
@@ -67,8 +67,8 @@ HOST
   if [ "$state" = absent ]; then echo yes && return; fi
   on "$1" << 'HOST'
 if ! serves "$address"; then echo "no: etcd does not answer" && return; fi
-said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
-if [ "$said" != ok ]; then echo "no: its API server is not ready" && return; fi
+readyz=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
+if [ "$readyz" != ok ]; then echo "no: its API server is not ready" && return; fi
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @manager_is_done@
@@ -87,7 +87,7 @@ do_turn_ha_on() {
 }
 
 nodes_are_gone() {
-  # Once those that leave are gone, it may be off again.
+  # Once the removed masters' Nodes are deleted, high availability may be off again.
   nodes=$(kube get nodes "${leaving[@]}" --ignore-not-found -o name)
   if [ -z "$nodes" ]; then echo yes && return; fi
 }

@@ -1,9 +1,9 @@
 # Reads how ssh would log in to $target. Sets user, port, keys (the files that exist), and login: the flags of dhctl for user and bastion.
 ssh_login() {
-  # With -G, ssh only says how it would log in.
+  # With -G, ssh prints its configuration and does not connect.
   user=USER port=22 keys=() bastion='' proxy_command=''
   read -ra ssh_words <<< "${KVORUM_SSH:-ssh}"
-  # A script also knows the program's login.
+  # `logins` is set in scripts, but not if these lines are pasted from a document.
   if [ -n "${logins-}" ]; then login_name=$target find_login "$target" && bastion=$jump_host; fi
   if [[ -n ${is_openssh-} || ${ssh_words[0]} = ssh ]] && [ -n "$target" ]; then
     while read -r option value; do

@@ -1,5 +1,5 @@
 none_leaves() {
-  # Once those that leave have lost their role, it may be off again.
+  # Once the removed masters have lost their role, high availability may be off again.
   roles=$(kube get nodes "${leaving[@]}" -o 'jsonpath={.items[*].metadata.labels}{.metadata.labels}')
   case $roles in *node-role.kubernetes.io/control-plane*) ;; *) echo yes && return ;; esac
 }
@@ -55,9 +55,9 @@ HOST
 
 # The host is a worker
 is_join_group() {
-  now=$(kube get node "$1" -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/group}')
+  current_group=$(kube get node "$1" -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/group}')
   ready=$(kube get node "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
-  if [ "$now" != @group@ ]; then echo "no: its group is ${now:-none}" && return; fi
+  if [ "$current_group" != @group@ ]; then echo "no: its group is ${current_group:-none}" && return; fi
   if [ "$ready" = True ]; then echo yes; else echo "no: the node is not Ready"; fi
 }
 do_join_group() {

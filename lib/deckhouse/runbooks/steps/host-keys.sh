@@ -2,7 +2,7 @@
 
 keys_asked=''
 
-# confirm_host_keys HOST...: lets the operator trust the first of these hosts whose key has made its last check fail. Fails if there is none.
+# confirm_host_keys HOST...: finds the first host whose last check failed on its host key, and prompts to trust the key. Fails if there is none.
 confirm_host_keys() {
   local host errors
   for host; do

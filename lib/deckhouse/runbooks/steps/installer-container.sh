@@ -61,7 +61,7 @@ pass_key() {
     if has_key "$1" <<< "$public"; then wanted+=("$key"); elif [ -n "$bastion" ]; then others+=("$key"); fi
   done
   if [ ${#wanted[@]} -gt 0 ]; then
-    # The jump host may want one of the others.
+    # The jump host may need one of the other keys.
     for key in "${wanted[@]}" "${others[@]}"; do
       mount "$key" "/ssh/key-$((++count))" ro
       flags+=("--ssh-agent-private-keys=/ssh/key-$count")

@@ -33,7 +33,7 @@ prepare_login() {
   if [[ $bastion = *,* || -n $proxy_command ]]; then problems+=('dhctl can use only one jump host, and no ProxyCommand') && return; fi
   flags+=("${login[@]}")
   pass_key @public_key@ || pass_key '' || problems+=('no SSH key was found. Set login.keyFile in the program, or run ssh-add')
-  # Other variables of dhctl could answer its prompts.
+  # Only the SSH variables: others could confirm dhctl's prompts automatically.
   pass_variables "${!DHCTL_CLI_SSH_@}"
 }
 

@@ -1,15 +1,15 @@
 # Sets version to the running Deckhouse version, and image to its installer.
 find_image() {
-  of_deckhouse() { kube -n d8-system get deployment deckhouse -o "jsonpath={.metadata.annotations.core\.deckhouse\.io/$1}" || true; }
-  repository=@repository@ version=$(of_deckhouse version)
+  deckhouse_annotation() { kube -n d8-system get deployment deckhouse -o "jsonpath={.metadata.annotations.core\.deckhouse\.io/$1}" || true; }
+  repository=@repository@ version=$(deckhouse_annotation version)
   if [ -z "$repository" ]; then
-    edition=$(of_deckhouse edition | tr '[:upper:]' '[:lower:]')
+    edition=$(deckhouse_annotation edition | tr '[:upper:]' '[:lower:]')
     repository=registry.deckhouse.io/deckhouse/${edition:-EDITION}
   fi
   image=${KVORUM_INSTALLER_IMAGE:-$repository/install:${version:-VERSION}}
 }
 
-# Sets ssh_hosts to the addresses of the Ready masters. dhctl pairs them with the masters by their order, and loses its connection to one that leaves.
+# Sets ssh_hosts to the addresses of the Ready masters that stay. dhctl matches them to the masters by position, and must not connect through one that it deletes.
 find_ssh_hosts() {
   ssh_hosts=()
   for name in @staying@; do

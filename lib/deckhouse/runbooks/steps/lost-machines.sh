@@ -71,14 +71,14 @@ is_group_has_room() {
   answer test "${count:-0}" -ge "$(wc -w <<< "$instances")"
 }
 do_group_has_room() {
-  # Without a selector the group would take any machine that waits, such as a spare worker.
+  # Without a selector, the group would take any pending StaticInstance, such as a spare worker.
   selector=$(kube get nodegroup master -o 'jsonpath={.spec.staticInstances.labelSelector}')
   if [ -z "$selector" ]; then
     instances=$(kube get staticinstance "${managed[@]}" --ignore-not-found --output=name)
     for instance in $instances; do kube label "$instance" node-group=master --overwrite; done
     kube patch nodegroup master --type=merge --patch='{"spec":{"staticInstances":{"labelSelector":{"matchLabels":{"node-group":"master"}}}}}'
   fi
-  # As many as there are StaticInstances of masters.
+  # The count is the number of the masters' StaticInstances.
   count=$(kube get staticinstance "${managed[@]}" --ignore-not-found --output=name | wc -l)
   kube patch nodegroup master --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$count}}}"
 }

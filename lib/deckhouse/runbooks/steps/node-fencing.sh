@@ -1,4 +1,4 @@
-# Lines for a master that set fenced to the nodes whose groups have fencing. They fail if the API does not answer.
+# Runs on a master, and sets `fenced` to the nodes whose groups have fencing. Fails if the API does not answer.
 find_fenced() {
   groups=$(kubectl --request-timeout=5s get nodegroups -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.fencing.mode}{"\n"}{end}') &&
     groups=$(awk '$2 != "" && $2 != "Disabled" { printf "%s%s", comma, $1; comma = "," }' <<< "$groups") &&
@@ -7,26 +7,26 @@ find_fenced() {
     fi
 }
 
-# Lines for a master, before the last API server stops: nodes with fencing would stop with it. Nothing here may prevent a recovery.
+# Runs on a master before the last API server stops, because nodes with fencing would then halt. A failure here must not stop a recovery.
 pause() {
   pause_fencing() {
     local groups fenced='' node paused=''
     # @find_fenced@
     for node in $fenced; do
-      # A node that somebody else has paused stays theirs.
+      # If fencing is already disabled on a node, do not mark it: the runbook must not enable it later.
       case $(kubectl --request-timeout=5s get node "$node" -o 'jsonpath={.metadata.annotations}') in
         *node-manager.deckhouse.io/fencing-disable*) ;;
         *) kubectl --request-timeout=5s annotate --overwrite node "$node" node-manager.deckhouse.io/fencing-disable= kvorum.io/fencing=paused || continue ;;
       esac
       paused=yes
     done
-    # The agents on the nodes have to see it.
+    # Give the fencing agents time to see the annotation.
     if [ -n "$paused" ]; then sleep 10; fi
   }
   pause_fencing || echo 'fencing could not be paused'
 }
 
-# Lines for the master that stays, from 1.77 on: Deckhouse starts no operation on it. The label is gone with the old data.
+# From 1.77 on, this label keeps Deckhouse from starting operations on the survivor. The restore removes it with the old data.
 set_maintenance() {
   if [ "$host" = "$survivor" ]; then
     kubectl --request-timeout=5s -n kube-system label --overwrite controlplanenode "$host" control-plane-manager.deckhouse.io/maintenance= \

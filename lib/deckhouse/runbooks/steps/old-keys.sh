@@ -30,7 +30,7 @@ elif ! grep -aqF /kube-root-ca.crt "$snapshot" || grep -aqF "$(grep -E '^.{64}$'
   is_same=yes
 else
   @tool@ snapshot restore "$snapshot" --data-dir=copy > /dev/null
-  # It listens on loopback, and only to those with a certificate.
+  # The temporary etcd listens on loopback, and requires a client certificate.
   etcd --data-dir=copy --listen-peer-urls=http://127.0.0.1:23791 --listen-client-urls=https://127.0.0.1:23790 \
     --advertise-client-urls=https://127.0.0.1:23790 --client-cert-auth --trusted-ca-file="$ETCDCTL_CACERT" \
     --cert-file=/etc/kubernetes/pki/etcd/server.crt --key-file=/etc/kubernetes/pki/etcd/server.key > log 2>&1 &
@@ -94,7 +94,7 @@ for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt /etc/kubern
   esac
   if [ -n "$(certificate_in "$file")" ]; then sign_again "$file"; fi
 done
-# The kubelet has its certificate and its key in one file. It requests a new serving certificate by itself.
+# The kubelet's client certificate and key are in one file. It requests a new serving certificate automatically.
 current=/var/lib/kubelet/pki/kubelet-client-current.pem
 if [ -e "$current" ]; then
   openssl x509 -in "$current" > "$keys/kubelet.crt"
@@ -121,6 +121,6 @@ HOST
   fi
 }
 use_new_kubeconfig() {
-  # The script goes on with it.
+  # The remaining steps use the new kubeconfig.
   if [ -e "$work/kubeconfig" ]; then cp "$HOME/.kvorum/${local_name:-$cluster}.conf" "$work/kubeconfig"; fi
 }

@@ -6,11 +6,11 @@ not_arbiter() {
 is_fence_static_masters() {
   on "$1" << 'HOST'
 if runs_etcd || systemctl --quiet is-active kubelet; then echo no && return; fi
-# Deckhouse may have emptied it since.
+# Deckhouse may have cleaned the host in the meantime.
 if [ ! -e /var/lib/bashible ]; then echo yes && return; fi
 if [ ! -e /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf ]; then echo no && return; fi
-left=$(crictl ps --quiet)
-answer test -z "$left"
+containers=$(crictl ps --quiet)
+answer test -z "$containers"
 HOST
 }
 do_fence_static_masters() {
@@ -24,7 +24,7 @@ systemctl daemon-reload
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done
-# Containers run on without a kubelet. One of them may lead Deckhouse.
+# Containers keep running without a kubelet, and one of them may be the Deckhouse leader.
 crictl ps --quiet | xargs --no-run-if-empty --max-args=1 --max-procs=20 crictl stop --timeout=10
 HOST
 }
@@ -32,7 +32,7 @@ HOST
 # The API servers are running
 is_start_static_api() {
   on "$1" << 'HOST'
-said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
-answer test "$said" = ok
+readyz=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
+answer test "$readyz" = ok
 HOST
 }

@@ -12,7 +12,7 @@ do_keep_reserve() {
     -o 'jsonpath={range .items[*]}{.metadata.name} {.status.currentStatus.phase}{"\n"}{end}' |
     awk -v own="$1" '$1 != own && ($2 == "" || $2 == "Pending") { print $1 }'
   )
-  for one in $reserve; do kube label staticinstance "$one" node.deckhouse.io/allow-bootstrap=false kvorum/in-reserve= --overwrite; done
+  for instance in $reserve; do kube label staticinstance "$instance" node.deckhouse.io/allow-bootstrap=false kvorum/in-reserve= --overwrite; done
 }
 
 # Spare machines are available again

@@ -1,26 +1,26 @@
 # The host has no leftovers from a previous installation
 is_empty_host() {
-  left=$(on "$1" << 'HOST'
+  leftovers=$(on "$1" << 'HOST'
 for path in /var/lib/etcd/member /var/lib/bashible; do
   if [ -e "$path" ]; then echo "$path still exists" && return; fi
 done
 HOST
   )
-  if [ -z "$left" ]; then echo yes && return; fi
+  if [ -z "$leftovers" ]; then echo yes && return; fi
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   case $phase in Bootstrapping | Running) echo yes && return ;; esac
-  # A master that somebody has set up has no StaticInstance. While it is an etcd member, it is in use.
+  # A master that was set up by hand has no StaticInstance. It is in use as long as it is an etcd member.
   state=$(on serving << 'HOST'
 standing "$its_address"
 HOST
   )
-  if [ "$state" = absent ]; then echo "no: $left"; else echo yes; fi
+  if [ "$state" = absent ]; then echo "no: $leftovers"; else echo yes; fi
 }
 do_empty_host() {
   on "$1" << 'HOST'
 mkdir -p /var/lib/etcd-old
 if [ -e /var/lib/etcd/member ]; then mv /var/lib/etcd/member "/var/lib/etcd-old/$(date +%s)"; fi
-# The script of Deckhouse empties the host and boots it again.
+# Deckhouse's cleanup script wipes the node and reboots it.
 clean=/var/lib/bashible/cleanup_static_node.sh
 if [ -e "$clean" ]; then bash "$clean" --yes-i-am-sane-and-i-understand-what-i-am-doing; fi
 HOST
@@ -45,7 +45,7 @@ is_open_master_group() {
   answer test "${count:-0}" -ge "$(wc -w <<< "$instances")"
 }
 do_open_master_group() {
-  # As many as there are StaticInstances of masters.
+  # The count is the number of the masters' StaticInstances.
   count=$(kube get staticinstance "${managed[@]}" --ignore-not-found --output=name | wc -l)
   kube patch --local --filename=- --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$count}}}" --output=yaml < "$manifests"/*-NodeGroup-master.yaml |
     kube apply --filename=-
@@ -91,18 +91,18 @@ do_give_back_instance() {
 is_forget_instance() {
   instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
   if [ -n "$instance" ]; then echo no && return; fi
-  left=$(kube get staticinstance "${managed[@]}" --ignore-not-found -o name)
+  leftovers=$(kube get staticinstance "${managed[@]}" --ignore-not-found -o name)
   count=$(kube get nodegroup master -o 'jsonpath={.spec.staticInstances.count}')
-  answer test "${count:-0}" -le "$(wc -w <<< "$left")"
+  answer test "${count:-0}" -le "$(wc -w <<< "$leftovers")"
 }
 do_forget_instance() {
   kube delete staticinstance "$1" --ignore-not-found
-  # As many as there are StaticInstances of masters.
+  # The count is the number of the masters' StaticInstances.
   count=$(kube get staticinstance "${managed[@]}" --ignore-not-found --output=name | wc -l)
   kube patch nodegroup master --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$count}}}"
 }
 
-# The new manifests of groups and hosts are next to the script for as long as the change waits for it.
+# While a change is pending, its NodeGroup and StaticInstance manifests are in a folder next to the script.
 find_manifests() {
   manifests=${0%.sh}
   for file in @files@; do
