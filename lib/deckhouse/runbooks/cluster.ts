@@ -180,7 +180,6 @@ function buildScriptParts(
       questions: [
         ...(arbiter === undefined ? [] : [BASH.lines('end_for_arbiter', { arbiter })]),
         BASH.lines('questions', { ask_for_nodes }),
-        BASH.lines('ask_for_bashible'),
         ...(isStatic ? [BASH.lines('ask_for_reserve')] : []),
       ].join('\n'),
       verdict: `${BASH.lines('check_queue')}\n${BASH.lines('check_bashible')}`,

@@ -1,4 +1,4 @@
-# Whether the scheduled backups work. It runs on one master, with the questions about the cluster's objects.
+# Checks the scheduled backups. It runs on one master, with the other cluster-wide checks.
 
 schedule() {
   # matches_field VALUE FIELD MINIMUM: whether a field of a cron schedule, with numbers for names, includes the value.
@@ -75,16 +75,16 @@ scheduled_backups() {
   }
   # shellcheck disable=SC2071 # the times are strings
   check_cron_job() {
-    local template jobs owner job created result ended failed=0 failed_job now until
+    local template jobs owner job created result finished failed=0 failed_job now until
     template='{{range .items}}{{with .metadata.ownerReferences}}{{(index . 0).name}}{{else}}-{{end}} {{.metadata.name}} {{.metadata.creationTimestamp}}'
     template+='{{range .status.conditions}}{{if and (eq .status "True") (eq .type "Complete" "Failed")}} {{.type}} {{.lastTransitionTime}}{{end}}{{end}}{{"\n"}}{{end}}'
     jobs=$(own -n "$namespace" get jobs -o "go-template=$template") || return
     now=$(date +%s) && until=$now
-    while read -r owner job created result ended; do
+    while read -r owner job created result finished; do
       if [[ $owner != "$name" || $created < $restored ]]; then continue; fi
       case $result in
-        Complete) if [[ $ended > $succeeded ]]; then succeeded=$ended; fi ;;
-        Failed) if [[ $ended > $failed ]]; then failed=$ended failed_job=$job; fi ;;
+        Complete) if [[ $finished > $succeeded ]]; then succeeded=$finished; fi ;;
+        Failed) if [[ $finished > $failed ]]; then failed=$finished failed_job=$job; fi ;;
         *)
           # A run in progress is not missed, and neither are those that it delays.
           created=$(date -d "$created" +%s)

@@ -1,6 +1,6 @@
-# What clients do, tried from the hosts. Nothing is stored in the cluster: reviews, token requests and dry runs are not.
+# Typical client requests, sent from the hosts. Access reviews, token requests and dry runs store nothing in the cluster.
 
-# Through the API server of the host, and through each endpoint. curl sends many requests in the time that kubectl takes to start.
+# Requests go to the host's API server and to each endpoint. curl sends many in the time that kubectl takes to start.
 clients() {
   server=https://$address:6443 public='@public_url@'
   # Writes the credentials of admin.conf as the curl configurations `anonymous` and `admin`, and sets `endpoint`.
@@ -22,22 +22,22 @@ clients() {
       if [ "$option" = cacert ]; then echo "cacert = $value" >> "$private/anonymous"; else echo "$option = $value" >> "$private/admin"; fi
     done < "$KUBECONFIG"
   }
-  # request WORD USER URL [OPTION...]: adds a request to the batch.
+  # request KEY USER URL [OPTION...]: adds a request to the batch.
   request() {
     batch+=(--next --config "$private/anonymous" --config "$private/$2" --output "$private/$1.json" --write-out "%{stderr}$1 %{http_code}\\n" "${@:4}" "$3")
   }
   post() { request "$1" admin "$2" --header 'Content-Type: application/json' --data "$3" "${@:4}"; }
-  # send: prints the word of each request, and `ok` or the error. Both lines go to standard error, where curl's own error comes first.
+  # send: prints the key of each request, and `ok` or the error. Both lines go to standard error, where curl's own error comes first.
   send() {
-    local word code error='' body
-    while read -r word code; do
-      if [ "$word" = curl: ]; then error=${code#(*) } && continue; fi
+    local key code error='' body
+    while read -r key code; do
+      if [ "$key" = curl: ]; then error=${code#(*) } && continue; fi
       if [[ $code != [0-9][0-9][0-9] ]]; then continue; fi
       body=''
-      if [ -z "$error" ]; then IFS= read -r -d '' body < "$private/$word.json"; fi
+      if [ -z "$error" ]; then IFS= read -r -d '' body < "$private/$key.json"; fi
       if [[ $code = 2* && $body =~ \"allowed\":false ]]; then
         error='Forbidden: admin.conf has no administrator rights'
-      elif [[ $word = discovery && $body =~ \"freshness\":\"Stale ]]; then
+      elif [[ $key = discovery && $body =~ \"freshness\":\"Stale ]]; then
         error=$(grep -oE '"metadata":\{"name":"[^"]*|\{"version":"[^"]*|"freshness":"Stale' <<< "$body" |
           awk -F '"' '$2 == "metadata" { group = $NF } $2 == "version" { version = $NF } $2 == "freshness" { print "unavailable APIs: " group "/" version ": stale"; exit }')
       elif [[ $code != 2* && -z $error ]]; then
@@ -45,7 +45,7 @@ clients() {
         error=${body//$'\n'/ } && error=${error:-HTTP $code}
       fi
       error=${error/Operation timed out/timeout} && error=${error/Connection timed out/timeout}
-      printf '%s %.400s\n' "$word" "${error:-ok}"
+      printf '%s %.400s\n' "$key" "${error:-ok}"
       error=''
     done < <(curl "${batch[@]:1}" "$@" 2>&1)
   }
@@ -54,7 +54,7 @@ clients() {
   }
   # The Secret is decrypted, but only its metadata is sent.
   ask_for_metadata() { request "$1" admin "$server/api/v1/$2" --header "Accept: application/json;as=$3;g=meta.k8s.io;v=v1"; }
-  # The token is that of a service account without rights, and expires in ten minutes. It is in no argument.
+  # The token has no rights and expires in ten minutes. It is passed in a file, to keep it out of the process list.
   try_endpoints() {
     local batch=()
     ask_for_rights through-endpoint "$endpoint"
@@ -97,7 +97,7 @@ clients() {
     try_requests
     wait
   }
-  if [[ $unwell != *kube-apiserver* ]]; then
+  if [[ $unhealthy != *kube-apiserver* ]]; then
     in_background try_as_clients
   else
     echo "failing-checks $(kubectl --server="$server" --request-timeout=8s get --raw '/readyz?verbose' 2>&1 | grep -oE '\[-\][^ ]+' | cut -c 4- | head -n 5 | xargs)"
@@ -113,8 +113,8 @@ failing_requests() {
     printf -v recent '%(%FT%T)T' $((now - 40))
     printf -v earlier '%(%FT%T)T' $((now - 150))
     find /var/log/pods/kube-{system,flannel}_* -name '*.log' -mmin -1 -exec tail -v -n 200 {} + | awk -v recent="$recent" -v earlier="$earlier" '
-      function count(word) {
-        if ($1 > recent) { new[word]++; last[word] = $0 } else if ($1 > earlier) old[word]++
+      function count(key) {
+        if ($1 > recent) { new[key]++; last[key] = $0 } else if ($1 > earlier) old[key]++
       }
       /^==> / { depth = split($2, folders, "/"); program = folders[depth - 1]; sub(/kube-flannel/, "flannel", program); next }
       program ~ /^kube-(controller-manager|scheduler)$/ {
@@ -125,12 +125,12 @@ failing_requests() {
       program == "kube-apiserver" && /unexpected ListAndWatch error/ { count("unreadable") }
       program ~ /^(kube-proxy|coredns|flannel)$/ && /Failed to watch/ { count("cannot-watch-" program) }
       END {
-        for (word in new) {
-          if (word ~ /^cannot-watch/ ? !old[word] : new[word] < 2) continue
-          line = last[word]
+        for (key in new) {
+          if (key ~ /^cannot-watch/ ? !old[key] : new[key] < 2) continue
+          line = last[key]
           sub(/^.*\.go:[0-9]+\] /, "", line)
           gsub(/\\/, "", line)
-          print word, substr(line, 1, 400)
+          print key, substr(line, 1, 400)
         }
       }'
   }

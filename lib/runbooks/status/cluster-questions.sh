@@ -1,11 +1,11 @@
-# What is the same through every API server, asked on one master. Starting kubectl takes longer than a request, so each call asks for much.
+# Cluster-wide checks, which run on one master. Starting kubectl takes longer than a request, so requests are batched.
 
 requests() {
-  # try WORD COMMAND...: prints the command's output, then the word, and `ok` or the last line of the error.
+  # try KEY COMMAND...: prints the command's output, then the key, and `ok` or the last line of the error.
   try() {
     local error
     if { error=$("${@:2}" 2>&1 >&3); } 3>&1; then echo "$1 ok" && return; fi
-    # The rejection of a policy engine goes on for several lines.
+    # A policy engine's rejection spans several lines.
     error=$({ grep -E '^(Error from server|error:)' <<< "$error" || grep -v -e '^Warning: ' -e '^See ' -e '^$' <<< "$error"; } | tail -n 1)
     error=${error#error: }
     error=${error#Error from server*: }
@@ -63,23 +63,23 @@ object {{$kind}}/{{$name}}
 webhook {{$kind}} {{$name}} {{.name}} {{.failurePolicy}} {{with .clientConfig.service}}{{.namespace}}/{{.name}}{{else}}-{{end}}
 {{- end}}{{end}}{{end}}
 TEMPLATE
-  # list WORD ARGUMENT...: prints a line for each object, and then whether the list is complete.
-  list() { try "listed-$1" own get "${@:2}" -o "go-template=$template"; }
+  # list KEY ARGUMENT...: prints a line for each object, and then whether the list is complete.
+  list() { try "$1" own get "${@:2}" -o "go-template=$template"; }
   list_objects() {
     local lines services waiting
-    lines=$(list objects nodes,daemonsets,deployments,validatingwebhookconfigurations,mutatingwebhookconfigurations --all-namespaces)
+    lines=$(list listed-objects nodes,daemonsets,deployments,validatingwebhookconfigurations,mutatingwebhookconfigurations --all-namespaces)
     echo "$lines"
     services=$(awk '$1 == "webhook" && $5 == "Fail" && sub(/.*\//, "", $6) { printf ",%s", $6 }' <<< "$lines")
-    list backends endpointslices --all-namespaces --selector="kubernetes.io/service-name in (kubernetes,kube-dns,d8-kube-dns$services)"
-    # Controllers act within seconds, so a Deployment that waits in two looks has none.
+    list listed-backends endpointslices --all-namespaces --selector="kubernetes.io/service-name in (kubernetes,kube-dns,d8-kube-dns$services)"
+    # Controllers act within seconds. A Deployment that is still unobserved after five shows that its controller is stuck.
     waiting=$(grep '^waiting-deployment ' <<< "$lines") || return
-    sleep 5 && list again deployments --all-namespaces | grep -xF -e "$waiting" | sed 's/^waiting-deployment/unobserved/'
+    sleep 5 && list listed-again deployments --all-namespaces | grep -xF -e "$waiting" | sed 's/^waiting-deployment/unobserved/'
   }
   list_system_objects() {
-    local word rest name holder renewed
-    list system lease/kube-{controller-manager,scheduler} configmap/{kube-proxy,coredns,kubeadm-config,kubelet-config} service/kube-dns -n kube-system --ignore-not-found |
-      while read -r word rest; do
-        if [ "$word" != lease ]; then echo "$word $rest" && continue; fi
+    local key rest name holder renewed
+    list listed-system lease/kube-{controller-manager,scheduler} configmap/{kube-proxy,coredns,kubeadm-config,kubelet-config} service/kube-dns -n kube-system --ignore-not-found |
+      while read -r key rest; do
+        if [ "$key" != lease ]; then echo "$key $rest" && continue; fi
         read -r name holder renewed <<< "$rest"
         echo "lease-$name $(($(date +%s) - $(date -d "$renewed" +%s || echo 0))) ${holder%_*}"
       done
@@ -106,8 +106,8 @@ OBJECTS
   # @system_pods@
   in_background list_objects
   in_background list_system_objects
-  in_background list dns-pods pods -n kube-system --selector=k8s-app=kube-dns
-  in_background list pending-pods pods --all-namespaces --field-selector=status.phase=Pending --selector='k8s-app!=kube-dns'
+  in_background list listed-dns-pods pods -n kube-system --selector=k8s-app=kube-dns
+  in_background list listed-pending-pods pods --all-namespaces --field-selector=status.phase=Pending --selector='k8s-app!=kube-dns'
   in_background try others create_others
   in_background check_system_pods
   if [ -n "$is_pod_rejected" ]; then in_background try copy create_copy; fi

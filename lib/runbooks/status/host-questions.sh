@@ -1,13 +1,13 @@
-# What status.sh asks each host: each line prints a word and its value.
+# The checks that status.sh runs on each host. Each answer is a line with a key and its value.
 
 opening() {
-  # What cannot be answered is left out, and the errors that arrive are those of ssh alone.
+  # A check that fails prints nothing, so standard error has only the errors of ssh.
   set +e
   exec 2> /dev/null
-  unwell='' pending=()
-  # The Go programs below run for a moment only. With one thread and less garbage collection, they take less from a busy master.
+  pending=()
+  # The Go programs below are short-lived. One thread and less garbage collection reduce their load on a busy master.
   export GOMAXPROCS=1 GOGC=300
-  # in_background COMMAND...: its lines are printed at the end, so that they do not mix with others.
+  # in_background COMMAND...: its output is printed at the end, so that lines do not interleave.
   in_background() {
     local output
     exec {output}< <("$@")
@@ -21,30 +21,30 @@ opening() {
     done
     pending=()
   }
-  # Without the last line, the connection has closed too early.
+  # The last line shows that the connection did not close early.
   finish() {
     wait_for_background
     echo 'end yes'
   }
-  # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
-  word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
+  # escape_path PATH: escapes it for any shell. The operator pastes it after `rm -r`, where "member copy" must not become "member".
+  escape_path() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
 }
 
 identity() {
   echo 'reached yes'
   echo "clock $(date +%s)"
-  echo "root ${SUDO_USER:+sudo}"
-  echo "stranger $(stranger)"
+  echo "sudo ${SUDO_USER:+sudo}"
+  echo "wrong-host $(stranger)"
 }
 
-# Each program that is started costs its time on a host that works, so one question goes to all members at once.
+# Starting etcdctl is slow, so one call checks the health of all members.
 etcd() {
   metrics() { curl --silent --max-time 5 @credentials@ "https://$address:@port@/metrics"; }
-  # writes: how many seconds the writes of the database and of its log have taken so far, and how many there were.
+  # writes: the total duration and the count of database commits, then of WAL syncs.
   writes() { metrics | awk '/^etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(sum|count) / { printf "%s ", $2 }'; }
   health=$(etcdctl endpoint health --cluster 2>&1)
-  # serves ADDRESS: a member with an alarm still answers. A member may have another name in its URL.
-  serves() {
+  # is_member_healthy ADDRESS: an alarm does not count as unhealthy. A member whose URL has a DNS name is checked directly.
+  is_member_healthy() {
     local line=''
     if [[ $health =~ //$1:@port@(\ is\ [^$'\n']*) ]]; then line=${BASH_REMATCH[1]}; fi
     case $line in
@@ -53,8 +53,8 @@ etcd() {
       *) ETCDCTL_ENDPOINTS=https://$1:@port@ etcdctl get kvorum > /dev/null ;;
     esac
   }
-  # per_answer: how many milliseconds an answer takes. One slow answer may be chance: of five the middle one counts.
-  per_answer() {
+  # response_ms: the median of five requests, because a single slow one may be an outlier.
+  response_ms() {
     local began=$SECONDS
     for _ in 1 2 3 4 5; do
       if [ $((SECONDS - began)) -lt 5 ]; then etcdctl endpoint health 2>&1; fi
@@ -63,6 +63,15 @@ etcd() {
       / took = / { print ($NF ~ /ms$/ ? int($NF) : $NF ~ /[0-9]s$/ ? int($NF * 1000) : 0) }
     ' | sort -n | awk '{ all[NR] = $1 } END { printf "%d", all[int((NR + 1) / 2)] }'
   }
+  # The first voting member that this host cannot reach. Unplanned members have a finding of their own.
+  find_silent_member() {
+    local state url is_learner peer
+    while IFS=, read -r _ state _ url _ is_learner; do
+      peer=${url# https://} && peer=${peer%:*}
+      if [[ $state$is_learner != ' started false' || " $addresses " != *" $peer "* ]]; then continue; fi
+      if ! is_member_healthy "$peer"; then echo "silent-member $peer" && return; fi
+    done <<< "$member_list"
+  }
   list_alarms() { echo "alarms $(etcdctl alarm list | tr '\n' ' ')"; }
   # An API server creates cluster-admin and the bindings named system:*. Every installer adds others.
   look_for_objects() {
@@ -70,14 +79,14 @@ etcd() {
       awk -F / '$4 == "cluster-admin" { is_used = 1; next } NF && $4 !~ /^system:/ { has_own = 1 } END { if (is_used && !has_own) print "empty yes" }'
   }
   status='' before=''
-  # One that is slow may need a second question.
-  if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
+  # A slow member may need a second attempt.
+  if is_member_healthy "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
     if [[ $health =~ //$address:@port@\ is\ healthy[^$'\n']*took\ =\ ([0-9]+)\.[0-9]*ms ]] && [ "${BASH_REMATCH[1]}" -lt "$slow_etcd_ms" ]; then
       took=${BASH_REMATCH[1]}
     else
       # On a small host, this script's own questions can be what slows etcd.
       wait_for_background
-      took=$(per_answer)
+      took=$(response_ms)
     fi
     if [ "$took" -ge "$slow_etcd_ms" ]; then echo "slow $took"; else before=$(writes); fi
     status=$(etcdctl endpoint status -w fields)
@@ -91,11 +100,9 @@ etcd() {
     if [ -e /var/lib/kvorum/recovered ]; then echo "recovered $(< /var/lib/kvorum/recovered)"; fi
     member_list=$(etcdctl member list -w simple)
     if [ -n "$member_list" ]; then echo "member ${member_list//$'\n'/$'\n'member }"; fi
-    # It has just served a request, so its list is that of the majority.
-    members() { [ -n "$member_list" ] && echo "$member_list"; }
     in_background look_for_objects
     size=${field[DBSize]-} quota=${field[DBSizeQuota]-} used=${field[DBSizeInUse]-}
-    # Before 3.6 only the metrics tell.
+    # Before etcd 3.6, the quota is only in the metrics.
     if [ -z "$quota" ]; then quota=$(metrics | awk '$1 == "etcd_server_quota_backend_bytes" { printf "%.0f", $2 }'); fi
     if [ -n "$size" ] && [ -n "$quota" ]; then echo "size $((size / 1048576)) $((quota / 1048576))"; fi
     if [ "${size:-0}" -gt 10000000 ]; then
@@ -104,20 +111,21 @@ etcd() {
       if [ -n "$used" ] && [ $((used * 2)) -le "$size" ]; then printf '%s\n' 'unused yes' "unused-space $(unused_space "$size" "$used")"; fi
     fi
     echo "members $(sed -n 's#.*//\([^ ]*\):@port@ is .*#\1#p' <<< "$health" | tr '\n' ' ')"
-    # So many questions would take minutes.
+    # With a slow etcd, checking each member would take minutes.
     if [ "$took" -ge "$slow_etcd_ms" ]; then
-      echo 'order slow'
+      echo 'peers slow'
     else
-      echo "order $(in_order || echo unknown; echo "silent-member ${silent_member-}")"
+      find_silent_member
+      echo 'peers yes'
     fi
     in_background list_alarms
   else
     echo 'etcd silent'
-    unwell=etcd
+    unhealthy=etcd
     if (runs_etcd); then
-      # How far its data are: a member without a majority tells that, too.
+      # The Raft term and index show which member has the newest data. They are available without a quorum.
       echo "progress $(etcdctl endpoint status -w fields | awk -F ' : ' '/^"RaftTerm"/ { term = $2 } /^"RaftIndex"/ { i = $2 } END { if (i) printf "%d%012d", term, i }')"
-      # It says itself when its disk keeps it from answering.
+      # etcd logs a warning if a slow disk blocks it.
       if last_log etcd | grep -q -e 'slow fdatasync' -e 'likely from slow disk'; then echo 'slow 5000'; fi
     fi
   fi
@@ -148,10 +156,10 @@ early_hashes() {
   if [[ $address = "${addresses##* }" && ${took:-$slow_etcd_ms} -lt $slow_etcd_ms && -n ${field[Revision]-} && ${size:-0} -le 536870912 ]]; then in_background hash_own_revision; fi
 }
 
-# Whether writes are slow. One slow moment may be chance: they have to be slow twice.
-pace() {
-  # per_write BEFORE AFTER: how many milliseconds a write took between them, of the database or of its log.
-  per_write() {
+# Writes count as slow only if two measurements agree.
+write_speed() {
+  # write_ms BEFORE AFTER: the mean duration of a database commit or a WAL sync between two samples, whichever is longer.
+  write_ms() {
     awk '{
       for (i = 1; i <= 3; i += 2) {
         writes = $(i + 5) - $(i + 1)
@@ -162,30 +170,25 @@ pace() {
   }
   if [ -n "$before" ]; then
     after=$(writes)
-    wrote=$(per_write "$before" "$after")
+    wrote=$(write_ms "$before" "$after")
     if [ "$wrote" -ge "$slow_etcd_ms" ]; then
       wait_for_background
       after=$(writes)
       sleep 2
-      if [ "$(per_write "$after" "$(writes)")" -ge "$slow_etcd_ms" ]; then echo "slow $wrote"; fi
+      if [ "$(write_ms "$after" "$(writes)")" -ge "$slow_etcd_ms" ]; then echo "slow $wrote"; fi
     fi
   fi
 }
 
 # The members of an external etcd that the API server of the host uses.
 servers() {
-  echo "order $(in_order || echo unknown; echo "silent-api ${silent_api-}")"
+  echo "peers $(in_order || echo unknown; echo "silent-api ${silent_api-}")"
   flags=$(tr '\0' '\n' < "/proc/$(pgrep -o -f '^kube-apiserver ')/cmdline" || true)
   echo "servers $(sed -n 's/^--etcd-servers=//p' <<< "$flags" | tr , '\n' | sort | tr '\n' ' ')"
 }
 
-# The first place that is full or read-only. etcd writes its log in pieces of 64 MB. A disk that has failed can only be read.
+# Reports the first directory that is full or read-only. etcd needs 64 MB for each WAL file.
 disks() {
-  places=()
-  # Flags may name more places: the audit log, and the log of etcd.
-  for place in @places@ $(sed -n -e 's#^ *- --audit-log-path=\(/.*\)/[^/]*$#\1#p' -e 's#^ *- --wal-dir=##p' /etc/kubernetes/manifests/*.yaml); do
-    if [ -e "$place" ]; then places+=("$place"); fi
-  done
   check_places() {
     local i=0 sizes inodes all free mount
     mapfile -t sizes < <(df -Pk "$@" | awk 'NR > 1 { print $2, $4, $6 }')
@@ -205,16 +208,24 @@ disks() {
       elif [[ ${inodes[i]-} =~ ^[1-9][0-9]*\ [0-9]$ ]]; then
         printf '%s\n' "no-inodes $place" "no-inodes-mount $mount" && return
       elif [ "$free" -lt 1048576 ] && [ $((free * 10)) -lt "$all" ]; then
-        : "${little:=$((free / 1024)) $place}"
+        : "${low_space:=$((free / 1024)) $place}"
       fi
       i=$((i + 1))
     done
-    if [ -n "${little-}" ]; then echo "little $little"; fi
+    if [ -n "${low_space-}" ]; then echo "low-space $low_space"; fi
   }
-  check_places "${places[@]}"
+  # check_disks DIRECTORY...
+  check_disks() {
+    local place places=()
+    # Flags may name more directories: those of the audit log and of etcd's WAL.
+    for place in "$@" $(sed -n -e 's#^ *- --audit-log-path=\(/.*\)/[^/]*$#\1#p' -e 's#^ *- --wal-dir=##p' /etc/kubernetes/manifests/*.yaml); do
+      if [ -e "$place" ]; then places+=("$place"); fi
+    done
+    check_places "${places[@]}"
+  }
 }
 
-# Connects to every master on its real ports. The etcd certificate keeps etcd from logging each attempt as an intruder's.
+# Connects to the ports of every master. Without the client certificate, etcd would log each attempt as rejected.
 connections() {
   try_port() {
     local result=ok
@@ -229,10 +240,10 @@ connections() {
     echo "connects $1 $2 $result"
   }
   # One lost packet or one slow moment is not a broken network.
-  try_patiently() {
+  try_with_retries() {
     local line
     line=$(try_port "$@")
-    # The peer port of a healthy etcd now and then breaks a connection off.
+    # Even a healthy etcd sometimes resets a connection to its peer port.
     if [[ $line = *'TLS error' ]]; then line=$(try_port "$@"); fi
     if [[ $line = *'timed out' || $line = *'TLS error' ]]; then try_port "$@"; else echo "$line"; fi
   }
@@ -249,38 +260,38 @@ connections() {
     curl --fail-early "${requests[@]:1}" && are_open=yes
     for place in $addresses; do
       for port in @ports@; do
-        if [ -n "$are_open" ]; then echo "connects $place $port ok"; else try_patiently "$place" "$port" & fi
+        if [ -n "$are_open" ]; then echo "connects $place $port ok"; else try_with_retries "$place" "$port" & fi
       done
     done
     wait
   }
   in_background try_ports
-  # The lock of the runbooks is looked up, not taken: that could make a runbook stop.
+  # Only inspect the runbook lock: acquiring it could make a runbook fail.
   if [ -s /run/kvorum.lock ] && grep -q ":$(stat -c %i /run/kvorum.lock) " /proc/locks; then echo "lock $(cut -d ' ' -f 3 /run/kvorum.lock)"; fi
 }
 
-# The largest thing beside the data of etcd, in MB. Nothing below `member` may go, but for the copy that a defragmentation has left which did not end.
+# The largest removable entry in etcd's directory, in MB. In `member`, only the leftover of an interrupted defragmentation is removable.
 filled_by() {
       if [ "$place" = @data_dir@ ]; then
-        beside=("$place"/*)
-        if ! (runs_etcd); then beside+=("$place"/member/snap/db.tmp.*); fi
-        for file in "${beside[@]}"; do
+        candidates=("$place"/*)
+        if ! (runs_etcd); then candidates+=("$place"/member/snap/db.tmp.*); fi
+        for file in "${candidates[@]}"; do
           case ${file##*/} in member | lost+found) continue ;; esac
-          # With --wal-dir, the log of etcd is outside of `member`.
+          # With --wal-dir, etcd's WAL is outside `member`.
           if [ -n "$(find "$file" -maxdepth 1 -name '*.wal')" ]; then continue; fi
           # Without `member`, a folder that has one may be the only copy.
           if [ ! -e "$place/member" ] && [ -e "$file/member" ]; then continue; fi
           read -r size _ <<< "$(du -lxsm "$file")"
-          if [ "${size:-0}" -gt 1 ]; then echo "beside $size $(word "$file")"; fi
+          if [ "${size:-0}" -gt 1 ]; then echo "largest-file $size $(escape_path "$file")"; fi
         done | sort -n -k 2,2 | tail -n 1
-        if [ "$mount" = "$place" ]; then echo 'alone yes'; fi
+        if [ "$mount" = "$place" ]; then echo 'own-disk yes'; fi
       fi
 }
 
-# Kubeconfigs have certificates that end with the others. A kubelet renews its own long before the end.
+# The earliest expiry date, including the certificates in kubeconfigs. The kubelet renews its own, so that one counts only once it has expired.
 certificates() {
-  # inside FILE...: their certificates.
-  inside() {
+  # certificates_in FILE...: prints the certificates in PEM files and kubeconfigs.
+  certificates_in() {
     local file pem
     for file; do
       pem=()
@@ -288,40 +299,40 @@ certificates() {
       case $file in *.conf) sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d ;; *) printf '%s\n' "${pem[@]-}" ;; esac
     done
   }
-  # first_end: when the first of the certificates on standard input ends. One program reads all of them, because its start takes long.
-  first_end() {
+  # earliest_expiry: of the certificates on standard input. openssl starts slowly, so one call reads all of them.
+  earliest_expiry() {
     openssl crl2pkcs7 -nocrl -certfile /dev/stdin | openssl pkcs7 -print_certs -text -noout |
       sed -n 's/^ *Not After : //p' | date -f - +%s | awk 'NR == 1 || $1 < first { first = $1 } END { print first }'
   }
-  # day SECONDS
-  day() { date -u -d "@$1" '+%F %H:%M UTC'; }
+  # format_time SECONDS
+  format_time() { date -u -d "@$1" '+%F %H:%M UTC'; }
+  # check_expiry FILE...
   check_expiry() {
-    local now files=(@files@) soonest='' file end
+    local now files=("$@") earliest='' file expiry
     printf -v now '%(%s)T' -1
     if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || [ -e /etc/kubernetes/admin.conf ]; then files+=(/etc/kubernetes/{admin,controller-manager,scheduler}.conf); fi
-    if [ -n "${files[*]-}" ]; then soonest=$(inside "${files[@]}" | first_end); fi
-    if [ -n "$soonest" ]; then echo "days $(((soonest - now) / 86400))"; fi
-    if [ "${soonest:-$now}" -lt "$now" ]; then
+    if [ -n "${files[*]-}" ]; then earliest=$(certificates_in "${files[@]}" | earliest_expiry); fi
+    if [ -n "$earliest" ]; then echo "days $(((earliest - now) / 86400))"; fi
+    if [ "${earliest:-$now}" -lt "$now" ]; then
       for file in "${files[@]}"; do
-        if [ "$(inside "$file" | first_end)" = "$soonest" ]; then break; fi
+        if [ "$(certificates_in "$file" | earliest_expiry)" = "$earliest" ]; then break; fi
       done
-      echo "ended $file $(day "$soonest")"
+      echo "expired $file $(format_time "$earliest")"
     fi
     if openssl x509 -noout -checkend 0 -in /var/lib/kubelet/pki/kubelet-client-current.pem > /dev/null; then return; fi
-    end=$(inside /var/lib/kubelet/pki/kubelet-client-current.pem | first_end)
-    if [ -z "$end" ]; then
-      # A host may have no openssl. The kubelet says it, too.
-      end=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
-      if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
+    expiry=$(certificates_in /var/lib/kubelet/pki/kubelet-client-current.pem | earliest_expiry)
+    if [ -z "$expiry" ]; then
+      # Without openssl, take the date from the kubelet's log.
+      expiry=$(journalctl --unit=kubelet --lines=60 --output=cat | sed -n 's/.*client certificate.* is expired: \([0-9-]* [0-9:]*\) .*/\1 UTC/p' | tail -n 1)
+      if [ -n "$expiry" ]; then expiry=$(date -d "$expiry" +%s); fi
     fi
-    if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
+    if [ "${expiry:-$now}" -lt "$now" ]; then echo "kubelet-expired $(format_time "$expiry")"; fi
   }
-  in_background check_expiry
 }
 
 copies() {
   # @copies@
-  echo "copies$(for file in ${copies[@]+"${copies[@]}"}; do printf ' %s' "$(word "$file")"; done)"
+  echo "copies$(for file in ${copies[@]+"${copies[@]}"}; do printf ' %s' "$(escape_path "$file")"; done)"
 }
 
 # The newest backup on the host: of EtcdBackup, of a runbook, or of Deckhouse. In a cloud, /var/lib/etcd is a symbolic link.
@@ -330,9 +341,10 @@ backups() {
     \( -path '*/etcd-[0-9]*Z/manifest.json' -o -name etcd-backup.tar.gz \) -printf 'backup %Ts %p\n' | sort -n -k 2,2 | tail -n 1
 }
 
-# The programs that do not run, and what each that is not well has said last.
+# Finds the programs that are not running, and the last error of each unhealthy one.
 programs() {
-  # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
+  unhealthy=''
+  # manifest_changed PROGRAM: the Unix time of the last change, or 0 if there is no manifest.
   manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
   newest_log() {
     local log newest=''
@@ -343,8 +355,8 @@ programs() {
   }
   # last_log PROGRAM: the end of the newest log of a static Pod.
   last_log() { newest_log "$1" | xargs -r tail -n 60; }
-  # last_words PROGRAM: the last line that tells of an error. A kubelet that cannot read a manifest says so itself.
-  last_words() {
+  # last_error PROGRAM: the last error in its log, or the kubelet's error about its manifest.
+  last_error() {
     local lines='' unit=$1 since errors='\[ALERT\].*:[0-9]+\]|[Ll]ine [0-9]+|"level":"(error|fatal|panic)"|^[^ ]* std... . [EF][0-9]{4} |[Ee]rror: |^panic'
     if [ "$1" = etcd ]; then unit=@unit@; fi
     case $unit in
@@ -358,7 +370,7 @@ programs() {
           if [ -e "/etc/kubernetes/stopped/$1.yaml" ]; then printf '%s\n' 'a runbook has stopped it' "runbook-stopped-$1 yes"; else echo "/etc/kubernetes/manifests/$1.yaml is missing"; fi
           return
         fi
-        # What was said of an earlier manifest says nothing of this one.
+        # Ignore errors about an earlier version of the manifest.
         since=$(($(date +%s) - 60))
         if [ "$(manifest_changed "$1")" -gt "$since" ]; then since=$(manifest_changed "$1"); fi
         lines=$(journalctl --unit=kubelet --since="@$since" --output=cat | grep "manifests/$1.yaml")
@@ -371,7 +383,7 @@ programs() {
         -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
         -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
   }
-  # failing_units UNIT...: what systemd starts again and again is seen among the processes now and then.
+  # failing_units UNIT...: the masked, stopped and crashing ones. The process list is not enough: a crashing unit is in it at times.
   failing_units() {
     local uptime
     read -r uptime _ < /proc/uptime
@@ -388,8 +400,8 @@ programs() {
         { if ($0 == "") flush(); else of[$1] = $2 }
         END { flush() }'
   }
-  # since_begin PROGRAM: for how many seconds the host has been on, or the kubelet has had this manifest.
-  since_begin() {
+  # seconds_since_start PROGRAM: since the host booted or the manifest changed, whichever was later.
+  seconds_since_start() {
     { ps -o etimes= -p 1; echo $(($(date +%s) - $(manifest_changed "$1"))); } | sort -n | head -n 1
   }
   # look_for PROGRAM...
@@ -402,7 +414,7 @@ programs() {
     if [[ $running != *' containerd '* && " $* " = *' kubelet '* && $failing =~ \ (containerd-deckhouse|containerd)\.service ]]; then
       if [[ $failing = *' containerd-deckhouse.'* ]]; then program=containerd-deckhouse; else program=containerd; fi
       echo "runtime $program"
-      unwell="$unwell $program"
+      unhealthy="$unhealthy $program"
     fi
     for program; do
       case "$running/$failing" in
@@ -410,22 +422,25 @@ programs() {
         *" $program "*/*) continue ;;
       esac
       echo "stopped-$program yes"
-      case " $unwell " in *" $program "*) ;; *) unwell="$unwell $program" ;; esac
-      seconds=$(since_begin "$program")
+      case " $unhealthy " in *" $program "*) ;; *) unhealthy="$unhealthy $program" ;; esac
+      seconds=$(seconds_since_start "$program")
       if [ "$seconds" -ge 0 ] && [ "$seconds" -lt 60 ]; then echo "starting-$program $((seconds))"; fi
     done
     # A kubelet that runs may still be unable to reach the API.
-    if [[ " $* " = *' kubelet '* && $unwell != *kubelet* ]]; then
+    if [[ " $* " = *' kubelet '* && $unhealthy != *kubelet* ]]; then
       journalctl --unit=kubelet --since=-1min --output=cat | awk '
         function error_of(line) { sub(/^.* err="(rpc error: [^=]*=[^=]*= )?/, "", line); sub(/" pod=.*|failed to patch status .* for node [^:]*: /, "", line); gsub(/[\\"]/, "", line); return substr(line, 1, 300) }
-        /rror updating node status|nable to register node|ailed to (ensure|update) lease/ { words = error_of($0) }
+        /rror updating node status|nable to register node|ailed to (ensure|update) lease/ { error = error_of($0) }
         /CreatePodSandbox for pod failed/ && match($0, / pod="[^"]*/) { pod = substr($0, RSTART + 6, RLENGTH - 6); if (failures[pod]++) sandbox = pod " " error_of($0) }
-        END { print "words-kubelet", words; if (sandbox) print "no-sandbox", sandbox }'
+        END { print "last-error-kubelet", error; if (sandbox) print "no-sandbox", sandbox }'
       show_age kubelet
     fi
-    for program in $unwell; do
-      if [[ $failing =~ \ $program\.service\ (crashes|masked) ]]; then echo "${BASH_REMATCH[1]}-$program yes"; fi
-      echo "words-$program $(last_words "$program")"
+    for program in $unhealthy; do
+      case $failing in
+        *" $program.service crashes"*) echo "crashes-$program yes" ;;
+        *" $program.service masked"*) echo "masked-$program yes" ;;
+      esac
+      echo "last-error-$program $(last_error "$program")"
       show_age "$program"
     done
   }
@@ -453,8 +468,26 @@ bootstrap_flag() {
   fi
 }
 
-worker() {
-  look_for kubelet
-  # With a node-local endpoint, the kubelet reaches the API through haproxy.
-  if [ -n "$(failing_units haproxy.service)" ]; then printf '%s\n' 'stopped-haproxy yes' "words-haproxy $(last_words haproxy)"; fi
+master() {
+  answer_as_master() {
+    # @questions@
+    finish
+  }
+}
+
+node() {
+  # The checks that masters and workers have in common.
+  answer_as_node() {
+    # @questions@
+    return 0
+  }
+  answer_as_worker() {
+    answer_as_node
+    check_disks @places@
+    in_background check_expiry
+    look_for kubelet
+    # With a node-local endpoint, the kubelet reaches the API through haproxy.
+    if [ -n "$(failing_units haproxy.service)" ]; then printf '%s\n' 'stopped-haproxy yes' "last-error-haproxy $(last_error haproxy)"; fi
+    finish
+  }
 }

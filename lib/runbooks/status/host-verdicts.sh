@@ -1,141 +1,142 @@
 # --- what the answers of a host mean
 
-# What has its reason on the host itself is `explained`: it comes back when that is fixed.
+# The state of each master: `reachable`, `unreachable`, `unknown`, or `repairable` if it has a local problem.
+# A repairable master recovers once that problem is fixed, so it must not be replaced.
 declare -A state=()
 check_master() {
   local last=''
-  if [ -s "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
+  if [ -s "$work/ssh-$host" ]; then last=$(ssh_error "$host"); fi
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
-    found address-unknown 10 5 "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "$own_kubectl get nodes"
-  elif [ -z "${said[$host reached]-}" ]; then
-    why[$host]=${last:-$(tell 'no output from ssh')}
+    found address-unknown "$RANK_UNCHECKED" unknown "$host" 'its address is unknown. Check that kubectl points to this cluster and works: %s' "$(kubectl_command "get nodes")"
+  elif [ -z "${answers[$host reached]-}" ]; then
+    ssh_errors[$host]=${last:-$(tell 'no output from ssh')}
     if is_refused "$last"; then
-      found master-unchecked 10 5 '' '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s' "$host" "$last" "$(at "$host" true)"
+      found master-unchecked "$RANK_UNCHECKED" unknown '' '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s' "$host" "$last" "$(at "$host" true)"
     else
-      state[$host]=gone
+      state[$host]=unreachable
     fi
-  elif [ -n "${said[$host stranger]-}" ]; then
-    found wrong-host 10 5 "$host" '%s' "${said[$host stranger]}"
-  elif [ -z "${said[$host end]-}" ]; then
-    found response-truncated 10 5 '' 'the response from %s was cut off%s. Run again: %s' "$host" "${last:+: $last}" ./status.sh
+  elif [ -n "${answers[$host wrong-host]-}" ]; then
+    found wrong-host "$RANK_UNCHECKED" unknown "$host" '%s' "${answers[$host wrong-host]}"
+  elif [ -z "${answers[$host end]-}" ]; then
+    found response-truncated "$RANK_UNCHECKED" unknown '' 'the response from %s was cut off%s. Run again: %s' "$host" "${last:+: $last}" "$status_command"
   else
-    state[$host]=answers
+    state[$host]=reachable
     # Nothing on a new machine can be repaired. check_etcd advises replacing the master.
-    if [ -n "${said[$host blank]-}" ]; then return; fi
-    check_reasons
+    if [ -n "${answers[$host blank]-}" ]; then return; fi
+    check_host_basics
     check_manifest
     check_programs
 # @verdict@
   fi
 }
 
-# What can stop everything on a host, and is fixed there.
-check_reasons() {
-  local days=${said[$host days]-} copies=${said[$host copies]-} file day
+# Disk, clock, certificates and stray manifests: each can stop the whole control plane of a host.
+check_host_basics() {
+  local days=${answers[$host days]-} copies=${answers[$host copies]-} file day
   check_space
-  if [ -n "${off[$host]-}" ]; then
-    state[$host]=explained
-    if [ "${off[$host]}" -gt 0 ]; then
-      found clock-skew 30 4 "$host" 'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)" '"')"
+  if [ -n "${clock_offset[$host]-}" ]; then
+    state[$host]=repairable
+    if [ "${clock_offset[$host]}" -gt 0 ]; then
+      found clock-skew "$RANK_CLOCK" problem "$host" 'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s' "${clock_offset[$host]}" "$(at "$host" "date -s @\$($time_command)" '"')"
     else
-      found clock-skew 30 4 "$host" 'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
+      found clock-skew "$RANK_CLOCK" problem "$host" 'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s' "${clock_offset[$host]#-}" "$(at "$host" "date -s @\$($time_command)" '"')"
     fi
-    # By such a clock nobody can tell which certificates have expired.
+    # Expiry dates cannot be checked against a wrong clock.
     return
   fi
-  if [ -n "${said[$host ended]-}" ]; then
-    state[$host]=explained
-    read -r file day <<< "${said[$host ended]}"
-    found certificate-expired 40 4 "$host" '%s expired on %s. %s' "$file" "$day" "$(renewal)"
+  if [ -n "${answers[$host expired]-}" ]; then
+    state[$host]=repairable
+    read -r file day <<< "${answers[$host expired]}"
+    found certificate-expired "$RANK_EXPIRED_CERTIFICATE" problem "$host" '%s expired on %s. %s' "$file" "$day" "$(renewal)"
   elif [ -z "$days" ]; then
-    found certificates-unchecked 10 5 '' 'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s' "$host" "$(at "$host" 'ls -l @pki@')"
+    found certificates-unchecked "$RANK_UNCHECKED" unknown '' 'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s' "$host" "$(at "$host" 'ls -l @pki@')"
   elif [ "$days" -lt 30 ]; then
-    found certificate-expiring 80 4 "$host" 'a certificate expires in %s days. %s' "$days" "$(renewal)"
+    found certificate-expiring "$RANK_RUNNING_OUT" problem "$host" 'a certificate expires in %s days. %s' "$days" "$(renewal)"
   fi
   if [ -n "$copies" ]; then
-    found stray-manifest 50 4 "$host" 'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s' "$copies" "$(repair "mv $copies /root/")"
+    found stray-manifest "$RANK_STRAY_MANIFEST" problem "$host" 'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s' "$copies" "$(repair "mv $copies /root/")"
   fi
 }
 
 check_space() {
-  local place=${said[$host full]-} size file
-  if [[ -n $place${said[$host no-inodes]-}${said[$host unwritable]-} && -n ${state[$host]-} ]]; then state[$host]=explained; fi
+  local place=${answers[$host full]-} size file
+  if [[ -n $place${answers[$host no-inodes]-}${answers[$host unwritable]-} && -n ${state[$host]-} ]]; then state[$host]=repairable; fi
   if [ -n "$place" ]; then
-    if [ -n "${said[$host beside]-}" ]; then
-      read -r size file <<< "${said[$host beside]}"
-      found disk-full 20 4 "$host" 'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
-    elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
-      found disk-full 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
-    elif [ -n "${said[$host alone]-}" ]; then
-      found disk-full 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s' "$place" "$(at "$host" "df -h $place")"
+    if [ -n "${answers[$host largest-file]-}" ]; then
+      read -r size file <<< "${answers[$host largest-file]}"
+      found disk-full "$RANK_DISK" problem "$host" 'the disk of %s is full. %s MB is used by %s, which is not etcd data. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
+    elif [ -n "${answers[$host own-disk]-}" ] && [ -n "${answers[$host unused]-}" ]; then
+      found disk-full "$RANK_DISK" problem "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Compact and defragment etcd')")"
+    elif [ -n "${answers[$host own-disk]-}" ]; then
+      found disk-full "$RANK_DISK" problem "$host" 'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s' "$place" "$(at "$host" "df -h $place")"
     else
-      found disk-full 20 4 "$host" 'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s' "$place" "$(at "$host" "journalctl --vacuum-size=100M; du -xah $place") | sort -h | tail"
+      found disk-full "$RANK_DISK" problem "$host" 'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s' "$place" "$(as_command "$(at "$host" "journalctl --vacuum-size=100M; du -xah $place") | sort -h | tail")"
     fi
-  elif [ -n "${said[$host no-inodes]-}" ]; then
-    place=${said[$host no-inodes]}
-    found inodes-exhausted 20 4 "$host" 'the filesystem of %s has no free inodes. Find the directory with the most files, and remove those that are not needed: %s' "$place" "$(at "$host" "du -x --inodes ${said[$host no-inodes-mount]-$place}") | sort -n | tail"
-  elif [ -n "${said[$host unwritable]-}" ]; then
-    place=${said[$host unwritable]}
-    found filesystem-read-only 20 4 "$host" '%s is read-only. If the kernel log shows disk errors, replace the disk. Otherwise make it writable: %s' "$place" "$(at "$host" "${said[$host make-writable]-}")"
-  elif [ -n "${said[$host little]-}" ]; then
-    read -r size place <<< "${said[$host little]}"
-    found disk-low 80 4 "$host" 'only %s MB are left for %s. Check with %s' "$size" "$place" "$(at "$host" 'du -xh --max-depth=3 /var') | sort -h | tail"
-  elif [ -z "${said[$host space]-}" ]; then
-    found disk-unchecked 10 5 '' 'cannot read the free disk space on %s. Check with %s' "$host" "$(at "$host" df)"
+  elif [ -n "${answers[$host no-inodes]-}" ]; then
+    place=${answers[$host no-inodes]}
+    found inodes-exhausted "$RANK_DISK" problem "$host" 'the filesystem of %s has no free inodes. Find the directory with the most files, and remove those that are not needed: %s' "$place" "$(as_command "$(at "$host" "du -x --inodes ${answers[$host no-inodes-mount]-$place}") | sort -n | tail")"
+  elif [ -n "${answers[$host unwritable]-}" ]; then
+    place=${answers[$host unwritable]}
+    found filesystem-read-only "$RANK_DISK" problem "$host" '%s is read-only. If the kernel log shows disk errors, replace the disk. Otherwise make it writable: %s' "$place" "$(at "$host" "${answers[$host make-writable]-}")"
+  elif [ -n "${answers[$host low-space]-}" ]; then
+    read -r size place <<< "${answers[$host low-space]}"
+    found disk-low "$RANK_RUNNING_OUT" problem "$host" 'only %s MB are left for %s. Check with %s' "$size" "$place" "$(as_command "$(at "$host" 'du -xh --max-depth=3 /var') | sort -h | tail")"
+  elif [ -z "${answers[$host space]-}" ]; then
+    found disk-unchecked "$RANK_UNCHECKED" unknown '' 'cannot read the free disk space on %s. Check with %s' "$host" "$(at "$host" df)"
   fi
 }
 
-# An etcd whose manifest is broken has its data, and needs no other machine.
+# A member with a broken manifest still has its data, so the machine need not be replaced.
 check_manifest() {
-  local last=${said[$host words-etcd]-}
-  if [ "${state[$host]}" = answers ] && [ -n "${said[$host stopped-etcd]-}" ] && ! starts etcd && [[ $last = *manifests/* || $last = *flag* ]]; then
-    state[$host]=explained
-    found etcd-misconfigured 55 4 "$host" 'etcd is not running: %s. Fix its manifest or unit file: %s' "$last" "$(put_back etcd)"
+  local last=${answers[$host last-error-etcd]-}
+  if [ "${state[$host]}" = reachable ] && [ -n "${answers[$host stopped-etcd]-}" ] && ! is_starting etcd && [[ $last = *manifests/* || $last = *flag* ]]; then
+    state[$host]=repairable
+    found etcd-misconfigured "$RANK_ETCD_BLOCKED" problem "$host" 'etcd is not running: %s. Fix its manifest or unit file: %s' "$last" "$(put_back etcd)"
   fi
 }
 
-# The programs that serve nobody else, and those that do not depend on etcd.
+# All programs except etcd and the API server, whose diagnosis depends on the other masters.
 check_programs() {
   local program
-  if [ -n "${said[$host programs]-}" ]; then found processes-unchecked 10 5 '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
-  if [ -n "${said[$host kubelet-ended]-}" ]; then
-    if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
-    found kubelet-certificate-expired 45 4 "$host" 'its kubelet certificate expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
-  elif [ -n "${said[$host stopped-kubelet]-}${said[$host runtime]-}" ]; then
-    state[$host]=explained
-    found kubelet-down 45 4 "$host" '%s' "$(why_no_kubelet)"
+  if [ -n "${answers[$host programs]-}" ]; then found processes-unchecked "$RANK_UNCHECKED" unknown '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
+  if [ -n "${answers[$host kubelet-expired]-}" ]; then
+    if [ -n "${answers[$host stopped-kubelet]-}" ]; then state[$host]=repairable; fi
+    found kubelet-certificate-expired "$RANK_MASTER_KUBELET" problem "$host" 'its kubelet certificate expired on %s. %s' "${answers[$host kubelet-expired]}" "$(renewal)"
+  elif [ -n "${answers[$host stopped-kubelet]-}${answers[$host runtime]-}" ]; then
+    state[$host]=repairable
+    found kubelet-down "$RANK_MASTER_KUBELET" problem "$host" '%s' "$(describe_stopped_kubelet)"
   fi
   for program in haproxy keepalived; do
-    if [ -n "${said[$host stopped-$program]-}" ]; then
-      found balancer-down 70 4 "$host" '%s is not running%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
+    if [ -n "${answers[$host stopped-$program]-}" ]; then
+      found balancer-down "$RANK_MASTER_SERVICES" problem "$host" '%s is not running%s. If its config is broken, restore the planned one: %s' "$program" "$(error_suffix "$program")" "$(repair "systemctl status $program")"
     fi
   done
-  # Without an API server on their own host they end, too.
-  if [ "${state[$host]}" = explained ] || [ "${said[$host api]-}" = silent ]; then return; fi
+  # The controller manager and the scheduler exit if the local API server is down.
+  if [ "${state[$host]}" = repairable ] || [ "${answers[$host api]-}" = silent ]; then return; fi
   for program in kube-controller-manager kube-scheduler; do
-    if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
-    if starts "$program"; then wait_for "$program" && continue; fi
-    if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* && ${said[$host quiet-$program]:-0} -lt 360 ]]; then
-      found component-lost-etcd 85 4 "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" ./status.sh
+    if [ -z "${answers[$host stopped-$program]-}" ]; then continue; fi
+    if is_starting "$program"; then report_starting "$program" && continue; fi
+    if [[ ${answers[$host last-error-$program]-} = *[Ll]eaderelection' lost'* && ${answers[$host quiet-$program]:-0} -lt 360 ]]; then
+      found component-lost-etcd "$RANK_RETRIED" problem "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" "$status_command"
       continue
     fi
     if was_killed "$program"; then continue; fi
-    found component-down 70 4 "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
+    found component-down "$RANK_MASTER_SERVICES" problem "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(error_suffix "$program")" "$(put_back "$program")"
   done
 }
 # was_killed PROGRAM: reports a program that has exited without an error, and that the kubelet has not yet restarted.
 was_killed() {
-  [[ -z ${said[$host words-$1]-}${said[$host crashes-$1]-} && ${said[$host quiet-$1]:-360} -lt 360 ]] &&
-    found component-restarting 62 4 "$host" '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s' "$1" "${said[$host quiet-$1]}" ./status.sh
+  [[ -z ${answers[$host last-error-$1]-}${answers[$host crashes-$1]-} && ${answers[$host quiet-$1]:-360} -lt 360 ]] &&
+    found component-restarting "$RANK_COMPONENT_STATE" problem "$host" '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s' "$1" "${answers[$host quiet-$1]}" "$status_command"
 }
 # Why the kubelet or the container runtime of the host does not run, and what to do.
-why_no_kubelet() {
-  local unit=${said[$host runtime]-kubelet} what
-  if [ "$unit" = kubelet ]; then what=$(tell 'the kubelet is not running%s' "$(words kubelet)"); else what=$(tell '%s is not running%s' "$unit" "$(words "$unit")"); fi
-  if [ -n "${said[$host crashes-$unit]-}" ]; then
+describe_stopped_kubelet() {
+  local unit=${answers[$host runtime]-kubelet} what
+  if [ "$unit" = kubelet ]; then what=$(tell 'the kubelet is not running%s' "$(error_suffix kubelet)"); else what=$(tell '%s is not running%s' "$unit" "$(error_suffix "$unit")"); fi
+  if [ -n "${answers[$host crashes-$unit]-}" ]; then
     tell '%s. It fails at every start, so a restart will not help. Restore its files: %s' "$what" "$(restore_host)"
-  elif [ -n "${said[$host masked-$unit]-}" ]; then
+  elif [ -n "${answers[$host masked-$unit]-}" ]; then
     tell '%s. Start it: %s' "$what" "$(at "$host" "systemctl unmask $unit; systemctl enable --now $unit")"
   else
     tell '%s. Start it: %s' "$what" "$(at "$host" "systemctl restart $unit")"
@@ -143,19 +144,19 @@ why_no_kubelet() {
 }
 
 check_api() {
-  if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != silent ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
-  if starts kube-apiserver; then wait_for kube-apiserver && return; fi
-  if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
-    found audit-policy-invalid 65 4 "$host" 'the API server rejects its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
-  elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
+  if [ "${state[$host]}" != reachable ] || [ "${answers[$host api]-}" != silent ] || [ "${answers[$host etcd]-}" = silent ]; then return; fi
+  if is_starting kube-apiserver; then report_starting kube-apiserver && return; fi
+  if [[ ${answers[$host last-error-kube-apiserver]-} = *'audit policy'* ]]; then
+    found audit-policy-invalid "$RANK_API_SERVER" problem "$host" 'the API server rejects its audit policy%s. %s' "$(error_suffix kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
+  elif [ -n "${answers[$host stopped-kube-apiserver]-}" ]; then
     if was_killed kube-apiserver; then return; fi
-    found api-server-down 65 4 "$host" 'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
+    found api-server-down "$RANK_API_SERVER" problem "$host" 'the API server is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$(error_suffix kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
-    found api-server-waiting 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(words kube-apiserver)" ./status.sh
-  elif is_young kube-apiserver || [ "${said[$host age-kube-apiserver]:-20}" -lt 20 ]; then
-    wait_for kube-apiserver
+    found api-server-waiting "$RANK_SYMPTOM" problem "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(error_suffix kube-apiserver)" "$status_command"
+  elif is_young kube-apiserver || [ "${answers[$host age-kube-apiserver]:-20}" -lt 20 ]; then
+    report_starting kube-apiserver
   else
-    found api-server-not-ready 65 4 "$host" 'the API server is not ready%s. %s' "${said[$host failing-checks]:+ (${said[$host failing-checks]})}$(words kube-apiserver)" \
+    found api-server-not-ready "$RANK_API_SERVER" problem "$host" 'the API server is not ready%s. %s' "${answers[$host failing-checks]:+ (${answers[$host failing-checks]})}$(error_suffix kube-apiserver)" \
       "$(restart_or kube-apiserver 'pkill -KILL -x kube-apiserver' "$(put_back kube-apiserver)")"
   fi
 }
@@ -163,46 +164,52 @@ check_api() {
 # Every master connects to every master. A port counts only if its own host can connect to it, which shows that a program listens there.
 declare -A blocked=()
 check_connections() {
-  local other port reason pair
-  declare -A ports=() reasons=()
+  local other port reason ports last_reason failures=()
   for host in $masters; do
-    if [ -z "${said[$host end]-}" ] || [ -n "${said[$host blank]-}" ] || awk '$1 == "connects" && $4 != "ok" { exit 1 }' "$work/$host"; then continue; fi
+    if [ -z "${answers[$host end]-}" ] || [ -n "${answers[$host blank]-}" ] || awk '$1 == "connects" && $4 != "ok" { exit 1 }' "$work/$host"; then continue; fi
     for other in $masters; do
+      ports=''
       while read -r port reason; do
         if [ "$other" = "$host" ] || ! grep -q "^connects $(address_of "$other") $port ok" "$work/$other"; then continue; fi
         # A TLS error of a host with a known problem says nothing about the network.
-        if [[ $reason = TLS* && ${state[$host]}${state[$other]} != answersanswers ]]; then continue; fi
-        ports[$host $other]+=", $port" reasons[$host $other]=$reason blocked[$host]=yes blocked[$other]=yes
+        if [[ $reason = TLS* && ${state[$host]}/${state[$other]} != reachable/reachable ]]; then continue; fi
+        ports+=", $port" last_reason=$reason blocked[$host]=yes blocked[$other]=yes
       done < <(lines_of "$host" "connects $(address_of "$other" || echo -)" | grep -v ' ok$' | sort -n || true)
+      if [ -n "$ports" ]; then failures+=("$host|$other|${ports#, } ($last_reason)"); fi
     done
   done
-  for pair in "${!ports[@]}"; do echo "$pair"; done | sort > "$work/blocked"
-  while read -r host other; do
-    found port-blocked 52 4 '' '%s cannot connect to %s on port %s (%s), although a program listens there. %s' \
-      "$host" "$other" "${ports[$host $other]#, }" "${reasons[$host $other]}" "$(unblock_or_inspect "$host" "$other")"
-  done < "$work/blocked"
+  if [ "${#failures[@]}" != 0 ]; then report_blocked_ports "${failures[@]}"; fi
+}
+# report_blocked_ports FAILURE...: one firewall rule or route breaks several connections, so they are one finding.
+report_blocked_ports() {
+  local sources targets ports summary='' involved
+  while IFS='|' read -r sources targets ports; do
+    summary+="; $(tell '%s cannot connect to %s on port %s' "$sources" "$targets" "$ports")"
+  done < <(group_failures "$@")
+  mapfile -t involved < <(hosts_by_failures "$@")
+  found port-blocked "$RANK_BLOCKED_PORT" problem '' '%s, although a program listens there. %s' "${summary#; }" "$(unblock_or_inspect "${involved[@]}")"
 }
 
-# A clock is compared with most of the others, and with that of this machine where there are only two.
-declare -A off=() why=()
+# Each clock is compared with the median. With two masters, this machine's clock breaks the tie.
+declare -A clock_offset=() ssh_errors=()
 check_clocks() {
-  local clock asked answered all usual ahead limit
-  right_time='date +%s'
+  local clock asked answered all median ahead limit
+  time_command='date +%s'
   all=$(for host in $masters; do
-    clock=${said[$host clock]-}
-    read -r asked answered <<< "${said[$host asked]-}"
+    clock=${answers[$host clock]-}
+    read -r asked answered <<< "${answers[$host asked]-}"
     if [ -n "$clock" ]; then echo "$((clock - (asked + answered) / 2)) $((answered - asked + 5)) $host"; fi
   done)
   case $(($(wc -l <<< "$all"))) in
     1) return ;;
     2) all+=$'\n0 5 -' ;;
   esac
-  read -r usual _ host <<< "$(sort -n <<< "$all" | awk '{ all[NR] = $0 } END { print all[int((NR + 1) / 2)] }')"
-  # Then it is the clock of this machine that is wrong.
-  if [ "${usual#-}" -gt 30 ]; then right_time=$(at "$host" 'date +%s'); fi
+  read -r median _ host <<< "$(sort -n <<< "$all" | awk '{ all[NR] = $0 } END { print all[int((NR + 1) / 2)] }')"
+  # This machine's clock disagrees with the median, so the repair takes the time from a master.
+  if [ "${median#-}" -gt 30 ]; then time_command=$(at "$host" 'date +%s'); fi
   while read -r ahead limit host; do
-    ahead=$((ahead - usual))
-    if [ "${ahead#-}" -gt "$limit" ]; then off[$host]=$ahead; fi
+    ahead=$((ahead - median))
+    if [ "${ahead#-}" -gt "$limit" ]; then clock_offset[$host]=$ahead; fi
   done <<< "$all"
 }
 

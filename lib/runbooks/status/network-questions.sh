@@ -31,8 +31,8 @@ dns() {
 
 # A Service chooses a backend at random, so it is asked several times. One lost packet does not count.
 services() {
-  # fetch_thrice URL OPTION...: on three connections. It fails with the first that fails.
-  fetch_thrice() {
+  # fetch_three_times URL OPTION...: on three connections. It fails with the first that fails.
+  fetch_three_times() {
     curl --silent --insecure --noproxy '*' --http1.1 --header 'Connection: close' --fail-early --connect-timeout 2 --max-time 4 "${@:2}" "$1" "$1" "$1"
   }
   ask_services() {
@@ -44,15 +44,15 @@ services() {
     printf '%s\n' "dns-address $dns_address" "dns ${failures:-ok}"
     if [ -n "$failures" ]; then return; fi
     if [[ $answers =~ ok\ ([0-9.]+) ]]; then api=${BASH_REMATCH[1]}; fi
-    if [ -n "$api" ] && ! fetch_thrice "https://$api/livez" > /dev/null && ! fetch_thrice "https://$api/livez" > /dev/null; then echo "api-service $api"; fi
+    if [ -n "$api" ] && ! fetch_three_times "https://$api/livez" > /dev/null && ! fetch_three_times "https://$api/livez" > /dev/null; then echo "api-service $api"; fi
     if loses_large_packets && loses_large_packets; then echo 'large-packets lost'; fi
     ask_from_pods
   }
-  # The request and the metrics of CoreDNS each need several packets. Where the Service has no such port, nothing connects.
+  # The padded request and CoreDNS's metrics each need several packets. A failed connection does not count: the Service may lack this port.
   loses_large_packets() {
     local padding times
     printf -v padding '%09000d' 0
-    times=$(fetch_thrice "http://$dns_address:9153/metrics" --header "Padding: $padding" --write-out '%{time_connect}\n' -o /dev/null -o /dev/null -o /dev/null)
+    times=$(fetch_three_times "http://$dns_address:9153/metrics" --header "Padding: $padding" --write-out '%{time_connect}\n' -o /dev/null -o /dev/null -o /dev/null)
     [ $? = 28 ] && [[ ${times##*$'\n'} = *[1-9]* ]]
   }
   # The packets of a Pod take another path than those of its host: the bridge, forwarding and masquerading.
@@ -61,7 +61,7 @@ services() {
     for pod in /run/netns/cni-*; do
       if [ "$tried" = 3 ] || [ -z "$(nsenter --net="$pod" ip route show default)" ]; then continue; fi
       # shellcheck disable=SC2016 # the variable is for the inner shell
-      if domain=$domain nsenter --net="$pod" bash -c "$(declare -f resolve)"'
+      if domain=${domain-} nsenter --net="$pod" bash -c "$(declare -f resolve)"'
         passes() { for _ in 1 2 3; do resolve "$0" & done | awk "!/^ok/ { exit 1 }"; }
         passes || passes' "$dns_address"; then return; fi
       tried=$((tried + 1))
@@ -73,7 +73,7 @@ services() {
 
 # Running Pods keep working on a node that could not start another one.
 new_pods() {
-  # lacks PROGRAM
+  # lacks PROGRAM: reports it as missing, with the package to reinstall.
   lacks() {
     local owner
     owner=$(dpkg --search "*bin/$1" "*/cni/$1" | head -n 1)
@@ -97,7 +97,7 @@ new_pods() {
     done
     if [ -z "$own" ]; then return; fi
     # The runtime uses the first file. Multus comes first on purpose.
-    if [[ $first != "$own" && $first != *multus* ]]; then echo "other-network $(word "$first")"; fi
+    if [[ $first != "$own" && $first != *multus* ]]; then echo "other-network $(escape_path "$first")"; fi
     for plugin in flannel bridge host-local; do
       for folder in /opt/cni/bin /usr/libexec/cni /usr/lib/cni; do
         if [ -x "$folder/$plugin" ] && [ -s "$folder/$plugin" ]; then continue 2; fi

@@ -1,23 +1,38 @@
 # --- what blocks the network
 
-# unblock HOST...: the commands that remove what drops packets on these hosts. It is asked only after a connection has failed.
+# A failed connection is written as `SOURCE|TARGET|DETAIL`.
+# group_failures FAILURE...: joins the sources that have the same target and detail, and then the targets that have the same sources.
+group_failures() { printf '%s\n' "$@" | join_field 1 | join_field 2; }
+join_field() {
+  awk -F '|' -v OFS='|' -v field="$1" '
+    { name = $field; $field = ""; if ($0 in names) name = names[$0] ", " name; else order[++count] = $0; names[$0] = name }
+    END { for (i = 1; i <= count; i++) { $0 = order[i]; $field = names[order[i]]; print } }'
+}
+# hosts_by_failures FAILURE...: their hosts. The one in the most failures comes first, because it is the likely cause.
+hosts_by_failures() {
+  printf '%s\n' "$@" | awk -F '|' '
+    { for (i = 1; i <= 2; i++) if (!failures[$i]++) order[++count] = $i }
+    END { for (i = 1; i <= count; i++) print failures[order[i]], order[i] }' | sort -s -k 1,1nr | cut -d ' ' -f 2
+}
+
+# unblock HOST...: the commands that remove what drops packets on these hosts. Rules are listed only after a connection has failed.
 unblock() {
   local one command commands=''
   for one in $(printf '%s\n' "$@" | awk '!seen[$0]++'); do
-    if [ -n "${said[$one end]-}" ] && ! grep -q '^listed-blockers ' "$work/$one"; then ask_blockers "$one"; fi
+    if [ -n "${answers[$one end]-}" ] && ! grep -q '^listed-blockers ' "$work/$one"; then ask_blockers "$one"; fi
     while read -r command; do commands+="; $(at "$one" "$command")"; done < <(lines_of "$one" blocker | sed -n 1,3p)
   done
   if [ -z "$commands" ]; then return 1; fi
-  tell 'These rules or settings drop packets. Allow the traffic in your firewall, or revert what is not intended: %s' "${commands#; }"
+  tell 'These rules or settings drop packets. Allow the traffic in your firewall, or revert what is not intended: %s' "$(as_command "${commands#; }")"
 }
 # unblock_or ADVICE HOST...: a host may have such rules on purpose, so the other advice is always given.
 unblock_or() {
   local rules
   if rules=$(unblock "${@:2}"); then tell '%s. If they are all intended: %s' "$rules" "$1"; else echo "$1"; fi
 }
-# unblock_or_inspect HOST OTHER
+# unblock_or_inspect HOST OTHER...
 unblock_or_inspect() {
-  unblock "$1" "$2" || tell 'No rule on these hosts drops packets, so check the default policy of their firewalls, and the network between them: %s' \
+  unblock "$@" || tell 'No rule on these hosts drops packets, so check the default policy of their firewalls, and the network between them: %s' \
     "$(at "$1" "iptables -S | head; ip route get $(address_of "$2" || true); ip -br link")"
 }
 # Kubernetes and the Pod networks manage their own rules. A rule without a condition is the firewall's default, and must stay.

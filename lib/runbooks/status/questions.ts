@@ -1,4 +1,4 @@
-/** The code that `status.sh` runs on hosts. Each line that it prints is a word and its value. */
+/** The code that `status.sh` runs on hosts. Each line that it prints is a key and its value. */
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
@@ -8,11 +8,11 @@ import { COPIES } from '../steps/processes';
 import backupSource from './backup-questions.sh';
 import clientQuestions from './client-questions.sh';
 import clusterSource from './cluster-questions.sh';
-import hostQuestions from './host-questions.sh';
+import hostSource from './host-questions.sh';
 import networkQuestions from './network-questions.sh';
 import sharedState from './shared-state.sh';
 
-const HOST = new BashFile(hostQuestions);
+const HOST = new BashFile(hostSource);
 const BACKUPS = new BashFile(backupSource);
 const CLIENT = new BashFile(clientQuestions);
 const CLUSTER = new BashFile(clusterSource);
@@ -27,29 +27,24 @@ const KUBERNETES_PORTS = [6443, 10250];
 /** Functions that query the cluster's DNS. */
 export const DNS_QUESTIONS = NETWORK.lines('dns');
 
-/** What every node is asked about its Pods. */
-const NODE_QUESTIONS = [
-  DNS_QUESTIONS,
-  NETWORK.lines('services'),
-  NETWORK.lines('new_pods'),
-  CLIENT.lines('failing_requests'),
-];
-
 /** The question for the objects that were changed last, for one master. */
-export const RECENT_CHANGES = [HOST.lines('opening'), CLUSTER.lines('requests'), CLUSTER.lines('recent_changes')].join(
-  '\n',
-);
+export const RECENT_CHANGES = CLUSTER.lines('recent_changes');
+
+/** The functions that several kinds of questions share. */
+export function questionFunctions({ hasEtcd, hasKubernetes, places }: RunbookCluster): string {
+  return [
+    HOST.lines('opening'),
+    ...(hasEtcd ? [HOST.lines('hash_members', { port: places.clientPort })] : []),
+    ...(hasKubernetes ? [CLUSTER.lines('requests'), SHARED_STATE.lines('digests'), DNS_QUESTIONS] : []),
+  ].join('\n');
+}
 
 /** The questions about the objects of the cluster, for one master. */
 export function clusterQuestions({ parts, hasEtcd, places }: RunbookCluster): string {
   return [
-    HOST.lines('opening'),
-    CLUSTER.lines('requests'),
     CLUSTER.lines('cluster', { system_pods: CLUSTER.lines('system_pods') }),
     ...(hasEtcd ? [backupQuestions(places.dataDir)] : []),
-    ...(parts.status.clusterQuestions === undefined
-      ? []
-      : [SHARED_STATE.lines('digests'), parts.status.clusterQuestions]),
+    ...(parts.status.clusterQuestions === undefined ? [] : [parts.status.clusterQuestions]),
     'finish',
   ].join('\n');
 }
@@ -73,64 +68,51 @@ export function etcdCredentials({ places: { ca, certificate, key } }: RunbookClu
   return `--cacert ${ca} --cert ${certificate} --key ${key}`;
 }
 
-/** The function that asks all etcd members for a hash of their data. */
-export function hashQuestions({ places }: RunbookCluster): string {
-  return HOST.lines('hash_members', { port: places.clientPort });
+/** Defines `answer_as_master`, which also serves the hosts of an external etcd, and `answer_as_worker`. */
+export function hostQuestions(cluster: RunbookCluster): string {
+  const { hasKubernetes, hasEtcd, places, parts, unit = '' } = cluster;
+  const data_dir = places.dataDir;
+  const nodeQuestions = [
+    NETWORK.lines('services'),
+    NETWORK.lines('new_pods'),
+    CLIENT.lines('failing_requests'),
+    parts.status.workerQuestions ?? '',
+  ];
+  return [
+    HOST.lines('identity'),
+    HOST.lines('programs', { unit }),
+    HOST.lines('disks', { data_dir, filled_by: hasEtcd ? HOST.lines('filled_by', { data_dir }) : '' }),
+    HOST.lines('certificates'),
+    HOST.lines('master', { questions: masterQuestions(cluster) }),
+    ...(hasKubernetes ? [HOST.lines('node', { questions: nodeQuestions.join('\n'), places: KUBERNETES_PLACES })] : []),
+  ].join('\n');
 }
 
-/** The questions for a master, or for a host of an external etcd. */
-export function masterQuestions(cluster: RunbookCluster): string {
-  const { hasKubernetes, hasEtcd, places, parts, unit = '' } = cluster;
+function masterQuestions(cluster: RunbookCluster): string {
+  const { hasKubernetes, hasEtcd, places, parts } = cluster;
   const { clientPort, peerPort, dataDir } = places;
   const credentials = etcdCredentials(cluster);
   const ports = [...(hasEtcd ? [clientPort, peerPort] : []), ...(hasKubernetes ? KUBERNETES_PORTS : [])].join(' ');
   const folders = [...(hasKubernetes ? [certificatesOf(cluster)] : []), etcdPki(cluster)];
   return [
-    HOST.lines('opening'),
-    HOST.lines('identity'),
     ...(hasKubernetes ? [CLUSTER.lines('early')] : []),
-    HOST.lines('programs', { unit }),
     HOST.lines('connections', { ports, credentials }),
     hasEtcd ? HOST.lines('etcd', { credentials, port: clientPort, unused_space: UNUSED_SPACE }) : HOST.lines('servers'),
-    ...(hasEtcd && hasKubernetes ? [hashQuestions(cluster), HOST.lines('early_hashes')] : []),
-    HOST.lines('disks', {
-      places: `${hasEtcd ? `${dataDir} ` : ''}${hasKubernetes ? KUBERNETES_PLACES : '/var/lib/ /var/log/'}`,
-      data_dir: dataDir,
-      filled_by: hasEtcd ? HOST.lines('filled_by', { data_dir: dataDir }) : '',
-    }),
-    HOST.lines('certificates', { files: folders.map((folder) => `${folder}/*.crt`).join(' ') }),
+    ...(hasEtcd && hasKubernetes ? [HOST.lines('early_hashes')] : []),
+    `check_disks ${hasEtcd ? `${dataDir} ` : ''}${hasKubernetes ? KUBERNETES_PLACES : '/var/lib/ /var/log/'}`,
+    `in_background check_expiry ${folders.map((folder) => `${folder}/*.crt`).join(' ')}`,
     ...(hasKubernetes ? [HOST.lines('copies', { copies: COPIES })] : []),
-    ...(hasEtcd ? [HOST.lines('pace'), HOST.lines('backups')] : []),
+    ...(hasEtcd ? [HOST.lines('write_speed'), HOST.lines('backups')] : []),
     ...(hasEtcd && hasKubernetes
       ? [HOST.lines('blank', { data_dir: dataDir, ca: places.ca }), HOST.lines('bootstrap_flag')]
       : []),
     parts.status.questions,
-    ...(hasKubernetes ? clientQuestionsFor(cluster) : []),
-    'finish',
+    ...(hasKubernetes
+      ? [
+          SHARED_STATE.lines('questions', { pki: certificatesOf(cluster) }),
+          'answer_as_node',
+          CLIENT.lines('clients', { public_url: parts.status.publicUrl ?? '' }),
+        ]
+      : []),
   ].join('\n');
-}
-
-function clientQuestionsFor(cluster: RunbookCluster): readonly string[] {
-  return [
-    SHARED_STATE.lines('digests'),
-    SHARED_STATE.lines('questions', { pki: certificatesOf(cluster) }),
-    ...NODE_QUESTIONS,
-    CLIENT.lines('clients', { public_url: cluster.parts.status.publicUrl ?? '' }),
-  ];
-}
-
-/** The shell function that asks a worker. */
-export function askWorker({ places, parts }: RunbookCluster): string {
-  const questions = [
-    HOST.lines('opening'),
-    HOST.lines('identity'),
-    HOST.lines('programs', { unit: '' }),
-    ...NODE_QUESTIONS,
-    HOST.lines('disks', { places: KUBERNETES_PLACES, data_dir: places.dataDir, filled_by: '' }),
-    HOST.lines('certificates', { files: '' }),
-    HOST.lines('worker'),
-    parts.status.workerQuestions ?? '',
-    'finish',
-  ];
-  return `ask_worker() {\n  ask_host "$1" << 'HOST'\n${questions.join('\n')}\nHOST\n}`;
 }

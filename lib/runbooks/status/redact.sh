@@ -1,6 +1,6 @@
 # Removes private keys, tokens, passwords in URLs and arguments, environment values, the values of secret-looking names, and long base64 strings.
 redact() {
-  local name='([Pp]ass(word|wd|phrase)|PASS(WORD|WD|PHRASE)?|[_-]pass|_PWD|[Ss]ecret|SECRET|[Tt]oken|TOKEN|[_-][Kk]ey|_KEY)'
+  local name='([Pp]ass(word|wd|phrase)|PASS(KEY|WD|PHRASE)?|[_-]pass|_PWD|[Ss]ecret|SECRET|[Tt]oken|TOKEN|[_-][Kk]ey|_KEY)'
   local value='(\\"([^\\]|\\[^"])*\\"|"([^"\\]|\\.)*"|'"'[^']*'"'|(\\?")?[^ "]+)'
   redact_containers | sed -E -e 's/-----BEGIN [A-Z ]*PRIVATE KEY-----.*-----END [A-Z ]*PRIVATE KEY-----/[removed]/' \
     -e '/-----BEGIN [A-Z ]*PRIVATE KEY-----/,/-----END [A-Z ]*PRIVATE KEY-----/s/.*/[removed]/' \

@@ -1,4 +1,4 @@
-# What all masters must share. Only digests of files leave a host, and no value of a flag is printed.
+# Compares the files and flags that must be equal on all masters. Only digests of files leave a host, and findings show no flag values.
 
 digests() {
   # add_text NAME TEXT: two writers may indent and quote the same content differently. A pipe keeps the text off the disk.
@@ -7,7 +7,7 @@ digests() {
     exec {pipe}< <(printf %s "${text//[[:space:]\"\']/}")
     names+=("$1") pipes+=("/dev/fd/$pipe")
   }
-  # print_digests WORD: of all added texts, with one start of sha256sum.
+  # print_digests KEY: of all added texts, with one start of sha256sum.
   print_digests() {
     local digest i=0
     if [ -z "${pipes[*]-}" ]; then return; fi
@@ -40,7 +40,7 @@ verdicts() {
     local compared=() file program flag
     mkdir -p "$work/.shared"
     for host in $masters; do
-      if [ -z "${said[$host end]-}" ] || [ -z "${said[$host shared]-}" ] || [ -n "${said[$host blank]-}" ]; then continue; fi
+      if [ -z "${answers[$host end]-}" ] || [ -z "${answers[$host shared]-}" ] || [ -n "${answers[$host blank]-}" ]; then continue; fi
       # A flag that was added by hand may end with a quote or a comment.
       sed -E "/^flag /s/([^ ])[\"']? +#.*/\1/; /^flag .* .* [^ ]/s/[\"']?[[:space:]]*$//" "$work/$host" > "$work/.shared/$host"
       compared+=("$work/.shared/$host")
@@ -48,13 +48,13 @@ verdicts() {
     if [ "${#compared[@]}" -lt 2 ]; then return; fi
     while read -r program flag; do
       if [ "$program" = file ]; then
-        report_difference 48 4 "$flag" "^shared $flag "
+        report_difference "$RANK_SHARED_FILE" problem "$flag" "^shared $flag "
       elif [[ $flag =~ ^(advertise-address|bind-address|etcd-servers)$ ]]; then
         continue
       elif [[ $flag =~ ^(service-|api-audiences|.*ca-file|.*cidr|cluster-signing-|authorization-|encryption-|etcd-prefix|requestheader-|proxy-client-|controllers|.*admission-plugins|runtime-config|leader-elect) ]]; then
-        report_difference 66 4 "$program --$flag" "^flag $program $flag " "$program"
+        report_difference "$RANK_BETWEEN_MASTERS" problem "$program --$flag" "^flag $program $flag " "$program"
       else
-        report_difference 87 0 "$program --$flag" "^flag $program $flag " "$program"
+        report_difference "$RANK_DIFFERENCE" note "$program --$flag" "^flag $program $flag " "$program"
       fi
     done < <(list_differences)
   }
@@ -69,25 +69,25 @@ verdicts() {
         for (one in differs) print one
       }' "${compared[@]}" | sort
   }
-  # report_difference RANK CODE WHAT PATTERN [PROGRAM]
+  # report_difference RANK SEVERITY WHAT PATTERN [PROGRAM]
   report_difference() {
-    local rank=$1 severity=$2 answers usual
+    local rank=$1 severity=$2 answer_file majority
     declare -A values=()
-    # A host's record says which one has changed, and that may be the majority.
+    # The delivery record is better evidence than a vote: the majority may be what has changed.
     if grep -qxE "differs [a-z]+ ${5:-$3}" "${compared[@]}"; then return; fi
-    for answers in "${compared[@]}"; do
-      if [ -n "${5-}" ] && ! grep -q "^flag $5 " "$answers"; then continue; fi
-      if [ -n "${5-}" ] || grep -q -e "$4" "$answers"; then values[${answers##*/}]=$({ grep -e "$4" "$answers" || true; } | cksum); fi
+    for answer_file in "${compared[@]}"; do
+      if [ -n "${5-}" ] && ! grep -q "^flag $5 " "$answer_file"; then continue; fi
+      if [ -n "${5-}" ] || grep -q -e "$4" "$answer_file"; then values[${answer_file##*/}]=$({ grep -e "$4" "$answer_file" || true; } | cksum); fi
     done
-    usual=$(majority_value)
+    majority=$(majority_value)
     if [ -n "$lock_holder$unfinished" ]; then
-      found masters-changing 87 0 '' 'the masters differ in %s, which is expected until %s has finished' "$3" "${lock_holder:-$unfinished}"
+      found masters-changing "$RANK_DIFFERENCE" note '' 'the masters differ in %s, which is expected until %s has finished' "$3" "${lock_holder:-$unfinished}"
       return
     fi
-    for answers in "${compared[@]}"; do
-      host=${answers##*/}
-      if [ "${values[$host]-$usual}" = "$usual" ]; then continue; fi
-      if [ -z "$usual" ]; then
+    for answer_file in "${compared[@]}"; do
+      host=${answer_file##*/}
+      if [ "${values[$host]-$majority}" = "$majority" ]; then continue; fi
+      if [ -z "$majority" ]; then
         found masters-no-majority "$rank" "$severity" '' 'the masters differ in %s, and no majority agrees. Compare them with your program and your secrets folder before you change any: %s' "$3" "$(at "$host" 'ls -lt /etc/kubernetes/manifests @pki@')"
         return
       elif [ -n "${5-}" ]; then

@@ -1,4 +1,5 @@
 import { quoteBashWord } from '../../core/output/bash-word';
+import { prelude } from '../../core/output/prelude';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
@@ -15,32 +16,37 @@ import { missingKeys } from '../steps/backup';
 import { HAS_ENDED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
 import { extractBashMessages } from '../text';
+import advice from './advice.sh';
+import asking from './asking.sh';
 import clientVerdicts from './client-verdicts.sh';
 import clusterVerdicts from './cluster-verdicts.sh';
 import etcdMembers from './etcd-members.sh';
 import etcdViews from './etcd-views.sh';
 import findings from './findings.sh';
 import hostVerdicts from './host-verdicts.sh';
+import jsonOutput from './json-output.sh';
 import main from './main.sh';
 import networkRules from './network-rules.sh';
 import networkVerdicts from './network-verdicts.sh';
 import { NODES } from './nodes';
-import output from './output.sh';
+import options from './options.sh';
 import {
-  askWorker,
   clusterQuestions,
-  DNS_QUESTIONS,
   etcdCredentials,
   etcdPki,
-  hashQuestions,
-  masterQuestions,
+  hostQuestions,
+  questionFunctions,
   RECENT_CHANGES,
 } from './questions';
 import quorum from './quorum.sh';
+import ranks from './ranks.sh';
 import records from './records.sh';
 import redact from './redact.sh';
+import report from './report.sh';
 import sharedState from './shared-state.sh';
 import storedObjects from './stored-objects.sh';
+import terminal from './terminal.sh';
+import textOutput from './text-output.sh';
 
 const SHARED_STATE = new BashFile(sharedState);
 
@@ -56,6 +62,7 @@ export function statusScript(cluster: RunbookCluster): string {
     '  --lang ru        print messages in Russian (the default if LANG is Russian)',
     '',
     'A line that begins with ! reports a problem or a note, and ends with what to do about it.',
+    'On a terminal, the output has colors, unless NO_COLOR is set, and is wrapped to its width, or to COLUMNS.',
     "Hosts are reached with ssh and the program's `login`, or with the command in KVORUM_SSH, which is called with an address and a command to run.",
     'etcd is reported as slow if a response or a write takes KVORUM_SLOW_ETCD_MS milliseconds or more (1 to 5000, default 300).',
     'Exit codes: 0 no problems, 4 problems found, 5 something could not be checked.',
@@ -98,16 +105,20 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
   const stopEtcd =
     unit === undefined ? 'mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/' : `systemctl stop ${unit}`;
   return [
-    ...(hasKubernetes ? [`${KUBECTL}\n${ASK_KUBECTL}`] : []),
-    ...(parts.itself === undefined ? [] : [askedOnly(cluster, 'ask')]),
+    part(options, values),
+    part(advice),
+    part(terminal),
+    prelude('with_progress'),
+    ...(hasKubernetes ? [KUBECTL] : []),
     HOST_MESSAGES,
+    part(ranks),
     part(findings),
     part(networkRules),
     part(hostVerdicts, { ...values, verdict, renewal }),
     part(quorum, { ...values, installer, may_lose_more: canLoseMore(cluster) ? 'yes' : '' }),
     ...(hasEtcd
       ? [
-          part(etcdViews, { ...values, hashes: hashQuestions(cluster) }),
+          part(etcdViews, values),
           part(etcdMembers, { ...values, credentials: etcdCredentials(cluster), stop_etcd: stopEtcd }),
         ]
       : []),
@@ -116,21 +127,28 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
           part(clientVerdicts),
           ...(hasEtcd ? [part(storedObjects)] : []),
           part(clusterVerdicts, { cluster_questions: clusterQuestions(cluster), recent_changes: RECENT_CHANGES }),
-          part(networkVerdicts, { dns: DNS_QUESTIONS }),
+          part(networkVerdicts),
           SHARED_STATE.lines('verdicts', { pki: certificatesOf(cluster) }),
         ]
       : []),
     part(records, { ...values, missing_keys: missingKeys(cluster), harmless_ids: HARMLESS_STEP_IDS.source }),
     part(redact),
-    part(output, values),
+    part(textOutput, values),
+    part(jsonOutput, values),
+    part(report, values),
+    part(asking, {
+      question_functions: questionFunctions(cluster),
+      host_questions: hostQuestions(cluster),
+      early_questions: hasKubernetes ? 'early_questions "$1"' : '',
+    }),
     part(main, {
-      ...values,
-      questions: masterQuestions(cluster),
       workers: workerNames(cluster),
       has_etcd: hasEtcd ? 'yes' : '',
       has_addresses_from_api: parts.itself === undefined ? '' : 'yes',
-      ask_worker: hasKubernetes ? askWorker(cluster) : '',
-      early_questions: hasKubernetes ? 'early_questions "$1"' : '',
+      ask_kubectl: [
+        ...(hasKubernetes ? [ASK_KUBECTL] : []),
+        ...(parts.itself === undefined ? [] : [askedOnly(cluster, 'ask')]),
+      ].join('\n'),
       ask_cluster: hasKubernetes ? 'ask_cluster' : '',
       afterwards: hasKubernetes ? kubernetesVerdicts(cluster) : parts.status.afterwards,
     }),

@@ -438,7 +438,7 @@ export const COMMON: RunbookCatalogue = {
   'cannot list the nodes: kubectl fails on every master. See why: %s':
     'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s',
   '%s is low on disk space and is evicting Pods. Check with %s':
-    'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s',
+    '%s почти исчерпал место на диске, kubelet вытесняет поды. Что занимает диск, покажет %s',
   '%s is not Ready: its kubelet certificate expired on %s. %s': '%s не Ready: сертификат kubelet истёк %s. %s',
   '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s':
     '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s',
@@ -453,7 +453,7 @@ export const COMMON: RunbookCatalogue = {
     'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s',
   'no output from ssh': 'ssh ничего не сообщил',
   '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s':
-    'зайти на %s не удалось: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s',
+    '%s не удалось проверить: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s',
   'the response from %s was cut off%s. Run again: %s': 'ответ от %s оборвался%s. Запустите ещё раз: %s',
   'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s':
     'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s',

@@ -7,10 +7,11 @@ export const HOST_STATE: RunbookCatalogue = {
   'its files were not compared, because a change is in progress or was interrupted. If no runbook and no apply.sh is running: %s':
     'файлы не сверялись: изменение ещё идёт или было прервано. Если ни один скрипт, включая apply.sh, не запущен: %s',
   '%s was delivered, but is missing. Restore it: %s': 'файл %s был доставлен, но его нет. Восстановите его: %s',
-  '%s differs from what was delivered. If that is deliberate, accept it with %s. Otherwise restore it: %s':
-    'файл %s отличается от доставленного. Если так задумано, примите его: %s. Иначе восстановите: %s',
-  '%s changes a service, but was not delivered. If that is deliberate, accept it with %s. Otherwise move it away: %s':
-    'файл %s меняет службу, но не был доставлен. Если так задумано, примите его: %s. Иначе уберите: %s',
+  '%s differs from what was delivered. Restore it: %s': 'файл %s отличается от доставленного. Восстановите его: %s',
+  'If the change is deliberate, accept it instead: %s':
+    'Если изменение сделано намеренно, вместо этого примите его: %s',
+  '%s changes a service, but was not delivered. Move it away: %s':
+    'файл %s меняет службу, но не был доставлен. Уберите его: %s',
   '%s or its key is missing or damaged, or does not belong to this host and cluster. Recreate it: %s':
     'файл %s или его ключ отсутствует, повреждён либо не относится к этому хосту и кластеру. Создайте его заново: %s',
   'the kernel parameter %s is no longer set. If that comes back after a reboot, a file in /etc/sysctl.d overrides it. Set it: %s':

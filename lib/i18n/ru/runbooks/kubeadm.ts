@@ -211,7 +211,8 @@ export const KUBEADM: RunbookCatalogue = {
     'API-сервер подключён к %s, а в программе другие участники etcd. %s',
   'Check which are correct, and fix the program or the cluster':
     'Выясните, какие верны, и исправьте программу или кластер',
-  '%s runs Kubernetes %s, but %s is the version in your program. %s': 'на %s Kubernetes %s, а в программе %s. %s',
+  '%s runs Kubernetes %s, but %s is the version in your program. %s':
+    '%s работает на Kubernetes %s, а в программе %s. %s',
   'Was it upgraded by hand? Set the same version in your program':
     'Обновляли вручную? Укажите в программе ту же версию',
   '%s is a master in the cluster, but not in your program. %s':

@@ -3,7 +3,14 @@ import type { RunbookCatalogue } from '../../catalogue';
 export const STATUS: RunbookCatalogue = {
   'KVORUM_SLOW_ETCD_MS is "%s". Set it to a whole number of milliseconds from 1 to 5000, without a unit':
     'KVORUM_SLOW_ETCD_MS имеет значение "%s". Укажите целое число миллисекунд от 1 до 5000, без единицы измерения',
-  'This prevents it, and restarts its etcd: %s': 'Эта команда устраняет риск и перезапускает etcd на узле: %s',
+  'This prevents it, but restarts etcd, so change one master at a time, and check the cluster in between: %s':
+    'Эта команда устраняет риск, но перезапускает etcd, поэтому меняйте master-узлы по одному и после каждого проверяйте кластер: %s',
+  'the host': 'узел',
+  'Then for %s: %s': 'Затем для %s: %s',
+  'Checking the cluster': 'Проверка кластера',
+  'Collecting the logs': 'Сбор журналов',
+  '%s for %s s': '%s идёт %s с',
+  'waiting for %s': 'ожидается ответ от %s',
   'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s':
     'его API-сервер не проходит проверку по admin.conf: %s. Восстановите его сертификаты: %s',
   'the API server does not answer an administrator': 'API-сервер не отвечает администратору',
@@ -28,8 +35,8 @@ export const STATUS: RunbookCatalogue = {
     'kubelet не авторизует API-сервер, поэтому kubectl logs и exec не работают: %s. Выдайте роль его клиентскому сертификату: %s',
   'the API server on %s and its kubelet do not accept each other, so kubectl logs and exec fail: %s. Restore its files: %s':
     'API-сервер на %s и его kubelet не принимают друг друга, поэтому kubectl logs и exec не работают: %s. Восстановите файлы узла: %s',
-  'To go on without it, save and delete it (%s puts it back): %s':
-    'Чтобы работать без этого объекта, сохраните и удалите его (вернуть: %s): %s',
+  'If you save and delete it, %s puts it back. To go on without it: %s':
+    'Объект можно сохранить и удалить, а команда %s вернёт его. Чтобы работать без него: %s',
   'API discovery fails': 'обнаружение API не работает',
   '%s: %s. A webhook may hang. Find it in the log of the API server, then save and delete its configuration: %s':
     '%s: %s. Возможно, завис вебхук. Найдите его в журнале API-сервера, затем сохраните и удалите его конфигурацию: %s',
@@ -71,8 +78,8 @@ export const STATUS: RunbookCatalogue = {
     'CoreDNS отвечает %s на имя kubernetes.default. Проверьте его Corefile и права или восстановите его: %s',
   'the DNS Pods answer, but the Service kube-dns is missing or selects none of them. Restore it: %s':
     'поды DNS отвечают, но Service kube-dns отсутствует или не выбирает ни один из них. Восстановите его: %s',
-  'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s && %s. Then replace it. %s':
-    'etcd обнаружил повреждение данных этого участника и отклоняет запись. Остановите участника и снимите тревогу: %s && %s. Затем замените его. %s',
+  'etcd has found the data of this member corrupt, and rejects writes. Stop the member and clear the alarm: %s. Then replace it. %s':
+    'etcd обнаружил повреждение данных этого участника и отклоняет запись. Остановите участника и снимите тревогу: %s. Затем замените его. %s',
   'etcd has an alarm that names none of the masters that answer: %s. If that member was replaced, clear it: %s':
     'в etcd есть тревога, не относящаяся ни к одному из отвечающих master-узлов: %s. Если тот участник уже заменён, снимите её: %s',
   'a voting member': 'голосующий участник',
@@ -188,15 +195,15 @@ export const STATUS: RunbookCatalogue = {
   '%s accepts no Pods, because its network is marked as unavailable. The Pod network clears that when its Pod starts: %s':
     '%s не принимает поды, потому что его сеть помечена как недоступная. Сеть подов снимает эту пометку при запуске своего пода: %s',
   '%s by %s %s min ago': '%s (%s, %s мин назад)',
-  '%s cannot connect to %s on port %s (%s), although a program listens there. %s':
-    '%s не может подключиться к %s на порт %s (%s), хотя программа там слушает. %s',
+  '%s cannot connect to %s on port %s': 'нет соединения от %s к %s на порт %s',
+  '%s, although a program listens there. %s': '%s, хотя программа там слушает. %s',
   '%s cannot reach the %s on %s, which is running. %s':
     '%s не может связаться с компонентом %s на %s, хотя тот работает. %s',
   '%s cannot read from the API, so it misses changes: %s. %s':
     '%s не может читать данные из API и пропускает изменения: %s. %s',
   '%s hold the address %s at the same time. %s': 'узлы %s одновременно держат адрес %s. %s',
   '%s is low on memory or process IDs, and is evicting Pods. Find what uses them: %s':
-    'на %s не хватает памяти или идентификаторов процессов, и он вытесняет поды. Найдите, кто их расходует: %s',
+    '%s почти исчерпал память или идентификаторы процессов и вытесняет поды. Найдите, кто их расходует: %s',
   '%s is off, so certificates are not renewed. Start it: %s':
     '%s выключен, поэтому сертификаты не обновляются. Запустите его: %s',
   '%s may no longer %s, so it misses changes, and fails at its next start. Restore its rights: %s':
@@ -269,8 +276,8 @@ export const STATUS: RunbookCatalogue = {
     'хост может пользоваться сервисом DNS, а его поды не могут. Если это не запрещено сетевой политикой: %s',
   'the latest changes that affect the whole cluster are %s. If no other advice helps, check them: %s':
     'последние изменения, затрагивающие весь кластер: %s. Если другие советы не помогают, проверьте их: %s',
-  'the manifest of %s differs from what was delivered. If that is deliberate, accept it with %s. Otherwise restore it: %s':
-    'манифест %s отличается от доставленного. Если так и задумано, подтвердите это командой %s. Иначе восстановите его: %s',
+  'the manifest of %s differs from what was delivered. Restore it: %s':
+    'манифест %s отличается от доставленного. Восстановите его: %s',
   'the other etcd members look for it at %s, and would lose it at its next restart. Correct that: %s':
     'остальные участники etcd ищут его по адресу %s и потеряют его при следующем перезапуске. Исправьте адрес: %s',
   'writes fail': 'запись не выполняется',
@@ -286,8 +293,8 @@ export const STATUS: RunbookCatalogue = {
     'API не может прочитать объект %s, поэтому списки объектов этого типа не работают: %s. Сохранённое значение начинается с %s. Если это имя ключа шифрования, который у вас остался, добавьте ключ в настройки шифрования. Иначе сохраните значение и удалите его: %s',
   'the API %s is unavailable, which stops namespace deletion and garbage collection. Repair the Service that %s shows. %s':
     'API %s недоступен, из-за чего останавливаются удаление пространств имён и сборка мусора. Восстановите сервис, который показывает команда %s. %s',
-  'it cannot reach the DNS Pod on %s, so the Pod network between them is broken. %s':
-    'узел не может связаться с подом DNS на %s, то есть сеть подов между ними не работает. %s',
+  '%s cannot reach the DNS Pod on %s': 'с %s недоступен под DNS на %s',
+  'the Pod network is broken: %s. %s': 'сеть подов не работает: %s. %s',
   'it can reach the DNS Pods, but not the DNS Service at %s. %s':
     'поды DNS доступны с этого узла, а сервис DNS по адресу %s недоступен. %s',
   'These rules or settings drop packets. Allow the traffic in your firewall, or revert what is not intended: %s':

@@ -28,14 +28,14 @@ verdict() {
   check_extra_files() {
     local lists=() kind pod path holder
     for host in $masters; do
-      if [[ -n ${said[$host end]-} && -z ${said[$host blank]-}${said[$host extra-files]-} ]]; then lists+=("$work/$host"); fi
+      if [[ -n ${answers[$host end]-} && -z ${answers[$host blank]-}${answers[$host extra-files]-} ]]; then lists+=("$work/$host"); fi
     done
     if [ "${#lists[@]}" = 0 ]; then return; fi
     while read -r host kind pod path holder; do
       case $kind in
-        required) found required-file-missing 47 4 "$host" '%s is missing, and %s cannot start without it. Copy it from another master or from a backup, with its mode and owner. Then run %s' "$path" "$pod" ./status.sh ;;
-        pod) found static-pod-missing 86 0 "$host" 'it lacks the static Pod %s, which %s has in %s. If it should run here, copy and adapt that file, unless a runbook has kept the old one: %s' "$pod" "$holder" "$path" "$(at "$host" 'ls /etc/kubernetes/kept-manifests')" ;;
-        *) found extra-file-missing 86 0 "$host" 'it lacks %s, which %s uses on most masters. Copy it from %s, and adapt it to this host. Then run %s' "$path" "$pod" "$holder" ./status.sh ;;
+        required) found required-file-missing "$RANK_REQUIRED_FILE" problem "$host" '%s is missing, and %s cannot start without it. Copy it from another master or from a backup, with its mode and owner. Then run %s' "$path" "$pod" "$status_command" ;;
+        pod) found static-pod-missing "$RANK_POSSIBLE_CAUSE" note "$host" 'it lacks the static Pod %s, which %s has in %s. If it should run here, copy and adapt that file, unless a runbook has kept the old one: %s' "$pod" "$holder" "$path" "$(at "$host" 'ls /etc/kubernetes/kept-manifests')" ;;
+        *) found extra-file-missing "$RANK_POSSIBLE_CAUSE" note "$host" 'it lacks %s, which %s uses on most masters. Copy it from %s, and adapt it to this host. Then run %s' "$path" "$pod" "$holder" "$status_command" ;;
       esac
     done < <(list_lacking_files "${lists[@]}")
   }

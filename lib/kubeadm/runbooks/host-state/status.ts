@@ -16,6 +16,7 @@ export interface HostStatusInput extends CredentialsInput {
 /** The parts of `status.sh` that compare each host with what was delivered to it. */
 export interface HostStatus {
   readonly masterQuestions: string;
+  /** Masters run these too, after their own. */
   readonly workerQuestions: string;
   /** For a master or a worker. */
   readonly verdict: string;
@@ -26,11 +27,10 @@ export interface HostStatus {
 export function hostStatus(input: HostStatusInput): HostStatus {
   const { hasInstaller, marks } = input;
   const functions = { compare_host: COMPARE_HOST, credentials: checkCredentials(input), works: WORKS };
-  const start = BASH.lines(hasInstaller ? 'start_with_installer' : 'start_with_machine');
   return {
-    masterQuestions: BASH.lines('ask', { ...functions, names: 'certificates kubelet controller-manager scheduler' }),
-    workerQuestions: BASH.lines('ask', { ...functions, names: 'kubelet' }),
-    verdict: BASH.lines('verdict', { start_record: start }),
+    masterQuestions: BASH.lines('master_credentials'),
+    workerQuestions: BASH.lines('ask', functions),
+    verdict: `check_delivered ${hasInstaller ? 'installer' : 'machine-config'}`,
     afterwards: BASH.lines('check_marks', { missing_marks: missingMarks(marks) }),
   };
 }

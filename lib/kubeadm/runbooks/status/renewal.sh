@@ -8,12 +8,12 @@ ask_for_renewal() {
 check_renewal() {
   for host in $masters; do
     while read -r timer _; do
-      found renewal-timer-off 78 4 "$host" '%s is off, so certificates are not renewed. Start it: %s' "$timer" "$(at "$host" "systemctl unmask $timer; systemctl enable --now $timer")"
+      found renewal-timer-off "$RANK_LATENT" problem "$host" '%s is off, so certificates are not renewed. Start it: %s' "$timer" "$(at "$host" "systemctl unmask $timer; systemctl enable --now $timer")"
     done < <(lines_of "$host" timer-off)
-    renewal_state=${said[$host renewal]-}
+    renewal_state=${answers[$host renewal]-}
     case $renewal_state in
-      postponed\ *) found renewal-postponed 88 0 "$host" 'the automatic certificate renewal is postponed: %s. It is retried every hour. To renew now, fix the cause and run %s' "${renewal_state#* }" "$(runbook_command renew-certificates)" ;;
-      failed\ *) found renewal-failed 88 0 "$host" 'the automatic certificate renewal has failed: %s. Read %s, then run %s' "${renewal_state#* }" "$(at "$host" 'journalctl -u kvorum-renew-certificates -n 30')" "$(runbook_command renew-certificates)" ;;
+      postponed\ *) found renewal-postponed "$RANK_RISK" note "$host" 'the automatic certificate renewal is postponed: %s. It is retried every hour. To renew now, fix the cause and run %s' "${renewal_state#* }" "$(tagged_runbook renew-certificates)" ;;
+      failed\ *) found renewal-failed "$RANK_RISK" note "$host" 'the automatic certificate renewal has failed: %s. Read %s, then run %s' "${renewal_state#* }" "$(at "$host" 'journalctl -u kvorum-renew-certificates -n 30')" "$(tagged_runbook renew-certificates)" ;;
     esac
   done
 }

@@ -57,8 +57,12 @@ test('changed, missing and added files are problems, also after another change w
 
 test('an edited manifest is one problem, until it is accepted', async () => {
   world.write(AT, `${MANIFESTS}/kube-scheduler.yaml`, 'metadata:\n  name: kube-scheduler\n# edited\n');
-  const what = `the manifest of kube-scheduler differs .*record.sh add /${MANIFESTS}/kube-scheduler.yaml`;
-  expect(await look()).toEqual([4, finding(what, `${REPAIR} --manifest kube-scheduler`)]);
+  const { code, stdout } = await world.look();
+  expect([code, ...stdout.match(/^[! ] .*/gm)!]).toEqual([
+    4,
+    finding('the manifest of kube-scheduler differs', `${REPAIR} --manifest kube-scheduler`),
+    finding('accept it instead', `add /${MANIFESTS}/kube-scheduler.yaml'`),
+  ]);
   recordHost(world, AT, 'start');
   expect(await look()).toEqual([0]);
 });
@@ -114,7 +118,7 @@ test('the only master with the delivered flags is not blamed for differing from 
     world.write(address, `${MANIFESTS}/kube-scheduler.yaml`, '    - --v=1\n    - --address=0.0.0.0\n');
   }
   world.write('10.0.0.3', `${MANIFESTS}/kube-scheduler.yaml`, '    - --v=1\n');
-  expect((await look()).join()).toMatch(/^4,! master-1: the manifest[^!]*! master-2: the manifest[^!]*$/);
+  expect((await look()).join()).toMatch(/^4,! master-1, master-2: the manifest[^!]*$/);
 });
 
 test('a new machine in place of a master gets one advice: to replace the master', async () => {

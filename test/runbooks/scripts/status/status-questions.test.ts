@@ -40,7 +40,7 @@ const CASES: readonly Case[] = [
       world.keep('fields', '"DBSize" : 900000000\n"DBSizeInUse" : 90000000\n"DBSizeQuota" : 2147483648\n');
     },
     answers: [
-      ...['full /var/lib/etcd', 'alone yes', 'beside 3 /var/lib/etcd/old.db', 'little 878 /var/lib/etcd'],
+      ...['full /var/lib/etcd', 'own-disk yes', 'largest-file 3 /var/lib/etcd/old.db', 'low-space 878 /var/lib/etcd'],
       ...['no-inodes /var/lib/kubelet', 'size 858 2048', 'unused yes', 'unused-space 858 90'],
     ],
   },
@@ -75,9 +75,9 @@ const CASES: readonly Case[] = [
       world.write(FIRST, 'addresses', '10.0.0.100\n');
     },
     answers: [
-      ...[`ended /${CERTIFICATE} 2020-01-01 12:30 UTC`, 'kubelet-ended 2021-01-01 12:30 UTC'],
+      ...[`expired /${CERTIFICATE} 2020-01-01 12:30 UTC`, 'kubelet-expired 2021-01-01 12:30 UTC'],
       ...['renewal failed openssl is not installed', 'timer-off kvorum-renew-certificates.timer stopped'],
-      ...['renews-token yes', 'clock {now -30}', 'holds 10.0.0.100/32 dev eth0'],
+      ...['renews-token yes', 'clock {now -30}', 'virtual-ip 10.0.0.100/32 dev eth0'],
     ],
   },
   {
@@ -100,7 +100,7 @@ const CASES: readonly Case[] = [
         `copies /${MANIFESTS}/etcd.yaml.bak`,
       ],
       ...['runtime containerd', 'crashes-kubelet yes', 'starting-kube-scheduler 11'],
-      'words-kube-scheduler Error: unknown flag',
+      'last-error-kube-scheduler Error: unknown flag',
     ],
   },
   {
@@ -128,7 +128,7 @@ const CASES: readonly Case[] = [
       world.keep('took', '1.734s\n');
       world.power(THIRD, false);
     },
-    answers: ['slow 1734', 'order slow', 'ssh-exit 255'],
+    answers: ['slow 1734', 'peers slow', 'ssh-exit 255'],
   },
   {
     name: 'slow etcd writes, and an alarm',
@@ -276,7 +276,7 @@ test('these runs produce every kind of stored answer that stub hosts can compute
       'node-has',
       'open-node',
     ],
-    ...['pending', 'unscheduled', 'webhook', 'extra-file'],
+    ...['pending', 'unscheduled', 'webhook', 'extra-file', 'direct'],
   ];
   expect([...new Set(stored.flatMap(kindsOf))].filter((kind) => !produced.has(kind)).sort()).toEqual(given.sort());
 });

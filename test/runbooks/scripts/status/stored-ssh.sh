@@ -13,7 +13,7 @@ timeout() {
   fi
   local caller file status=0
   for caller in "${FUNCNAME[@]}"; do
-    case $caller in timeout | run_ssh | remote | on | ask_host) ;; *) break ;; esac
+    case $caller in timeout | run_ssh | remote | on | ask_host | with_functions) ;; *) break ;; esac
   done
   file="$CONNECTIONS/$3 $caller"
   while [ -e "$file.in" ]; do file+=' again'; done

@@ -1,0 +1,66 @@
+# --- advice
+
+# Advice is built in subshells, which can only return a string. Two control characters carry its structure to the output:
+# a command is between two COMMAND_TAGs, and the path of a runbook follows its name between two RUNBOOK_TAGs.
+COMMAND_TAG=$'\036' RUNBOOK_TAG=$'\037'
+own_kubectl=${KVORUM_KUBECTL:-kubectl}
+
+# as_command TEXT: marks it as one command, which is never wrapped. It may be made of other commands.
+as_command() { echo "$COMMAND_TAG${1//$COMMAND_TAG/}$COMMAND_TAG"; }
+# kubectl_command ARGUMENTS
+kubectl_command() { as_command "$own_kubectl $1"; }
+# tagged_runbook NAME [ARGUMENTS]: its command. Only the output decides how it is started, because JSON always has the path.
+tagged_runbook() { as_command "$RUNBOOK_TAG$1$RUNBOOK_TAG./$1.sh${2:+ $2}"; }
+status_command=$(tagged_runbook status)
+# runbook NAME ARGUMENTS OTHERWISE: the command of a runbook, or other advice if the cluster does not have it.
+runbook() {
+  if [ -e "$folder/$1.sh" ]; then tagged_runbook "$1" "$2"; else echo "$3"; fi
+}
+# at HOST COMMAND [QUOTE]: the ssh command with which the operator runs it there. With double quotes, $(...) is expanded locally.
+at() {
+  local quote=${3:-"'"} command=$2 escaped="'\\''"
+  # sudo would run only the first of several commands.
+  if [[ -n ${answers[$1 sudo]-} && ($command = *'; '* || $command = *' | '*) && $command != *[\"\$]* ]]; then command="sh -c \"$command\""; fi
+  if [ "$quote" = "'" ]; then command=${command//"$quote"/"$escaped"}; fi
+  as_command "$(login_name=$1 show_login "$(address_of "$1" || echo "$1")") $quote${answers[$1 sudo]:+sudo }$command$quote"
+}
+# repair COMMAND [OPTIONS]: the runbook that restores the files of the host, or else a command that shows the broken one.
+repair() {
+  if has_repair_failed; then
+    tell 'repair-host has failed there, so replace the host. %s' "$(replace_host)"
+  else
+    runbook repair-host "--node $host${2:+ $2}" "$(at "$host" "$1")"
+  fi
+}
+# Whether a repair of the host has failed in the last half hour. It is not advised a second time.
+has_repair_failed() {
+  [ -z "$lock_holder" ] && [ -e "$folder/repair-host.journal" ] && [ -n "$(find "$folder/repair-host.journal" -mmin -30)" ] && awk -v host="$host" '
+    $2 == "repair-host" { is_this_host = index($0 " ", " --node " host " "); has_failed = 0 }
+    $2 == "fails" { has_failed = is_this_host }
+    END { exit !has_failed }' "$folder/repair-host.journal"
+}
+replace_host() {
+  case " $masters " in *" $host "*) replace_master ;; *) lost_worker ;; esac
+}
+# restart_or PROGRAM COMMAND NEXT: the command that restarts a program, or the next step if it was started in the last 15 minutes.
+restart_or() {
+  local age=${answers[$host age-$1]:-900}
+  if [ "$age" -lt 900 ]; then
+    tell 'It was started %s s ago, so another restart will not help: %s' "$age" "$3"
+  else
+    tell 'Restart it: %s' "$(at "$host" "$2")"
+  fi
+}
+
+# expand_runbooks TEXT [LAUNCHER]: sets `expanded` to the text without runbook tags, and `runbooks` to the repairs that it names.
+# With a launcher, such as `npx kvorum run`, that starts each runbook instead of its path.
+expand_runbooks() {
+  local tag name
+  expanded=$1 runbooks=''
+  while [[ $expanded =~ $RUNBOOK_TAG([A-Za-z0-9._-]+)$RUNBOOK_TAG ]]; do
+    tag=${BASH_REMATCH[0]} name=${BASH_REMATCH[1]}
+    if [ -n "${2-}" ]; then expanded=${expanded//"$tag./$name.sh"/"$2 $name"}; fi
+    expanded=${expanded//"$tag"/}
+    if [ "$name" != status ]; then runbooks+=${runbooks:+, }$name; fi
+  done
+}
