@@ -5,6 +5,7 @@ import type { ClusterLogin } from 'kvorum';
 import { ClusterApp } from 'kvorum';
 import { loginFileOf, Operation } from 'kvorum/operations';
 
+import { prelude } from '../../../lib/core/output/prelude';
 import HOST_KEYS from '../../../lib/deckhouse/runbooks/steps/host-keys.sh';
 import { SSH_FUNCTIONS } from '../../../lib/runbooks/script/ssh';
 import type { Deviation } from '../../judges/deckhouse/converge-operator';
@@ -98,7 +99,7 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
   });
 
   describe('a runbook that starts dhctl asks on the terminal', () => {
-    const FORGET = /type yes to run ssh-keygen -R 10\.0\.0\.1 -f \S+known_hosts:\n$/;
+    const FORGET = /this runs ssh-keygen -R 10\.0\.0\.1 -f \S+known_hosts\n +Type yes to continue: $/;
     const TRUST = /fingerprint is:? SHA256:[^]*\(yes\/no.*\? $/;
     const CHANGED = `echo "10.0.0.1 $(< ~/"my key.pub")" > ~/.ssh/known_hosts`;
     const UNKNOWN = 'rm ~/.ssh/known_hosts';
@@ -126,7 +127,7 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
       world.keep('login.txt', loginFileOf(OPS).text());
       const script = `set -euo pipefail
         cd '${world.path('')}' && work=. log=log && exec 7<&0
-        ${[SSH_FUNCTIONS, PROBE, HOST_KEYS, prepare].join('\n')}
+        ${[SSH_FUNCTIONS, PROBE, prelude('ask_to_type'), HOST_KEYS, prepare].join('\n')}
         read_logins .
         remote() { run_ssh 10.0.0.1 "$2"; }
         find_masters() { :; }

@@ -303,7 +303,7 @@ test('a lost master is recreated once its machine is deleted, in spite of other 
   await cloud.destroy('master-2');
   dhctl.drift = { 'system-0': 'error' };
   const command = ['bash', write(runbooks.replaceMaster() as Plan), '--dead', 'master-2'];
-  const deleted: Deviation = [/are deleted:\n$/, '\n'];
+  const deleted: Deviation = [/are deleted: $/, '\n'];
   expectEnd(await onTerminal(command, deleted, [/CHANGE.*\]: $/, 'n\n']), 30, 'without finishing master-2');
   expectEnd(await onTerminal(command, deleted), 0, 'ok    join');
   expect(cloud.changes).toEqual(['destroy master-2', 'create master-2']);

@@ -63,7 +63,7 @@ test.each([
 test('a repair leaves a changed node template as it is', async () => {
   await cloud.destroy('master-2');
   dhctl.drift = { template: 'changed' };
-  const { code, shown } = await operate(runbooks.replaceMaster(), ['--dead', 'master-2'], [/are deleted:\n$/, '\n']);
+  const { code, shown } = await operate(runbooks.replaceMaster(), ['--dead', 'master-2'], [/are deleted: $/, '\n']);
   expect(shown).toContain('Node template diff:\n+ taints\n [y/n]: n\n');
   expect([code, cloud.changes]).toEqual([0, ['destroy master-2', 'create master-2']]);
 });

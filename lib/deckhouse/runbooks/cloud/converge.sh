@@ -131,8 +131,7 @@ converge_lost_master() {
   if has_node "$1"; then return; fi
   wait_while other_dhctl
   show_hint "$2"
-  tell '      Press Enter once the machine and its disk are deleted:'
-  read -r _ <&7 || give_up 30 "$(tell 'It was not confirmed.')"
+  read_answer "$(tell '      Press Enter once the machine and its disk are deleted:')" <&7 || give_up 30 "$(tell 'It was not confirmed.')"
   start_converge
   has_node "$1" || stop_unfinished "$1"
 }

@@ -20,12 +20,11 @@ confirm_host_keys() {
 
 # confirm_host_key HOST SSH_ERRORS
 confirm_host_key() {
-  local answer='' forget_key
+  local forget_key
   find_old_key "$2"
   if [ ${#forget_key[@]} != 0 ]; then
-    tell '      %s has another SSH host key than the one on record. If its machine was replaced, type yes to run %s:' "$1" "$(quote_words "${forget_key[@]}")"
-    read -r answer <&7 || true
-    if [ "$answer" != yes ]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
+    tell '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s' "$1" "$(quote_words "${forget_key[@]}")"
+    ask_to_type yes "$(tell '      Type %s to continue:' yes)" <&7 || give_up 30 "$(tell 'It was not confirmed.')"
     "${forget_key[@]}" >> "$log" 2>&1
   fi
   # ssh shows the fingerprint, and asks.

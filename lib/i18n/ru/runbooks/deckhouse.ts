@@ -122,8 +122,9 @@ export const DECKHOUSE: RunbookCatalogue = {
   'dhctl would also change this, which is not part of the plan. Resolve it first:':
     'dhctl изменил бы и то, чего нет в плане. Сначала устраните эти расхождения:',
   'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
-  '      %s has another SSH host key than the one on record. If its machine was replaced, type yes to run %s:':
-    '      SSH-ключ хоста %s отличается от сохранённого. Если его машина заменена, введите yes, чтобы выполнить %s:',
+  '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s':
+    '      SSH-ключ хоста %s изменился. Продолжайте, только если его машина заменена: будет выполнено %s',
+  '      Type %s to continue:': '      Чтобы продолжить, введите %s:',
   '      Logging in to %s for the first time:': '      Первый вход на %s:',
   '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.':
     '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s. Затем выполните kvorum kubeconfig.',
