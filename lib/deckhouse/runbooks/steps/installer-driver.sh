@@ -66,8 +66,10 @@ wait_while() {
   while why=$("$1") || why='kubectl has failed'; [ -n "$why" ]; do
     if [ "$why" != "$last" ]; then tell '      waiting: %s' "$why" && last=$why; fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then stop_change 20 "$(tell 'Timed out after %s seconds%s' "$limit" ": $why")"; fi
+    set_progress "$why"
     sleep 15
   done
+  set_progress ''
 }
 
 # Prints why no dhctl may start now. A container outlives a script that is killed.
@@ -101,7 +103,9 @@ find_differences() {
   if [ -n "${differences+set}" ]; then return; fi
   wait_while other_dhctl
   say '      dhctl terraform check'
+  set_progress "$(tell 'dhctl is comparing the cloud with its settings')"
   run_dhctl -- terraform check --output=json > "$output" 2>&1 || status=$?
+  set_progress ''
   cat "$output" >> "$log"
   # Log lines share the output, and may follow the result on its line.
   if [[ $status != 0 || ! $(grep -a '{"nodes":' "$output" || true) =~ $result ]]; then
@@ -139,6 +143,7 @@ edit_settings() {
   wait_while running_converger
   allow_differences "$1"
   begin_change
+  set_progress "$(tell 'dhctl is saving the new settings')"
   # Not as a condition: bash would continue after the first command that fails.
   set +e
   (set -e; "$2") >> "$log" 2>&1

@@ -124,6 +124,8 @@ export const DECKHOUSE: RunbookCatalogue = {
   'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
   '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s':
     '      SSH-ключ хоста %s изменился. Продолжайте, только если его машина заменена: будет выполнено %s',
+  'dhctl is comparing the cloud with its settings': 'dhctl сравнивает облако со своими настройками',
+  'dhctl is saving the new settings': 'dhctl сохраняет новые настройки',
   '      Type %s to continue:': '      Чтобы продолжить, введите %s:',
   '      Logging in to %s for the first time:': '      Первый вход на %s:',
   '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.':
