@@ -81,7 +81,7 @@ export function statusScript(cluster: RunbookCluster): string {
       identityQuestion(cluster),
       addresses(cluster, []),
       "shared='addresses KVORUM_NAMES slow_etcd_ms'",
-      hostFunctions(cluster),
+      hostFunctions(cluster, isAsked ? ['is_known'] : []),
     ].join('\n'),
     part(transport, { remote: remoteFunction(cluster) }),
     languageOf(checks.flatMap(extractBashMessages)),

@@ -18,12 +18,7 @@ const PATCH = ['required kubeadm 0c /etc/patches/etcd.yaml'];
 test.each<[string, string[][], number, Finding[]]>([
   ['a Pod that one master lacks, with its file', [PROXY, PROXY], 0, [lacksPod('master-3', 'proxy')]],
   ['a Pod that only one master has', [PROXY], 0, []],
-  [
-    'kube-vip on one master',
-    [[pod('kube-vip')]],
-    0,
-    [lacksPod('master-2', 'kube-vip'), lacksPod('master-3', 'kube-vip')],
-  ],
+  ['kube-vip on one master', [[pod('kube-vip')]], 0, [lacksPod('master-2, master-3', 'kube-vip')]],
   ['a Pod with another file name', [[pod('proxy')], [pod('proxy')], [pod('proxy', 'lb')]], 0, []],
   ['a missing mounted file', [PROXY, PROXY, [pod('proxy')]], 0, [['master-3: it lacks /etc/proxy.cfg', './status.sh']]],
   ['a missing patch', [PATCH, PATCH], 0, [['master-3: it lacks /etc/patches/etcd.yaml', './status.sh']]],

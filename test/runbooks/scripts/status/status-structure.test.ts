@@ -2,7 +2,7 @@
 import { runbooksOf } from 'kvorum/operations';
 
 import { SHAPES } from '../../every-plan';
-import { HOST_BLOCK, hostBlocks } from '../../host-blocks';
+import { repeatedFunctions } from '../../host-blocks';
 import { kubeadmShape } from '../../shapes';
 import { keysProduced, keysRead } from './answer-keys';
 
@@ -53,13 +53,6 @@ test('every finding has a named rank and a known severity', () => {
   expect(calls.filter((call) => !/^"\$(RANK_\w+|rank)" (problem|unknown|note|"\$severity")$/.test(call))).toEqual([]);
 });
 
-test('no function is defined twice, either for the hosts or for the operator', () => {
-  const programs = SCRIPTS.flatMap((text) => [
-    hostBlocks(text).join(''),
-    text.replace(HOST_BLOCK, '').replace(/<< 'IDENTITY'[^]*?^IDENTITY$/m, ''),
-  ]);
-  const repeated = programs.flatMap((code) =>
-    [...code.matchAll(/^ *(\w+)\(\) /gm)].map((match) => match[1]!).filter((name, i, all) => all.indexOf(name) < i),
-  );
-  expect(distinct(repeated)).toEqual([]);
+test('each function is defined once', () => {
+  expect(distinct(SCRIPTS.flatMap(repeatedFunctions))).toEqual([]);
 });
