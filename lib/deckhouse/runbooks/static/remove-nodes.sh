@@ -35,7 +35,7 @@ is_note_group() {
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" != Running ]; then echo yes && return; fi
   current_count=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.count}')
-  answer test "$count" = "$((now - 1))"
+  answer test "$count" = "$((current_count - 1))"
 }
 do_note_group() {
   # Only if the host has a StaticInstance.

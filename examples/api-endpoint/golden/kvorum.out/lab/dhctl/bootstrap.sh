@@ -416,7 +416,7 @@ pass_key() {
     if has_key "$1" <<< "$public"; then wanted+=("$key"); elif [ -n "$bastion" ]; then others+=("$key"); fi
   done
   if [ ${#wanted[@]} -gt 0 ]; then
-    # The jump host may want one of the others.
+    # The jump host may need one of the other keys.
     for key in "${wanted[@]}" "${others[@]}"; do
       mount "$key" "/ssh/key-$((++count))" ro
       flags+=("--ssh-agent-private-keys=/ssh/key-$count")
@@ -607,10 +607,10 @@ pass_connection_file() {
 
 choose_login() {
   uses_connection_file=''
-  # With -G, ssh only says how it would log in.
+  # With -G, ssh prints its configuration and does not connect.
   user=USER port=22 keys=() bastion='' proxy_command=''
   read -ra ssh_words <<< "${KVORUM_SSH:-ssh}"
-  # A script also knows the program's login.
+  # `logins` is set in scripts, but not if these lines are pasted from a document.
   if [ -n "${logins-}" ]; then login_name=$target find_login "$target" && bastion=$jump_host; fi
   if [[ -n ${is_openssh-} || ${ssh_words[0]} = ssh ]] && [ -n "$target" ]; then
     while read -r option value; do
