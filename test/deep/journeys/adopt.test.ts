@@ -96,7 +96,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
     const shown = await journey.reacting([[/Type drop-edits/, 'no']], () =>
       journey.reader.type(`npm run synth\n${RUNBOOKS}/upgrade-kubernetes.sh || [ $? = 30 ]`),
     );
-    expect(shown).toMatch(/--data-dir[^]*--encryption-provider-config[^]*run save-settings[^]*Nothing was changed/);
+    expect(shown).toMatch(/--data-dir[^]*--encryption-provider-config[^]*save-settings\.sh[^]*Nothing was changed/);
     write(file, lock);
     journey.edit([`'${CI_RELEASE}'`, `'${FROM}'`]);
   });
