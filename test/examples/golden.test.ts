@@ -18,6 +18,7 @@ import { program as libvirtProgram } from '../../examples/kubeadm-libvirt/main';
 import { program as kubeadmYandexProgram } from '../../examples/kubeadm-yandex/main';
 import { program as machineConfigProgram } from '../../examples/machine-config/main';
 import { program as yandexMachinesProgram } from '../../examples/yandex-machines/main';
+import { repeatedFunctions } from '../runbooks/host-blocks';
 import { newFolder, removeFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';
 
@@ -78,6 +79,23 @@ function rendered(app: ClusterApp): Files {
   return Object.fromEntries([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
+const MAX_REPAIR_HOST_LINES = 2150;
+
+/** An operator must be able to read a script: it defines each function once, and repair-host.sh does not grow. */
+function checkScripts(files: Files): void {
+  const problems = Object.entries(files).flatMap(([path, text]) => {
+    if (!path.endsWith('.sh')) return [];
+    // An installer contains the files that it delivers, which are scripts of their own.
+    const code = text.replace(/^ {2}put_text [^'\n]*'(?:[^']|'\\'')*'$/gm, '');
+    const lines = code.trimEnd().split('\n').length;
+    return [
+      ...repeatedFunctions(code).map((name) => `${path} repeats ${name}`),
+      ...(path.endsWith('/repair-host.sh') && lines > MAX_REPAIR_HOST_LINES ? [`${path} has ${lines} lines`] : []),
+    ];
+  });
+  expect(problems).toEqual([]);
+}
+
 describe('the examples', () => {
   it('quick-start: one line writes the objects of a cluster with three masters', () => {
     const folder = newFolder();
@@ -122,6 +140,7 @@ describe('the examples', () => {
     const files = Object.fromEntries(Object.entries(all).filter(([path]) => isKept(path)));
     if (hasRunbooks) files['runbook-steps.txt'] = listSteps(all);
     compare(example, { ...files, [REPORT]: maskRunbookDigests(files[REPORT]!) });
+    checkScripts(all);
   });
 
   it('etcd-restore matches its golden output, in a plain app', () => {

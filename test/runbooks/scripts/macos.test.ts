@@ -96,7 +96,7 @@ test.each([
   ['2026-03-01', '-j 2026-03-01 00:00:00'],
   ['2026-03-01T10:30Z', '-ju 2026-03-01 10:30:00'],
 ])('BSD date gets the time %s in full', (time, expected) => {
-  const parse = new BashSource(readFileSync(join(LIB, 'runbooks/script/options.sh'), 'utf8')).definition('parse_time');
+  const parse = new BashSource(readFileSync(join(LIB, 'runbooks/script/run.sh'), 'utf8')).definition('parse_time');
   const script = `date() { echo "$1 $4"; }\n${parse}\nparse_time ${time}`;
   expect(spawnSync('bash', ['-c', script], { encoding: 'utf8' }).stdout).toBe(`${expected}\n`);
 });
