@@ -24,13 +24,13 @@ run_tool() (
   if [ -e "$environment" ]; then source "$(dirname "$environment")/${environment##*/}"; fi
   exec "$tool" "$@"
 )
-# read_storage [FOLDER]. A lost cluster may have left a lock, and the credentials may be read-only.
+# read_storage: lists the copies, or downloads one to $work. A lost cluster may have left a lock, and the credentials may be read-only.
 read_storage() {
   case $tool/$action in
     rclone/list) run_tool lsd -- "$destination/$label" ;;
-    rclone/fetch) run_tool copy -- "$destination/$label/$copy" "$1" >&2 ;;
+    rclone/fetch) run_tool copy -- "$destination/$label/$copy" "$work" >&2 ;;
     restic/list) run_tool --no-cache --no-lock snapshots --tag=etcd-backup --host="$label" ;;
-    restic/fetch) run_tool --no-cache --no-lock restore --tag=etcd-backup --host="$label" --target="$1" -- "$copy" >&2 ;;
+    restic/fetch) run_tool --no-cache --no-lock restore --tag=etcd-backup --host="$label" --target="$work" -- "$copy" >&2 ;;
   esac && return
   if [ -e "$environment" ]; then fail "$(tell '%s could not read the copy. Its settings are in %s' "$tool" "$environment")"; fi
   fail "$(tell '%s could not read the copy. Export the variables of the Secret %s, and run this command again' "$tool" "$secret")"
@@ -48,7 +48,7 @@ if [[ $parent != /* ]]; then parent=$PWD/$parent; fi
 mkdir -p "$parent"
 work=$(mktemp -d "$parent/.incomplete-XXXXXX")
 trap 'rm -rf "$work"' EXIT
-with_progress 'the download' read_storage "$work" >&2
+with_progress 'the download' read_storage >&2
 
 reject_copy() { fail "$(tell 'The copy %s is missing, incomplete or damaged. Find another one with --list, and fetch it with --copy' "$copy")"; }
 sha256() { if command -v sha256sum > /dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi; }

@@ -74,13 +74,13 @@ if [ -n "$is_new_cluster" ]; then
   fi
 fi
 
-code=0
+has_failed=''
 for cron_job in "${cron_jobs[@]}"; do
   namespace=${cron_job%/*} name=${cron_job#*/}
   printf -v now '%(%s)T' -1
   # The name ends with the minute, like that of a scheduled Job: the retention of rclone copies reads it.
   prefix=${name:0:32}
   job=${prefix%.}-manual-$RANDOM-$((now / 60))
-  in_namespace create job "$job" --from="cronjob/$name" && with_progress "the backup $job" wait_for_job || code=1
+  in_namespace create job "$job" --from="cronjob/$name" && with_progress "the backup $job" wait_for_job || has_failed=yes
 done
-exit "$code"
+[ -z "$has_failed" ]
