@@ -61,6 +61,7 @@ HOST
 # settings in the ConfigMap, and the synth must not keep this script. A later master has a problem of its own, so that run stays open.
 abandon_change() {
   # Any other failure may be temporary, so the step is retried.
+  # shellcheck disable=SC2016 # the host expands the variable
   on "$1" <<< '@has_rolled_back@' 2>> "$log" || return 75
   on "$1" <<< '@rollback_succeeded@' 2>> "$log" || return 1
   if [ "$1" != "${masters%% *}" ]; then
