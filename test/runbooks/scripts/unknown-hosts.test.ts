@@ -94,7 +94,7 @@ test("status.sh tells it from a lost one, and prints commands with the program's
       .text(),
   );
   expect(stdout).toMatch(/master-2 could not be checked: Connection refused.*ssh -l ops -p 2222 10\.0\.0\.2 /);
-  expect(stdout).toContain('master-3 does not answer');
+  expect(stdout).toContain('! master-1, master-3: the host does not answer');
   expect(world.find('logins')).toMatch(/^-l ops -p 2222 .*BatchMode=yes.*ConnectTimeout=5 10\.0\.0\.2$/m);
 });
 

@@ -131,6 +131,12 @@ const CASES: readonly Case[] = [
     answers: ['slow 1734', 'peers slow', 'ssh-exit 255'],
   },
   {
+    name: 'a member that the others cannot reach',
+    shape: THREE,
+    prepare: (world) => world.power(THIRD, false),
+    answers: [`silent-member ${THIRD}`, 'peers yes'],
+  },
+  {
     name: 'slow etcd writes, and an alarm',
     shape: ONE,
     prepare: (world) => {

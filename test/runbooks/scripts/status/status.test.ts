@@ -88,7 +88,7 @@ describe('for the whole cluster it reports', () => {
     ],
     [
       'that an answer is not whole',
-      () => world.keep('cut-10.0.0.2', '60'),
+      () => world.keep('cut-10.0.0.2', '61'),
       5,
       [['the response from master-2 was cut off', './status.sh']],
     ],

@@ -48,7 +48,7 @@ test.each([
 });
 
 test('they stay valid after a change of a verdict or a comment', async () => {
-  editScript(`4 "$host" 'the disk of %s is full. Old`, `4 "$host" 'the disk of %s is FULL. Old`);
+  editScript(`problem "$host" 'the disk of %s is full. Old`, `problem "$host" 'the disk of %s is FULL. Old`);
   editScript('\nset +e\nexec 2>', '\n# A new comment.\nset +e\nexec 2>');
   expect((await world.replay(stored))?.stdout).toContain('is FULL');
 });
