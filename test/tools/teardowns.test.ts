@@ -22,7 +22,9 @@ function outputOf(program: Program) {
 const example = (name: string) => outputOf(changedExamples(name).original);
 
 test('existing hosts are reset, with the services of their role and the folder of their backups', () => {
-  const cluster = outputOf((app) => lab(app, kubeadm(), { namespace: 'kube-system', etcd: { backup: true } }));
+  const cluster = outputOf((app) =>
+    lab(app, kubeadm({ toolImage: 'busybox:1.37' }), { namespace: 'kube-system', etcd: { backup: {} } }),
+  );
   expect(describeManualTeardown(cluster)).toBeUndefined();
   const { hosts, machines } = destructionOf(cluster);
   expect([hosts.backupFolders, machines]).toEqual([['/var/backups/etcd'], undefined]);
