@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
-import { freshFolder } from '../support/folders';
+import { freshFolder, pathsBelow } from '../support/folders';
 import { clusterOf, filesOf } from './clusters';
 
 const IMAGE = Buffer.from('QFI\xfb', 'latin1');
@@ -246,5 +246,24 @@ describe('a machine whose creation was interrupted', () => {
   it('keeps its Ignition config', async () => {
     expectRejected(await apply('--erase-configs --only worker01 --force'), 'worker01 has no finished machine');
     expect(read('node3/pool/lab-worker01.ign')).toBe('old data');
+  });
+});
+
+describe('destroying the cluster', () => {
+  it('removes its machines on any hypervisor, and no other volume', async () => {
+    addMachine('worker01', 'node4', 'copying');
+    put('node3/pool/lab-master01-mine.qcow2');
+    expect([await apply('--list-machines'), changes()]).toEqual([SUCCESS, []]);
+    expect(await apply('--destroy lab')).toEqual(SUCCESS);
+    expect(pathsBelow(folder()).filter((path) => /^node.*lab-/.test(path))).toEqual([
+      'node3/pool/lab-master01-mine.qcow2',
+    ]);
+  });
+
+  it('needs its prefix, and its CA', async () => {
+    expectRejected(await apply('--destroy prod'), 'needs the prefix of the machines');
+    expectRejected(await apply('--destroy lab --only worker01'), '--only cannot be used');
+    put('libvirt/ca.crt', `${CA}other`);
+    expectRejected(await apply('--destroy lab'), 'was not created for this cluster and its CA');
   });
 });

@@ -124,6 +124,7 @@ const CHANGES: Changes = {
   },
   silence: (now, { host }) =>
     now.members.get(host)?.isLive === true ? `${host} is alive` : { ...now, silent: [...(now.silent ?? []), host] },
+  // Deckhouse removes the member without asking, so each other member must have been checked directly.
   dismiss: (now, { host }) => {
     if (!now.isSaved) return noSnapshot;
     if (now.follower !== host) return `${host} may be the etcd leader`;

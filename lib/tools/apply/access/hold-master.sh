@@ -1,12 +1,10 @@
 # Runs on a master as root, with its requests on standard input. The lock lasts as long as the connection.
 hold_master() {
   local request data creating ca mark=/var/lib/kvorum/creating restore_mark=/var/lib/kvorum/installing-for
-  exec 9>> /run/kvorum-apply.lock
-  if ! flock -n 9; then
+  if ! take_lock /run/kvorum-apply.lock "$1"; then
     echo "kvorum busy $(cat /run/kvorum-apply.lock)"
     return
   fi
-  echo "$1" > /run/kvorum-apply.lock
   # The timeout frees the lock when the operator's machine has gone without closing the connection.
   while read -r -t 300 request; do
     case $request in

@@ -4,6 +4,7 @@ import { hostname } from 'node:os';
 import type { Stream } from 'node:stream';
 
 import { quoteBashWord } from '../../../core/output/bash-word';
+import { prelude } from '../../../core/output/prelude';
 import { hostIdentity } from '../../../runbooks/script/identity';
 import type { SshTarget } from '../../system/ssh';
 import { ROOT_SHELL, sshCommand, sshReason } from '../../system/ssh';
@@ -64,6 +65,7 @@ export class MasterSession {
       this.onNews();
     });
     this.send(hostIdentity(quoteBashWord(etcdData)));
+    this.send(prelude('take_lock'));
     this.send(`${source}\nhold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
   }
 
