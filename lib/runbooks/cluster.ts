@@ -48,7 +48,7 @@ export interface StatusParts {
   readonly questions: string;
   /** Code that evaluates each host's results. */
   readonly verdict: string;
-  /** Code that runs on a worker, like `questions`. */
+  /** Code that runs on every node, like `questions`. */
   readonly workerQuestions?: string;
   /** Code that evaluates the results of each worker that has answered. */
   readonly workerVerdict?: string;

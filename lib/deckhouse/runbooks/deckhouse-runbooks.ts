@@ -116,7 +116,7 @@ export abstract class DeckhouseRunbooks extends Runbooks {
     const notWithIt = notArbiter(this._cluster);
     return this._plan(
       recoverQuorum(this._cluster, {
-        renewal: 'Run renew-certificates.sh',
+        renewal: 'Run $(runbook_command renew-certificates)',
         opening: OTHERS_ARE_GONE,
         ...(notWithIt === undefined ? {} : { notWithIt }),
         fence: fenceMasters(this._cluster),

@@ -65,6 +65,7 @@ export function upgradeDeckhouse(
       backUpResult(cluster),
     ],
     afterwards: text('Run `kvorum accept`, and apply the manifests of the next synth.'),
+    afterApply: text('Done.'),
   };
 }
 

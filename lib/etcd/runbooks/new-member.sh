@@ -6,7 +6,7 @@ HOST
   )
   if [ -z "$leftovers" ]; then echo yes && return; fi
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = absent ]; then echo "no: $leftovers"; else echo yes; fi
@@ -22,7 +22,7 @@ HOST
 # The new member is added to etcd
 is_add_learner() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 answer test "$state" != absent
 HOST
 }
@@ -35,7 +35,7 @@ HOST
 # The new member is running and copying the data
 is_start_learner() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 case $state in learner | voter) echo yes ;; *) echo "no: its member is $state" ;; esac
 HOST
 }

@@ -280,7 +280,6 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
       columns: ['api', 'kubelet'],
       installer: props.installer,
       questions: [
-        ...askForAddress,
         ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),
         REPAIRS.lines('questions'),
         joins === 'boot' ? RENEWAL.lines('ask_for_renewal') : askForExtraFiles({ pki, patches: props.patches }),

@@ -16,7 +16,7 @@ places() {
 until_no_member() {
   its_address=$(former_address_of "$1")
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = absent ]; then touch "$work/left-$1" && echo yes && return; fi

@@ -93,8 +93,8 @@ function checkMoves(
   to: readonly RunbookHost[],
   moves: readonly Move[],
 ): Refusal | undefined {
-  const stranger = to.find(({ name }) => cluster.host(name) === undefined);
-  if (stranger !== undefined) return unknownHost(cluster, stranger.name);
+  const unknown = to.find(({ name }) => cluster.host(name) === undefined);
+  if (unknown !== undefined) return unknownHost(cluster, unknown.name);
   if (moves.length === 0) {
     return createRejection(OPERATIONS.nothingToDo, 'the hosts have these addresses already', 'name other addresses');
   }

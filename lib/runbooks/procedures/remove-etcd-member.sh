@@ -2,7 +2,7 @@
 reject_member() {
   if [[ ! $member_id =~ ^[0-9a-fA-F]{1,16}$ ]]; then refuse "--id: $member_id is not a member ID of up to 16 hexadecimal digits, as etcdctl member list prints it"; fi
   printf -v member_id %x "0x$member_id"
-  verdict=$(ask may_remove_member serving)
+  verdict=$(run_check may_remove_member serving)
   case $verdict in 'no: '*) refuse "${verdict#no: }" ;; esac
 }
 

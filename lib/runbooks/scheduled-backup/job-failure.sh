@@ -3,8 +3,8 @@ job_failure() {
   local job=$1 pod container reason message template
   shift
   # shellcheck disable=SC2016 # the variables are the template's
-  template='{{define "ended"}}{{range .}}{{$name := .name}}{{with .state.terminated}}{{$name}} {{.exitCode}} {{.reason}} {{printf "%q" (or .message "")}}{{"\n"}}{{end}}{{end}}{{end}}'
-  template+='{{range .items}}{{.metadata.name}}{{"\n"}}{{template "ended" .status.initContainerStatuses}}{{template "ended" .status.containerStatuses}}{{end}}'
+  template='{{define "terminated"}}{{range .}}{{$name := .name}}{{with .state.terminated}}{{$name}} {{.exitCode}} {{.reason}} {{printf "%q" (or .message "")}}{{"\n"}}{{end}}{{end}}{{end}}'
+  template+='{{range .items}}{{.metadata.name}}{{"\n"}}{{template "terminated" .status.initContainerStatuses}}{{template "terminated" .status.containerStatuses}}{{end}}'
   # The last failed container is the cause: the etcd sidecar before it is killed when the Pod fails.
   read -r pod container reason < <("$@" get pods --selector="job-name=$job" -o "go-template=$template" |
     awk 'NF == 1 { pod = $1 } NF > 1 && $2 != 0 && $3 != "ContainerStatusUnknown" { $2 = ""; sub(/ ""$/, ""); last = pod " " $0 } END { print last }')

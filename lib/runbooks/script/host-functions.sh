@@ -32,8 +32,8 @@ etcd() {
     if [ -z "$list" ]; then return 1; fi
     printf '%s\n' "$list"
   }
-  # standing ADDRESS: absent, unstarted, learner or voter.
-  standing() {
+  # member_state ADDRESS: absent, unstarted, learner or voter.
+  member_state() {
     local list
     list=$(members)
     awk -F ', ' -v url="https://$1:@peer_port@" '
@@ -44,10 +44,10 @@ etcd() {
   serves() {
     ETCDCTL_ENDPOINTS=https://$1:@client_port@ etcdctl get kvorum > /dev/null 2>&1
   }
-  # in_order [ADDRESS...]: checks that all members, except those at the addresses, are planned, vote and respond. An unresponsive one is
+  # verify_members [ADDRESS...]: checks that all members, except those at the addresses, are planned, vote and respond. An unresponsive one is
   # stored in $silent_member, and $silent_hint is added to the reason.
   # shellcheck disable=SC2120 # the addresses are optional
-  in_order() {
+  verify_members() {
     local list state name peer other
     list=$(members)
     while IFS=, read -r _ state name peer _ learner; do
@@ -86,8 +86,8 @@ etcd() {
 # Compares the host's member name with the plan. It reads etcd's flag first, because a query takes seconds if the member is
 # stopped or has no quorum. A new machine has no member name yet.
 member_name_check() {
-  # stranger: prints a message if the host's etcd member has an unexpected name, and so belongs to another cluster.
-  stranger() {
+  # describe_wrong_host: prints a message if the host's etcd member has an unexpected name, and so belongs to another cluster.
+  describe_wrong_host() {
     local own
     own=$(@name@ || true)
     if [ -z "$own" ] && runs_etcd; then
@@ -123,16 +123,16 @@ masters() {
   serves() {
     curl --silent --fail --insecure --connect-timeout 2 --max-time 5 --output /dev/null "https://$1:6443/readyz"
   }
-  # standing ADDRESS: for the step's host, prints voter (a master that responds), unstarted (one that does not) or absent.
-  standing() {
+  # member_state ADDRESS: for the step's host, prints voter (a master that responds), unstarted (one that does not) or absent.
+  member_state() {
     local node
     node=$(kubectl get node "$its_name" --ignore-not-found -o 'jsonpath={.metadata.labels}')
     case $node in *node-role.kubernetes.io/control-plane*) ;; *) echo absent && return ;; esac
     if serves "$1"; then echo voter; else echo unstarted; fi
   }
-  # in_order: checks that all masters respond, except those that are leaving, lost or cordoned. An unresponsive one is
+  # verify_members: checks that all masters respond, except those that are leaving, lost or cordoned. An unresponsive one is
   # stored in $silent_api, and $silent_hint is added to the reason.
-  in_order() {
+  verify_members() {
     local list name place closed
     list=$(kubectl get nodes -l node-role.kubernetes.io/control-plane     -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address} {.spec.unschedulable}{"\n"}{end}')
     while read -r name place closed; do
@@ -141,8 +141,8 @@ masters() {
     done <<< "$list"
     echo yes
   }
-  # stranger: prints a message if the host's Node has an unexpected name, and so belongs to another cluster.
-  stranger() {
+  # describe_wrong_host: prints a message if the host's Node has an unexpected name, and so belongs to another cluster.
+  describe_wrong_host() {
     local own
     own=$(kubectl --request-timeout=5s get nodes \
       -o 'jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}' 2> /dev/null |

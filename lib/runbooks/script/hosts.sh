@@ -49,9 +49,9 @@ is_host_lost() {
 # skip_if_lost HOST EXIT_CODE: ends a step's check. A lost host has nothing to do.
 skip_if_lost() {
   if [ "$2" = 0 ]; then return; fi
-  if is_host_lost "$1" "$2" "$work/said-$1"; then echo "yes: $1 does not answer" && return; fi
-  if [ "$(reachability_of "$1" "$2" "$work/said-$1")" = unknown ]; then
-    echo "$1 may be running (if it is off, add --powered-off $1): $(failure_of "$1" "$2" "$work/said-$1")" >&2
+  if is_host_lost "$1" "$2" "$work/check-errors-$1"; then echo "yes: $1 does not answer" && return; fi
+  if [ "$(reachability_of "$1" "$2" "$work/check-errors-$1")" = unknown ]; then
+    echo "$1 may be running (if it is off, add --powered-off $1): $(failure_of "$1" "$2" "$work/check-errors-$1")" >&2
   fi
   return 1
 }

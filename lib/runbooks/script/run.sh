@@ -35,7 +35,7 @@ give_up() {
   trap '' INT
   set_progress '' || true
   # The errors of the last check usually explain the failure.
-  cat "$work"/said-* >> "$log" 2> /dev/null || true
+  cat "$work"/check-errors-* >> "$log" 2> /dev/null || true
   {
     say ''
     tell 'You are at: %s' "$current"
@@ -61,7 +61,7 @@ identify_hosts() {
   for host; do
     {
       status=0
-      on "$host" > "$work/identity-$host" 2> "$work/login-errors-$host" <<< $'stranger\nnewer_state\n'"$(identity_question)" || status=$?
+      on "$host" > "$work/identity-$host" 2> "$work/login-errors-$host" <<< $'describe_wrong_host\nnewer_state\n'"$(identity_question)" || status=$?
       case $status/$(reachability_of "$host" "$status" "$work/login-errors-$host") in
         124/* | */unreachable) touch "$work/no-answer-$host" ;;
         */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/login-errors-$host")" >&2 ;;

@@ -1,22 +1,22 @@
 # --- steps
 
-# ask KIND HOST: prints `yes`, `yes: REMARK`, `no` or `no: REASON`. Any other result becomes `unclear: REASON`.
-ask() {
+# run_check KIND HOST: prints `yes`, `yes: REMARK`, `no` or `no: REASON`. Any other result becomes `unclear: REASON`.
+run_check() {
   local answer status
   set +e
-  answer=$(set -e; "is_$1" "$2" 2> "$work/said-$2")
+  answer=$(set -e; "is_$1" "$2" 2> "$work/check-errors-$2")
   status=$?
   set -e
   case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=$((status ? status : 1)) ;; esac
-  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(failure_of "$2" "$status" "$work/said-$2")"; fi
+  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(failure_of "$2" "$status" "$work/check-errors-$2")"; fi
 }
-# look KIND HOST...: checks a step. Sets `undone` and `unclear` to the hosts with those results, and `reason` and `remark`.
-look() {
+# check_step KIND HOST...: checks a step. Sets `undone` and `unclear` to the hosts with those results, and `reason` and `remark`.
+check_step() {
   local kind=$1 host answer started=0
   shift
   undone='' unclear='' reason='' remark=''
   for host; do
-    ask "$kind" "$host" > "$work/answer-$host" &
+    run_check "$kind" "$host" > "$work/answer-$host" &
     if ((++started % MAX_PARALLEL == 0)); then wait_for_jobs; fi
   done
   wait_for_jobs
@@ -93,7 +93,7 @@ run_step() {
   if [[ -n $is_interactive || -z ${8-} ]] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
   set_progress "$(tell 'checking %s' "$4")"
   while :; do
-    look "$kind" "${hosts[@]}"
+    check_step "$kind" "${hosts[@]}"
     if [ -z "$undone$unclear" ]; then break; fi
     if [ "$mode" = check ]; then
       say "todo  $id: $title${reason:+ ($reason)}"
@@ -174,7 +174,7 @@ run_step() {
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
-      look "$kind" "${hosts[@]}"
+      check_step "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
       give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi

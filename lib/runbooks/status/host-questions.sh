@@ -34,7 +34,7 @@ identity() {
   echo 'reached yes'
   echo "clock $(date +%s)"
   echo "sudo ${SUDO_USER:+sudo}"
-  echo "wrong-host $(stranger)"
+  echo "wrong-host $(describe_wrong_host)"
 }
 
 # Starting etcdctl is slow, so one call checks the health of all members.
@@ -182,7 +182,7 @@ write_speed() {
 
 # The members of an external etcd that the API server of the host uses.
 servers() {
-  echo "peers $(in_order || echo unknown; echo "silent-api ${silent_api-}")"
+  echo "peers $(verify_members || echo unknown; echo "silent-api ${silent_api-}")"
   flags=$(tr '\0' '\n' < "/proc/$(pgrep -o -f '^kube-apiserver ')/cmdline" || true)
   echo "servers $(sed -n 's/^--etcd-servers=//p' <<< "$flags" | tr , '\n' | sort | tr '\n' ' ')"
 }

@@ -103,9 +103,9 @@ unready() {
 
 # The checks run on the masters, so they pass even if the local kubeconfig has expired. It may be for another cluster, so this is a note.
 check_kubeconfig() {
-  # @has_ended@
+  # @has_expired@
   "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
-  if [ -n "$api_master" ] && [ -z "${answers[$api_master expired]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
+  if [ -n "$api_master" ] && [ -z "${answers[$api_master expired]-}" ] && has_expired "$work/own.conf" 2> /dev/null; then
     found kubeconfig-expired "$RANK_RISK" note '' 'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s' \
       "$(as_command "(umask 077 && mkdir -p ~/.kvorum && $(at "$api_master" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$api_master"):6443#' > ~/.kvorum/$local_name.conf) && export KUBECONFIG=~/.kvorum/$local_name.conf")"
   fi

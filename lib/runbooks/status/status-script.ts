@@ -13,7 +13,7 @@ import { part } from '../script/script';
 import transport from '../script/transport.sh';
 import { HARMLESS_STEP_IDS } from '../step';
 import { missingKeys } from '../steps/backup';
-import { HAS_ENDED } from '../steps/kubeconfig';
+import { HAS_EXPIRED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
 import { extractBashMessages } from '../text';
 import advice from './advice.sh';
@@ -164,7 +164,7 @@ function kubernetesVerdicts(cluster: RunbookCluster): string {
     NODES.lines('check_workers', { workers: workerNames(cluster), worker_verdict: workerVerdict }),
     'check_cluster',
     'show_recent_changes',
-    NODES.lines('check_kubeconfig', { has_ended: HAS_ENDED }),
+    NODES.lines('check_kubeconfig', { has_expired: HAS_EXPIRED }),
   ].join('\n');
 }
 

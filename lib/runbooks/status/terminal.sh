@@ -2,7 +2,8 @@
 
 RED=31 GREEN=32 YELLOW=33 BOLD=1
 has_color=''
-if [[ -t 1 && -z ${NO_COLOR-} && ${TERM-} != dumb ]]; then has_color=yes; fi
+# `kvorum apply` sets KVORUM_COLOR if it passes the output on to a terminal.
+if [[ (-t 1 || ${KVORUM_COLOR-} = 1) && -z ${NO_COLOR-} && ${TERM-} != dumb ]]; then has_color=yes; fi
 # Without a width, nothing is wrapped. Bash sets COLUMNS itself if standard error is a terminal, so only an exported value counts.
 width=$(printenv COLUMNS || true)
 if [[ -z $width && -t 1 ]]; then { width=$(stty size <&3 2> /dev/null | cut -d ' ' -f 2 || true); } 3<&1; fi

@@ -1,7 +1,7 @@
-# Defines has_ended.
-has_ended() {
-  # has_ended KUBECONFIG: whether its client certificate has expired. False if that cannot be checked.
-  has_ended() {
+# Defines has_expired.
+has_expired() {
+  # has_expired KUBECONFIG: whether its client certificate has expired. False if that cannot be checked.
+  has_expired() {
     sed -n 's/.*client-certificate-data: //p' "$1" | head -n 1 | base64 -d > "$work/own.crt"
     [ -s "$work/own.crt" ] && command -v openssl > /dev/null && ! openssl x509 -noout -checkend 0 -in "$work/own.crt" > /dev/null
   }
@@ -9,11 +9,11 @@ has_ended() {
 
 # You have a valid kubeconfig
 is_own_kubeconfig() {
-  # @has_ended@
+  # @has_expired@
   new=$HOME/.kvorum/${local_name:-$cluster}.conf
   "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" || true
-  if ! has_ended "$work/own.conf"; then echo yes && return; fi
-  if [ -s "$new" ] && ! has_ended "$new"; then
+  if ! has_expired "$work/own.conf"; then echo yes && return; fi
+  if [ -s "$new" ] && ! has_expired "$new"; then
     reached=yes
     "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
     echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server named in that file')"

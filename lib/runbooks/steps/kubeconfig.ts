@@ -5,13 +5,13 @@ import source from './kubeconfig.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines that define `has_ended KUBECONFIG`. */
-export const HAS_ENDED = BASH.lines('has_ended');
+/** Lines that define `has_expired KUBECONFIG`. */
+export const HAS_EXPIRED = BASH.lines('has_expired');
 
 /** Makes sure that the operator's kubectl keeps working. Its certificate is usually as old as the cluster's. */
 export function ensureOwnKubeconfig(): Step {
   return {
-    ...BASH.step('own_kubeconfig', { has_ended: HAS_ENDED }),
+    ...BASH.step('own_kubeconfig', { has_expired: HAS_EXPIRED }),
     id: 'kubeconfig',
     title: text('You have a valid kubeconfig'),
     hosts: ['workstation'],

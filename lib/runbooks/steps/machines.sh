@@ -1,7 +1,7 @@
 # The machine is up and reachable
 is_provide_machine() {
   on "$1" << 'HOST'
-why=$(stranger; newer_state)
+why=$(describe_wrong_host; newer_state)
 if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. If the host is no longer in use, wipe it first" && return; fi
 # The kernel remounts a failing disk read-only.
 for place in /var/lib/etcd /var/lib; do

@@ -1,14 +1,14 @@
 # Every etcd member is known and answers
 is_members_answer() {
   on serving << 'HOST'
-in_order
+verify_members
 HOST
 }
 
 # Every etcd member is known and answers
 is_present_members_answer() {
   on serving << 'HOST'
-in_order "$coming"
+verify_members "$coming"
 HOST
 }
 
@@ -16,7 +16,7 @@ HOST
 is_members_answer_but_one() {
   on serving << 'HOST'
 # @but_halfway@
-in_order "$coming"
+verify_members "$coming"
 HOST
 }
 
@@ -26,21 +26,21 @@ but_halfway() {
   coming=''
   for one in $addresses; do
     if [ "$one" = "$address" ]; then continue; fi
-    case $(standing "$one") in unstarted | learner) coming=$one ;; esac
+    case $(member_state "$one") in unstarted | learner) coming=$one ;; esac
   done
 }
 
 # The surviving master is the only etcd member and responds
 is_survivor_answers() {
   on "$1" << 'HOST'
-in_order
+verify_members
 HOST
 }
 
 # Every other etcd member answers
 is_others_answer() {
   on serving << 'HOST'
-in_order "@address@" "$new_address"
+verify_members "@address@" "$new_address"
 HOST
 }
 
@@ -48,14 +48,14 @@ HOST
 is_others_answer_except_lost() {
   on serving << 'HOST'
 silent_hint='. If its master is lost permanently, too, add --lost with its name'
-in_order "@address@" "$new_address" $lost_addresses
+verify_members "@address@" "$new_address" $lost_addresses
 HOST
 }
 
 # The existing etcd members respond
 is_others_wait() {
   on serving << 'HOST'
-if serves "$its_address"; then echo yes; else in_order "$its_address"; fi
+if serves "$its_address"; then echo yes; else verify_members "$its_address"; fi
 HOST
 }
 
@@ -80,7 +80,7 @@ is_wait_for_silence() {
   on "$1" << 'HOST'
 for one in @lost@; do
   # A removed member may still try to connect. A member that responds is the replacement.
-  state=$(standing "$one")
+  state=$(member_state "$one")
   if [ "$state" = absent ] || serves "$one"; then continue; fi
   recent=$(@connections@)
   if [ -n "$recent" ]; then echo "no: it sent traffic recently, or a lot of data is still queued for it" && return; fi
@@ -92,7 +92,7 @@ HOST
 # The lost member is removed from etcd
 is_remove_lost_member() {
   on serving << 'HOST'
-state=$(standing "@address@")
+state=$(member_state "@address@")
 if [ "$state" = absent ]; then echo yes && return; fi
 if [ "$state" = voter ]; then answer serves "@address@" && return; fi
 echo "no: etcd still lists its member: $state"
@@ -108,7 +108,7 @@ HOST
 # The members of the other lost masters are removed from etcd
 is_remove_others_lost() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 if [ "$state" = absent ]; then echo yes && return; fi
 if serves "$its_address"; then echo "$its_name is healthy. Rerun this script without listing it in --lost" >&2 && exit 1; fi
 echo "no: etcd still lists its member: $state"
@@ -118,7 +118,7 @@ HOST
 # The host is removed from etcd
 is_remove_member() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 answer test "$state" = absent
 HOST
 }
@@ -135,7 +135,7 @@ HOST
 # Whether a host is a master: its member votes, and its node has the role.
 is_master() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 if [ "$state" != voter ]; then echo "no: its member is $state" && return; fi
 node=$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name)
 answer grep -qx "node/$its_name" <<< "$node"
@@ -145,7 +145,7 @@ HOST
 # Ends a check with yes when the host is no longer an etcd member.
 unless_absent() {
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = absent ]; then echo yes && return; fi

@@ -64,7 +64,7 @@ export function checkMembersExceptOne(cluster: Members): Step {
 }
 
 /**
- * Code for a host that makes `in_order` skip a master that is still joining. A resumed run checks the earlier masters
+ * Code for a host that makes `verify_members` skip a master that is still joining. A resumed run checks the earlier masters
  * before it gets back to the joining one.
  */
 export const BUT_HALFWAY = BASH.lines('but_halfway');

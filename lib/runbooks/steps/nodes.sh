@@ -32,7 +32,7 @@ is_forget_node() {
   labels=$(kube get node "$1" --ignore-not-found -o 'jsonpath={.metadata.labels}')
   case $labels in *node-role.kubernetes.io/control-plane*) ;; *) echo yes && return ;; esac
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 answer test "$state" = voter
 HOST
 }

@@ -66,7 +66,7 @@ is_still_silent() {
   case " $silent " in *" $1 "*) ;; *) echo yes && return ;; esac
   status=0
   log_in "$1" || status=$?
-  if is_host_lost "$1" "$status" "$work/said-$1"; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
+  if is_host_lost "$1" "$status" "$work/check-errors-$1"; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
 }
 
 # Quorum is still lost
@@ -74,7 +74,7 @@ is_still_lost() {
   status=0
   progress=$(progress_of "$1") || status=$?
   if [ "$progress" = serves ]; then echo "no: etcd has quorum again: $1 accepts writes" && return; fi
-  case " $silent " in *" $1 "*) if ! is_host_lost "$1" "$status" "$work/said-$1"; then echo "no: it is reachable again. Rerun this script to include it" && return; fi ;; esac
+  case " $silent " in *" $1 "*) if ! is_host_lost "$1" "$status" "$work/check-errors-$1"; then echo "no: it is reachable again. Rerun this script to include it" && return; fi ;; esac
   echo yes
 }
 

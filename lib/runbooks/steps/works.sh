@@ -9,7 +9,7 @@ done
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @check_leases@
-in_order "${coming-}"
+verify_members "${coming-}"
 HOST
 }
 
@@ -46,6 +46,6 @@ check_leases() {
 is_member_works() {
   on "$1" << 'HOST'
 # @but_halfway@
-in_order "${coming-}"
+verify_members "${coming-}"
 HOST
 }

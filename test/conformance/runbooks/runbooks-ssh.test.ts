@@ -133,7 +133,7 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
         find_masters() { :; }
         tell() { printf "$1\\n" "\${@:2}"; }
         give_up() { echo 'gave up' && exit; }
-        remote m1 true 2> said-m1 || true
+        remote m1 true 2> check-errors-m1 || true
         confirm_host_keys m1 || echo 'nothing to ask'
         probe 10.0.0.1`;
       const command = ['bash', NETWORK, judge('sshd'), 'bash', '-c', script];

@@ -153,7 +153,7 @@ is_come_back_by_converge() {
 
 # Skips a check that was only needed before a master got its new machine. A later master may be missing by now.
 unless_rebuilt() {
-  if [ "$(ask come_back_by_converge @name@)" = yes ]; then echo yes && return; fi
+  if [ "$(run_check come_back_by_converge @name@)" = yes ]; then echo yes && return; fi
 }
 
 # Another member is the etcd leader

@@ -36,7 +36,7 @@ unless_changing() {
 unless_converged() {
   has_open_task=''
   for task in @tasks@; do
-    if [ "$(ask "${task%%:*}" "${task#*:}")" != yes ]; then has_open_task=yes && break; fi
+    if [ "$(run_check "${task%%:*}" "${task#*:}")" != yes ]; then has_open_task=yes && break; fi
   done
   if [ -z "$has_open_task" ]; then echo 'yes: dhctl has nothing left to do' && return; fi
 }

@@ -18,7 +18,7 @@ import {
   waitForEmptyQueue,
 } from '../steps/checks';
 import { INSTALLER, Installer } from '../steps/installer';
-import { ACCEPT } from '../steps/static-instances';
+import { CLOSING_ADVICE } from '../steps/static-instances';
 import { checkConverged, leaveByConverge, moveLeadership, setReplicas, waitForNewMaster } from './converge';
 import { withoutConverger } from './converger';
 
@@ -85,7 +85,7 @@ export function scaleCloudMasters(
       waitForEmptyQueue('queue-after'),
     ],
     result: to.map(({ name }) => name),
-    afterwards: ACCEPT,
+    ...CLOSING_ADVICE,
   };
 }
 

@@ -11,7 +11,7 @@ import { joinNames, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { waitForEmptyQueue } from '../steps/checks';
 import { freeReserve, keepReserve } from '../steps/reserve';
-import { ACCEPT, releaseInstance } from '../steps/static-instances';
+import { CLOSING_ADVICE, releaseInstance } from '../steps/static-instances';
 import source from './remove-nodes.sh';
 
 const BASH = new BashFile(source);
@@ -66,7 +66,7 @@ export function removeNodes(
       freeReserve(),
     ],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
-    afterwards: ACCEPT,
+    ...CLOSING_ADVICE,
   };
 }
 

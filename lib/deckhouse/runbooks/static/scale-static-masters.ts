@@ -19,7 +19,7 @@ import {
   waitForEmptyQueue,
 } from '../steps/checks';
 import {
-  ACCEPT,
+  CLOSING_ADVICE,
   dismissMaster,
   forgetInstance,
   instanceVariables,
@@ -70,7 +70,7 @@ export function scaleStaticMasters(cluster: DeckhouseRunbookCluster, to: readonl
       waitForEmptyQueue('queue-after'),
     ],
     result: to.map(({ name }) => name),
-    afterwards: ACCEPT,
+    ...CLOSING_ADVICE,
   };
 }
 

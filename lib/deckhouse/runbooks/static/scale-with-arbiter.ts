@@ -24,7 +24,7 @@ import {
   waitForEmptyQueue,
 } from '../steps/checks';
 import {
-  ACCEPT,
+  CLOSING_ADVICE,
   dismissMaster,
   forgetInstance,
   instanceVariables,
@@ -104,7 +104,7 @@ export function scaleWithArbiter(
       waitForEmptyQueue('queue-after'),
     ],
     result: [...to, ...listOf(arbiter)].map(({ name }) => name),
-    afterwards: ACCEPT,
+    ...CLOSING_ADVICE,
   };
 }
 

@@ -1,7 +1,7 @@
 # The host is a node, and not yet the arbiter
 is_become_node() {
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   # Once the host is an etcd member, its group must keep the arbiter label.
@@ -20,7 +20,7 @@ do_become_node() {
 # The host is the etcd arbiter
 is_name_arbiter() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 if [ "$state" != voter ]; then echo "no: its member is $state" && return; fi
 node=$(kubectl get nodes -l node.deckhouse.io/etcd-arbiter -o name)
 answer grep -qx "node/$its_name" <<< "$node"
@@ -50,7 +50,7 @@ is_take_in_arbiter_again() {
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" != Running ]; then echo "no: its StaticInstance is ${phase:-new}" && return; fi
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 if [ "$state" != voter ]; then echo "no: its member is $state" && return; fi
 node=$(kubectl get nodes -l node.deckhouse.io/etcd-arbiter -o name)
 answer grep -qx "node/$its_name" <<< "$node"
@@ -63,7 +63,7 @@ do_take_in_arbiter_again() {
 # The arbiter has left etcd
 is_dismiss_arbiter() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 answer test "$state" = absent
 HOST
 }

@@ -1,3 +1,5 @@
+// Runbooks list the arbiter as the last master, because it has an etcd member. It has no API server, and leads etcd
+// only if no master can.
 import { BashFile } from '../../../runbooks/bash-file';
 import { OPERATIONS } from '../../../runbooks/codes';
 import type { Refusal } from '../../../runbooks/refusal';

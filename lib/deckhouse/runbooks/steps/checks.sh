@@ -14,7 +14,7 @@ if [ "$readyz" != ok ]; then echo "no: its API server is not ready" && return; f
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @manager_is_done@
-in_order "${coming-}"
+verify_members "${coming-}"
 HOST
 }
 
@@ -52,7 +52,7 @@ HOST
   on serving << 'HOST'
 ready=$(kubectl get node "$its_name" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
-in_order "${coming-}"
+verify_members "${coming-}"
 HOST
 }
 
@@ -61,7 +61,7 @@ is_remaining_work() {
   # Another master that is being removed may have left etcd already.
   state=''
   case " $avoid " in *" $1 "*) state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   ) ;; esac
   if [ "$state" = absent ]; then echo yes && return; fi
@@ -72,7 +72,7 @@ if [ "$readyz" != ok ]; then echo "no: its API server is not ready" && return; f
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @manager_is_done@
-in_order "${coming-}"
+verify_members "${coming-}"
 HOST
 }
 

@@ -16,7 +16,7 @@ import type { DeckhouseRunbookCluster } from '../cluster';
 import { NOT_WHILE_LOST } from '../static/scale-static-masters';
 import { checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from './checks';
 import source from './dismiss-masters.sh';
-import { ACCEPT, dismissMaster } from './static-instances';
+import { CLOSING_ADVICE, dismissMaster } from './static-instances';
 
 const BASH = new BashFile(source);
 
@@ -67,7 +67,7 @@ export function dismissMasters(
       waitForEmptyQueue('queue-after'),
     ],
     result: to.map(({ name }) => name),
-    afterwards: ACCEPT,
+    ...CLOSING_ADVICE,
   };
 }
 

@@ -6,7 +6,7 @@ keys_asked=''
 confirm_host_keys() {
   local host errors
   for host; do
-    if [[ " $keys_asked " = *" $host "* ]] || ! grep -qs '^Host key verification failed' "$work/said-$host"; then continue; fi
+    if [[ " $keys_asked " = *" $host "* ]] || ! grep -qs '^Host key verification failed' "$work/check-errors-$host"; then continue; fi
     # A check may log in to several hosts.
     find_masters
     errors=$(remote "$host" true 2>&1 < /dev/null) || true

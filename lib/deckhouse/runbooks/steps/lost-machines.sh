@@ -14,7 +14,7 @@ is_release_lost_instance() {
   mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
   if [ "$mark" = true ]; then echo yes && return; fi
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = voter ]; then echo yes && return; fi
@@ -40,7 +40,7 @@ is_forget_lost_node() {
   mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
   if [ "$mark" = true ]; then echo yes && return; fi
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = voter ]; then echo yes && return; fi
@@ -56,7 +56,7 @@ is_instance_waits() {
   mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
   if [ "$mark" = true ]; then echo yes && return; fi
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = voter ]; then echo yes && return; fi

@@ -9,6 +9,7 @@ import { CERTIFICATE_IN, SIGN_AGAIN } from '../renew-certificates';
 import source from './old-keys.sh';
 
 // Steps for a restore on new masters. They have their own CA, which neither the snapshot nor the old workers trust.
+// The old keys are put back before the restore stops anything.
 
 const BASH = new BashFile(source);
 const SURVIVOR = ['$survivor'];

@@ -11,7 +11,7 @@ HOST
   case $phase in Bootstrapping | Running) echo yes && return ;; esac
   # A master that was set up by hand has no StaticInstance. It is in use as long as it is an etcd member.
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = absent ]; then echo "no: $leftovers"; else echo yes; fi
@@ -64,7 +64,7 @@ do_take_in_instance() {
 # The host has left etcd
 is_dismiss_master() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 answer test "$state" = absent
 HOST
 }

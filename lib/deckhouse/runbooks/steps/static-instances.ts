@@ -18,9 +18,12 @@ export const APPLIED_AND_PAUSED: RunbookText = text(
 );
 
 /** The closing instruction of a change for which manifests were held back. */
-export const ACCEPT = text(
-  'Run `kvorum accept` and apply the manifests from the next synth. Then resume the GitOps controller.',
-);
+export const CLOSING_ADVICE = {
+  afterwards: text(
+    'Run `kvorum accept` and apply the manifests from the next synth. Then resume the GitOps controller.',
+  ),
+  afterApply: text('Done. Resume the GitOps controller once the new lock is committed.'),
+};
 
 /** The operator provides a machine for the host that Deckhouse can reach. */
 export function provideStaticHost(machine: Machine): Step {

@@ -49,6 +49,8 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Создайте новый кластер и восстановите в нём снимок: `restore-cluster` с `--foreign yes`.',
   'The static node group {group} must exist. Pause any GitOps controller that applies the manifests: it would revert these steps.':
     'Группа {group} для статических узлов. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
+  'Done. Resume the GitOps controller once the new lock is committed.':
+    'Готово. Возобновите GitOps-контроллер, когда закоммитите новый lock-файл.',
   'Run `kvorum accept` and apply the manifests from the next synth. Then resume the GitOps controller.':
     'Выполните `kvorum accept` и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.',
   'Recreates all master machines from a new image, one at a time.':

@@ -34,7 +34,7 @@ is_name_unique_files() {
 # The host has the static Pods and files of the other masters. Leaves `STATE KIND POD DIGEST PATH SOURCE` for each one that it lacks in $work/extra-files.
 is_extra_files() {
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = voter ]; then echo yes && return; fi
@@ -150,7 +150,7 @@ HOST
     if [ "$copy_status" != 0 ]; then give_up 20 "$(tell 'It failed: %s' "$(tail -n 1 "$log")")"; fi
   done < "$work/extra-files"
 
-  while look extra_files "$target" && [ -n "$undone" ]; do
+  while check_step extra_files "$target" && [ -n "$undone" ]; do
     if grep -q '^differs ' "$work/extra-files"; then
       tell '      These files differ between the masters, so %s needs its own:' "$target"
       show_files differs

@@ -1,7 +1,7 @@
 # Ends a check with yes once the host is an etcd member.
 unless_master() {
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" != absent ]; then echo yes && return; fi

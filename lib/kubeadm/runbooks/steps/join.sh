@@ -80,7 +80,7 @@ HOST
 # The host is a master, in a cluster with an external etcd.
 is_master_without_member() {
   on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 if [ "$state" = voter ]; then echo yes; else echo "no: it is not a master yet"; fi
 HOST
 }

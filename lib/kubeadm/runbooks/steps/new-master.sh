@@ -9,7 +9,7 @@ HOST
   )
   if [ -z "$left" ]; then echo yes && return; fi
   state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
   )
   if [ "$state" = absent ]; then echo "no: $left"; else echo yes; fi

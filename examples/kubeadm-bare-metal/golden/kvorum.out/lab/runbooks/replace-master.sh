@@ -53,7 +53,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=fbc05bcc6d52d4f2
+plan=dd7aea290058cdbd
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -179,8 +179,8 @@ members() {
   if [ -z "$list" ]; then return 1; fi
   printf '%s\n' "$list"
 }
-# standing ADDRESS: absent, unstarted, learner or voter.
-standing() {
+# member_state ADDRESS: absent, unstarted, learner or voter.
+member_state() {
   local list
   list=$(members)
   awk -F ', ' -v url="https://$1:2380" '
@@ -191,10 +191,10 @@ standing() {
 serves() {
   ETCDCTL_ENDPOINTS=https://$1:2379 etcdctl get kvorum > /dev/null 2>&1
 }
-# in_order [ADDRESS...]: checks that all members, except those at the addresses, are planned, vote and respond. An unresponsive one is
+# verify_members [ADDRESS...]: checks that all members, except those at the addresses, are planned, vote and respond. An unresponsive one is
 # stored in $silent_member, and $silent_hint is added to the reason.
 # shellcheck disable=SC2120 # the addresses are optional
-in_order() {
+verify_members() {
   local list state name peer other
   list=$(members)
   while IFS=, read -r _ state name peer _ learner; do
@@ -228,8 +228,8 @@ runs() {
 runs_etcd() {
   runs '(^|/)etcd .*--data-dir=/var/lib/etcd( |$)'
 }
-# stranger: prints a message if the host's etcd member has an unexpected name, and so belongs to another cluster.
-stranger() {
+# describe_wrong_host: prints a message if the host's etcd member has an unexpected name, and so belongs to another cluster.
+describe_wrong_host() {
   local own
   own=$(cat /etc/kubernetes/{manifests,stopped}/etcd.yaml 2> /dev/null | sed -n 's/^ *- --name=\([A-Za-z0-9.-]*\)$/\1/p' || true)
   if [ -z "$own" ] && runs_etcd; then
@@ -700,7 +700,7 @@ give_up() {
   trap '' INT
   set_progress '' || true
   # The errors of the last check usually explain the failure.
-  cat "$work"/said-* >> "$log" 2> /dev/null || true
+  cat "$work"/check-errors-* >> "$log" 2> /dev/null || true
   {
     say ''
     tell 'You are at: %s' "$current"
@@ -726,7 +726,7 @@ identify_hosts() {
   for host; do
     {
       status=0
-      on "$host" > "$work/identity-$host" 2> "$work/login-errors-$host" <<< $'stranger\nnewer_state\n'"$(identity_question)" || status=$?
+      on "$host" > "$work/identity-$host" 2> "$work/login-errors-$host" <<< $'describe_wrong_host\nnewer_state\n'"$(identity_question)" || status=$?
       case $status/$(reachability_of "$host" "$status" "$work/login-errors-$host") in
         124/* | */unreachable) touch "$work/no-answer-$host" ;;
         */unknown) is_powered_off "$host" || say "warning: $host: $(failure_of "$host" "$status" "$work/login-errors-$host")" >&2 ;;
@@ -764,23 +764,23 @@ lock_host() {
 
 # --- steps
 
-# ask KIND HOST: prints `yes`, `yes: REMARK`, `no` or `no: REASON`. Any other result becomes `unclear: REASON`.
-ask() {
+# run_check KIND HOST: prints `yes`, `yes: REMARK`, `no` or `no: REASON`. Any other result becomes `unclear: REASON`.
+run_check() {
   local answer status
   set +e
-  answer=$(set -e; "is_$1" "$2" 2> "$work/said-$2")
+  answer=$(set -e; "is_$1" "$2" 2> "$work/check-errors-$2")
   status=$?
   set -e
   case $answer in yes | 'yes: '* | no | 'no: '*) ;; *) status=$((status ? status : 1)) ;; esac
-  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(failure_of "$2" "$status" "$work/said-$2")"; fi
+  if [ "$status" = 0 ]; then echo "$answer"; else echo "unclear: $(failure_of "$2" "$status" "$work/check-errors-$2")"; fi
 }
-# look KIND HOST...: checks a step. Sets `undone` and `unclear` to the hosts with those results, and `reason` and `remark`.
-look() {
+# check_step KIND HOST...: checks a step. Sets `undone` and `unclear` to the hosts with those results, and `reason` and `remark`.
+check_step() {
   local kind=$1 host answer started=0
   shift
   undone='' unclear='' reason='' remark=''
   for host; do
-    ask "$kind" "$host" > "$work/answer-$host" &
+    run_check "$kind" "$host" > "$work/answer-$host" &
     if ((++started % MAX_PARALLEL == 0)); then wait_for_jobs; fi
   done
   wait_for_jobs
@@ -857,7 +857,7 @@ run_step() {
   if [[ -n $is_interactive || -z ${8-} ]] && declare -F "interact_$kind" > /dev/null; then interacts=yes; fi
   set_progress "$(tell 'checking %s' "$4")"
   while :; do
-    look "$kind" "${hosts[@]}"
+    check_step "$kind" "${hosts[@]}"
     if [ -z "$undone$unclear" ]; then break; fi
     if [ "$mode" = check ]; then
       say "todo  $id: $title${reason:+ ($reason)}"
@@ -938,7 +938,7 @@ run_step() {
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
-      look "$kind" "${hosts[@]}"
+      check_step "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
       give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
@@ -958,7 +958,7 @@ run_step() {
 is_others_answer() {
 about "$1"
 on serving << 'HOST'
-in_order "$dead_address" "$new_address"
+verify_members "$dead_address" "$new_address"
 HOST
 }
 
@@ -1133,7 +1133,7 @@ about "$1"
 on "$1" << 'HOST'
 for one in $dead_address; do
   # A removed member may still try to connect. A member that responds is the replacement.
-  state=$(standing "$one")
+  state=$(member_state "$one")
   if [ "$state" = absent ] || serves "$one"; then continue; fi
   recent=$(ss -Htnim state established dst "$one" and '( sport = :2380 or dport = :2380 )' |
   awk '/rto:/ {
@@ -1156,7 +1156,7 @@ HOST
 is_remove_lost_member() {
 about "$1"
 on serving << 'HOST'
-state=$(standing "$dead_address")
+state=$(member_state "$dead_address")
 if [ "$state" = absent ]; then echo yes && return; fi
 if [ "$state" = voter ]; then answer serves "$dead_address" && return; fi
 echo "no: etcd still lists its member: $state"
@@ -1176,7 +1176,7 @@ about "$1"
 labels=$(kube get node "$1" --ignore-not-found -o 'jsonpath={.metadata.labels}')
 case $labels in *node-role.kubernetes.io/control-plane*) ;; *) echo yes && return ;; esac
 on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 answer test "$state" = voter
 HOST
 }
@@ -1189,7 +1189,7 @@ kube delete node "$1" --ignore-not-found --wait=false
 is_provide_machine() {
 about "$1"
 on "$1" << 'HOST'
-why=$(stranger; newer_state)
+why=$(describe_wrong_host; newer_state)
 if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. If the host is no longer in use, wipe it first" && return; fi
 # The kernel remounts a failing disk read-only.
 for place in /var/lib/etcd /var/lib; do
@@ -1211,7 +1211,7 @@ HOST
 )
 if [ -z "$left" ]; then echo yes && return; fi
 state=$(on serving << 'HOST'
-standing "$its_address"
+member_state "$its_address"
 HOST
 )
 if [ "$state" = absent ]; then echo "no: $left"; else echo yes; fi
@@ -1235,7 +1235,7 @@ HOST
 is_others_wait() {
 about "$1"
 on serving << 'HOST'
-if serves "$its_address"; then echo yes; else in_order "$its_address"; fi
+if serves "$its_address"; then echo yes; else verify_members "$its_address"; fi
 HOST
 }
 
@@ -1254,7 +1254,7 @@ HOST
 )
 if [ -n "$failure" ]; then echo "no: kubeadm has failed, and is tried again until you fix the cause:"$'\n'"$failure" && return; fi
 on serving << 'HOST'
-state=$(standing "$its_address")
+state=$(member_state "$its_address")
 if [ "$state" != voter ]; then echo "no: its member is $state" && return; fi
 node=$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name)
 answer grep -qx "node/$its_name" <<< "$node"
@@ -1308,7 +1308,7 @@ for program in kube-controller-manager kube-scheduler; do
   later=$(read_lease "$program")
   if [ "$later" = "$lease" ]; then echo "no: no $program is active: its lease has expired" && return; fi
 done
-in_order "${coming-}"
+verify_members "${coming-}"
 HOST
 }
 

@@ -11,6 +11,11 @@
 #   apply.sh --check-access        check that the programs are installed, and that the hypervisors answer
 #   apply.sh --check-hypervisors   check that they have the pool and the NAT network of prepare-hypervisor.sh
 #
+# kvorum destroy calls these, and takes a backup in between:
+#
+#   apply.sh --list-machines    list the machines of the cluster, also those that have left the program
+#   apply.sh --destroy PREFIX   destroy them all with their disks. The prefix of their names is the confirmation
+#
 # The runbook change-machines calls these, and checks the cluster in between:
 #
 #   apply.sh --update HOST     shut it down, give it the memory, cores, disks and hypervisor of the program, and start it
@@ -614,6 +619,18 @@ plan_prune() {
   for at in $(others_of "$1"); do plan_destruction "$1" "$at"; done
 }
 
+# own_machines: prints HOST/HYPERVISOR for each domain of this cluster.
+own_machines() {
+  local key
+  for key in "${!stage[@]}"; do
+    if [ "${stage[$key]}" != foreign ]; then echo "$key"; fi
+  done | sort
+}
+# plan_destroy HOST: another cluster's domain with its name means that this output has the wrong keys or hypervisors.
+plan_destroy() {
+  if [ "${stage[$1/${home[$1]}]-}" = foreign ]; then obstacle "the domain $prefix-$1 on ${home[$1]} was not created for this cluster and its CA"; fi
+}
+
 plan_update() {
   local to=${home[$1]} from other found='' host
   other=$(others_of "$1")
@@ -691,12 +708,12 @@ await_kubelet() {
 
 task=create only='' check='' force='' timeout=''
 choose() {
-  if [ "$task" != create ]; then fail 'choose one of --erase-configs, --replace, --prune, --update and --resume'; fi
+  if [ "$task" != create ]; then fail 'choose one of --erase-configs, --replace, --prune, --update, --resume and --destroy'; fi
   task=$1
 }
 while [ $# -gt 0 ]; do
   case $1 in
-    --only | --replace | --prune | --update | --image | --timeout) if [ -z "${2-}" ]; then fail "$1 needs a value"; fi ;;
+    --only | --replace | --prune | --update | --destroy | --image | --timeout) if [ -z "${2-}" ]; then fail "$1 needs a value"; fi ;;
   esac
   case $1 in
     --only | --replace | --prune | --update)
@@ -707,6 +724,11 @@ while [ $# -gt 0 ]; do
       ;;
     --erase-configs) choose erase ;;
     --resume) choose resume ;;
+    --list-machines) choose destroy && check=list ;;
+    --destroy)
+      if [ "$2" != "$prefix" ]; then fail "--destroy needs the prefix of the machines, which is $prefix"; fi
+      choose destroy && shift
+      ;;
     --check) check=yes ;;
     --check-access | --check-hypervisors) check=${1#--check-} ;;
     --force) force=yes ;;
@@ -716,6 +738,7 @@ while [ $# -gt 0 ]; do
   esac
   shift
 done
+if [[ $task = destroy && -n $only ]]; then fail '--only cannot be used for destroying the cluster'; fi
 if [[ ! $timeout =~ ^([1-9][0-9]{0,5})?$ ]]; then fail '--timeout takes a number of seconds'; fi
 # `kvorum apply --wait` only raises the usual limits.
 given_wait=${KVORUM_WAIT:-0}
@@ -746,7 +769,7 @@ if [ "$check" = access ]; then
   stop_on_obstacles
   exit_code=0 && exit
 fi
-with_progress 'the hypervisors' survey
+with_progress 'the hypervisors' survey >&2
 if [ "$check" = hypervisors ]; then
   for at in ${nat_network:+"${hypervisors[@]}"}; do
     has "$nat_network" "$(on "$at" net-list --name | tr -d ' ')" || obstacle "$at has no active network $nat_network. Run prepare-hypervisor.sh there"
@@ -759,14 +782,20 @@ for host in ${only:-${hosts[*]}}; do
 done
 if [ "$task" = create ] && [ -z "$only" ]; then
   for host in $retired; do plan_retire "$host"; done
-  for key in "${!stage[@]}"; do
-    if [ "${stage[$key]}" != foreign ] && [[ " ${hosts[*]} $retired " != *" ${key%/*} "* ]]; then
+  for key in $(own_machines); do
+    if [[ " ${hosts[*]} $retired " != *" ${key%/*} "* ]]; then
       echo "note  ${key%/*} on ${key#*/} is not in the program. Once it has left the cluster, add it to \`retired\`"
     fi
-  done | sort
+  done
 fi
 if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
 stop_on_obstacles
+if [ "$check" = list ]; then
+  for key in $(own_machines); do echo "$prefix-${key%/*} on ${key#*/}"; done
+  exit_code=0 && exit
+elif [ "$task" = destroy ]; then
+  for key in $(own_machines); do plan "destroy ${key%/*} on ${key#*/} with its disks" remove "${key%/*}" "${key#*/}"; done
+fi
 if [ -n "$needs_image" ]; then with_progress 'the image' provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then
