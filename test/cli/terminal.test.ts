@@ -60,7 +60,7 @@ test('colors reach a terminal, and other control sequences do not', () => {
   let screen = '';
   const sink = printableSink({ ...TERMINAL, write: (text) => (screen += text) });
   sink.write(formatRows([{ subject: 'host \u001b[8m', effect: 'in place', after: 'new' }], styleOf(sink)).join());
-  expect(screen).toBe('\u001b[32m+ host \\u001b[8m\u001b[0m');
+  expect(screen).toBe('\u001b[1;32m+ host \\u001b[8m\u001b[0m');
 });
 
 test.each(['help', 'help apply'])('%s fits a terminal', (command) => {

@@ -5,6 +5,7 @@ import type { ClusterLogin, ExistingHostsProps } from 'kvorum';
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
 
 import { describeUnreachable, MasterLocks } from '../../lib/tools/apply/access/master-locks';
+import { RunLog } from '../../lib/tools/apply/run-log';
 import { sshCommand } from '../../lib/tools/system/ssh';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { errorsOf } from '../support/errors';
@@ -73,7 +74,8 @@ it.each([
   const mock = join(folder(), 'ssh');
   writeFileSync(mock, `#!/bin/sh\necho '${warning}\nHost key verification failed.' >&2; exit 255\n`, { mode: 0o755 });
   const environment = jest.replaceProperty(process, 'env', { ...process.env, KVORUM_SSH: mock });
-  const locks = new MasterLocks(process.stdout, (address) => ({ folder: folder(), address }));
+  const log = new RunLog(join(folder(), 'log'), process.stdout, []);
+  const locks = new MasterLocks(log, (address) => ({ folder: folder(), address }));
   const states = await locks.hold(['10.77.0.10'], false).finally(() => environment.restore());
   expect(describeUnreachable(states)).toEqual([expect.stringContaining(fix)]);
 });

@@ -147,6 +147,12 @@ export class Journey {
     return this.keepingTheApiUp(() => this.reader.type(commands));
   }
 
+  /** Destroys the cluster as the manual says, and returns what the terminal has shown. */
+  public destroy(): Promise<string> {
+    const follow = () => this.reader.follow('how-to/delete.md', 'kubeadm on existing hosts or libvirt');
+    return this.reacting([[/Type prod to continue:/, 'prod']], follow);
+  }
+
   /** Checks that the cluster has exactly these nodes, that they carry traffic, and that nothing is left to do or repair. */
   public async expectWorking(nodes: readonly string[]): Promise<void> {
     expect(await this.ofNodes('metadata.name')).toEqual(nodes);

@@ -38,7 +38,7 @@ export function styleVariables({ width, hasColor }: TerminalStyle): Readonly<Rec
 
 /** Colors a string, if the style has colors. */
 export function paint(text: string, color: Color | undefined, { hasColor }: TerminalStyle): string {
-  return hasColor && color !== undefined && text !== '' ? `\u001b[${COLORS[color]}m${text}\u001b[0m` : text;
+  return hasColor && color !== undefined && text !== '' ? `\u001b[1;${COLORS[color]}m${text}\u001b[0m` : text;
 }
 
 /** Colors the first line of a finding by its level. */

@@ -66,7 +66,7 @@ pod_processes() {
   for uid; do
     uid=${uid##*/}
     echo "kubepods.*pod${uid//-/[-_]}"
-  done | grep -lsf - /proc/[0-9]*/cgroup | cut -d / -f 3 || true
+  done | grep -ls -f - /proc/[0-9]*/cgroup | cut -d / -f 3 || true
 }
 
 # stop_pods POD_FOLDER...: databases get time to close the files in their volumes.
@@ -102,7 +102,8 @@ remove_pod_network() {
   for name in 'ip kube-proxy' 'ip6 kube-proxy' 'ip flannel-ipv4' 'ip6 flannel-ipv6'; do nft "delete table $name" 2> /dev/null || true; done
   local ours='(^:|^-A | -[jg] )(KUBE-|FLANNEL-|CNI-(HOSTPORT|DN)-)'
   for tool in ip{,6}tables-{legacy,nft}; do
-    rules=$("$tool-save" 2> /dev/null) && grep -qE "$ours" <<< "$rules" || continue
+    rules=$("$tool-save" 2> /dev/null) || continue
+    grep -qE "$ours" <<< "$rules" || continue
     grep -vE "$ours" <<< "$rules" | "$tool-restore" || echo "warning the cluster's rules stay in $tool until a reboot"
   done
   for name in /etc/cni/net.d/*.{conf,conflist}; do

@@ -1,6 +1,6 @@
 # --- width and color
 
-RED=31 GREEN=32 YELLOW=33 BOLD=1
+RED='1;31' GREEN='1;32' YELLOW='1;33' BOLD=1
 has_color=''
 # `kvorum apply` sets KVORUM_COLOR if it passes the output on to a terminal.
 if [[ (-t 1 || ${KVORUM_COLOR-} = 1) && -z ${NO_COLOR-} && ${TERM-} != dumb ]]; then has_color=yes; fi

@@ -10,7 +10,7 @@ export interface TextSink extends MaybeTerminal {
 
 // Tabs and Windows line endings occur in lines quoted from ordinary files. These colors cannot hide or overwrite anything.
 const HARMLESS = /(\t|\r(?=\n))/;
-const HARMLESS_OR_COLOR = /(\t|\r(?=\n)|\u001b\[(?:[01]|(?:1;)?3[1-46])m)/; // eslint-disable-line no-control-regex
+const HARMLESS_OR_COLOR = /(\t|\r(?=\n)|\u001b\[(?:[01]|1;3[1-46])m)/; // eslint-disable-line no-control-regex
 
 /**
  * A sink for human-readable output. File names, arguments and quoted lines are untrusted, so terminal control

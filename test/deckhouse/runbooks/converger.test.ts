@@ -39,7 +39,7 @@ test.each([
   const plan = planOf(operation, deckhouseShape(3, { machines: 'cloud' }));
   const { question } = plan.steps.find(({ id }) => id === 'converger-off')!;
   const answer = (open: string): string => {
-    const ask = `ask() { if [ "$*" = '${open}' ]; then echo no; else echo yes; fi; }`;
+    const ask = `run_check() { if [ "$*" = '${open}' ]; then echo no; else echo yes; fi; }`;
     return spawnSync(
       'bash',
       ['-c', `kube() { [ "$1" = get ] || echo "unknown: $*"; }\n${ask}\nstep() {\n${question}\n}\nstep`],

@@ -143,7 +143,7 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     const stopped = await kvorum('apply --wait 60', 1, CONFIRM, decline);
     expect(stopped).toContain('Destroy prod-master-2\nDo you want to DELETE objects from the cloud? [y/n]: n\n');
     const [earlier, converge] = stopped.split(/Starting dhctl converge:|the deletion was aborted/);
-    expect(earlier).toContain(`${CLEAR_LINE}[2/2] scale-masters`);
+    expect(earlier).toContain(`${CLEAR_LINE}[2/4] scale-masters`);
     expect(converge).not.toContain(CLEAR_LINE);
     expect(stopped).toContain('without finishing');
     expect([platform.deeds.slice(before), await converger(), recordedMasters()]).toEqual([[], 'false', 3]);

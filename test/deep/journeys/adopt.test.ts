@@ -54,7 +54,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
       expect(await journey.kubectl(read)).toBe(btoa(PASSWORD));
     }
     expect(await journey.reader.type('npx kvorum plan')).toContain('nothing changes');
-    expect(await journey.reader.type(`${RUNBOOKS}/status.sh`)).toContain('No problems found');
+    expect(await journey.reader.type('npx kvorum status')).toContain('No problems found');
   }
 
   function replaceMaster(name: string, ...reactions: readonly Reaction[]): Promise<string> {

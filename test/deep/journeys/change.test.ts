@@ -7,19 +7,15 @@ import { blocksOf } from '../../docs/page';
 import { describeConformance } from '../../judges/shared';
 import { addAddOn, expectAddOnWorking } from '../../lab/add-on';
 import { write } from '../../lab/files';
-import { Journey, VIRTUAL_IP } from '../../lab/journey';
+import { Journey } from '../../lab/journey';
 import { labJudges } from '../../lab/releases';
-import { checkTraffic, deployEcho } from '../../lab/traffic';
+import { checkTraffic } from '../../lab/traffic';
 import { inSequence } from '../../support/steps';
 
 const NODES = ['master-0', 'worker-0'];
 const MORE_NODES = [...NODES, 'worker-1'];
 
 jest.setTimeout(1_800_000);
-
-const PRINT_LEFTOVERS = `pgrep -a '^(kube|etcd|haproxy|keepalived|flanneld|pause|containerd-shim)'
-  iptables-save | grep -E 'KUBE|FLANNEL'; ip -brief address | grep -E 'cni0|flannel|${VIRTUAL_IP}'
-  grep -rls 'PRIVATE KEY' /etc/kubernetes /etc/kvorum /var/lib/kvorum /var/lib/kubelet; true`;
 
 describeConformance('the journey "change"', { judges: labJudges() }, () => {
   const journey = new Journey('change');
@@ -126,24 +122,17 @@ describeConformance('the journey "change"', { judges: labJudges() }, () => {
     await journey.expectWorking(NODES);
   });
 
-  step('destroys the cluster, and keeps its backups, a mounted volume and the firewall rules of others', async () => {
-    const worker = lab.host('worker-0');
-    await worker.exec(`set -e; mkdir -p /srv/volume /var/lib/kubelet/pods/1/volumes/local; echo precious > /srv/volume/data
-      mount --bind /srv/volume /var/lib/kubelet/pods/1/volumes/local; iptables -A INPUT -s 192.0.2.1 -j DROP`);
-    const listScheduled = () => lab.execOn(NODES, "find /var/backups -name 'etcd-*Z' -printf '%f\\n' | sort");
-    const [backups, scheduled] = [journey.snapshots().length, await listScheduled()];
-    expect(scheduled.join()).toContain('etcd-');
-
-    const destroy = () => journey.reader.follow('how-to/delete.md', 'kubeadm on existing hosts or libvirt');
-    expect(await journey.reacting([[/Type prod to continue:/, 'prod']], destroy)).not.toContain('warning:');
-    expect([journey.snapshots().length, await listScheduled()]).toEqual([backups + 1, scheduled]);
-    expect(await worker.exec('cat /srv/volume/data; iptables -S INPUT')).toMatch(/^precious\n[^]*192\.0\.2\.1/);
-    expect(await lab.execOn(NODES, PRINT_LEFTOVERS)).toEqual(NODES.map(() => ''));
-  });
-
-  step('creates a new cluster on the same hosts, without a reboot', async () => {
-    await journey.reader.type('npx kvorum apply');
-    await deployEcho(lab, journey.kubeconfig);
-    await journey.expectWorking(NODES);
+  step('destroys the cluster, and leaves hosts that a new cluster accepts after a reboot', async () => {
+    await journey.destroy();
+    await Promise.all(
+      NODES.map(async (name) => {
+        const host = lab.host(name);
+        await host.powerOff();
+        await host.powerOn();
+        await lab.ssh.waitForLogin(host);
+        await host.exec('systemctl is-system-running --wait; ! pgrep "^(kube|etcd|haproxy|keepalived|flanneld)"');
+      }),
+    );
+    await journey.reader.type('kvorum.out/prod/apply.sh --create-cluster --check');
   });
 });

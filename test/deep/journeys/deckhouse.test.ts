@@ -162,7 +162,7 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
     const phase = new RegExp(`${NEW_WORKER.name}\\b.*Bootstrapping`);
     // This run has no row left in its plan.
     expect(await fail(hasty, 1)).toMatch(phase);
-    expect(await fail('kvorum.out/prod/runbooks/status.sh', 4)).toMatch(phase);
+    expect(await fail('npx kvorum status', 4)).toMatch(phase);
   });
 
   step('the wait for that worker does not let a risky change pass the health check', async () => {

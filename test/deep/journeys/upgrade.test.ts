@@ -28,9 +28,7 @@ describeConformance('the journey "upgrade"', { judges: labJudges(BOTH_RELEASES) 
 
   step('reports a disruption budget that no drain can meet, before any change', async () => {
     await deployShop(journey, 'workers');
-    const shown = await journey.reader.type(
-      'npm run synth\nkvorum.out/prod/runbooks/upgrade-kubernetes.sh --until members',
-    );
+    const shown = await journey.reader.type('npm run synth\nnpx kvorum run upgrade-kubernetes --until members');
     expect(shown).toContain('default/shop will block the drain of worker-0');
     await expectVersions(FROM, '3.5.21');
   });

@@ -160,8 +160,8 @@ describe('on a terminal of 80 columns', () => {
   test('a problem is red, and a note is yellow', async () => {
     world.keep('scale-masters.journal', '2026-12-22T00:00:00Z begins add-master-4\n');
     const screen = await show({ TERM: 'xterm' });
-    expect(screen).toContain(`${ESCAPE}[31m! no master answers`);
-    expect(screen).toContain(`${ESCAPE}[33m! scale-masters was started`);
+    expect(screen).toContain(`${ESCAPE}[1;31m! no master answers`);
+    expect(screen).toContain(`${ESCAPE}[1;33m! scale-masters was started`);
   });
 
   test.each([{ TERM: 'xterm', NO_COLOR: '1' }, { TERM: 'dumb' }])('%j turns color off', async (env) => {
