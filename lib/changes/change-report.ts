@@ -70,7 +70,10 @@ export function formatRows(changes: readonly Change[], style = PLAIN): readonly 
 
 /** Merges changes that differ only in the name of their subject: `machine master-0, master-1`. */
 function foldEqualChanges(changes: readonly Change[]): readonly Change[] {
-  const groups = groupBy(changes, ({ subject, ...rest }) => JSON.stringify([subject.split(' ')[0], rest]));
+  const groups = groupBy(changes, (change) => {
+    const { subject, property, before, after } = change;
+    return JSON.stringify([subject.split(' ')[0], property, before, after, describeEffect(change)]);
+  });
   return [...groups.values()].map(([first, ...others]) => ({
     ...first!,
     subject: [first!.subject, ...others.map(({ subject }) => subject.slice(subject.indexOf(' ') + 1))].join(', '),

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 
 import type { Change } from '../../lib/changes/change';
 import { formatRows } from '../../lib/changes/change-report';
+import { startObjectRow } from '../../lib/changes/target';
 import { run } from '../../lib/cli/run';
 import { PLAIN, styleOf } from '../../lib/core/terminal/style';
 import { formatTable } from '../../lib/core/terminal/table';
@@ -13,7 +14,7 @@ import { printableSink } from '../../lib/tools/system/text-sink';
 const NARROW = { width: 80, hasColor: false };
 const TERMINAL = { isTTY: true, columns: 80 };
 const note = '/etc/kvorum/kubeadm.yaml, /etc/kvorum/patches/kubeletconfiguration.yaml, kubelet.service';
-const machine = (name: string): Change => ({ subject: `machine ${name}`, effect: 'needs apply.sh', note });
+const machine = (name: string): Change => ({ ...startObjectRow(`machine/${name}`), effect: 'needs apply.sh', note });
 
 beforeEach(() => jest.replaceProperty(process, 'env', {}));
 afterEach(() => jest.restoreAllMocks());

@@ -62,11 +62,11 @@ remove_units() {
 
 # pod_processes POD_FOLDER...: a Pod's cgroup is named after its UID, in which systemd replaces the hyphens.
 pod_processes() {
-  local uid
+  local uid files=(/proc/[0-9]*/cgroup)
   for uid; do
     uid=${uid##*/}
     echo "kubepods.*pod${uid//-/[-_]}"
-  done | grep -ls -f - /proc/[0-9]*/cgroup | cut -d / -f 3 || true
+  done | grep -lsf - "${files[@]}" | cut -d / -f 3 || true
 }
 
 # stop_pods POD_FOLDER...: databases get time to close the files in their volumes.

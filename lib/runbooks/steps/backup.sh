@@ -120,7 +120,7 @@ is_back_up() {
   if [ -z "$recent" ]; then echo no && return; fi
   made=$(basename "$(dirname "$recent")")
   # @find_missing@
-  echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}${missing:+. Warning: this backup lacks $missing}"
+  echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}, in ${recent%/*}${missing:+. Warning: this backup lacks $missing}"
 }
 find_missing() {
   # @missing_keys@

@@ -53,7 +53,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=dd7aea290058cdbd
+plan=e37de7d30c6a8d36
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -1071,7 +1071,7 @@ missing_keys() {
   echo "${absent[*]}"
 }
 missing=$(missing_keys "${recent%/*}")
-echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}${missing:+. Warning: this backup lacks $missing}"
+echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}, in ${recent%/*}${missing:+. Warning: this backup lacks $missing}"
 }
 do_back_up() {
 about "$1"

@@ -1446,7 +1446,8 @@ wait_until_ready() {
     kube --namespace kube-system logs --selector k8s-app=kube-dns --tail 2 --prefix >&2 || true
     time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."
   fi
-  echo "The nodes are Ready ($SECONDS s). BOOT.md has the next steps."
+  echo "The nodes are Ready ($SECONDS s)."
+  [ -n "${KVORUM_RUN_FOLDER-}" ] || echo 'BOOT.md has the next steps.'
 }
 
 # --- a new cluster
