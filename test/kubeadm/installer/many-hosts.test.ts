@@ -81,7 +81,11 @@ it('a long step names the hosts that it waits for', async () => {
   setState('empty', workers(2));
   put('install.hook', `[ "$address" != ${ADDRESSES.w2} ] || until [ -e "$HOSTS/seen" ]; do sleep 0.1; done`);
   const line = 'Waiting for the step "install" on w2 (';
-  const outcome = await apply(workers(2), { KVORUM_PROGRESS_SECONDS: '1' }, (text) => text.includes(line) && put('seen', ''));
+  const outcome = await apply(
+    workers(2),
+    { KVORUM_PROGRESS_SECONDS: '1' },
+    (text) => text.includes(line) && put('seen', ''),
+  );
   expect(outcome).toEqual({ code: 0, text: expect.stringContaining(line) });
 });
 
