@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 import { describeChange } from '../../../changes/change-report';
 import { SCALE_MASTERS } from '../../../changes/compare/changed-masters';
@@ -57,7 +57,8 @@ export class CreationRecord {
     const creator = tasksOf(cluster).find(({ creates }) => creates)!;
     const withData = [...states.values()].flatMap((state) => (state.type === 'held' && state.hasData ? state : []));
     if (withData.length === 0 && !journal.isDone(creator.id)) return;
-    this.began = (await locks.creationRecords()).map(unpackRecord).find(Boolean) ?? readCreationRecord(cluster.folder);
+    this.began =
+      (await locks.creationRecords()).map(unpackRecord).find(Boolean) ?? readCreationRecord(dirname(this.file));
     // The step repeats a `kubeadm init` that has failed, with the new settings but the old etcd data.
     const startsAgain = !creator.isManual && withData.length > 0 && withData.every((state) => state.hasFailedInit);
     // The step would install a second Pod network next to the first.
