@@ -1,5 +1,6 @@
 import { BashSource, withValues } from '../../core/output/bash-source';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
+// Hosts get parts of these runbooks with their comments, so any edit of those parts is a plan row on running clusters.
 import leader from '../../runbooks/steps/leader.sh';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';

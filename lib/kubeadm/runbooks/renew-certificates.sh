@@ -77,7 +77,7 @@ stop() {
   for pod; do while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done; done
 }
 # @move_copies@
-# The API server stops before etcd and starts after it. Otherwise the kubelet may hang in a request, and start nothing.
+# The API server goes before the etcd that it uses, and comes after it: the kubelet may be waiting for its answer, and would start nothing.
 stop kube-apiserver kube-controller-manager kube-scheduler
 # @stop_etcd@
 for pod in @pods@; do
