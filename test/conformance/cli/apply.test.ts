@@ -124,7 +124,9 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     it('is continued after a failure, also from another machine', async () => {
       toy.on('create', `${toy.read('on-create')}; echo 'disk on fire'; exit 7`);
       const { code, err } = await toy.kvorum('apply --yes');
-      expect(err).toMatch(/step create .* exited with 7\n {2}disk on fire\n.*run the same command again/);
+      expect(err).toMatch(
+        /step create .* exited with 7\n.*apply\.log\.\n {2}disk on fire\n.*run the same command again.*\n {2}npx kvorum apply --yes\n$/,
+      );
       expect([code, toy.ran().at(-1), toy.read(LOCK)]).toEqual([1, 'create', '']);
       const other = cluster.checkout();
       expect(await other.kvorum('apply --yes')).toMatchObject({ code: 0, out: saying('It is continued') });
