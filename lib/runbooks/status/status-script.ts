@@ -16,18 +16,18 @@ import { missingKeys } from '../steps/backup';
 import { HAS_EXPIRED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
 import { extractBashMessages } from '../text';
-import advice from './advice.sh';
-import asking from './asking.sh';
-import clientVerdicts from './client-verdicts.sh';
-import clusterVerdicts from './cluster-verdicts.sh';
-import etcdMembers from './etcd-members.sh';
-import etcdViews from './etcd-views.sh';
+import advice from './output/advice.sh';
+import asking from './questions/asking.sh';
+import clientVerdicts from './verdicts/client.sh';
+import clusterVerdicts from './verdicts/cluster.sh';
+import etcdMembers from './verdicts/etcd-members.sh';
+import etcdViews from './verdicts/etcd-views.sh';
 import findings from './findings.sh';
-import hostVerdicts from './host-verdicts.sh';
-import jsonOutput from './json-output.sh';
+import hostVerdicts from './verdicts/host.sh';
+import jsonOutput from './output/json.sh';
 import main from './main.sh';
-import networkRules from './network-rules.sh';
-import networkVerdicts from './network-verdicts.sh';
+import networkRules from './verdicts/network-rules.sh';
+import networkVerdicts from './verdicts/network.sh';
 import { NODES } from './nodes';
 import options from './options.sh';
 import {
@@ -37,16 +37,16 @@ import {
   hostQuestions,
   questionFunctions,
   RECENT_CHANGES,
-} from './questions';
-import quorum from './quorum.sh';
+} from './questions/questions';
+import quorum from './verdicts/quorum.sh';
 import ranks from './ranks.sh';
-import records from './records.sh';
-import redact from './redact.sh';
-import report from './report.sh';
+import records from './verdicts/records.sh';
+import redact from './output/redact.sh';
+import report from './output/report.sh';
 import sharedState from './shared-state.sh';
-import storedObjects from './stored-objects.sh';
-import terminal from './terminal.sh';
-import textOutput from './text-output.sh';
+import storedObjects from './verdicts/stored-objects.sh';
+import terminal from './output/terminal.sh';
+import textOutput from './output/text.sh';
 
 const SHARED_STATE = new BashFile(sharedState);
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
-import { backupQuestions } from '../../../lib/runbooks/status/questions';
+import { backupQuestions } from '../../../lib/runbooks/status/questions/questions';
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
 import { must, run, until } from '../../judges/run';

@@ -1,7 +1,7 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import { ONLY_ACCESS } from '../../../runbooks/procedure';
-import { DNS_QUESTIONS } from '../../../runbooks/status/questions';
+import { DNS_QUESTIONS } from '../../../runbooks/status/questions/questions';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';

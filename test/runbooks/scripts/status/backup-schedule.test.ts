@@ -1,5 +1,5 @@
 import { BashFile } from '../../../../lib/runbooks/bash-file';
-import source from '../../../../lib/runbooks/status/backup-questions.sh';
+import source from '../../../../lib/runbooks/status/questions/backup.sh';
 import { run } from '../../../judges/run';
 
 const seconds = (time: string): number => Date.parse(`2026-${time}:00Z`) / 1000;

@@ -1,16 +1,16 @@
 /** The code that `status.sh` runs on hosts. Each line that it prints is a key and its value. */
-import { BashFile } from '../bash-file';
-import type { RunbookCluster } from '../cluster';
-import { certificatesOf } from '../cluster';
-import jobFailure from '../scheduled-backup/job-failure.sh';
-import { UNUSED_SPACE } from '../script/unused-space';
-import { COPIES } from '../steps/processes';
-import backupSource from './backup-questions.sh';
-import clientQuestions from './client-questions.sh';
-import clusterSource from './cluster-questions.sh';
-import hostSource from './host-questions.sh';
-import networkQuestions from './network-questions.sh';
-import sharedState from './shared-state.sh';
+import { BashFile } from '../../bash-file';
+import type { RunbookCluster } from '../../cluster';
+import { certificatesOf } from '../../cluster';
+import jobFailure from '../../scheduled-backup/job-failure.sh';
+import { UNUSED_SPACE } from '../../script/unused-space';
+import { COPIES } from '../../steps/processes';
+import backupSource from './backup.sh';
+import clientQuestions from './client.sh';
+import clusterSource from './cluster.sh';
+import hostSource from './host.sh';
+import networkQuestions from './network.sh';
+import sharedState from '../shared-state.sh';
 
 const HOST = new BashFile(hostSource);
 const BACKUPS = new BashFile(backupSource);
