@@ -28,7 +28,6 @@ import type * as Restore from './commands/restore';
 import type * as Run from './commands/run';
 import type * as Secrets from './commands/secrets';
 import type * as Status from './commands/status';
-import type * as Verify from './commands/verify';
 import { EXIT } from './exit-codes';
 import { formatUsage, helpOf, renderOverview } from './output/help';
 
@@ -52,7 +51,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   destroy: () => (require('./commands/destroy') as typeof Destroy).destroy,
   diff: () => (require('./commands/diff') as typeof Diff).diff,
   accept: () => (require('./commands/accept') as typeof Accept).accept,
-  verify: () => (require('./commands/verify') as typeof Verify).verify,
+  verify: () => (require('./commands/status') as typeof Status).verify,
   kubeconfig: () => (require('./commands/kubeconfig') as typeof Kubeconfig).writeAdminKubeconfig,
   graph: () => (require('./commands/graph') as typeof Graph).printGraph,
   'audit check': () => (require('./commands/audit') as typeof Audit).checkPolicy,

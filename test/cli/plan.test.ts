@@ -285,11 +285,3 @@ describe('a renamed cluster', () => {
     expect([code, text]).toEqual([3, expect.stringContaining('masters')]);
   });
 });
-
-describe('kvorum verify', () => {
-  it('never reports success if nothing could be checked', () => {
-    const { app } = written(onHosts({ cluster: { runbooks: false } }));
-    const { code, err } = kvorum('verify', '--output', app.kvorumOutdir);
-    expect([code, err]).toEqual([5, expect.stringContaining('so it cannot be checked')]);
-  });
-});

@@ -62,7 +62,6 @@ it('the library loads no module that opens connections or starts processes', () 
   const TUNNEL = 'tools/apply/access/api-tunnel.ts';
   // SECURITY.md names the processes that these files start.
   const startProcesses = [
-    'cli/commands/verify.ts',
     'core/secrets/named-command.ts',
     TUNNEL,
     'tools/apply/access/master-session.ts',

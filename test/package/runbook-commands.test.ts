@@ -78,11 +78,11 @@ describe('with one cluster', () => {
     expect(kvorum('status').stdout).toBe('|npx kvorum run|\n');
   });
 
-  test('status never reports success if nothing was checked', () => {
+  test.each(['status', 'verify'])('%s never reports success if nothing was checked', (command) => {
     replaceScript('prod/runbooks/status', 1);
-    expect(kvorum('status').status).toBe(5);
+    expect(kvorum(command).status).toBe(5);
     rmSync(at('kvorum.out/prod/runbooks'), { recursive: true });
-    expect(kvorum('status').status).toBe(5);
+    expect(kvorum(command)).toMatchObject({ status: 5, stderr: expect.stringContaining('so it cannot be checked') });
   });
 });
 

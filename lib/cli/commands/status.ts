@@ -13,15 +13,35 @@ export function status(
   err: TextSink,
 ): number | Promise<number> {
   const { json, report, lang } = values;
-  return withRunbookFolders(values, positionals, err, async (folders) => {
+  return withRunbookFolders(values, positionals, err, (folders) => {
     if (json === true) requireOneCluster(folders, 'name one for --json');
-    const codes: number[] = [];
-    for (const folder of folders) {
-      if (folders.length > 1) out.write(`${toPrintable(folder.cluster.name)}\n`);
-      codes.push(await checkCluster(folder, toOptions({ json, report, lang }), err));
-    }
-    return Math.max(...codes);
+    const options = toOptions({ json, report, lang });
+    return folders.length === 1 ? checkCluster(folders[0]!, options, err) : checkClusters(folders, options, out, err);
   });
+}
+
+/** The same check, which prints the name even of a single cluster. */
+export function verify(
+  { positionals, values }: Args<'verify'>,
+  out: TextSink,
+  err: TextSink,
+): number | Promise<number> {
+  return withRunbookFolders(values, positionals, err, (folders) => checkClusters(folders, [], out, err));
+}
+
+async function checkClusters(
+  folders: readonly RunbookFolder[],
+  options: readonly string[],
+  out: TextSink,
+  err: TextSink,
+): Promise<number> {
+  const codes: number[] = [];
+  for (const folder of folders) {
+    out.write(`${toPrintable(folder.cluster.name)}\n`);
+    codes.push(await checkCluster(folder, options, err));
+  }
+  // The exit code for "could not be checked" takes precedence over the one for "differs".
+  return Math.max(...codes);
 }
 
 async function checkCluster(folder: RunbookFolder, options: readonly string[], err: TextSink): Promise<number> {
