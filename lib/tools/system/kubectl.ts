@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 
 import { isPlain } from '../../core/schema/type-guards';
+import { waitBlocking } from './blocking-wait';
 import { CommandError } from './errors';
 
 /** An object as the API server returns it. */
@@ -138,7 +139,9 @@ export class Kubectl {
     const timeout = Math.ceil(seconds * 1000);
     const options = { encoding: 'utf8', env: process.env, input, timeout, maxBuffer: MOST_BYTES } as const;
     const [program = '', ...args] = [...this.command, ...common, ...words];
-    const { status, stdout, stderr, error } = spawnSync(program, args, options);
+    const { status, stdout, stderr, error } = waitBlocking('an answer from the Kubernetes API', () =>
+      spawnSync(program, args, options),
+    );
     const unfinished = (reason: string): Call => ({ status: null, stdout: '', stderr: '', reason });
     const failure: NodeJS.ErrnoException | undefined = error;
     if (failure?.code === 'ETIMEDOUT') return unfinished(`there was no answer within ${seconds} s`);

@@ -4,7 +4,7 @@ import type { TextSink } from './text-sink';
 /** After this long without output, a command says what it is waiting for. */
 export const MAX_SILENCE_MS = 14_000;
 
-const CLEAR_LINE = '\r\u001b[K';
+export const CLEAR_LINE = '\r\u001b[K';
 
 /** One line on a terminal that says what a command is doing. Logs and pipes get nothing. */
 export class Progress {
