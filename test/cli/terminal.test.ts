@@ -81,7 +81,7 @@ test('steps keep the numbers of the list, also if one repeats, is not needed, or
     '[1/4] apply: Do it',
     '[2/4] upgrade: Do it',
     'network: Do it',
-    '[3/4] install: nothing to do',
+    '[3/4] install: nothing left to do',
     '[4/4] apply: Do it',
   ]);
 });

@@ -17,13 +17,13 @@ export class StepCounter {
   }
 
   /**
-   * Announces a step, and the listed ones before it that were not needed. A step that is not in the list has no number.
+   * Announces a step, and the listed ones before it that are done or not needed. A step that is not in the list has no number.
    *
    * @returns Its label: `[2/5] install`.
    */
   public begin({ id, title }: Step): string {
     const index = this.listed.findIndex((step, i) => i >= this.next && step.id === id);
-    while (this.next < index) this.out.write(`${this.labelAt(this.next++)}: nothing to do\n`);
+    while (this.next < index) this.out.write(`${this.labelAt(this.next++)}: nothing left to do\n`);
     const label = index < 0 ? id : this.labelAt(this.next++);
     this.out.write(`${label}: ${title}\n`);
     return label;
