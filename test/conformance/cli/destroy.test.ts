@@ -3,6 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { Lock } from '../../../lib/changes/lock/lock';
+import { packRecord } from '../../../lib/tools/apply/record/applied-record';
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
@@ -14,12 +16,13 @@ type Name = (typeof NAMES)[number];
 const [OURS, THEIRS] = ['1', '2'].map((digit) => `${digit.repeat(8)}-0000-0000-0000-000000000000`) as [string, string];
 const DB = 'var/lib/etcd/member/snap/db';
 const KUBELET_CONF = 'etc/kubernetes/kubelet.conf';
+const UNITS = ['kubelet.service', 'kvorum-join.service', 'haproxy.service'];
 const LOCK = 'kvorum.lock.json';
 
 // Both run in the host's folder.
 const SYSTEMCTL = `#!/bin/bash
 case $1 in
-  list-unit-files) printf '%s enabled\\n' "\${@:4}" ;;
+  list-unit-files) exec /usr/bin/systemctl --root="$PWD" "$@" ;;
   disable) [ ! -e stuck ] && echo "$4" >> stopped ;;
   reset-failed | daemon-reload | status | stop) ;;
   *) exit 64 ;;
@@ -27,7 +30,7 @@ esac`;
 const KUBECTL = `#!/bin/bash
 case $* in */services/kubernetes) cat api ;; */kube-system) cat namespace ;; *' nodes --output=name') cat nodes ;; *) exit 64 ;; esac`;
 
-describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sops'] }, () => {
+describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sops', 'systemd-analyze'] }, () => {
   const secrets = newFolder();
   const env = { SECRETS: secrets, KVORUM_SSH: join(__dirname, 'isolated-host.sh') };
   let toy: ToyProject;
@@ -45,6 +48,7 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     for (const path of ['run', 'var/log']) mkdirSync(toy.at(on(host, path)), { recursive: true });
     for (const place of ['kvorum', 'kubernetes']) put(host, `etc/${place}/pki/ca.crt`, secret('pki/ca.crt'));
     for (const path of [KUBELET_CONF, 'var/lib/kvorum/member']) put(host, path);
+    for (const unit of [...UNITS, 'unrelated.service']) put(host, `etc/systemd/system/${unit}`, '[Unit]\n');
     put(host, 'usr/local/bin/systemctl', SYSTEMCTL);
     put(host, 'usr/local/bin/kubectl', KUBECTL);
     symlinkSync(judge('kubeadm-1.34'), toy.at(on(host, 'usr/local/bin/kubeadm')));
@@ -121,7 +125,7 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
       kept,
     );
     expect(toy.read(on('m1', 'etc/hosts'))).toBe('127.0.0.1 localhost\n');
-    expect(toy.read(on('w1', 'stopped'))).toBe('kvorum-*\nkubelet.service\nhaproxy.service\n');
+    expect(toy.read(on('w1', 'stopped'))).toBe(`${UNITS.join('\n')}\n`);
     expect(JSON.parse(toy.read(LOCK)).clusters).toEqual({});
     expect(toy.read('kvorum.out/toy/runbooks/replace-master.journal.destroyed')).toBe('format 1\n');
   });
@@ -187,6 +191,20 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     put('w1', 'stuck');
     await expectRejected(destroy, 'w1: cannot stop', 'npx kvorum destroy --confirm toy');
     remove('w1', 'stuck');
+    expect([(await destroy()).code, members()]).toEqual([0, []]);
+  });
+
+  test('needs the address to skip a host that is moving', async () => {
+    toy.write('main.cjs', toy.read('main.cjs').replace('192.0.2.9', '192.0.2.8'));
+    await expectRejected(() => destroy('--skip-host w1'), 'w1 has two addresses; name one: 192.0.2.9, 192.0.2.8');
+    expect([(await destroy('--skip-host 192.0.2.8')).code, members()]).toEqual([0, []]);
+  });
+
+  test('clears a host of a failed creation that has since left the program', async () => {
+    toy.write('kvorum.out/toy/apply.creation', packRecord(Lock.read(toy.at(LOCK))!.cluster('toy')!));
+    rmSync(toy.at(LOCK));
+    put('m1', 'var/lib/kvorum/creating');
+    toy.write('main.cjs', toy.read('main.cjs').replace(/workers: .*/, ''));
     expect([(await destroy()).code, members()]).toEqual([0, []]);
   });
 
