@@ -84,5 +84,5 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,
   };
-  return [missing, checks[type]];
+  return otherwise === "''" ? [checks[type]] : [missing, checks[type]];
 }

@@ -109,7 +109,7 @@ move_copies() {
 }
 
 # Sets copies. The kubelet runs every file in that folder, and may choose either of two files for one Pod.
-copies() {
+find_copies() {
   copies=()
   for file in /etc/kubernetes/manifests/*; do
     case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac

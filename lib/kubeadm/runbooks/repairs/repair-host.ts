@@ -2,7 +2,7 @@ import { SECRET_WORDS } from '../../../core/secrets/secret-names';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
-import { COPIES, MOVE_COPIES } from '../../../runbooks/steps/processes';
+import { FIND_COPIES, MOVE_COPIES } from '../../../runbooks/steps/processes';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { COMPARE_FILES, COMPARE_HOST, WORKS } from '../host-state/compare';
@@ -62,7 +62,7 @@ export function repairHost(cluster: KubeadmRunbookCluster, accepted?: AcceptedSe
     ],
     variables: ['masters', 'role', 'agreed'],
     opening: BASH.lines('show_differences', {
-      copies: COPIES,
+      copies: FIND_COPIES,
       compare_files: COMPARE_FILES,
       credentials: credentialLines(cluster).credentials,
       find_agreed: findAgreedFiles(cluster),
@@ -109,7 +109,7 @@ function linesOf(cluster: KubeadmRunbookCluster, accepted: AcceptedSettings | un
  */
 function moveDuplicatesAway(): Step {
   return {
-    ...BASH.step('put_copies_away', { copies: COPIES, move_copies: MOVE_COPIES }),
+    ...BASH.step('put_copies_away', { copies: FIND_COPIES, move_copies: MOVE_COPIES }),
     id: 'copies',
     title: text('The manifests directory has no stray copies'),
     hosts: ['$node'],
