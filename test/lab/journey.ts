@@ -22,6 +22,9 @@ export const NUMBERS = { 'master-0': 10, 'master-1': 11, 'master-2': 12, 'worker
 export const VIRTUAL_IP = '10.0.0.100';
 
 const CONSENT: Reaction = [/(?:Trust these keys|Apply this to \S+)\?/, 'yes'];
+const PRINT_LEFTOVERS = `pgrep -a '^(kube|etcd|haproxy|keepalived|flanneld|pause|containerd-shim)'
+  iptables-save | grep -E 'KUBE|FLANNEL'; ip -brief address | grep -E 'cni0|flannel|${VIRTUAL_IP}'
+  grep -rls 'PRIVATE KEY' /etc/kubernetes /etc/kvorum /var/lib/kvorum /var/lib/kubelet; true`;
 
 export class Journey {
   public readonly lab: Lab;
@@ -151,6 +154,11 @@ export class Journey {
   public destroy(): Promise<string> {
     const follow = () => this.reader.follow('how-to/delete.md', 'kubeadm on existing hosts or libvirt');
     return this.reacting([[/Type prod to continue:/, 'prod']], follow);
+  }
+
+  /** Checks that hosts have no process, network setting or key of a cluster. */
+  public async expectNoLeftovers(hosts: readonly string[]): Promise<void> {
+    expect(await this.lab.execOn(hosts, PRINT_LEFTOVERS)).toEqual(hosts.map(() => ''));
   }
 
   /** Checks that the cluster has exactly these nodes, that they carry traffic, and that nothing is left to do or repair. */

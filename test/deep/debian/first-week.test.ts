@@ -1,15 +1,12 @@
 /** A new user's first cluster, from its creation to its successor, with only the commands of the manual. */
 import { describeConformance } from '../../judges/shared';
-import { Journey, MASTERS, VIRTUAL_IP } from '../../lab/journey';
+import { Journey, MASTERS } from '../../lab/journey';
 import { labJudges } from '../../lab/releases';
 import { deployEcho } from '../../lab/traffic';
 import { inSequence } from '../../support/steps';
 
 const NODES = [...MASTERS, 'worker-0'];
 const WORKERS = "workers: [{ name: 'worker-0', address: '10.0.0.20' }]";
-const PRINT_LEFTOVERS = `pgrep -a '^(kube|etcd|haproxy|keepalived|flanneld|pause|containerd-shim)'
-  iptables-save | grep -E 'KUBE|FLANNEL'; ip -brief address | grep -E 'cni0|flannel|${VIRTUAL_IP}'
-  grep -rls 'PRIVATE KEY' /etc/kubernetes /etc/kvorum /var/lib/kvorum /var/lib/kubelet; true`;
 
 jest.setTimeout(1_800_000);
 
@@ -62,7 +59,7 @@ describeConformance("a new user's first week", { judges: labJudges() }, () => {
     expect(await journey.destroy()).not.toContain('warning:');
     expect([journey.snapshots().length, await listScheduled()]).toEqual([backups + 1, scheduled]);
     expect(await worker.exec('cat /srv/volume/data; iptables -S INPUT')).toMatch(/^precious\n[^]*192\.0\.2\.1/);
-    expect(await lab.execOn(NODES, PRINT_LEFTOVERS)).toEqual(NODES.map(() => ''));
+    await journey.expectNoLeftovers(NODES);
   });
 
   step('creates a new cluster on the same hosts, without a reboot', async () => {

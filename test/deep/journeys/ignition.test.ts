@@ -1,4 +1,4 @@
-/** The program of `kvorum init --os flatcar`, on the lab's stand-in for Flatcar: a new cluster, and a dead master. */
+/** The program of `kvorum init --os flatcar`, on the lab's stand-in for Flatcar: a cluster is created, loses a master, and is destroyed. */
 import { join } from 'node:path';
 
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
@@ -71,5 +71,10 @@ describeConformance('the journey "ignition"', { judges: labJudges() }, () => {
     await dead.destroy();
     await journey.keepingTheApiUp(() => journey.reacting(reactions, replace));
     await journey.expectWorking(NODES);
+  });
+
+  step('destroys the cluster', async () => {
+    expect(await journey.destroy()).toContain('reinstall the hosts');
+    await journey.expectNoLeftovers(NODES);
   });
 });
