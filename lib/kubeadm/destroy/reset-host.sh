@@ -42,13 +42,15 @@ lock_host() {
 
 # --- services and Pods
 
-# stop_units PATTERN...
+# stop_units PATTERN...: services go last, because a timer that starts one would cancel its stop.
 stop_units() {
-  local unit
-  while read -r unit _; do
-    systemctl disable --quiet --now "$unit" || fail "cannot stop $unit"
-    systemctl reset-failed "$unit" 2> /dev/null || true
-  done < <(systemctl list-unit-files --no-legend --type=service,timer,path "$@")
+  local types unit errors
+  for types in timer,path service; do
+    while read -r unit _; do
+      errors=$(systemctl disable --now "$unit" 2>&1) || fail "cannot stop $unit: ${errors##*$'\n'}"
+      systemctl reset-failed "$unit" 2> /dev/null || true
+    done < <(systemctl list-unit-files --no-legend --type="$types" "$@")
+  done
 }
 
 remove_units() {

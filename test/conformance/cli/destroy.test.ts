@@ -16,14 +16,21 @@ type Name = (typeof NAMES)[number];
 const [OURS, THEIRS] = ['1', '2'].map((digit) => `${digit.repeat(8)}-0000-0000-0000-000000000000`) as [string, string];
 const DB = 'var/lib/etcd/member/snap/db';
 const KUBELET_CONF = 'etc/kubernetes/kubelet.conf';
-const UNITS = ['kubelet.service', 'kvorum-join.service', 'haproxy.service'];
+/** In the order in which they must stop. */
+const UNITS = [
+  'kvorum-renew.timer',
+  'kubelet.service',
+  'kvorum-join.service',
+  'kvorum-renew.service',
+  'haproxy.service',
+];
 const LOCK = 'kvorum.lock.json';
 
 // Both run in the host's folder.
 const SYSTEMCTL = `#!/bin/bash
 case $1 in
   list-unit-files) exec /usr/bin/systemctl --root="$PWD" "$@" ;;
-  disable) [ ! -e stuck ] && echo "$4" >> stopped ;;
+  disable) if [ -e stuck ]; then echo "Job for $3 canceled." >&2 && exit 1; fi; echo "$3" >> stopped ;;
   reset-failed | daemon-reload | status | stop) ;;
   *) exit 64 ;;
 esac`;
@@ -189,7 +196,7 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
 
   test('keeps the masters and the lock if a worker fails, and continues later', async () => {
     put('w1', 'stuck');
-    await expectRejected(destroy, 'w1: cannot stop', 'npx kvorum destroy --confirm toy');
+    await expectRejected(destroy, 'w1: cannot stop kvorum-renew.timer: Job for', 'npx kvorum destroy --confirm toy');
     remove('w1', 'stuck');
     expect([(await destroy()).code, members()]).toEqual([0, []]);
   });
