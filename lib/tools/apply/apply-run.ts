@@ -2,7 +2,7 @@ import { join } from 'node:path';
 
 import { stringAt } from '../../core/schema/fields-at';
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
-import { CommandError } from '../system/errors';
+import { CommandError, InterruptedError } from '../system/errors';
 import type { Invocation } from '../system/invocation';
 import { Kubectl } from '../system/kubectl';
 import { takePidFile } from '../system/pid-file';
@@ -147,6 +147,7 @@ export class ApplyRun {
       return await work();
     } catch (e) {
       this.log.note(`${(e as Error).message}\n`);
+      if (e instanceof InterruptedError) this.log.write(`\nInterrupted. To continue, run:\n  ${invocation.command}\n`);
       throw e;
     } finally {
       if (this.hasRecorded) this.log.write(`Commit ${this.cluster.lockPath}.\n`);

@@ -360,6 +360,15 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       ]);
     });
 
+    it('names the command that continues it after Ctrl-C', async () => {
+      toy.edit({ size: 2 });
+      toy.on('machines', BLOCK);
+      const { process, ended } = toy.start('apply --yes');
+      await blocked();
+      process.kill('SIGINT');
+      expect((await ended).out).toContain('Interrupted. To continue, run:\n  npx kvorum apply --yes\n');
+    });
+
     itAtLength('decrypts what sops has encrypted', async () => {
       const key = execFileSync(judge('age-keygen'), { encoding: 'utf8', stdio: 'pipe' });
       toy.edit({ secret: {}, recipients: key.match(/age1\w+/) });
