@@ -13,7 +13,8 @@ done
 
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
-if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
+# Under `kvorum apply`, this would read as the result of the whole run.
+if [ -z "$changed" ] && ! is_under_apply; then tell 'Nothing in the cluster had to be changed.'; fi
 last_message=@last@
 # @last_under_apply@
 say "$(in_language "$last_message")"

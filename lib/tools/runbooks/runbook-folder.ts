@@ -18,6 +18,7 @@ export class RunbookFolder {
   public constructor(
     public readonly cluster: SynthesizedCluster,
     public readonly prefix: string,
+    private readonly err: TextSink,
   ) {
     this.path = join(cluster.folder, 'runbooks');
   }
@@ -41,6 +42,7 @@ export class RunbookFolder {
    */
   public async start(name: string, args: readonly string[]): Promise<number> {
     const script = this.scriptOf(name);
+    if (this.err.isTTY === true) this.err.write(`Running ${name} for ${this.cluster.name}\n`);
     const env = { KVORUM_RUN: this.prefix, ...this.kubeconfigVariable() };
     const { status, output } = await runCommand(
       { words: ['bash', script, ...args] },
@@ -86,7 +88,7 @@ export function withRunbookFolders(
     const needsName = names.length > 0 || clusters.length > 1;
     const prefixOf = ({ name }: SynthesizedCluster): string =>
       formatKvorum(['run'], { cluster: needsName && name, app: files.app, output: files.output });
-    return action(clusters.map((cluster) => new RunbookFolder(cluster, prefixOf(cluster))));
+    return action(clusters.map((cluster) => new RunbookFolder(cluster, prefixOf(cluster), err)));
   });
 }
 

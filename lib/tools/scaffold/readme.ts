@@ -64,7 +64,7 @@ ${commands('git add kvorum.lock.json')}
 2. Merge, and run \`npx kvorum apply\`. Changes that could cost the masters their quorum go through their runbook.
 3. Commit \`kvorum.lock.json\`, which records what was done.
 ${ACCEPTED_BY[choices.ci]}
-The on-call runbooks are in \`kvorum.out/${choices.cluster}/runbooks/\`.
+On call, start with \`npx kvorum status\`: it names the repair. \`npx kvorum run\` lists the runbooks, whose pages are in \`kvorum.out/${choices.cluster}/runbooks/\`.
 
 \`npx kvorum explain CODE\` explains an error. The documentation is in \`node_modules/kvorum/docs/\`.
 `;

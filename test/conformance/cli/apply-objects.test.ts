@@ -77,7 +77,9 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     expect([await get(FLANNEL, '.metadata.resourceVersion'), recorded().unsent]).toEqual([version, []]);
 
     toy.edit({ flannel: { image: 'example.com/flannel:v2' } });
-    expect(await kvorum('apply --yes --skip-manifests')).toContain('Recorded DaemonSet kube-flannel/flannel');
+    expect(await kvorum('apply --yes --skip-manifests')).toContain(
+      'Recorded in the lock: DaemonSet kube-flannel/flannel',
+    );
     expect([await get(FLANNEL, IMAGE), await managersOf(FLANNEL)]).toEqual(['example.com/flannel:v2', 'kubectl']);
   });
 

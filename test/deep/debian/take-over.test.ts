@@ -51,7 +51,7 @@ describeConformance('a cluster of release 0.3.0', { judges: labJudges() }, () =>
     expect(Number(atob(stored))).toBe(entry().revision.number);
     expect(readFileSync(site.kubeconfig, 'utf8')).toBe(kubeconfig);
     const idle = await site.succeed('kvorum apply');
-    expect(idle).toMatch(/nothing changes[^]*last backup: 0 hours ago/);
+    expect(idle).toMatch(/nothing changes[^]*last backup: less than an hour ago/);
     expect(idle).not.toMatch(/differ|warning/);
   });
 

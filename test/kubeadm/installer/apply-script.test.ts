@@ -273,7 +273,7 @@ describe('members', () => {
   it('are updated one at a time: workers first, and masters behind the gate', () => {
     for (const name of ['m1', 'm3', 'w1'] as const) differ(name, HAPROXY);
     expect(apply('steady', MEMBERS, '--check')).toMatchObject({
-      stdout: expect.stringContaining(`To update on w1:\n  ${HAPROXY}\n`),
+      stdout: expect.stringContaining(`To update on w1, m1, m3:\n  ${HAPROXY}\n`),
       steps: '',
     });
     expect(apply('steady', MEMBERS)).toMatchObject({

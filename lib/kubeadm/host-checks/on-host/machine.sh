@@ -29,5 +29,5 @@ examine_clock() {
   echo "time $(date +%s)"
   [[ $is_installed_host = true && $host_state = empty ]] || return 0
   [ "$(timedatectl show --property NTPSynchronized --value 2> /dev/null)" = yes ] ||
-    report warn "its clock is not synchronized. Run \`timedatectl set-ntp true\`, or add a TimeSync to the hosts' \`parts\`"
+    report warn "the clock is not synchronized. Run \`timedatectl set-ntp true\`, or add a TimeSync to the hosts' \`parts\`"
 }

@@ -42,7 +42,7 @@ print_table() {
   for value in "${row_names[@]}"; do
     if [ "${#value}" -gt "$name_width" ] && fits $((${#value} + cells_width)); then name_width=${#value}; fi
   done
-  print_row master "$(printf '%s\t' "${columns[@]}")"
+  print_row master "$(printf '%s\t' "${columns[@]/#days/cert-days}")"
   for i in "${!rows[@]}"; do print_row "${row_names[i]}" "${rows[i]}"; done
 }
 # print_row NAMES CELLS: the cells are separated by tabs. Names that do not fit their column go above them.

@@ -32,7 +32,9 @@ check_backup() {
   if [ -n "$made" ]; then
     printf -v age '%(%s)T' -1
     age=$(((age - made) / 3600))
-    if [ "$age" -lt 48 ]; then
+    if [ "$age" = 0 ]; then
+      backup_summary=$(tell 'last backup: less than an hour ago, %s on %s' "$last" "$place")
+    elif [ "$age" -lt 48 ]; then
       backup_summary=$(tell 'last backup: %s hours ago, %s on %s' "$age" "$last" "$place")
     else
       backup_summary=$(tell 'last backup: %s days ago, %s on %s' "$((age / 24))" "$last" "$place")

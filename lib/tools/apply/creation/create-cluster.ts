@@ -53,7 +53,7 @@ export function describeCreation(cluster: ClusterOutput, skipsManifests: boolean
   if (!tasks.some(({ creates }) => creates)) {
     return `${name} is not in ${lockPath}, and the program has no step that creates it. It can only be adopted.\n`;
   }
-  return `${name} (${describeShape(wanted)}) is not in ${lockPath}. To create it:\n${formatTasks(withStatusTask(cluster, tasks))}`;
+  return `${name} (${describeShape(wanted)}) is not in ${lockPath}. To create it, kvorum takes these steps:\n${formatTasks(withStatusTask(cluster, tasks))}`;
 }
 
 /**

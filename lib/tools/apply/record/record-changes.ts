@@ -31,7 +31,7 @@ export async function recordCluster(run: ApplyRun, record: ClusterRecord): Promi
   const identified = await identify(run, record);
   changeLock(lockPath, (lock = Lock.EMPTY) => lock.with(name, identified));
   run.hasRecorded = true;
-  run.log.write(`Recorded ${name}.\n`);
+  run.log.write(`Recorded ${name} in the lock.\n`);
 }
 
 /** Adds the cluster's identity to a lock that has none. Connecting has compared the cluster with that lock. */
@@ -161,7 +161,7 @@ export async function recordRows(
   });
   if (recorded.length === 0) return false;
   run.hasRecorded = true;
-  run.log.write(`Recorded ${recorded.map(describeChange).join('; ')}\n`);
+  run.log.write(`Recorded in the lock: ${recorded.map(describeChange).join('; ')}\n`);
   await storeInCluster(run);
   return true;
 }
