@@ -21,6 +21,9 @@ export const MASTERS = ['master-0', 'master-1', 'master-2'];
 export const NUMBERS = { 'master-0': 10, 'master-1': 11, 'master-2': 12, 'worker-0': 20, 'worker-1': 21 };
 export const VIRTUAL_IP = '10.0.0.100';
 
+/** What the user answers when a runbook meets a machine that was replaced. */
+export const TRUST_NEW_KEY: Reaction = [/Type yes to continue:|continue connecting \(yes.*\?/, 'yes'];
+
 const CONSENT: Reaction = [/(?:Trust these keys|Apply this to \S+)\?/, 'yes'];
 const PRINT_LEFTOVERS = `pgrep -a '^(kube|etcd|haproxy|keepalived|flanneld|pause|containerd-shim)'
   iptables-save | grep -E 'KUBE|FLANNEL'; ip -brief address | grep -E 'cni0|flannel|${VIRTUAL_IP}'

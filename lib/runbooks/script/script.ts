@@ -10,6 +10,7 @@ import { addresses, askedOnly, remoteFunction } from './addresses';
 import { HELP, IS_KNOWN, requirements } from './beginning';
 import { FORMAT } from './format';
 import { ANSWER, hostFunctions } from './host-functions';
+import { hostKeyPrompts } from './host-keys';
 import hosts from './hosts.sh';
 import { identityChecks, identityQuestion, loadIdentity } from './identity';
 import kubectl from './kubectl.sh';
@@ -72,8 +73,9 @@ export function renderScript(input: ScriptInput): string {
     extractBashMessages,
   );
   const warning = unusedSpaceWarning(cluster, steps);
+  const hostKeys = hostKeyPrompts(cluster, steps);
   const shared = new SharedFunctions([...kinds.flatMap(codeOf), input.opening]);
-  const messages = [...steps.flatMap(wordsOf), ...identityMessages, ...extractBashMessages(warning)];
+  const messages = [...steps.flatMap(wordsOf), ...identityMessages, ...extractBashMessages(warning + hostKeys)];
   const library = [
     renderDefinitions(input, shared.hostCode),
     [
@@ -92,6 +94,7 @@ export function renderScript(input: ScriptInput): string {
       prelude: prelude('ask_to_type', 'take_lock', 'with_progress', 'runbook_command'),
       refuse: defineFail({ name: 'refuse', prefix: '$operation: ', code: 10 }),
     }),
+    ...(hostKeys === '' ? [] : [hostKeys]),
     part(stepsPart),
   ];
   const stepFunctions = shared.removeFrom(kinds.flatMap((step) => functionsOf(step, cluster)).join('\n'));

@@ -113,7 +113,7 @@ run_step() {
     # The next lines may prompt.
     set_progress ''
     read -ra hosts_left <<< "$unclear"
-    if [ -n "$is_interactive" ] && confirm_host_keys "${hosts_left[@]}"; then
+    if declare -F confirm_host_keys > /dev/null && may_confirm_host_keys "$kind" && confirm_host_keys "${hosts_left[@]}"; then
       begin=$SECONDS
     elif [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
       "interact_$kind" "${hosts[0]}" "$(in_language "${8-}")"

@@ -29,8 +29,5 @@ export function provideMachine(machine: Machine, expect: RunbookText, isReady = 
 
 /** Adds a hint about the changed SSH host key to the task of providing a machine. */
 export function addHostKeyHint(task: RunbookText): RunbookText {
-  return text(
-    '{task} If ssh rejects the host key of the new machine, the script prints a command to run in another terminal.',
-    { task },
-  );
+  return text('{task} Confirm its new SSH host key when the script asks.', { task });
 }

@@ -6,7 +6,7 @@ import { ClusterApp } from 'kvorum';
 import { loginFileOf, Operation } from 'kvorum/operations';
 
 import { prelude } from '../../../lib/core/output/prelude';
-import HOST_KEYS from '../../../lib/deckhouse/runbooks/steps/host-keys.sh';
+import HOST_KEYS from '../../../lib/runbooks/script/host-keys.sh';
 import { SSH_FUNCTIONS } from '../../../lib/runbooks/script/ssh';
 import type { Deviation } from '../../judges/deckhouse/converge-operator';
 import { operateOnTerminal } from '../../judges/deckhouse/converge-operator';
@@ -130,7 +130,6 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
         ${[SSH_FUNCTIONS, PROBE, prelude('ask_to_type'), HOST_KEYS, prepare].join('\n')}
         read_logins .
         remote() { run_ssh 10.0.0.1 "$2"; }
-        find_masters() { :; }
         tell() { printf "$1\\n" "\${@:2}"; }
         give_up() { echo 'gave up' && exit; }
         remote m1 true 2> check-errors-m1 || true

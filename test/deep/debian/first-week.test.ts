@@ -1,6 +1,6 @@
 /** A new user's first cluster, from its creation to its successor, with only the commands of the manual. */
 import { describeConformance } from '../../judges/shared';
-import { Journey, MASTERS } from '../../lab/journey';
+import { Journey, MASTERS, TRUST_NEW_KEY } from '../../lab/journey';
 import { labJudges } from '../../lab/releases';
 import { deployEcho } from '../../lab/traffic';
 import { inSequence } from '../../support/steps';
@@ -19,6 +19,7 @@ describeConformance("a new user's first week", { judges: labJudges() }, () => {
   afterAll(() => journey.stop());
 
   step('creates three masters', async () => {
+    lab.ssh.useStockSettings();
     await journey.boot(...NODES);
     await journey.init();
     journey.useMirrors();
@@ -35,11 +36,9 @@ describeConformance("a new user's first week", { judges: labJudges() }, () => {
     const dead = lab.host('master-2');
     await dead.destroy();
     expect(await journey.reader.type('! npx kvorum status')).toContain('npx kvorum run replace-master --dead master-2');
-    const replace = () =>
-      journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently', (commands) =>
-        commands.replace('ADDRESS', `10.0.0.12 -f ${lab.ssh.knownHosts}`),
-      );
+    const replace = () => journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently');
     const reactions = [
+      TRUST_NEW_KEY,
       [/Type master-2 to continue/, 'master-2'],
       [/machine: starting/, () => journey.boot(dead.name)],
     ] as const;

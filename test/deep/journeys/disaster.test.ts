@@ -2,7 +2,7 @@
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { STORE_JUDGES, storedFiles, useBackupStore } from '../../lab/backup-store';
-import { Journey, MASTERS } from '../../lab/journey';
+import { Journey, MASTERS, TRUST_NEW_KEY } from '../../lab/journey';
 import { labJudges } from '../../lab/releases';
 import { formOrRestore } from '../../lab/saved-disks';
 import { expectShopOpen } from '../../lab/shop';
@@ -74,10 +74,7 @@ describeConformance('the journey "disaster"', { judges: [...labJudges(BOTH_RELEA
   step('returns to three masters', async () => {
     for (const name of ['master-1', 'master-0']) {
       await journey.boot(name);
-      const { address } = lab.host(name);
-      await follow('Return to three masters', (text) =>
-        text.replace('master-1', name).replace('ADDRESS', `${address} -f ${lab.ssh.knownHosts}`),
-      );
+      await follow('Return to three masters', (text) => text.replace('master-1', name), [TRUST_NEW_KEY]);
     }
     await expectRecovered();
   });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { describeConformance } from '../../judges/shared';
 import { bakeryOf, CONTAINERD, createFlatcarDisk, publishExtensions } from '../../lab/flatcar';
-import { Journey, MASTERS, NUMBERS } from '../../lab/journey';
+import { Journey, MASTERS, NUMBERS, TRUST_NEW_KEY } from '../../lab/journey';
 import { macOf } from '../../lab/network';
 import { labJudges } from '../../lab/releases';
 import { inSequence } from '../../support/steps';
@@ -56,17 +56,11 @@ describeConformance('the journey "ignition"', { judges: labJudges() }, () => {
 
   step('replaces a master that has failed permanently', async () => {
     const dead = lab.host('master-2');
-    const provideMachine = async () => {
-      await boot(dead.name);
-      await lab.ssh.forgetKey(dead);
-    };
-    const replace = () =>
-      journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently', (commands) =>
-        commands.replace('ADDRESS', `${dead.address} -f ${lab.ssh.knownHosts}`),
-      );
+    const replace = () => journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently');
     const reactions = [
+      TRUST_NEW_KEY,
       [/Type master-2 to continue/, 'master-2'],
-      [/Boot a machine with the Ignition config/, provideMachine],
+      [/Boot a machine with the Ignition config/, () => boot(dead.name)],
     ] as const;
     await dead.destroy();
     await journey.keepingTheApiUp(() => journey.reacting(reactions, replace));

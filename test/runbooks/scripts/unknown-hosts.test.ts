@@ -1,11 +1,15 @@
 /** A master that ssh cannot check may still be running. */
 import { loginFileOf, Operation, runbooksOf } from 'kvorum/operations';
 
+import { operateOnTerminal } from '../../judges/deckhouse/converge-operator';
 import { planOf } from '../plan-of';
 import { deckhouseShape, etcdShape, hosts, kubeadmShape } from '../shapes';
+import { onlySteps } from './only-steps';
 import { StubHosts } from './stub-hosts';
 
 const REFUSED = 'ssh: connect to host 10.0.0.2 port 22: Connection refused';
+const CHANGED_KEY =
+  'Host key for [10.0.0.2]:2222 has changed and you have requested strict checking.\r\nHost key verification failed.';
 const SSH = `#!/bin/bash
 echo "\${*:1:$#-1}" >> "$LAB/logins"
 if [[ \${*: -2:1} = 10.0.0.2 && -e $LAB/error ]]; then cat "$LAB/error" >&2 && exit "$(< "$LAB/code")"; fi
@@ -70,11 +74,47 @@ test('a renewal skips such a master only with --powered-off', async () => {
   expect((await run(plan.script(), ...until, '--powered-off', 'master-2')).code).toBe(0);
 });
 
+describe('a changed host key', () => {
+  const replacement = planOf(Operation.replaceMaster(), kubeadmShape(3)).script();
+  const options = ['--dead', 'master-2'];
+
+  function operate(step: RegExp, answer: string) {
+    world.keep('replace.sh', onlySteps(replacement, step).replace(/^(step \S+ \S+) \d+/gm, '$1 5'));
+    const env = { ...world.environment, KVORUM_SSH: '' };
+    return operateOnTerminal(['bash', world.path('replace.sh'), ...options], env, [
+      /Type yes to continue: $/,
+      `${answer}\n`,
+    ]);
+  }
+
+  beforeEach(() => {
+    for (const address of ['10.0.0.2', '10.0.0.3']) world.power(address, true);
+    failWith(CHANGED_KEY);
+    world.keep('programs/ssh-keygen', '#!/bin/sh\n[ "$*" = "-R [10.0.0.2]:2222" ] && rm "$LAB/error"', 0o755);
+  });
+
+  test('of a new machine is removed only if the operator agrees', async () => {
+    expect(await operate(/^machine/, 'no')).toMatchObject({ code: 30 });
+    expect(world.find('error')).toBeDefined();
+    expect(await operate(/^machine/, 'yes')).toMatchObject({
+      code: 0,
+      shown: expect.stringContaining('ok    machine'),
+    });
+  });
+
+  test('stays in a step that expects no new machine', async () => {
+    expect(await operate(/^clear/, 'yes')).toMatchObject({ code: 10, shown: expect.not.stringContaining('Type yes') });
+  });
+
+  test('stays without a terminal', async () => {
+    const script = onlySteps(replacement, /^machine/).replace(' 7200 ', ' 5 ');
+    expect(await run(script, ...options)).toMatchObject({ code: 10, stdout: expect.not.stringContaining('Type yes') });
+  });
+});
+
 test('replace-master names the command for a changed key while it waits for the machine', async () => {
   world.power('10.0.0.3', true);
-  failWith(
-    'Host key for [10.0.0.2]:2222 has changed and you have requested strict checking.\r\nHost key verification failed.',
-  );
+  failWith(CHANGED_KEY);
   const { stdout } = await run(
     planOf(Operation.replaceMaster(), kubeadmShape(3)).script(),
     '--dead',

@@ -1,7 +1,5 @@
 # @installer_container@
 
-# @host_keys@
-
 # --- dhctl in the operator's terminal
 
 # The exit code of dhctl proves nothing: it is 0 after a signal and after a declined change. Only its check counts.

@@ -6,7 +6,6 @@ import type { Step } from '../../../runbooks/step';
 import { extractBashMessages, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { DHCTL_LOGIN } from './dhctl-login';
-import hostKeys from './host-keys.sh';
 import source from './installer.sh';
 import { base64OfKey, INSTALLER_CONTAINER } from './installer-container';
 import driver from './installer-driver.sh';
@@ -37,7 +36,6 @@ export class Installer {
     const values = {
       ...this.lookups(),
       installer_container: INSTALLER_CONTAINER,
-      host_keys: hostKeys.trimEnd(),
       planned: quoteBashWord(planned.map(({ name }) => name).join(' ')),
       public_key: quoteBashWord(base64OfKey(this.cluster.sshPublicKey)),
     };
@@ -67,7 +65,7 @@ export class Installer {
         commands: commands.map((command) => BASH.lines('dhctl', { command })).join('\n'),
       }),
       ...(this.planned &&
-        interactive && { interactive, messages: extractBashMessages([driver, hostKeys, interactive].join('\n')) }),
+        interactive && { interactive, messages: extractBashMessages([driver, interactive].join('\n')) }),
     };
   }
 

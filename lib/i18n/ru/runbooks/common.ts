@@ -336,8 +336,12 @@ export const COMMON: RunbookCatalogue = {
   'The running version is printed on each host.': 'На каждом хосте выводится работающая версия.',
   'the path of the `apply.sh` that installs the hosts (see `BOOT.md`)':
     'путь к `apply.sh`, который настраивает хосты; он указан в `BOOT.md`',
-  '{task} If ssh rejects the host key of the new machine, the script prints a command to run in another terminal.':
-    '{task} Если ssh не принимает ключ новой машины, выполните в другом терминале команду, которую выведет скрипт.',
+  '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s':
+    '      SSH-ключ хоста %s изменился. Продолжайте, только если его машина заменена: будет выполнено %s',
+  '      Type %s to continue:': '      Чтобы продолжить, введите %s:',
+  '      Logging in to %s for the first time:': '      Первый вход на %s:',
+  '{task} Confirm its new SSH host key when the script asks.':
+    '{task} Подтвердите новый SSH-ключ хоста, когда скрипт попросит.',
   'Install {names} {version} from packages or by your usual method. {hint}':
     'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
   'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}':
@@ -515,6 +519,7 @@ export const COMMON: RunbookCatalogue = {
     '%s не сообщил, всё ли в порядке с master-узлами. Запустите ещё раз: %s',
   'etcd has no space left and rejects writes. %s': 'в базе etcd кончилось место, записи отклоняются. %s',
   'etcd uses %s MB of its %s MB quota. %s': 'база etcd занимает %s МБ из разрешённых %s МБ. %s',
+  'last backup: less than an hour ago, %s on %s': 'последняя резервная копия: меньше часа назад, %s на %s',
   'last backup: %s hours ago, %s on %s': 'последняя резервная копия: %s ч назад, %s на %s',
   'last backup: %s days ago, %s on %s': 'последняя резервная копия: %s дн. назад, %s на %s',
   'there is no backup, neither on this machine nor on a master. Make one: %s':

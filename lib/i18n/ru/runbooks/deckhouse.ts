@@ -124,12 +124,8 @@ export const DECKHOUSE: RunbookCatalogue = {
   'dhctl would also change this, which is not part of the plan. Resolve it first:':
     'dhctl изменил бы и то, чего нет в плане. Сначала устраните эти расхождения:',
   'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
-  '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s':
-    '      SSH-ключ хоста %s изменился. Продолжайте, только если его машина заменена: будет выполнено %s',
   'dhctl is comparing the cloud with its settings': 'dhctl сравнивает облако со своими настройками',
   'dhctl is saving the new settings': 'dhctl сохраняет новые настройки',
-  '      Type %s to continue:': '      Чтобы продолжить, введите %s:',
-  '      Logging in to %s for the first time:': '      Первый вход на %s:',
   '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.':
     '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s. Затем выполните kvorum kubeconfig.',
   'dhctl would replace several masters at once, without the checks of this runbook. Pass a later --since.':

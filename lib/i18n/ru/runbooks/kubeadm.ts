@@ -153,8 +153,8 @@ export const KUBEADM: RunbookCatalogue = {
     'Выполните `kvorum accept` и снова запустите программу. Если машину создал Terraform, следующий `apply.sh` удалит её, но сначала спросит.',
   'Boot a machine with the Ignition config of this host. It joins automatically.':
     'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама.',
-  'Install the operating system, and log in once with ssh to confirm its host key.':
-    'Установите операционную систему и один раз войдите по ssh, чтобы подтвердить ключ хоста.',
+  'Set up a machine with a fresh operating system and the same SSH user.':
+    'Подготовьте машину с чистой операционной системой и тем же пользователем SSH.',
   'The load balancers on all hosts list the current masters':
     'В балансировщиках всех хостов указаны актуальные master-узлы',
   'The host has its packages, files and services': 'На хосте есть нужные пакеты, файлы и службы',

@@ -42,7 +42,7 @@ export function newMaster(
 /** The operator provides a machine for the host. */
 export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine: Machine): Step {
   if (installer !== undefined) {
-    const task = text('Install the operating system, and log in once with ssh to confirm its host key.');
+    const task = text('Set up a machine with a fresh operating system and the same SSH user.');
     return provideMachine(machine, addHostKeyHint(task));
   }
   const task =

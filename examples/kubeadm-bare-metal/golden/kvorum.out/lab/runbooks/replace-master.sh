@@ -565,7 +565,7 @@ in_russian() {
     'the node is registered again when its host rejoins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
     'The machine is up and reachable') printf '%s\n' 'Машина подготовлена и доступна' ;;
     'the cluster works without this machine, but has fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, the script prints a command to run in another terminal.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает ключ новой машины, выполните в другом терминале команду, которую выведет скрипт.' ;;
+    'Boot a machine with the Ignition config of this host. It joins automatically. Confirm its new SSH host key when the script asks.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Подтвердите новый SSH-ключ хоста, когда скрипт попросит.' ;;
     'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'the old data is in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
@@ -577,6 +577,10 @@ in_russian() {
     'kubectl leads to another cluster: its identity is %s, but the lock has %s. Switch the context, or run: %s') printf '%s\n' 'kubectl обращается к другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Переключите контекст или выполните: %s' ;;
     '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s') printf '%s\n' '%s принадлежит другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Проверьте сеть и адреса в программе. Если кластер пересоздан намеренно, задайте %s' ;;
     'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.') printf '%s\n' 'предупреждение: база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Чтобы сначала уменьшить её, остановите этот скрипт и запустите %s. Пока один из master-узлов потерян, вместо этого выполните «etcdctl defrag» на участниках по очереди: на это время участник перестаёт отвечать.' ;;
+    '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s') printf '%s\n' '      SSH-ключ хоста %s изменился. Продолжайте, только если его машина заменена: будет выполнено %s' ;;
+    '      Type %s to continue:') printf '%s\n' '      Чтобы продолжить, введите %s:' ;;
+    'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
+    '      Logging in to %s for the first time:') printf '%s\n' '      Первый вход на %s:' ;;
     '%s is in --powered-off, but it answers') printf '%s\n' '%s указан в --powered-off, но отвечает' ;;
     'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s') printf '%s\n' 'эти master-узлы, возможно, ещё работают. Исправьте подключение или убедитесь, что они выключены, и добавьте --powered-off %s' ;;
     'wait  %s (%s s): %s') printf '%s\n' 'wait  %s (%s с): %s' ;;
@@ -587,7 +591,6 @@ in_russian() {
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     'To try again, run: %s') printf '%s\n' 'Чтобы повторить попытку, выполните: %s' ;;
     '      This cannot be undone. Type %s to continue:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
-    'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:') printf '%s\n' '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:' ;;
     'checking %s') printf '%s\n' 'проверяем %s' ;;
@@ -762,6 +765,47 @@ lock_host() {
   done
 }
 
+# --- the SSH host keys of new machines
+
+keys_asked=''
+
+# may_confirm_host_keys KIND: whether a step can meet a new machine, and the operator is there to check its key.
+may_confirm_host_keys() {
+  if [ -n "$is_interactive" ]; then return 0; fi
+  [[ ' provide_machine ' = *" $1 "* && -n $is_openssh && -t 7 ]] && { : > /dev/tty; } 2> /dev/null
+}
+
+# confirm_host_keys HOST...: finds the first host whose last check failed on its host key, and prompts to trust the key. Fails if there is none.
+confirm_host_keys() {
+  local host errors
+  for host; do
+    if [[ " $keys_asked " = *" $host "* ]] || ! grep -qs '^Host key verification failed' "$work/check-errors-$host"; then continue; fi
+    # A check may log in to several hosts.
+    errors=$(remote "$host" true 2>&1 < /dev/null) || true
+    if [[ $errors != *'Host key verification failed'* ]]; then continue; fi
+    keys_asked+=" $host"
+    confirm_host_key "$host" "$errors"
+    return 0
+  done
+  return 1
+}
+
+# confirm_host_key HOST SSH_ERRORS
+confirm_host_key() {
+  local forget_key errors
+  find_old_key "$2"
+  if [ ${#forget_key[@]} != 0 ]; then
+    tell '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s' "$1" "$(quote_words "${forget_key[@]}")"
+    ask_to_type yes "$(tell '      Type %s to continue:' yes)" <&7 || give_up 30 "$(tell 'It was not confirmed.')"
+    "${forget_key[@]}" >> "$log" 2>&1
+  fi
+  # ssh shows the fingerprint, and asks.
+  tell '      Logging in to %s for the first time:' "$1"
+  errors=$(ssh_batch='' in_time=() && remote "$1" true 2>&1 < /dev/null) || true
+  # Other errors may pass, because the machine may still be booting.
+  if [[ $errors = *'Host key verification failed'* ]]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
+}
+
 # --- steps
 
 # run_check KIND HOST: prints `yes`, `yes: REMARK`, `no` or `no: REASON`. Any other result becomes `unclear: REASON`.
@@ -877,7 +921,7 @@ run_step() {
     # The next lines may prompt.
     set_progress ''
     read -ra hosts_left <<< "$unclear"
-    if [ -n "$is_interactive" ] && confirm_host_keys "${hosts_left[@]}"; then
+    if declare -F confirm_host_keys > /dev/null && may_confirm_host_keys "$kind" && confirm_host_keys "${hosts_left[@]}"; then
       begin=$SECONDS
     elif [ -z "$unclear" ] && [ -z "$acted" ] && [ -n "$interacts" ]; then
       "interact_$kind" "${hosts[0]}" "$(in_language "${8-}")"
@@ -1440,7 +1484,7 @@ step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'swit
 step silence wait_for_silence 180 "$others" 'The lost member has sent no traffic for 15 s' 'nothing was changed yet'
 step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'not needed: the other members keep working, and a new machine replaces the lost one' "$dead"
 step node forget_node 60 "$dead" 'The Node object is deleted' 'the node is registered again when its host rejoins'
-step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. If ssh rejects the host key of the new machine, the script prints a command to run in another terminal.'
+step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. Confirm its new SSH host key when the script asks.'
 step clear clear_host 180 "$dead" 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
 step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
@@ -1470,7 +1514,8 @@ done
 
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
-if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
+# Under `kvorum apply`, this would read as the result of the whole run.
+if [ -z "$changed" ] && ! is_under_apply; then tell 'Nothing in the cluster had to be changed.'; fi
 last_message=Done.
 say "$(in_language "$last_message")"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

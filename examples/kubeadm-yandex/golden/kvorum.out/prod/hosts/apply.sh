@@ -777,7 +777,7 @@ examine_clock() {
   echo "time $(date +%s)"
   [[ $is_installed_host = true && $host_state = empty ]] || return 0
   [ "$(timedatectl show --property NTPSynchronized --value 2> /dev/null)" = yes ] ||
-    report warn "its clock is not synchronized. Run \`timedatectl set-ntp true\`, or add a TimeSync to the hosts' \`parts\`"
+    report warn "the clock is not synchronized. Run \`timedatectl set-ntp true\`, or add a TimeSync to the hosts' \`parts\`"
 }
 
 examine_address() {
@@ -1981,6 +1981,19 @@ check_boot() {
   [ -z "$silent" ] || fail "No answer over SSH from: ${silent//$'\n'/ }"
 }
 
+# show_updates HOST...: hosts with the same changes share one list.
+show_updates() {
+  local host list lists=()
+  local -A hosts_with=()
+  for host; do
+    list='  the rest of an interrupted run'
+    if [ -s "$work/$host.items" ]; then list=$(sed 's/^/  /' "$work/$host.items"); fi
+    if [ -z "${hosts_with[$list]-}" ]; then lists+=("$list"); fi
+    hosts_with[$list]+=", $host"
+  done
+  for list in "${lists[@]}"; do printf 'To update on %s:\n%s\n' "${hosts_with[$list]#, }" "$list"; done
+}
+
 apply() {
   local host used=() members=() new=() changed=()
   for host in "${hosts[@]}"; do
@@ -2003,10 +2016,7 @@ apply() {
   stop_on_problems
 
   [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"
-  for host in "${changed[@]}"; do
-    echo "To update on $host:"
-    if [ -s "$work/$host.items" ]; then sed 's/^/  /' "$work/$host.items"; else echo '  the rest of an interrupted run'; fi
-  done
+  show_updates "${changed[@]}"
   [ "${#new[@]}${#changed[@]}" != 00 ] || echo 'All hosts are up to date.'
   ! $only_check || return 0
 

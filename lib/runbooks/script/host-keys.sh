@@ -1,14 +1,20 @@
-# --- The SSH host keys of the machines that dhctl creates
+# --- the SSH host keys of new machines
 
 keys_asked=''
+
+# may_confirm_host_keys KIND: whether a step can meet a new machine, and the operator is there to check its key.
+may_confirm_host_keys() {
+  if [ -n "$is_interactive" ]; then return 0; fi
+  [[ ' @kinds@ ' = *" $1 "* && -n $is_openssh && -t 7 ]] && { : > /dev/tty; } 2> /dev/null
+}
 
 # confirm_host_keys HOST...: finds the first host whose last check failed on its host key, and prompts to trust the key. Fails if there is none.
 confirm_host_keys() {
   local host errors
   for host; do
     if [[ " $keys_asked " = *" $host "* ]] || ! grep -qs '^Host key verification failed' "$work/check-errors-$host"; then continue; fi
+    # @find_masters@
     # A check may log in to several hosts.
-    find_masters
     errors=$(remote "$host" true 2>&1 < /dev/null) || true
     if [[ $errors != *'Host key verification failed'* ]]; then continue; fi
     keys_asked+=" $host"
@@ -20,7 +26,7 @@ confirm_host_keys() {
 
 # confirm_host_key HOST SSH_ERRORS
 confirm_host_key() {
-  local forget_key
+  local forget_key errors
   find_old_key "$2"
   if [ ${#forget_key[@]} != 0 ]; then
     tell '      The SSH host key of %s has changed. Continue only if its machine was replaced: this runs %s' "$1" "$(quote_words "${forget_key[@]}")"
@@ -29,5 +35,7 @@ confirm_host_key() {
   fi
   # ssh shows the fingerprint, and asks.
   tell '      Logging in to %s for the first time:' "$1"
-  (ssh_batch='' in_time=() && remote "$1" true < /dev/null) || give_up 30 "$(tell 'It was not confirmed.')"
+  errors=$(ssh_batch='' in_time=() && remote "$1" true 2>&1 < /dev/null) || true
+  # Other errors may pass, because the machine may still be booting.
+  if [[ $errors = *'Host key verification failed'* ]]; then give_up 30 "$(tell 'It was not confirmed.')"; fi
 }
