@@ -9,7 +9,7 @@ export const STATUS: RunbookCatalogue = {
   'Then for %s: %s': 'Затем для %s: %s',
   'Checking the cluster': 'Проверка кластера',
   'Collecting the logs': 'Сбор журналов',
-  '%s (%s s)': '%s (%s с)',
+  '%s (%s s so far)': '%s (уже %s с)',
   'waiting for %s': 'ожидается ответ от %s',
   'its API server cannot be verified with admin.conf: %s. Restore its certificates: %s':
     'его API-сервер не проходит проверку по admin.conf: %s. Восстановите его сертификаты: %s',

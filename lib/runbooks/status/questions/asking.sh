@@ -70,5 +70,5 @@ print_progress() {
   for file in "$work"/.awaited-*; do
     if [ -s "$file" ]; then awaited+=", ${file##*/.awaited-}"; fi
   done
-  print_paragraph '' "$(tell '%s (%s s)' "$1" "$2")${awaited:+: $(tell 'waiting for %s' "${awaited#, }")}" >&2
+  print_paragraph '' "$(tell '%s (%s s so far)' "$1" "$2")${awaited:+: $(tell 'waiting for %s' "${awaited#, }")}" >&2
 }

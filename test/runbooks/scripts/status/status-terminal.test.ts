@@ -176,7 +176,7 @@ describe('on a terminal of 80 columns', () => {
     const ssh = `#!/bin/bash\nuntil grep -q 'waiting for' "$LAB/screen"; do sleep 0.01; done\nexit 255\n`;
     world.keep('programs/ssh', ssh);
     expect(await show({ KVORUM_PROGRESS_SECONDS: '1' })).toMatch(
-      /^Checking the cluster \(\d+ s\): waiting for master-1$/m,
+      /^Checking the cluster \(\d+ s so far\): waiting for master-1$/m,
     );
   });
 });
