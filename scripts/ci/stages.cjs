@@ -20,11 +20,15 @@ const STATIC_CHECKS = [
   '.ci/deep --check',
 ];
 
+/** The gate runs every other test of a runbook's script. */
+const IN_NPM_TEST = ['tools', 'objects', 'typed-blocks'];
+const WITHOUT_GUARDS = ['walk', 'status/', 'macos', 'installer', 'release-channel', 'stub-hosts'];
+
 /** Slow tests that need only Node and bash. Guards against data loss and leaks always belong in the gate. */
 const SLOW_TESTS = [
   'package/(released-programs|released-locks|first-command|start-up)',
   // Data loss.
-  'runbooks/scripts/(?!walk|status/|tools|objects|typed-blocks).*',
+  `runbooks/scripts/(?!${[...IN_NPM_TEST, ...WITHOUT_GUARDS].join('|')}).*`,
   '(kubeadm/installer|libvirt|terraform)/apply-script',
   'deckhouse/(dhctl/bootstrap-script|nodes/host-groups)',
   '(kubeadm/installer|libvirt|cluster)/changes',
@@ -48,7 +52,7 @@ const SLOW_TESTS = [
 ];
 
 const REAL_PROGRAMS = [
-  'conformance/(kubeadm/config-validate|kubeadm/host-checks/host-checks|machine/machine-hosts)',
+  'conformance/(kubeadm/config-validate|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/etcd-backup',

@@ -7,6 +7,7 @@ import type { Plan } from 'kvorum/operations';
 import { isOpenRun } from '../../../lib/changes/journal';
 import { KubeadmRunbooks } from '../../../lib/kubeadm/runbooks/kubeadm-runbooks';
 import type { Outcome } from '../../judges/run';
+import { itAtLength } from '../../support/seed';
 import { hosts } from '../shapes';
 import { onlySteps } from './only-steps';
 import { StubHosts } from './stub-hosts';
@@ -109,12 +110,12 @@ test('an API server that does not return is rolled back once, and a corrected fi
   expect(world.find('stored')).toBe(`${settings(4)}\n`);
 });
 
-test('--wait delays the rollback, but by ten minutes at most', async () => {
+itAtLength('--wait delays the rollback, but by ten minutes at most', async () => {
   const { code, stderr } = await run('broken', PASSWORD, { KVORUM_WAIT: '3600' });
   expect([code, stderr]).toEqual([20, expect.stringMatching(/not ready 600 seconds.*rolled back, and is ready/)]);
 });
 
-test('after an interrupted run, the rollback returns to the files that have worked', async () => {
+itAtLength('after an interrupted run, the rollback returns to the files that have worked', async () => {
   const saved = (path: string): string =>
     `var/lib/kvorum/previous-api-server/files${world.path(`disks/10.0.0.1/${path}`)}`;
   world.write('10.0.0.1', saved(EDITED), 'old');
@@ -125,7 +126,7 @@ test('after an interrupted run, the rollback returns to the files that have work
   expect(stateOf('10.0.0.1')).toEqual(OLD);
 });
 
-test('a single master that has rebooted without its manifest is rolled back first', async () => {
+itAtLength('a single master that has rebooted without its manifest is rolled back first', async () => {
   const single = new KubeadmRunbooks({ ...cluster, masters: hosts(1) }).reconfigureControlPlane({
     configuration: settings(4),
   }) as Plan;
@@ -146,19 +147,19 @@ test('a file that has become a secret gets its mode', async () => {
   expect(statSync(world.path(`disks/10.0.0.1/${ADDED}`)).mode & 0o777).toBe(0o600);
 });
 
-test('a step that fails twice for another reason is tried again', async () => {
+itAtLength('a step that fails twice for another reason is tried again', async () => {
   world.override('install', `*) echo >> "$LAB/tries" && [ "$(wc -l < "$LAB/tries")" -gt 2 ] && mkdir -p "$4" ;;`);
   expect(await run()).toMatchObject({ code: 0, stdout: expect.stringContaining('retrying') });
 });
 
-test('settings that an earlier change has replaced do not come back', async () => {
+itAtLength('settings that an earlier change has replaced do not come back', async () => {
   world.keep('stored', settings(4));
   world.keep('home/.kvorum/prod-ClusterConfiguration.yaml', settings(1));
   expect(await run('broken')).toMatchObject({ code: 20 });
   expect(world.find('stored')).toBe(settings(4));
 });
 
-test('if a later master fails, only that one is rolled back, and the run stays open', async () => {
+itAtLength('if a later master fails, only that one is rolled back, and the run stays open', async () => {
   expect(await run('broken on 10.0.0.2')).toMatchObject({ code: 20 });
   expect(world.addresses.map((address) => world.read(address, EDITED))).toEqual(['broken on 10.0.0.2', 'old', 'old']);
   expect([world.find('stored'), isOpenRun(world.find('runbook.journal')!)]).toEqual([`${settings(4)}\n`, true]);

@@ -9,6 +9,7 @@ import type { Deviation, Screen } from '../../judges/deckhouse/converge-operator
 import { CTRL_C, operateOnTerminal } from '../../judges/deckhouse/converge-operator';
 import { DhctlCommands } from '../../judges/deckhouse/dhctl-commands';
 import { addSshLogin, InstallerContainer } from '../../judges/deckhouse/installer-container';
+import { itAtLength } from '../../support/seed';
 import { hosts } from '../shapes';
 import { assertNoUnknownCommands } from '../stub-shell';
 import { onlySteps } from './only-steps';
@@ -152,14 +153,14 @@ describe('one master to three', () => {
     expect(dhctl.calls).toEqual([]);
   });
 
-  test('--wait raises the time that the other one gets', async () => {
+  itAtLength('--wait raises the time that the other one gets', async () => {
     start(1);
     earlierRun();
     env.KVORUM_WAIT = '450';
     expectEnd(await operate(grow()), 20, 'Timed out after 450 seconds');
   });
 
-  test('the expired Lease of a killed dhctl does not block, and 1.76 gets no --verbose', async () => {
+  itAtLength('the expired Lease of a killed dhctl does not block, and 1.76 gets no --verbose', async () => {
     start(1, { release: '1.76' });
     await cloud.setLock(true, new Date(Date.now() - 301_000));
     expectDone(await operate(grow()));
@@ -190,7 +191,10 @@ describe('three masters to one', () => {
       const { runCommand } = require('./lib/tools/apply/tasks/run-command');
       const { RunLog } = require('./lib/tools/apply/run-log');
       const log = new RunLog(process.argv[2] + '.out', process.stdout, []);
-      log.during('PROGRESS', [], () => runCommand({ words: ['bash', process.argv[2]] }, { echo: log, asks: true }))
+      // On a fast machine, every other tick could fall into a converge.
+      const firstTick = () => new Promise((resolve) => setTimeout(resolve, 1100));
+      const runScript = () => runCommand({ words: ['bash', process.argv[2]] }, { echo: log, asks: true });
+      log.during('PROGRESS', [], () => firstTick().then(runScript))
         .then(({ status }) => (process.exitCode = status));`;
     const outfile = world.path('apply.cjs');
     const { buildSync } = await import('esbuild');
@@ -220,7 +224,7 @@ describe('a new image', () => {
     expect(cloud.changes).toEqual(ALL);
   });
 
-  test('the run follows the API to another master, and asks for the host key of each new machine', async () => {
+  itAtLength('the run follows the API to another master, and asks for the host key of each new machine', async () => {
     start(3);
     // The kubeconfig names the old machine of master-1. Each new machine is unknown until ssh has been allowed to ask.
     container.write(
@@ -289,7 +293,7 @@ describe('a migrated provider of 1.78', () => {
     expect(world.find('cloud/objects')).toContain('"minPerZone":3,"maxPerZone":3');
   });
 
-  test('gets the image in its instance class', async () => {
+  itAtLength('gets the image in its instance class', async () => {
     start(3, { release: '1.78' });
     cloud.migrate(true);
     const screen = await onTerminal(['bash', write(rebuild()), ...SINCE, '--until', 'image']);
