@@ -2,12 +2,15 @@
  * Makes one script of self-contained steps. Each command of a step defines the functions that it calls, so that an
  * operator can paste it from the document. A script defines each function once, and only if something calls it.
  */
+import { groupBy } from '../../core/group-by';
 
 /** A function at the margin of some code. */
 interface Definition {
   readonly name: string;
   /** Its lines, with the comment above it, and with the last line break. */
   readonly text: string;
+  /** The number of characters in `text` before its name. */
+  readonly commentLength: number;
 }
 
 const OPENING = /^(\w+)\(\) [{(](?: .*; \})?$/;
@@ -43,14 +46,27 @@ function findDefinitions(code: string): readonly Definition[] {
     if (name === undefined || end === -1) continue;
     let start = i;
     while (lines[start - 1]?.startsWith('#') === true) start--;
-    definitions.push({ name, text: `${lines.slice(start, end + 1).join('\n')}\n` });
+    const text = `${lines.slice(start, end + 1).join('\n')}\n`;
+    definitions.push({ name, text, commentLength: text.search(/^\w/m) });
     i = end;
   }
   return definitions;
 }
 
+/** One pass over the code: a search for each definition would take a quarter of a synth's time. */
 function remove(code: string, definitions: readonly Definition[]): string {
-  return definitions.reduce((rest, { text }) => rest.replaceAll(`\n${text}`, '\n'), `\n${code}`).slice(1);
+  const byName = groupBy(definitions, ({ name }) => name);
+  let kept = '';
+  let position = 0;
+  for (const { 0: name, index } of code.matchAll(/^\w+(?=\(\) )/gm)) {
+    for (const { text, commentLength } of byName.get(name) ?? []) {
+      const start = index - commentLength;
+      if (start < position || !code.startsWith(text, start)) continue;
+      kept += code.slice(position, start);
+      position = start + text.length;
+    }
+  }
+  return kept + code.slice(position);
 }
 
 /** The functions that have several definitions, all of them equal. */
