@@ -67,7 +67,8 @@ restart_first_member() {
   echo 'waiting for etcd to restart'
   # The cluster exists, so a slow restart is no reason to run kubeadm init again.
   deadline=$(($(date +%s) + 300))
-  until pgrep -f '^etcd .*--initial-cluster-state=existing' > /dev/null && ready @url@; do
+  # The oldest process counts: a new etcd may start before the old one has freed its ports, and then exits.
+  until pgrep -a -o -f '^etcd ' | grep -q -e --initial-cluster-state=existing && ready @url@; do
     [ "$(date +%s)" -lt "$deadline" ] || break
     sleep 1
   done

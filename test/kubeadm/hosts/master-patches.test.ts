@@ -1,6 +1,6 @@
 /** The kubeadm patches that init.sh and join.sh write on a master that is a folder, with a stub for kubeadm. */
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
@@ -17,6 +17,13 @@ import { hosts, kubeadm, lab, masters, WORKERS } from '../clusters';
 
 const ETCD = 'etcd-existing+json.json';
 const DNS = 'corednsdeployment-spread.json';
+// For the first two calls, the old etcd still runs next to the new one.
+const PGREP = `#!/bin/bash
+echo >> "$0.calls"
+case "$(wc -l < "$0.calls") $*" in
+  [12]' '*'-o '*) echo '7 etcd --name=master01' ;;
+  *) echo '8 etcd --name=master01 --initial-cluster-state=existing' ;;
+esac`;
 const root = freshFolder();
 
 /** Runs a script, and returns each call of kubeadm with the patches that it finds, and the patches at the end. */
@@ -36,9 +43,8 @@ function run(
     // Before kubeadm has run, only a joining host finds an API server.
     'usr/bin/curl': `#!/bin/sh\n[ ${name} = join ] || [ -e ${root()}/ran ]\n`,
     'usr/bin/kubeadm': `#!/bin/sh\ntouch ${root()}/ran\necho "kubeadm $(echo "$*" | sed 's/ --.*//'):" $(ls ${patches})\n`,
-    ...Object.fromEntries(
-      ['kubectl', 'pgrep', 'sleep', 'sync', 'systemctl'].map((one) => [`usr/bin/${one}`, '#!/bin/sh\n']),
-    ),
+    ...Object.fromEntries(['kubectl', 'sleep', 'sync', 'systemctl'].map((one) => [`usr/bin/${one}`, '#!/bin/sh\n'])),
+    'usr/bin/pgrep': PGREP,
     'etc/kvorum/pki/ca.crt': '',
     'etc/kvorum/patches/.keep': '',
     'etc/kubernetes/pki/ca.crt': '',
@@ -52,6 +58,11 @@ describe('the patch that keeps an etcd without data from starting a new cluster'
   it('reaches the manifest of the first master once the cluster exists', () => {
     write(join(root(), 'etc/kvorum/patches', ETCD), 'of an earlier installation');
     expect(run('master01', 'init').calls).toEqual([`init: ${DNS}`, `init phase etcd local: ${DNS} ${ETCD}`]);
+  });
+
+  it('is in effect only once the old etcd has ended, although the API server is ready before', () => {
+    run('master01', 'init');
+    expect(readFileSync(join(root(), 'usr/bin/pgrep.calls'), 'utf8')).toBe('\n'.repeat(3));
   });
 
   it('stays if kubeadm init runs again on a member that has data', () => {

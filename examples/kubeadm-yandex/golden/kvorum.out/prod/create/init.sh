@@ -27,7 +27,8 @@ run_kubeadm() {
   echo 'waiting for etcd to restart'
   # The cluster exists, so a slow restart is no reason to run kubeadm init again.
   deadline=$(($(date +%s) + 300))
-  until pgrep -f '^etcd .*--initial-cluster-state=existing' > /dev/null && ready https://10.10.0.10:6443; do
+  # The oldest process counts: a new etcd may start before the old one has freed its ports, and then exits.
+  until pgrep -a -o -f '^etcd ' | grep -q -e --initial-cluster-state=existing && ready https://10.10.0.10:6443; do
     [ "$(date +%s)" -lt "$deadline" ] || break
     sleep 1
   done
