@@ -31,6 +31,7 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   let home: string;
   let reader: Reader;
   const readStates = () => lab.execOn(NODES, PRINT_STATE);
+  const readLog = () => readFileSync(join(project, 'kvorum.out/prod/apply.log'), 'utf8');
   const readLock = () => readFileSync(join(project, 'kvorum.lock.json'), 'utf8');
 
   beforeAll(async () => {
@@ -61,7 +62,7 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   });
 
   step('the log has no secret', () => {
-    const log = readFileSync(join(project, 'kvorum.out/prod/apply.log'), 'utf8');
+    const log = readLog();
     expect(log).toContain('master-0: created the cluster');
     expect(log).not.toMatch(/PRIVATE KEY|\b[a-z0-9]{6}\.[a-z0-9]{16}\b/);
   });
@@ -120,8 +121,7 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
     renameSync(join(home, 'lock'), join(project, 'kvorum.lock.json'));
   });
 
-  step('the scheduled backup from the manifests works', async () => {
-    await journey.kubectl('-n kube-system create job --from=cronjob/etcd-backup first-backup');
-    await journey.kubectl('-n kube-system wait --for=condition=complete --timeout=10m job/first-backup');
+  step('the scheduled backup from the manifests has worked', () => {
+    expect(readLog()).toMatch(/The backup etcd-backup-\S+ has succeeded/);
   });
 });

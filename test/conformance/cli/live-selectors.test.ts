@@ -8,6 +8,7 @@ import { REJECTIONS } from '../../judges/deckhouse/node-group-updates';
 import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance } from '../../judges/shared';
+import { itAtLength } from '../../support/seed';
 import { crdsOf } from '../deckhouse/settings';
 import { LOCK, ToyCluster } from './toy-cluster';
 import type { ToyProject } from './toy-project';
@@ -60,7 +61,7 @@ describeConformance('a node group whose selector is not in the lock', needs, () 
     expect(await applyByGitOps()).toMatchObject({ accepted: false, stderr: saying(REJECTIONS.selector) });
   }
 
-  it('gets it from the cluster with the next apply, and keeps it', async () => {
+  itAtLength('gets it from the cluster with the next apply, and keeps it', async () => {
     await leaveRejected({ replicas: 3, workers: 1 }, { workers: 1, joined: true });
     await emptyGroup('master');
     // Its count is still 1.
@@ -75,7 +76,7 @@ describeConformance('a node group whose selector is not in the lock', needs, () 
     expect([await toy.openRows(), toy.read(LOCK)]).toEqual([[], lock]);
   });
 
-  it('gets it for GitOps, too', async () => {
+  itAtLength('gets it for GitOps, too', async () => {
     await leaveRejected({ replicas: 3 }, {});
     await emptyGroup('master');
     expect(await apply({}, '--skip-manifests')).toMatchObject({ code: 0 });
@@ -84,7 +85,7 @@ describeConformance('a node group whose selector is not in the lock', needs, () 
     expect(await toy.openRows()).toEqual([]);
   });
 
-  it('goes back to three masters with it', async () => {
+  itAtLength('goes back to three masters with it', async () => {
     await leaveRejected({ replicas: 3 }, {});
     await emptyGroup('master');
     expect(await apply({ replicas: 3, logLevel: 'Debug' })).toMatchObject({ code: 0 });

@@ -9,7 +9,7 @@ import type { PlatformKind } from '../../../lib/deckhouse/kinds/kind';
 import { ApiServer } from '../../judges/kubernetes/apiserver';
 import { describeConformance } from '../../judges/shared';
 import { errorsOf } from '../../support/errors';
-import { cases, runs } from '../../support/seed';
+import { cases, runs, itAtLength } from '../../support/seed';
 import { text, TEXTS } from '../random-texts';
 import { DAMAGES, damaged, fitting, pathsOf } from '../random-values';
 import type { KindClass } from './object-kinds';
@@ -135,7 +135,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       );
     });
 
-    it('ModuleConfig: one damaged value is rejected with a code, or is harmless', async () => {
+    itAtLength('ModuleConfig: one damaged value is rejected with a code, or is harmless', async () => {
       await fc.assert(
         fc.asyncProperty(
           fc.constantFrom('deckhouse', 'prometheus'),

@@ -69,8 +69,9 @@ const KEYS = 30;
 
 describeConformance('the backup', { judges }, () => {
   describe.each(TRIED_VERSIONS)('of etcd %s', (version) => {
-    // What is done with a snapshot afterwards does not depend on the version. The deep tier tries it with all of them.
-    const once = AT_LENGTH || version === '3.6' ? it : () => undefined;
+    // The gate tries the faults, and what is done with a snapshot afterwards, with one version. The deep tier tries all.
+    const triesAll = AT_LENGTH || version === '3.6';
+    const once = triesAll ? it : () => undefined;
     let server: EtcdServer;
     let folder: string;
     beforeAll(async () => {
@@ -173,7 +174,7 @@ describeConformance('the backup', { judges }, () => {
       expect(fresh).toMatch(/^etcd-20[3-9]\d|^etcd-202[6-9]/);
     });
 
-    it('continues after a restore, and keeps the last backup from before it', async () => {
+    once('continues after a restore, and keeps the last backup from before it', async () => {
       await earlier(...OLD);
       lastManifest(folder, '"revision":"999"');
       const spec = podOf(manifestsOf(version, { keep: 1 })[0]);
@@ -192,6 +193,7 @@ describeConformance('the backup', { judges }, () => {
     });
 
     describe('fails and prunes nothing', () => {
+      if (!triesAll) return;
       const snapshotOf = (pod: PodRun) => join(pod.volume('work'), 'snapshot.db');
       const change = (file: string, at: (size: number) => number) => {
         const bytes = readFileSync(file);
@@ -260,7 +262,7 @@ describeConformance('the backup', { judges }, () => {
 
       // A real disk that is full, where the tests may mount one.
       for (const container of mayMount() ? (['save', 'store'] as const) : []) {
-        once(`when the disk is full in ${container}`, async () => {
+        it(`when the disk is full in ${container}`, async () => {
           const disk = join(folder, 'disk');
           mkdirSync(disk);
           await must('mount', ['-t', 'tmpfs', '-o', 'size=600m', 'none', disk]);
@@ -307,7 +309,7 @@ describeConformance('the backup', { judges }, () => {
         expect(backups()).toHaveLength(OLD.length);
       });
 
-      once('when the place off the cluster cannot be reached; the new backup is there', async () => {
+      it('when the place off the cluster cannot be reached; the new backup is there', async () => {
         await earlier(...OLD);
         const offCluster = new ResticRepository(RESTIC);
         const spec = podOf(manifestsOf(version, { offCluster })[0]);
@@ -319,7 +321,7 @@ describeConformance('the backup', { judges }, () => {
         expect(backups()).toHaveLength(OLD.length + 1);
       });
 
-      once('when the place off the cluster is full; the new backup is there', async () => {
+      it('when the place off the cluster is full; the new backup is there', async () => {
         await earlier(...OLD);
         const spec = podOf(manifestsOf(version, { offCluster: new ResticRepository(RESTIC) })[0]);
         const initContainers = spec.initContainers!.map((c) =>
@@ -577,7 +579,7 @@ describeConformance('the backup', { judges }, () => {
       expect(await must('tar', ['-xOf', archive])).toBe('key of the CAkey of Secrets');
     });
 
-    it('skips the comparison if the revision has been compacted meanwhile', async () => {
+    once('skips the comparison if the revision has been compacted meanwhile', async () => {
       const compact = async () => {
         await server.put('/registry/later/', 2);
         const { stdout } = await server.etcdctl('endpoint', 'status', '-w', 'json');

@@ -10,6 +10,7 @@ import { describeConformance, judge } from '../../judges/shared';
 import { onlySteps } from '../../runbooks/scripts/only-steps';
 import { StubHosts } from '../../runbooks/scripts/stub-hosts';
 import { hosts } from '../../runbooks/shapes';
+import { itAtLength } from '../../support/seed';
 import { mustKubectl, useRealKubectl } from './real-kubectl';
 
 const ADDRESS = '10.0.0.1';
@@ -137,7 +138,7 @@ localAPIEndpoint: {advertiseAddress: ${ADDRESS}}\nnodeRegistration: {name: maste
     ]);
   });
 
-  test('probes count only if the manifests are from this version of kubeadm', async () => {
+  itAtLength('probes count only if the manifests are from this version of kubeadm', async () => {
     change('kube-scheduler', 'port: probe-port', 'port: 10259');
     expect(listed(await world.run(upgrade()))).toEqual(['kube-scheduler: livenessProbe']);
     change('kube-apiserver', ':v1.34.3', ':v1.33.4');

@@ -100,13 +100,7 @@ export class EtcdLife {
     await this.run(Operation.scaleMasters({ to: THREE }), 1, { isKilled: true });
     await expectWhole(hosts, NAMES);
 
-    await hosts.powerOff('etcd-2', true);
-    await this.newMachine('etcd-2');
-    await this.run(Operation.replaceMaster(), 3, { args: ['--dead', 'etcd-2'], typed: 'etcd-2', isKilled: false });
-    await expectWhole(hosts, NAMES);
-
-    await Promise.all([this.rebuild(), this.makeMachinesAnew()]);
-    await expectWhole(hosts, NAMES);
+    if (AT_LENGTH) await this.replaceMachines();
 
     await hosts.etcdctl('etcd-1', 'put', 'later', 'lost');
     const snapshot = this.isKilled ? snapshotOf(hosts) : inArchive(snapshotOf(hosts));
@@ -158,6 +152,18 @@ export class EtcdLife {
     expect([operation.name, pause < longest || pause]).toEqual([operation.name, true]);
     const again = await this.hosts.operate(path, args, typed);
     expect([operation.name, again.code, repeatedSteps(again.stdout)]).toEqual([operation.name, 0, []]);
+  }
+
+  /** The recovery is followed by replacements, too, so the gate leaves these out. */
+  private async replaceMachines(): Promise<void> {
+    const { hosts } = this;
+    await hosts.powerOff('etcd-2', true);
+    await this.newMachine('etcd-2');
+    await this.run(Operation.replaceMaster(), 3, { args: ['--dead', 'etcd-2'], typed: 'etcd-2', isKilled: false });
+    await expectWhole(hosts, NAMES);
+
+    await Promise.all([this.rebuild(), this.makeMachinesAnew()]);
+    await expectWhole(hosts, NAMES);
   }
 
   private damageLog(name: string): void {

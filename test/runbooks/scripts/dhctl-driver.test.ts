@@ -186,7 +186,7 @@ describe('three masters to one', () => {
     expectDone(await operate(shrink()));
   });
 
-  test('under kvorum apply, dhctl gets the terminal, and no progress line overwrites its prompts', async () => {
+  itAtLength('under kvorum apply, dhctl gets the terminal, and no progress line overwrites its prompts', async () => {
     const apply = `
       const { runCommand } = require('./lib/tools/apply/tasks/run-command');
       const { RunLog } = require('./lib/tools/apply/run-log');

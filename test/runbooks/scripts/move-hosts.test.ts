@@ -2,6 +2,7 @@
 import { Operation } from 'kvorum/operations';
 
 import { until } from '../../judges/run';
+import { itAtLength } from '../../support/seed';
 import { planOf } from '../plan-of';
 import { hosts, kubeadmShape } from '../shapes';
 import { knowNodes, withOwnIds } from './nodes-kubectl';
@@ -96,7 +97,7 @@ test('an interrupted run resumes', async () => {
   expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, BOTH]);
 });
 
-test("kubeadm's error is shown while the host keeps trying", async () => {
+itAtLength("kubeadm's error is shown while the host keeps trying", async () => {
   // The first attempt fails, and the host has joined when systemd is asked for the second time.
   world.override(
     'systemctl',

@@ -2,6 +2,7 @@
 import { runbooksOf } from 'kvorum/operations';
 
 import { entriesOf } from '../../support/folders';
+import { itAtLength } from '../../support/seed';
 import { hosts, kubeadmShape } from '../shapes';
 import { recordHost } from './recorded-host';
 import { StubHosts } from './stub-hosts';
@@ -114,7 +115,7 @@ test.each([
   expect(outcome.stdout).not.toContain('hunter2');
 });
 
-test('keepalived gets the file with its interface, unless the host has one', async () => {
+itAtLength('keepalived gets the file with its interface, unless the host has one', async () => {
   const path = 'etc/keepalived/interface.conf';
   const repair = async () => {
     world.write(AT, 'etc/keepalived/keepalived.conf', 'interface eth0\n');
@@ -170,7 +171,7 @@ test('an etcd without data is not restarted', async () => {
 const impatient = (kind: string): ReturnType<StubHosts['run']> =>
   world.run(script.replace(`${kind} 180 `, `${kind} 1 `), ['--node', 'master-2'], undefined, { DISK: '' });
 
-test('a kubelet that is active, but does not answer on its health port, is not a success', async () => {
+itAtLength('a kubelet that is active, but does not answer on its health port, is not a success', async () => {
   world.write(AT, 'silent-kubelet');
   const { code, stderr } = await impatient('host_answers');
   expect([code, stderr]).toEqual([10, expect.stringContaining('the kubelet does not answer on its health port')]);
@@ -195,7 +196,7 @@ test.each([
   expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, changes]);
 });
 
-test('--manifest replaces the manifest of a component that answers', async () => {
+itAtLength('--manifest replaces the manifest of a component that answers', async () => {
   world.write(AT, `${MANIFESTS}/kube-scheduler.yaml`, 'planned\n  name: kube-scheduler\n    - --leader-elect=false\n');
   expect(await run('--manifest', 'kube-scheduler')).toMatchObject({ code: 0, stderr: '' });
   expect(world.read(AT, `${MANIFESTS}/kube-scheduler.yaml`)).not.toContain('leader-elect');
@@ -208,7 +209,7 @@ test('--manifest rejects an unknown component', async () => {
   });
 });
 
-test('a deleted Node is registered again, and gets its taint before its label', async () => {
+itAtLength('a deleted Node is registered again, and gets its taint before its label', async () => {
   world.keep('node-is-gone', '');
   expect(await run()).toMatchObject({ code: 0, stderr: '' });
   expect(world.changes).toEqual([
