@@ -23,3 +23,12 @@ test('a call that blocks says what it waits for, and one that returns in time sa
     waitBlocking('the API', () => execSync('until [ -s "$LOG" ]; do sleep 0.05; done', { timeout: 30_000 }), 10);`);
   expect(output).toBe('the result\nWaiting for the API\n');
 });
+
+test('a wait that has ended is no longer reported', () => {
+  // The last command returns once the log has stopped growing.
+  const output = run(`const untilPrinted = (subject) => () =>
+      execSync(\`until [ "$(grep -c \${subject} "$LOG")" -ge 3 ]; do sleep 0.05; done\`, { timeout: 30_000 });
+    for (const subject of ['etcd', 'kubectl']) waitBlocking(subject, untilPrinted(subject), 10);
+    execSync('until : > "$LOG.mark"; sleep 0.1; [ ! "$LOG" -nt "$LOG.mark" ]; do :; done', { timeout: 30_000 });`);
+  expect(output).toBe('Waiting for etcd\nWaiting for kubectl\n');
+});

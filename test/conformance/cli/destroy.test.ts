@@ -37,6 +37,12 @@ esac`;
 const KUBECTL = `#!/bin/bash
 case $* in */services/kubernetes) cat api ;; */kube-system) cat namespace ;; *' nodes --output=name') cat nodes ;; *) exit 64 ;; esac`;
 
+/** Boot commands that start a process in a Pod's cgroup. When it is told to stop, it adds the UID to a list of all hosts. */
+const startPod = (uid: string): string => `grep -qsx ${uid} ../stopped-pods && return
+read -r pid < <(exec bash -c 'trap "echo ${uid} >> ../stopped-pods; exit" TERM; echo $$; sleep infinity & wait')
+echo 0::/kubepods.slice/kubepods-pod${uid.replaceAll('-', '_')}.slice > cgroup
+mount --bind cgroup "/proc/$pid/cgroup"`;
+
 describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sops', 'systemd-analyze'] }, () => {
   const secrets = newFolder();
   const env = { SECRETS: secrets, KVORUM_SSH: join(__dirname, 'isolated-host.sh') };
@@ -135,6 +141,14 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     expect(toy.read(on('w1', 'stopped'))).toBe(`${UNITS.join('\n')}\n`);
     expect(JSON.parse(toy.read(LOCK)).clusters).toEqual({});
     expect(toy.read('kvorum.out/toy/runbooks/replace-master.journal.destroyed')).toBe('format 1\n');
+  });
+
+  test("stops a master's Pod that has a network volume before the worker's Pod that may serve it", async () => {
+    put('m1', 'var/lib/kubelet/pods/nfs-client/volumes/kubernetes.io~nfs/data/file');
+    put('m1', 'boot', startPod('nfs-client'));
+    put('w1', 'var/lib/kubelet/pods/nfs-server/volumes/kubernetes.io~empty-dir/cache/file');
+    put('w1', 'boot', startPod('nfs-server'));
+    expect([(await destroy()).code, toy.read('masters/stopped-pods')]).toEqual([0, 'nfs-client\nnfs-server\n']);
   });
 
   test('reports every host of another cluster, also of one with the same keys', async () => {

@@ -20,10 +20,12 @@ const DNS = 'corednsdeployment-spread.json';
 // For the first two calls, the old etcd still runs next to the new one.
 const PGREP = `#!/bin/bash
 echo >> "$0.calls"
-case "$(wc -l < "$0.calls") $*" in
-  [12]' '*'-o '*) echo '7 etcd --name=master01' ;;
-  *) echo '8 etcd --name=master01 --initial-cluster-state=existing' ;;
-esac`;
+count=2
+[[ " $* " != *' -o '* ]] || count=1
+{
+  [ "$(wc -l < "$0.calls")" -gt 2 ] || echo 'etcd --name=master01'
+  echo 'etcd --name=master01 --initial-cluster-state=existing'
+} | grep --max-count=$count -E -e "\${!#}"`;
 const root = freshFolder();
 
 /** Runs a script, and returns each call of kubeadm with the patches that it finds, and the patches at the end. */
