@@ -42,7 +42,7 @@ judges=(
   "kube-scheduler  kubernetes_command  $KUBERNETES"
   "kube-controller-manager kubernetes_command $KUBERNETES"
   "kubelet         kubernetes_command  $KUBERNETES"
-  "kubectl         path_or_kubernetes  $KUBERNETES"
+  "kubectl         kubernetes_command  $KUBERNETES"
   "kubeadm-1.34    kubernetes_command  $KUBERNETES kubeadm"
   "kubeadm-1.37    kubernetes_command  v1.37.2 kubeadm"
   # Not $KUBERNETES: this needs Go modules, and k8s.io/kube-proxy 0.34 cannot be downloaded everywhere that CI runs.
@@ -96,7 +96,6 @@ judges=(
   "etcd-3.6.5      go_command          go.etcd.io/etcd/server/v3 v3.6.5"
   "etcdctl-3.6.5   go_command          go.etcd.io/etcd/etcdctl/v3 v3.6.5"
   "etcdutl-3.6.5   go_command          go.etcd.io/etcd/etcdutl/v3 v3.6.5"
-  "kubectl-1.34    kubernetes_command  $KUBERNETES kubectl"
   "kube-proxy      kubernetes_command  $KUBERNETES"
   "coredns         conda_or_go         coredns 1.8.4 bin/coredns github.com/coredns/coredns github.com/coredns/coredns"
   "flanneld        flannel_command     v0.28.11 ."
@@ -371,15 +370,6 @@ provider_command() {
 path_only() {
   command -v "$1" > /dev/null || fail "$1 is missing: install $2 or newer"
   echo "on the machine: $(command -v "$1")"
-}
-
-# path_or_kubernetes NAME VERSION: the machine's own program, else one that is built.
-path_or_kubernetes() {
-  if command -v "$1" > /dev/null; then
-    echo "on the machine: $(command -v "$1")"
-  else
-    kubernetes_command "$1" "$2"
-  fi
 }
 
 # path_or_debian NAME PACKAGE: the machine's own program, else the one of a Debian package.

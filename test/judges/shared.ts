@@ -73,7 +73,7 @@ export type Judge =
   | 'mkfs.xfs'
   | 'ignition-image'
   | 'cloud-image'
-  | `kubectl-1.${33 | 34 | 35 | 36}`
+  | `kubectl-1.${33 | 35 | 36}`
   | 'kube-proxy'
   | `kube-proxy-1.${33 | 35 | 36}`
   | 'coredns'
@@ -119,7 +119,6 @@ const componentOf: Partial<Record<Judge, string>> = {
 /** Programs that the machine may bring along, so that they are also looked for in PATH. */
 const alsoInPath: readonly Judge[] = [
   ...([
-    'kubectl',
     'shellcheck',
     'curl',
     'openssl',

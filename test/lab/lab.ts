@@ -81,7 +81,7 @@ export class Lab {
     mkdirSync(this.home);
     await this.network.create();
     await this.ssh.setUp();
-    link(join(this.folder, 'bin/kubectl'), judge('kubectl-1.34'));
+    link(join(this.folder, 'bin/kubectl'), judge('kubectl'));
     await this.servers.start();
     for (const release of releases) await this.servers.publish(release);
   }

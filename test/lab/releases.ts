@@ -40,7 +40,7 @@ export const BINARIES = {
   [CI_RELEASE]: {
     kubeadm: 'kubeadm-1.34',
     kubelet: 'kubelet',
-    kubectl: 'kubectl-1.34',
+    kubectl: 'kubectl',
     'kube-apiserver': 'kube-apiserver',
     'kube-controller-manager': 'kube-controller-manager',
     'kube-scheduler': 'kube-scheduler',
@@ -54,7 +54,7 @@ export type LabRelease = keyof typeof BINARIES;
 export type Binary = keyof (typeof BINARIES)[LabRelease];
 
 const TOOLS: readonly Judge[] = [
-  ...(['debootstrap', 'apt-ftparchive', 'docker-registry', 'busybox', 'ssh', 'ignition-2.14', 'kubectl-1.34'] as const),
+  ...(['debootstrap', 'apt-ftparchive', 'docker-registry', 'busybox', 'ssh', 'ignition-2.14', 'kubectl'] as const),
   ...(['coredns', 'flanneld', 'install-conf', 'iptables', 'nft', 'conntrack', 'curl'] as const),
 ];
 
