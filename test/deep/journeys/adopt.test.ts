@@ -59,10 +59,8 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
 
   function replaceMaster(name: string, ...reactions: readonly Reaction[]): Promise<string> {
     return journey.reacting([[new RegExp(`Type ${name} to continue`), name], ...reactions], () =>
-      journey.reader.follow(
-        'broken/master.md',
-        'Replace a master that has failed permanently',
-        (text) => `cd ${RUNBOOKS}\n${text.replace('master-2', name)}`,
+      journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently', (text) =>
+        text.replace('master-2', name),
       ),
     );
   }
@@ -116,7 +114,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
       ['controlPlaneEndpoint:', `toolImage: '${CURL_IMAGE}', controlPlaneEndpoint:`],
     );
     await apply();
-    await journey.reader.type(`${RUNBOOKS}/run-scheduled-backup.sh`);
+    await journey.reader.type('npx kvorum run run-scheduled-backup');
     const found = await lab.execOn(MASTERS, 'grep -rls /registry/secrets/default/old /var/backups/etcd || true');
     expect(found.join('')).not.toBe('');
   });
@@ -147,7 +145,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
     const shown = await replaceMaster('master-0', [/Type copy/, 'copy']);
     for (const path of OWNER_FILES) expect(shown).toContain(path);
     await expectNothingLost();
-    await journey.reader.type(`${RUNBOOKS}/back-up.sh`);
+    await journey.reader.type('npx kvorum backup');
     const key = /"secret":"(.*?)"/.exec(await lab.host('master-0').exec(`cat ${OWNER_FILES[0]}`))![1];
     expect(await journey.reader.type(`grep -rlF '${key}' . || echo nowhere`)).toMatch(/^nowhere/);
   });
