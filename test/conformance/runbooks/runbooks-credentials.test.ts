@@ -20,16 +20,20 @@ const script = runbooksOf(kubeadmShape(1))
 for (const kubeadm of AT_LENGTH ? (['kubeadm-1.31', 'kubeadm-1.34'] as const) : (['kubeadm-1.34'] as const)) {
   describeConformance(`repair-host with ${kubeadm}`, { judges: [kubeadm, 'kubectl', 'openssl'] }, () => {
     const folder = freshFolder();
+    const inFolder = (code: string) =>
+      code.replace(/\/(etc\/(kubernetes|kvorum)|var\/lib\/|run\/kvorum)/g, `${folder()}$&`);
 
     /** Runs a function of the runbook, with the folder as the disk of the host. */
     async function call(name: string): Promise<string> {
-      const [, steps = ''] = /\n# --- what is asked and done\n([^]*)\n# --- options\n/.exec(script)!;
+      const [, steps = ''] = /\n# --- checks and actions\n([^]*)\n# --- options\n/.exec(script)!;
+      const [, functions = ''] = /<< 'FUNCTIONS'.*\n([^]*?)\nFUNCTIONS\n/.exec(script)!;
       const lines = [
-        'set -euo pipefail',
-        `host=master-1 address=192.0.2.1 addresses='' role=master PATH=${folder()}/bin:$PATH`,
+        "host=master-1 address=192.0.2.1 addresses='' role=master",
+        inFolder(functions),
+        `PATH=${folder()}/bin:$PATH`,
         'about() { :; }',
         'on() { (eval "main() { $(cat)\n}" && main); }',
-        steps.replace(/\/(etc\/(kubernetes|kvorum)|var\/lib\/|run\/kvorum)/g, `${folder()}$&`),
+        inFolder(steps),
         `${name} master-1`,
       ];
       write(join(folder(), 'steps.sh'), lines.join('\n'));
