@@ -164,6 +164,14 @@ export class Journey {
     expect(await this.lab.execOn(hosts, PRINT_LEFTOVERS)).toEqual(hosts.map(() => ''));
   }
 
+  /**
+   * Waits for a DNS Pod that starts again on a replaced machine, for as long as `kvorum status` tells the user to.
+   * The traffic check does not, because the other Pod answers.
+   */
+  public async waitForDnsPods(): Promise<void> {
+    await this.kubectl('-n kube-system rollout status deployment/coredns --timeout=2m');
+  }
+
   /** Checks that the cluster has exactly these nodes, that they carry traffic, and that nothing is left to do or repair. */
   public async expectWorking(nodes: readonly string[]): Promise<void> {
     expect(await this.ofNodes('metadata.name')).toEqual(nodes);

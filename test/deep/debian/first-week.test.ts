@@ -43,6 +43,7 @@ describeConformance("a new user's first week", { judges: labJudges() }, () => {
       [/machine: starting/, () => journey.boot(dead.name)],
     ] as const;
     await journey.reacting(reactions, replace);
+    await journey.waitForDnsPods();
     await journey.expectWorking(NODES);
     await journey.reader.type('npx kvorum run run-scheduled-backup');
   });

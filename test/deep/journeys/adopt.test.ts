@@ -53,8 +53,20 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
       const read = `--server https://${host.address}:6443 get secret old -o 'jsonpath={.data.password}'`;
       expect(await journey.kubectl(read)).toBe(btoa(PASSWORD));
     }
+    await journey.waitForDnsPods();
     expect(await journey.reader.type('npx kvorum plan')).toContain('nothing changes');
     expect(await journey.reader.type('npx kvorum status')).toContain('No problems found');
+  }
+
+  /** Otherwise it is up to the scheduler whether the lost master has one. */
+  async function moveDnsPodTo(node: string): Promise<void> {
+    const others = NODES.filter((name) => name !== node).join(' ');
+    const listPods = (filter = '') => journey.kubectl(`-n kube-system get pods -l k8s-app=kube-dns -o name ${filter}`);
+    if ((await listPods(`--field-selector spec.nodeName=${node}`)) !== '') return;
+    await journey.kubectl(`cordon ${others}`);
+    await journey.kubectl(`-n kube-system delete ${(await listPods()).split('\n')[0]}`);
+    await journey.waitForDnsPods();
+    await journey.kubectl(`uncordon ${others}`);
   }
 
   function replaceMaster(name: string, ...reactions: readonly Reaction[]): Promise<string> {
@@ -138,6 +150,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
   );
 
   step('replaces the first master with a new machine', async () => {
+    await moveDnsPodTo('master-0');
     await lab.ssh.forgetKey(lab.host('master-0'));
     await lab.loseHosts(['master-0']);
     await journey.boot('master-0');
