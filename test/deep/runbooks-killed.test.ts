@@ -13,18 +13,23 @@ const NAMES = THREE.map(({ name }) => name);
 const LONGEST = 12_000;
 const KILLS = 3;
 
-/** Kills a run some times, lets it come to its end, and runs it once more, which changes nothing. */
+/** Kills a run several times, lets it finish, and runs it once more, which changes nothing. Returns the number of kills. */
 async function operate(
   hosts: EtcdHosts,
   random: Mulberry,
   operation: Operation,
   masters: number,
   lost = '',
-): Promise<void> {
+): Promise<number> {
   const path = hosts.write(operation.name, scriptOf(operation, hosts.shape(masters)));
   const args = lost === '' ? [] : ['--dead', lost];
-  for (let i = 0; i < KILLS; i += 1) {
-    const { code, stdout, stderr } = await hosts.operate(path, args, lost, random.below(LONGEST));
+  let kills = 0;
+  for (; kills < KILLS; kills += 1) {
+    let killing: Promise<void> | undefined;
+    const timer = setTimeout(() => (killing = hosts.killRun(path)), random.below(LONGEST));
+    const { code, stdout, stderr } = await hosts.operate(path, args, lost).finally(() => clearTimeout(timer));
+    // A late kill must not hit the next run.
+    await killing;
     if (code === 0) break;
     // A run that was killed has no exit code of its own.
     if (code !== null && code < 128) throw new Error(`${operation.name}: ${code}\n${stdout}${stderr}`);
@@ -34,6 +39,7 @@ async function operate(
   const summary =
     lost === '' ? 'Nothing in the cluster had to be changed.' : `${lost} works: there is nothing to replace.`;
   expect([code, stdout]).toEqual([0, expect.stringContaining(summary)]);
+  return kills;
 }
 
 async function live(hosts: EtcdHosts, random: Mulberry): Promise<void> {
@@ -43,17 +49,18 @@ async function live(hosts: EtcdHosts, random: Mulberry): Promise<void> {
   };
   await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
   for (const name of NAMES.slice(1)) await newMachine(name);
-  await operate(hosts, random, Operation.scaleMasters({ to: THREE }), 1);
+  let kills = await operate(hosts, random, Operation.scaleMasters({ to: THREE }), 1);
   await expectWhole(hosts, NAMES);
 
   const lost = random.pick(NAMES);
   await hosts.powerOff(lost, true);
   await newMachine(lost);
-  await operate(hosts, random, Operation.replaceMaster(), 3, lost);
+  kills += await operate(hosts, random, Operation.replaceMaster(), 3, lost);
   await expectWhole(hosts, NAMES);
 
-  await operate(hosts, random, Operation.scaleMasters({ to: ['etcd-1'] }), 3);
+  kills += await operate(hosts, random, Operation.scaleMasters({ to: ['etcd-1'] }), 3);
   await expectWhole(hosts, ['etcd-1']);
+  expect(kills).toBeGreaterThan(0);
 }
 
 // They wait most of the time.
