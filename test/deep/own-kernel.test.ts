@@ -1,7 +1,7 @@
 /** A worker with Debian's own kernel, under QEMU. Unlike the lab's other hosts, it has cgroup v2, AppArmor, swap, a real disk, and no systemd-resolved. */
 import { CI_RELEASE } from '../judges/kubernetes/releases';
 import { must } from '../judges/run';
-import { describeConformance, shared } from '../judges/shared';
+import { describeConformance } from '../judges/shared';
 import { labJudges } from '../lab/releases';
 import { checkout } from '../package/built';
 import { inSequence } from '../support/steps';
@@ -14,9 +14,9 @@ jest.setTimeout(4 * SECONDS * 1000);
 describeConformance('a worker with its own kernel', { judges: labJudges() }, () => {
   const site = new DebianSite('kernel');
   const step = inSequence();
-  const env = { ...(process.env as Record<string, string>), KV: checkout, KVORUM_LAB: site.lab.name };
+  const env = { ...(process.env as Record<string, string>), KVORUM_LAB: site.lab.name };
   const guest = (...args: readonly string[]) =>
-    must(shared('tools/kernel-lab/guest.sh'), args, { env, limit: SECONDS * 1000 });
+    must(`${checkout}/test/lab/own-kernel/guest.sh`, args, { env, limit: SECONDS * 1000 });
   const onWorker = async (command: string) => (await site.succeed(`ssh w1 'sudo sh -c "${command}"'`)).trim();
 
   async function expectWorkingKubelet(): Promise<void> {
