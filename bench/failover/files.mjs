@@ -1,8 +1,6 @@
-// The files of each column of the table: those of this library, and those of the document that it is compared with.
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+// The files of each column of the table.
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import process from 'node:process';
-import { fileURLToPath } from 'node:url';
 
 import { ApiServerBalancer, VirtualAddress } from '../../build/balancer/index.js';
 
@@ -13,8 +11,6 @@ export const HOSTS = [1, 2, 3].map((i) => ({
   master: { name: `master0${i}`, address: `10.150.0.16${i}` },
 }));
 
-const SHARED = process.env.KVORUM_SHARED ?? fileURLToPath(new URL('../../../shared', import.meta.url));
-const DOCUMENT = join(SHARED, 'tools/ha-lab/seed');
 const servers = HOSTS.map(({ master }) => master);
 
 /** haproxy and keepalived of this library, on the hosts of the masters. */
@@ -29,19 +25,6 @@ function ours(folder, ca) {
   }
 }
 
-/** The same of the document: the first host has another state and priority than all others. */
-function document(folder) {
-  for (const [i, { name }] of HOSTS.entries()) {
-    cpSync(DOCUMENT, join(folder, name), { recursive: true });
-    if (i === 0) continue;
-    const file = join(folder, name, 'keepalived.conf');
-    const text = readFileSync(file, 'utf8')
-      .replace('state MASTER', 'state BACKUP')
-      .replace('priority 101', 'priority 100');
-    writeFileSync(file, text);
-  }
-}
-
 /** haproxy of this library on the client's own host. */
 function nodeLocal(folder, ca) {
   const { haproxy } = new ApiServerBalancer({ servers, port: 8443, bind: '127.0.0.1', ca });
@@ -52,6 +35,5 @@ function nodeLocal(folder, ca) {
 /** The columns: how their files are written, where the client asks, and for how long nothing moves once all is well. */
 export const COLUMNS = {
   'this library, virtual address': { write: ours, host: VIRTUAL_IP, quiet: 4 },
-  'the document': { write: document, host: VIRTUAL_IP, quiet: 9 },
   'this library, node-local': { write: nodeLocal, host: '127.0.0.1', quiet: 3 },
 };

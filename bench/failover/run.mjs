@@ -1,8 +1,7 @@
-// Prints how many requests clients lose while something breaks, with this library's files and with those of a document that is
-// often followed: npm run bench:failover [RUNS [COLUMN...]]
+// Prints how many requests clients lose while something breaks: npm run bench:failover [RUNS [COLUMN...]]
 //
-// It takes half an hour, needs root, Go, haproxy, keepalived and curl, and the folder of KVORUM_SHARED for the document's files. It
-// runs in namespaces of its own (see package.json), which end with it.
+// It takes up to half an hour, and needs root, Go, haproxy, keepalived and curl. It runs in namespaces of its own (see package.json),
+// which end with it.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';

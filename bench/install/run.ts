@@ -1,11 +1,10 @@
 // Compares the whole `kvorum apply`, from its synth to its backup and status, with a plain shell script, on new Debian
 // hosts of the lab: npm run bench:install [ROUNDS]
-// It needs root, python3, and the plain script in the folder of KVORUM_SHARED. A round takes up to 15 minutes.
+// It needs root and python3. A round takes up to 15 minutes.
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 
-import { shared } from '../../test/judges/shared';
 import { link, write } from '../../test/lab/files';
 import { Lab } from '../../test/lab/lab';
 import { deployEcho, waitForTraffic } from '../../test/lab/traffic';
@@ -29,11 +28,10 @@ const RERUNS = 3;
 const KVORUM = `node ${CHECKOUT}/build/cli/main.js`;
 
 const lab = Lab.forSuite('bench');
-const example = shared('tools/stock-lab/example');
 const SIDES = {
   plain: {
-    prepare: `node ${example}/cluster.js`,
-    install: `${example}/form-cluster.sh kvorum.out/stock/hosts ${NODES.join(' ')}`,
+    prepare: `node ${__dirname}/plain/cluster.cjs`,
+    install: `${__dirname}/plain/form-cluster.sh kvorum.out/stock/hosts ${NODES.join(' ')}`,
   },
   kvorum: {
     prepare: `echo 'app: node ${__dirname}/cluster.cjs' > cdk8s.yaml`,
