@@ -1,14 +1,11 @@
 // Compares `kvorum apply` with nothing to do against `kvorum plan` and status.sh, on Debian hosts of the lab:
-// npm run bench:apply [ROUNDS [FOLDER]]. It needs root, and some minutes to create the cluster. With the operator's FOLDER
-// of a paused test/deep/debian/killed-apply.test.ts, it uses that test's cluster instead.
+// npm run bench:apply [ROUNDS]. It needs root, and some minutes to create the cluster.
 import { compareCommands } from './compare-commands';
 
-const [rounds = '7', folder] = process.argv.slice(2);
+const [rounds = '7'] = process.argv.slice(2);
 
 void compareCommands({
-  suite: 'apply',
-  folder,
   rounds: Number(rounds),
   measured: 'kvorum apply',
-  baseline: 'kvorum plan && $out/runbooks/status.sh',
+  baseline: 'kvorum plan && kvorum.out/prod/runbooks/status.sh',
 });

@@ -3,14 +3,9 @@ import { readFileSync, rmSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 
-import { DebianSite } from '../test/deep/debian-site';
-import { CI_RELEASE } from '../test/judges/kubernetes/releases';
+import { Journey } from '../test/lab/journey';
 
 export interface Comparison {
-  /** The deep suite whose running cluster `folder` belongs to. */
-  readonly suite: string;
-  /** The operator's folder of a running cluster. Without it, a cluster is created. */
-  readonly folder: string | undefined;
   readonly rounds: number;
   /** A command that runs once before the others. */
   readonly prepare?: string;
@@ -23,46 +18,45 @@ export interface Comparison {
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
 export async function compareCommands(comparison: Comparison): Promise<void> {
-  const { suite, folder } = comparison;
-  const site = new DebianSite(folder === undefined ? `bench-${suite}` : suite, folder);
+  const journey = new Journey('bench');
   console.log(`load average before the run: ${loadavg()[0]?.toFixed(1)}`);
-  if (folder !== undefined) return measure(site, comparison);
   try {
-    await site.start([CI_RELEASE]);
-    await site.succeed('kvorum apply --yes --accept-host-keys');
-    await measure(site, comparison);
+    await journey.start();
+    await journey.create();
+    await measure(journey, comparison);
   } finally {
-    await site.stop();
+    await journey.stop();
   }
 }
 
-async function measure(site: DebianSite, comparison: Comparison): Promise<void> {
+async function measure(journey: Journey, comparison: Comparison): Promise<void> {
   const { rounds, prepare, measured, baseline, hasOwnCores = false } = comparison;
   const compare = async (title: string, timer: typeof secondsOf): Promise<void> => {
     const times: number[] = [];
     const baselines: number[] = [];
     while (times.length < rounds) {
-      times.push(await timer(site, measured));
-      baselines.push(await timer(site, baseline));
+      times.push(await timer(journey, measured));
+      baselines.push(await timer(journey, baseline));
     }
     const [time, base] = [median(times), median(baselines)];
     console.log(`${title}: ${(time / base).toFixed(2)} (${time.toFixed(1)} s / ${base.toFixed(1)} s)`);
   };
-  if (prepare !== undefined) await site.succeed(prepare);
+  if (prepare !== undefined) await journey.reader.type(prepare);
   await compare(`${measured} / ${baseline}`, secondsOf);
   if (hasOwnCores) await compare('if each host had the cores to itself', secondsOnOwnCores);
 }
 
-async function secondsOf(site: DebianSite, command: string): Promise<number> {
+async function secondsOf(journey: Journey, command: string): Promise<number> {
   const begin = performance.now();
-  await site.succeed(command);
+  const { code } = await journey.run(`PATH=node_modules/.bin:$PATH; ${command}`);
+  if (code !== 0) throw new Error(`${command}: exit code ${code}`);
   return (performance.now() - begin) / 1000;
 }
 
 /** The hosts answer one at a time. Their first connections were made in parallel, so only the longest of them counts. */
-async function secondsOnOwnCores(site: DebianSite, command: string): Promise<number> {
-  const log = join(site.folder, 'connections.log');
-  const total = await secondsOf(site, `KVORUM_SSH='bash ${join(__dirname, 'serial-ssh.sh')} ${log}' ${command}`);
+async function secondsOnOwnCores(journey: Journey, command: string): Promise<number> {
+  const log = join(journey.lab.home, 'connections.log');
+  const total = await secondsOf(journey, `KVORUM_SSH='bash ${join(__dirname, 'serial-ssh.sh')} ${log}' ${command}`);
   const firstConnections = new Map<string, number>();
   for (const line of readFileSync(log, 'utf8').trim().split('\n')) {
     const [address = '', begin, end] = line.split(' ');

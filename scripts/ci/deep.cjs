@@ -2,15 +2,14 @@
 // The command line of .ci/deep.
 const { execFileSync } = require('node:child_process');
 const { randomInt } = require('node:crypto');
-const { rmSync } = require('node:fs');
 const { join } = require('node:path');
 
 const { printTally, root, runCommand, runInOrder, runJest, secondsSince, sum } = require('./commands.cjs');
 const { Records } = require('./records.cjs');
-const { JOURNEYS, PARTS } = require('./suites.cjs');
+const { ON_DEMAND, PARTS } = require('./suites.cjs');
 
 /** @typedef {import('./commands.cjs').Tally} Tally */
-/** @typedef {import('./suites.cjs').Part} Part */
+/** @typedef {import('./suites.cjs').Suite} Suite */
 
 const records = new Records(root);
 // The path is always the same, because labs are named after it: a run then finds saved disks, and what a killed run has left.
@@ -19,85 +18,113 @@ const checkout = join(/** @type {string} */ (process.env.KVORUM_JUDGES), 'deep-c
 /** @type {(...args: string[]) => string} */
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
 
-/** Checks out HEAD, and returns its commit. */
+/** Checks out HEAD, and returns its commit. The packages stay while their lock is the same, and the build while its sources are. */
 function checkOut() {
   const commit = git('rev-parse', 'HEAD');
   console.log(`Testing ${commit.slice(0, 8)}, without uncommitted changes, in ${checkout}`);
-  rmSync(checkout, { recursive: true, force: true });
-  git('clone', '--quiet', '--no-checkout', root, checkout);
-  git('-C', checkout, 'checkout', '--quiet', '--detach', commit);
-  execFileSync('bash', ['-c', 'npm ci && scripts/judges.sh'], { cwd: checkout, stdio: 'inherit' });
+  git('init', '--quiet', checkout);
+  git('-C', checkout, 'fetch', '--quiet', root, 'HEAD');
+  git('-C', checkout, 'checkout', '--quiet', '--force', '--detach', commit);
+  git('-C', checkout, 'clean', '--quiet', '-xdff', '--exclude=/node_modules', '--exclude=/build');
+  const locks = 'package-lock.json node_modules/.installed-lock.json';
+  const install = `cmp --silent ${locks} || { npm ci; cp ${locks}; }; scripts/judges.sh`;
+  execFileSync('bash', ['-ec', install], { cwd: checkout, stdio: 'inherit' });
   return commit;
 }
 
-/** @type {(part: Part, commit: string) => Promise<Tally>} */
-async function runPart({ name, files, command, judges = [], env, node }, commit) {
-  const seed = Number(process.env.KVORUM_SEED ?? randomInt(1_000_000_000));
-  console.log(`\n=== ${name}, with KVORUM_SEED=${seed}`);
-  const options = { cwd: checkout, env: { KVORUM_AT_LENGTH: '1', KVORUM_SEED: `${seed}`, ...env } };
-  // Only the tests in test/deep need the machine for themselves.
-  const workers = files.some((file) => file.startsWith('test/deep/')) ? 1 : 2;
-  const jest = `${node === undefined ? 'node' : `"$KVORUM_JUDGES/bin/${node}"`} node_modules/jest/bin/jest.js --maxWorkers=${workers}`;
-  const begin = Date.now();
-  const tally = await runInOrder([
+/** @type {(suite: Suite, variables: Record<string, string>) => Promise<Tally>} */
+function runSuite({ files, command, judges = [], env, workers = 1 }, variables) {
+  const options = { cwd: checkout, env: { KVORUM_AT_LENGTH: '1', ...variables, ...env } };
+  return runInOrder([
     async () => (judges.length === 0 ? sum([]) : runCommand('scripts/judges.sh', options, judges)),
-    () => (command === undefined ? runJest(jest, files, options) : runCommand(command, options)),
+    () => runJest(`node node_modules/jest/bin/jest.js --maxWorkers=${workers}`, files, options),
+    async () => (command === undefined ? sum([]) : runCommand(command, options)),
   ]);
+}
+
+/** @type {(suite: Suite, commit: string) => Promise<Tally>} */
+async function runAndRecord(suite, commit) {
+  const seed = Number(process.env.KVORUM_SEED ?? randomInt(1_000_000_000));
+  console.log(`\n=== ${suite.name}, with KVORUM_SEED=${seed}`);
+  const begin = Date.now();
+  const tally = await runSuite(suite, { KVORUM_SEED: `${seed}`, KVORUM_CONTINUE: '0' });
   const result = tally.failed.length > 0 ? 'failed' : tally.skipped.length > 0 ? 'incomplete' : 'passed';
-  records.write(name, { commit, result, seconds: secondsSince(begin), seed });
+  const times = tally.files.flatMap((file) => (file.name.startsWith('test/deep/journeys/') ? file.tests : [file]));
+  const steps = Object.fromEntries(times.map(({ name, seconds }) => [name, seconds]));
+  const date = new Date(begin).toISOString().slice(0, 10);
+  records.write(suite.name, { commit, date, result, seconds: secondsSince(begin), seed, steps });
   return tally;
 }
 
 /**
- * Runs parts in order, and leaves out those that are not expected to end in time.
+ * The working tree may have tests that the commit lacks.
  *
- * @type {(parts: readonly Part[], minutes?: number) => Promise<number>}
+ * @type {(name: string) => Suite}
  */
-async function runParts(parts, minutes = Infinity) {
+function findCommitted(name) {
+  const committed = /** @type {import('./suites.cjs')} */ (require(join(checkout, 'scripts/ci/suites.cjs')));
+  const suite = [...committed.PARTS, ...committed.ON_DEMAND].find((one) => one.name === name);
+  if (suite === undefined) throw new Error(`HEAD has no suite ${name}: commit it first`);
+  return suite;
+}
+
+/**
+ * Runs suites in order, and leaves out those that are not expected to end in time.
+ *
+ * @type {(names: readonly string[], minutes?: number) => Promise<Tally>}
+ */
+async function runAll(names, minutes = Infinity) {
   const begin = Date.now();
   /** @type {Map<string, Tally>} */
   const tallies = new Map();
   /** @type {string | undefined} */
   let commit;
-  for (const part of parts) {
-    if (secondsSince(begin) + records.expectedSeconds(part.name) > minutes * 60) continue;
+  for (const name of names) {
+    if (secondsSince(begin) + records.expectedSeconds(name) > minutes * 60) continue;
     commit ??= checkOut();
-    // The working tree may have tests that the commit lacks.
-    const { PARTS: committed } = /** @type {{ PARTS: Part[] }} */ (require(join(checkout, 'scripts/ci/suites.cjs')));
-    const tested = committed.find(({ name }) => name === part.name);
-    tallies.set(
-      part.name,
-      tested ? await runPart(tested, commit) : sum([{ failed: [`${part.name}: commit it first`] }]),
-    );
+    tallies.set(name, await runAndRecord(findCommitted(name), commit));
   }
   if (tallies.size === 0) console.log(`Nothing that needs a run fits into ${minutes} minutes.`);
   printResults([...tallies.keys()]);
-  const tally = sum([...tallies.values()]);
-  printTally(tally);
-  return tally.failed.length === 0 ? 0 : 1;
+  return sum([...tallies.values()]);
+}
+
+/** @type {(name: string) => Promise<Tally>} */
+async function continueSuite(name) {
+  checkOut();
+  const seed = records.read()[name]?.seed ?? 0;
+  const tally = await runSuite(findCommitted(name), { KVORUM_SEED: `${seed}`, KVORUM_CONTINUE: '1' });
+  console.log(`This run is not recorded. Only a run from the start counts: .ci/deep ${name}`);
+  return tally;
 }
 
 /** @type {(names: readonly string[]) => void} */
 function printResults(names) {
-  for (const name of names) {
-    console.log(`${name}: ${partsNamed(name).length === 0 ? 'never run, it has no test yet' : records.describe(name)}`);
-  }
+  for (const name of names) console.log(`${name}: ${records.describe(name)}`);
 }
 
-/** @type {(name: string) => Part[]} */
-const partsNamed = (name) => PARTS.filter((part) => `${part.name}/`.startsWith(`${name}/`));
+/** @type {(tally: Tally) => number} */
+function finish(tally) {
+  printTally(tally);
+  return tally.failed.length === 0 ? 0 : 1;
+}
+
+/** @type {(suites: readonly Suite[]) => string[]} */
+const namesOf = (suites) => suites.map(({ name }) => name);
 
 /** @type {(args: readonly string[]) => Promise<number>} */
 async function main(args) {
   const line = args.join(' ');
+  const all = namesOf([...PARTS, ...ON_DEMAND]);
   if (line === '--check' || line === '--list') {
-    printResults(line === '--check' ? JOURNEYS : PARTS.map(({ name }) => name));
+    printResults(line === '--check' ? namesOf(PARTS) : all);
     return 0;
   }
-  if (/^--next \d+$/.test(line)) return runParts(records.queue(PARTS), Number(args[1]));
-  const unknown = args.filter((name) => partsNamed(name).length === 0);
-  if (unknown.length === 0) return runParts(args.flatMap(partsNamed));
-  console.error(`invalid arguments: ${unknown.join(' ')}. See .ci/deep --help, and .ci/deep --list for the suites`);
+  if (/^--next \d+$/.test(line)) return finish(await runAll(namesOf(records.queue(PARTS)), Number(args[1])));
+  const continued = all.find((name) => line === `--continue ${name}`);
+  if (continued !== undefined) return finish(await continueSuite(continued));
+  if (args.every((name) => all.includes(name))) return finish(await runAll(args));
+  console.error(`invalid arguments: ${line}. See .ci/deep --help. The suites are: ${all.join(', ')}`);
   return 64;
 }
 

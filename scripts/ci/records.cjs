@@ -8,12 +8,14 @@ const { join } = require('node:path');
  * @typedef {object} Run
  * @property {string} commit
  * @property {'passed' | 'failed' | 'incomplete'} result It is incomplete if tests were skipped because a program is unavailable.
+ * @property {string} date The day of the run, such as 2026-03-01.
  * @property {number} seconds
+ * @property {Record<string, number>} steps The seconds of each step of a journey, and of each other test file.
  * @property {number} seed KVORUM_SEED repeats the run with it.
  */
 
 /** What a part is expected to take until it has run to its end. */
-const USUAL_SECONDS = 20 * 60;
+const USUAL_SECONDS = 45 * 60;
 
 class Records {
   /** @param {string} checkout */
@@ -40,12 +42,11 @@ class Records {
     const age = this.#ageOf(run);
     const when =
       age === Infinity ? 'on a commit that this clone does not have' : `${age} commit${age === 1 ? '' : 's'} ago`;
-    const state = this.#isCurrent(run) ? ', current' : ', not current';
-    return `${run.result} in ${run.seconds} s, ${when}${run.result === 'passed' ? state : ''}`;
+    return `${run.result} in ${run.seconds} s on ${run.date}, ${when}`;
   }
 
   /**
-   * The parts that need a run: those that have failed, and then the oldest.
+   * The parts that need a run: those that have failed, and then the oldest. A pass on this commit needs none.
    *
    * @type {<T extends { name: string }>(parts: readonly T[]) => T[]}
    */
@@ -53,8 +54,9 @@ class Records {
     const runs = this.read();
     const failed = parts.filter(({ name }) => runs[name]?.result === 'failed');
     const others = parts
-      .filter((part) => !failed.includes(part) && !this.#isCurrent(runs[part.name]))
+      .filter((part) => !failed.includes(part))
       .map((part) => ({ part, age: this.#ageOf(runs[part.name]) }))
+      .filter(({ age }) => age > 0)
       .sort((a, b) => (a.age === b.age ? 0 : b.age - a.age));
     return [...failed, ...others.map(({ part }) => part)];
   }
@@ -69,11 +71,6 @@ class Records {
   #ageOf(run) {
     const count = run === undefined ? '' : this.#git('rev-list', '--count', `${run.commit}..HEAD`).stdout;
     return count === '' ? Infinity : Number(count);
-  }
-
-  /** @type {(run: Run | undefined) => boolean} */
-  #isCurrent(run) {
-    return run !== undefined && this.#git('diff', '--quiet', run.commit, 'HEAD', '--', 'lib').status === 0;
   }
 
   /** @param {string[]} args */

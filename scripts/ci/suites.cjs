@@ -1,23 +1,17 @@
 // @ts-check
-// What the deep tier runs. A suite has at most four running hosts. One that takes much more than 20 minutes is split into parts.
-const { basename } = require('node:path');
-
+// What the deep tier runs. A part has at most four running hosts, and should take at most 45 minutes on two cores.
 const { findTests } = require('./commands.cjs');
 
 /**
- * @typedef {object} Suite
- * @property {readonly string[]} [tests] Patterns for `findTests`.
- * @property {string} [command] What runs instead of tests.
- * @property {'files' | Record<string, Suite>} [parts] One part for each file, or what differs between the parts.
+ * @typedef {object} Definition
+ * @property {readonly string[]} tests Patterns for `findTests`.
+ * @property {string} [command] What runs after the tests.
  * @property {readonly string[]} [judges] The programs that scripts/judges.sh installs only on request.
  * @property {Record<string, string>} [env]
- * @property {string} [node] The name of another Node in scripts/judges.sh.
+ * @property {number} [workers] How many files run at once. The default is one, because a cluster needs the whole machine.
  *
- * @typedef {Suite & { name: string, files: readonly string[] }} Part
+ * @typedef {Definition & { name: string, files: readonly string[] }} Suite
  */
-
-/** These use only the commands of the manual. */
-const JOURNEYS = ['change', 'masters', 'upgrade', 'disaster', 'deckhouse', 'ignition', 'adopt'];
 
 /** @type {(...minors: number[]) => string[]} */
 const components = (...minors) =>
@@ -30,91 +24,59 @@ const wholeRelease = (minor) => [...components(minor), `kubectl-1.${minor}`, `ku
 const etcd = (version) => ['etcd', 'etcdctl', 'etcdutl'].map((name) => `${name}-${version}`);
 const BEFORE_UPGRADE = [...wholeRelease(33), ...etcd('3.5.21'), 'etcd-3.5.30'];
 
-const LIBRARY = '(?!(?:conformance|deep|lab|package|runbooks|hostile)/).*';
+// What `kvorum init` writes. test/ci/deep.test.ts compares them.
+const INIT_KUBERNETES = [...wholeRelease(36), 'etcd-3.6.8'];
+const INIT_DECKHOUSE = { KVORUM_DECKHOUSE: '1.77' };
 
-/** @type {Record<string, Suite>} */
-const SUITES = {
+/** @type {(definitions: Record<string, Definition>) => Suite[]} */
+const listSuites = (definitions) =>
+  Object.entries(definitions).map(([name, suite]) => ({ ...suite, name, files: findTests(suite.tests) }));
+
+/** A change needs the nearest of these, and a release needs all. */
+const PARTS = listSuites({
+  life: { tests: ['deep/journeys/life'], judges: BEFORE_UPGRADE },
   change: { tests: ['deep/journeys/change'] },
-  masters: { tests: ['deep/journeys/masters'] },
-  upgrade: { tests: ['deep/journeys/upgrade'], judges: BEFORE_UPGRADE },
-  disaster: { tests: ['deep/journeys/disaster'], judges: BEFORE_UPGRADE },
-  deckhouse: { tests: ['deep/journeys/deckhouse'] },
-  ignition: { tests: ['deep/journeys/ignition'] },
+  upkeep: { tests: ['deep/journeys/upkeep'], judges: INIT_KUBERNETES },
+  faults: { tests: ['deep/journeys/faults'], judges: INIT_KUBERNETES },
   adopt: { tests: ['deep/journeys/adopt'], judges: BEFORE_UPGRADE },
-
-  // Faults and runbooks on hosts of the lab: unmodified Debian, and hosts that boot from Ignition configs.
-  debian: { tests: ['deep/debian'], parts: 'files' },
-  clusters: { tests: ['deep/clusters'], parts: 'files' },
-  'own-kernel': { tests: ['deep/own-kernel'] },
-
-  // Real programs.
-  'deckhouse-runbooks': {
-    tests: ['deep/deckhouse'],
-    parts: { 1.76: { env: { KVORUM_DECKHOUSE: '1.76' } }, 1.77: { env: { KVORUM_DECKHOUSE: '1.77' } } },
+  ignition: { tests: ['deep/journeys/(ignition|self-forming)'] },
+  deckhouse: { tests: ['deep/journeys/deckhouse'], env: INIT_DECKHOUSE },
+  'deckhouse-runbooks': { tests: ['deep/deckhouse'], env: INIT_DECKHOUSE },
+  etcd: {
+    tests: ['conformance/(etcd|runbooks)', 'deep/(etcd-.*|runbooks-killed)', 'runbooks/(?!scripts/walk).*'],
+    judges: ['kubeadm-1.31'],
+    env: { KVORUM_ANSWERS: 'live' },
+    workers: 2,
   },
-  objects: {
-    tests: ['conformance/(deckhouse|audit|cli|changes|examples|gitops|saved-secrets)', 'deep/api-server-judge'],
-  },
-  kubeadm: {
-    tests: ['conformance/(kubeadm|balancer)'],
+  programs: {
+    tests: [
+      'conformance/(?!etcd/|runbooks/|hostile-texts).*',
+      'deep/(api-server-judge|cdktn|infrastructures|tutorials)',
+    ],
+    command: 'npm run docs:site && npm test --prefix site',
     judges: ['kubeadm-1.35', 'kubeadm-1.36', 'kube-apiserver-1.33'],
+    workers: 2,
   },
-  machine: { tests: ['conformance/(machine|butane|ignition|yaml)'] },
-  etcd: { tests: ['conformance/etcd', 'deep/etcd-.*'] },
-  runbooks: {
-    parts: {
-      stubs: { tests: ['runbooks/(?!scripts/walk).*'], env: { KVORUM_ANSWERS: 'live' } },
-      etcd: { tests: ['conformance/runbooks'], judges: ['kubeadm-1.31'] },
-      killed: { tests: ['deep/runbooks-killed'] },
-      life: { tests: ['deep/runbooks-life'] },
-    },
-  },
-  terraform: { tests: ['conformance/terraform', 'deep/(cdktn|.*/yandex-cloud)'] },
-  libvirt: {
-    parts: {
-      scripts: { tests: ['conformance/libvirt', 'deep/.*/libvirt'] },
-      machines: { tests: ['deep/(libvirt|ignition-boot)'], judges: ['cloud-image', 'ignition-image'] },
-    },
-  },
+});
 
-  // The tests of `npm run test:all`, with all their cases.
-  library: { tests: [LIBRARY] },
-  hostile: { tests: ['hostile', 'conformance/hostile-texts'] },
-  walk: {
-    tests: ['runbooks/scripts/walk'],
-    parts: { 1: { env: { KVORUM_PART: '1/2' } }, 2: { env: { KVORUM_PART: '2/2' } } },
+/** These run only when their subject changes. */
+const ON_DEMAND = listSuites({
+  'kubernetes-versions': {
+    tests: ['deep/on-demand/(kubernetes-(older|newer)|upgrade-kubernetes)'],
+    judges: [...components(31, 32, 33, 36, 37), ...wholeRelease(35), ...etcd('3.6.6')],
   },
-  package: { tests: ['package', 'conformance/typescript'] },
-  site: { command: 'npm run docs:site && npm test --prefix site' },
-
-  // Other versions of outside programs.
-  node: {
-    tests: [LIBRARY, 'runbooks', 'hostile', 'package/released-programs'],
-    env: { KVORUM_AT_LENGTH: '0' },
-    parts: { 22: { node: 'node-22' }, 24: { node: 'node-24' } },
+  'deckhouse-1.76': { tests: ['deep/deckhouse'], env: { KVORUM_DECKHOUSE: '1.76' } },
+  'tool-versions': { tests: ['deep/on-demand/(npm-versions|yandex-provider)'], judges: ['yandex-provider'] },
+  'own-kernel': { tests: ['deep/on-demand/own-kernel'] },
+  machines: { tests: ['deep/on-demand/(downloads|move-hosts|change-machines)'] },
+  libvirt: { tests: ['deep/on-demand/(libvirt|ignition-boot)'], judges: ['cloud-image', 'ignition-image'] },
+  'full-length': {
+    tests: [
+      '(?!(?:conformance|deep|lab|runbooks)/).*',
+      'runbooks/scripts/walk|conformance/hostile-texts|deep/on-demand/runbooks-life',
+    ],
+    workers: 2,
   },
-  versions: {
-    parts: {
-      'kubernetes-older': { tests: ['deep/kubernetes-older'], judges: components(31, 32, 33) },
-      'kubernetes-newer': { tests: ['deep/kubernetes-newer'], judges: components(35, 36, 37) },
-      'upgrade-1.35': { tests: ['deep/upgrade-kubernetes'], judges: [...wholeRelease(35), ...etcd('3.6.6')] },
-      'new-program': { tests: ['deep/new-program'], judges: [...wholeRelease(36), 'etcd-3.6.8'] },
-      'yandex-provider': { tests: ['deep/yandex-provider'], judges: ['yandex-provider'] },
-      npm: { tests: ['deep/npm-versions'] },
-    },
-  },
-};
+});
 
-/** @type {(name: string, suite: Suite) => Part[]} */
-function partsOf(name, { parts, ...suite }) {
-  const files = findTests(suite.tests ?? []);
-  if (parts === undefined) return [{ ...suite, name, files }];
-  if (parts === 'files')
-    return files.map((file) => ({ ...suite, name: `${name}/${basename(file, '.test.ts')}`, files: [file] }));
-  return Object.entries(parts).flatMap(([part, own]) => partsOf(`${name}/${part}`, { ...suite, ...own }));
-}
-
-/** Everything that can be run separately, as `SUITE` or `SUITE/PART`. */
-const PARTS = Object.entries(SUITES).flatMap(([name, suite]) => partsOf(name, suite));
-
-module.exports = { JOURNEYS, PARTS };
+module.exports = { ON_DEMAND, PARTS };

@@ -1,15 +1,30 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 
+import { NEW_PROGRAM } from '../../lib/tools/scaffold/choices';
 import { findTests } from '../../scripts/ci/commands.cjs';
 import { Records } from '../../scripts/ci/records.cjs';
-import { PARTS } from '../../scripts/ci/suites.cjs';
+import { ON_DEMAND, PARTS } from '../../scripts/ci/suites.cjs';
 import { write } from '../lab/files';
+import { BINARIES, INIT_RELEASE } from '../lab/releases';
 import { freshFolder } from '../support/folders';
 
 it("every test file is in a deep suite, except the gate's lab run", () => {
-  const inSuites = new Set(PARTS.flatMap(({ files }) => files));
+  const inSuites = new Set([...PARTS, ...ON_DEMAND].flatMap(({ files }) => files));
   expect(findTests(['.*']).filter((file) => !inSuites.has(file))).toEqual(['test/lab/init-to-cluster.test.ts']);
+});
+
+describe('the versions that kvorum init writes', () => {
+  const part = (name) => PARTS.find((one) => one.name === name);
+
+  it.each(['upkeep', 'faults'])('%s runs that of Kubernetes', (name) => {
+    expect(INIT_RELEASE).toBe(NEW_PROGRAM.kubeadm);
+    expect(part(name).judges).toEqual(expect.arrayContaining(Object.values(BINARIES[INIT_RELEASE])));
+  });
+
+  it.each(['deckhouse', 'deckhouse-runbooks'])('%s runs that of Deckhouse', (name) => {
+    expect(part(name).env.KVORUM_DECKHOUSE).toBe(NEW_PROGRAM.deckhouse);
+  });
 });
 
 describe('the records', () => {
@@ -26,7 +41,8 @@ describe('the records', () => {
     git('add', path);
     git('commit', '--message', path);
   }
-  const record = (name, result) => records.write(name, { commit: git('rev-parse', 'HEAD').trim(), result, seconds: 7 });
+  const record = (name, result) =>
+    records.write(name, { commit: git('rev-parse', 'HEAD').trim(), date: '2026-03-01', result, seconds: 7 });
 
   beforeEach(() => {
     git('init', '--quiet');
@@ -35,17 +51,17 @@ describe('the records', () => {
     commit('lib/a');
   });
 
-  it('call a pass current until lib/ changes, and replace it with a failure', () => {
+  it('show the age of a pass, and replace it with a failure', () => {
     record('change', 'passed');
     commit('docs/a');
-    expect(records.describe('change')).toBe('passed in 7 s, 1 commit ago, current');
+    expect(records.describe('change')).toBe('passed in 7 s on 2026-03-01, 1 commit ago');
     commit('lib/b');
-    expect(records.describe('change')).toBe('passed in 7 s, 2 commits ago, not current');
+    expect(records.describe('change')).toBe('passed in 7 s on 2026-03-01, 2 commits ago');
     record('change', 'failed');
-    expect(records.describe('change')).toBe('failed in 7 s, 0 commits ago');
+    expect(records.describe('change')).toBe('failed in 7 s on 2026-03-01, 0 commits ago');
   });
 
-  it('queue failures, then the oldest, and no current pass', () => {
+  it('queue failures, then the oldest, and no pass on this commit', () => {
     record('older', 'passed');
     commit('lib/b');
     record('old', 'passed');

@@ -18,7 +18,9 @@ function findUnproven(page: string, records: Records): readonly string[] {
 
 it('support.md cites only the gate and suites with a recorded pass', () => {
   const records = JSON.parse(readFileSync(join(__dirname, '../../.ci/deep.json'), 'utf8')) as Records;
-  expect(evidenceOf(textOf('support.md'))).toEqual(expect.arrayContaining(['upgrade', 'deckhouse']));
+  expect(evidenceOf(textOf('support.md'))).toEqual(
+    expect.arrayContaining(['the gate', expect.stringMatching(/deckhouse$/)]),
+  );
   expect(findUnproven(textOf('support.md'), records)).toEqual([]);
 });
 

@@ -31,8 +31,7 @@ export function commandsOf(page: string, heading?: string): string {
 export function edit(file: string, ...changes: readonly (readonly [from: string | RegExp, to: string])[]): void {
   let text = readFileSync(file, 'utf8');
   for (const [from, to] of changes) {
-    if (typeof from === 'string') expect(text).toContain(from);
-    else expect(text).toMatch(from);
+    if (!(typeof from === 'string' ? text.includes(from) : from.test(text))) throw new Error(`no ${from} in:\n${text}`);
     text = text.replace(from, () => to);
   }
   writeFileSync(file, text);

@@ -1,5 +1,5 @@
 /** A stand-in for Flatcar and its sysext bakery. The extensions have upstream's names, but are made here. systemd-sysext is real. */
-import { cpSync, mkdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { CI_RELEASE } from '../judges/kubernetes/releases';
@@ -9,6 +9,7 @@ import type { Host } from './host';
 import { createIgnitionDisk } from './ignition-disk';
 import type { Lab } from './lab';
 import { binaryOf, DOWNLOADS } from './releases';
+import type { LabRelease } from './releases';
 
 /** The containerd version in the image. */
 export const CONTAINERD = '1.6';
@@ -29,10 +30,9 @@ ExecStart=sh -c 'seq 0 63 | xargs -I N mknod /dev/loopN b 7 N'
 /** The `mirror` of the bakery. */
 export const bakeryOf = (lab: Lab): string => `http://${lab.network.gateway}/github`;
 
-/** Creates a disk without Kubernetes and CNI plugins, and applies an Ignition config to it. */
-export async function createFlatcarDisk(lab: Lab, host: Host, config: string): Promise<void> {
-  await createIgnitionDisk(lab.network, host, { config });
-  rmSync(join(host.disk, 'opt/cni/bin'));
+/** Creates a disk, and applies an Ignition config to it. It has Kubernetes only if a release is given. */
+export async function createFlatcarDisk(lab: Lab, host: Host, config: string, kubernetes?: LabRelease): Promise<void> {
+  await createIgnitionDisk(lab.network, host, { config, kubernetes });
   const units = join(host.usr, 'lib/systemd/system');
   write(join(units, 'loop-devices.service'), LOOP_DEVICES);
   link(join(units, 'sysinit.target.wants/loop-devices.service'), '../loop-devices.service');

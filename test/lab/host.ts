@@ -62,7 +62,7 @@ export class Host {
     if (assignsAddress) write(join(this.folder, 'assigns-address'), '');
   }
 
-  /** Boots it, and returns as soon as systemd runs. */
+  /** Boots it, and returns as soon as systemd runs. It boots again after `systemctl reboot`. */
   public async powerOn(): Promise<void> {
     if (this.pid !== undefined) return;
     // A host that has shut itself down still has its cable and its cgroups.
@@ -76,7 +76,9 @@ export class Host {
 
     const unshare = ['unshare', '--mount', '--uts', '--ipc', '--pid', '--cgroup', '--fork', '--kill-child=KILL'];
     const boot = ['ip', ...inNamespace(this.namespace, ...unshare, 'sh', join(__dirname, 'boot.sh'))];
-    const parent = startDaemon('sh', inCgroups(this.cgroups, boot), join(this.folder, 'console.log'));
+    const firmware = [join(__dirname, 'firmware.sh'), 'sh', ...inCgroups(this.cgroups, boot)];
+    const parent = startDaemon('sh', firmware, join(this.folder, 'console.log'));
+    write(join(this.folder, 'firmware'), `${parent.pid}`);
     await until(`${this.name} boots`, () => {
       if (parent.exitCode !== null) throw new Error(`${this.name} did not boot:\n${this.read('console.log')}`);
       const pid = findSystemd(parent.pid!);
@@ -87,6 +89,7 @@ export class Host {
 
   /** Cuts its power. */
   public async powerOff(): Promise<void> {
+    this.stopFirmware();
     const { pid } = this;
     // The cable goes first: the kernel would otherwise close the host's connections properly.
     await this.network.disconnect(this.namespace, this.address);
@@ -98,7 +101,12 @@ export class Host {
       await killInCgroups(this.cgroups);
     }
     await removeCgroups(this.cgroups);
-    for (const name of ['pid', 'cgroups']) rmSync(join(this.folder, name), { force: true });
+    for (const name of ['pid', 'firmware', 'cgroups']) rmSync(join(this.folder, name), { force: true });
+  }
+
+  public async cyclePower(): Promise<void> {
+    await this.powerOff();
+    await this.powerOn();
   }
 
   /** Cuts its power, and removes its disk. */
@@ -122,6 +130,14 @@ export class Host {
     return inCgroups(this.cgroups, [...enter, 'sh', '-c', command]);
   }
 
+  /** Keeps a host that is rebooting from coming back. During a reboot, the firmware is the process that calls this. */
+  private stopFirmware(): void {
+    const pid = Number(this.read('firmware'));
+    const folder = statSync(`/proc/${pid}/cwd`, { throwIfNoEntry: false });
+    if (pid !== process.pid && folder !== undefined && folder.ino === statSync(this.folder).ino)
+      process.kill(pid, 'SIGKILL');
+  }
+
   private get cgroups(): readonly string[] {
     return this.read('cgroups').split('\n').filter(Boolean);
   }
@@ -132,10 +148,11 @@ export class Host {
   }
 }
 
-/** The child of a process, once that child has become systemd. */
-function findSystemd(parent: number): string | undefined {
+/** The child of the firmware's `unshare`, once it has become systemd. */
+function findSystemd(firmware: number): string | undefined {
+  const childOf = (pid: number | string) => readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim();
   try {
-    const child = readFileSync(`/proc/${parent}/task/${parent}/children`, 'utf8').trim();
+    const child = childOf(childOf(firmware));
     return readlinkSync(`/proc/${child}/exe`).endsWith('/systemd') ? child : undefined;
   } catch {
     return undefined;

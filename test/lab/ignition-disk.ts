@@ -55,7 +55,6 @@ export async function createIgnitionDisk(network: Network, host: Host, options: 
   write(join(host.folder, 'read-only-usr'), '');
   write(join(host.disk, 'etc/hostname'), `${host.name}\n`);
   write(join(host.disk, 'etc/resolv.conf'), `nameserver ${network.gateway}\n`);
-  link(join(host.disk, 'opt/cni/bin'), '/usr/lib/cni');
   await must('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(host.disk, 'etc/ssh/ssh_host_ed25519_key')]);
   const keys = 'AuthorizedKeysFile .ssh/authorized_keys .ssh/authorized_keys.d/ignition\n';
   write(join(host.disk, 'etc/ssh/sshd_config.d/ignition.conf'), keys);

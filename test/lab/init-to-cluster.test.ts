@@ -14,13 +14,12 @@ import { modeOf, pathsBelow } from '../support/folders';
 import { inSequence } from '../support/steps';
 import { expectHardened } from './hardening';
 import { PRINT_STATE } from './host-state';
-import { Journey, MASTERS, TUTORIAL, VIRTUAL_IP } from './journey';
+import { Journey, MASTERS, NODES, TUTORIAL } from './journey';
 import { labJudges } from './releases';
 import { deployEcho, waitForTraffic } from './traffic';
 
 jest.setTimeout(1_200_000);
 
-const NODES = [...MASTERS, 'worker-0'];
 const USED = 'master-1';
 
 describeConformance('the program from kvorum init on stock Debian', { judges: labJudges() }, () => {
@@ -96,8 +95,7 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
     expect(await used.exec('chronyc -n sources')).toContain('10.0.0.1');
     expect(await used.exec('cat /etc/ssl/certs/ca-certificates.crt')).toContain('BEGIN CERTIFICATE');
     expect(await used.exec('cat /etc/keepalived/interface.conf')).toBe('interface enp2s0\n');
-    const addresses = await lab.execOn(MASTERS, `ip -oneline address show to ${VIRTUAL_IP}`);
-    expect(addresses.filter((line) => line !== '')).toHaveLength(1);
+    expect(await journey.findHolders()).toHaveLength(1);
   });
 
   step('CoreDNS runs on two nodes', async () => {

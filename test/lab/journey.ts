@@ -1,15 +1,19 @@
 /** A user who follows the manual on a terminal, with the packed package and the lab's hosts. */
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { quoteBashWord } from '../../lib/core/output/bash-word';
 import { edit, Reader } from '../docs/tutorial';
 import { CI_RELEASE } from '../judges/kubernetes/releases';
+import type { Outcome } from '../judges/run';
 import { checkout } from '../package/built';
 import { EmptyRepo } from '../package/empty-repo';
+import { tell } from '../support/stderr';
 import type { TimeLimits } from '../support/time-limits';
 import { write } from './files';
 import { Lab } from './lab';
-import { expectFewFailedRequests } from './probe';
+import { underProbe } from './probe';
+import type { Requests } from './probe';
 import type { LabRelease } from './releases';
 import { runOnTerminal } from './terminal';
 import type { Reaction } from './terminal';
@@ -17,9 +21,20 @@ import { deployEcho, kubectl, waitForTraffic } from './traffic';
 
 export const TUTORIAL = 'start/kubeadm.md';
 export const MASTERS = ['master-0', 'master-1', 'master-2'];
+export const NODES = [...MASTERS, 'worker-0'];
 /** The last numbers of the addresses in the program from `kvorum init`, and in the manual. */
 export const NUMBERS = { 'master-0': 10, 'master-1': 11, 'master-2': 12, 'worker-0': 20, 'worker-1': 21 };
 export const VIRTUAL_IP = '10.0.0.100';
+export const RUNBOOKS = 'kvorum.out/prod/runbooks';
+/** The limit of a command that upgrades a cluster, in ms. */
+export const UPGRADE_LIMIT = 4_200_000;
+/** All hosts share the cores of one machine, so requests also fail because of its load. */
+const MAX_FAILED_SHARE = 0.1;
+/** Only the lab's hosts still have cgroup v1, which Kubernetes rejects from 1.35 on. */
+const ALLOW_CGROUP_V1 = "kubelet: { failCgroupV1: false }, ignorePreflightErrors: ['SystemVerification']";
+
+/** What the user answers when a command asks for a word. */
+export const confirming = (word: string): Reaction => [new RegExp(`Type ${word} to continue`), word];
 
 /** What the user answers when a runbook meets a machine that was replaced. */
 export const TRUST_NEW_KEY: Reaction = [/Type yes to continue:|continue connecting \(yes.*\?/, 'yes'];
@@ -49,13 +64,21 @@ export class Journey {
     this.openTerminal();
   }
 
-  /** Continues with a cluster whose hosts have just booted from saved disks. */
-  public async resume(nodes: readonly string[]): Promise<void> {
-    this.openTerminal();
-    await this.reader.type(
-      'cd my-cluster\nrm -r node_modules\nnpm install\nnpm run synth\nexport KUBECONFIG=~/.kvorum/prod.conf',
-    );
-    await waitForTraffic(this.lab, this.kubeconfig, nodes);
+  /** Opens a new terminal with another package, by default that of this checkout, and installs it in the project. */
+  public async useLibrary(library?: string): Promise<void> {
+    this.openTerminal(library);
+    if (existsSync(this.reader.project)) await this.reader.type('cd my-cluster\nrm -rf node_modules\nnpm install');
+    if (existsSync(this.kubeconfig)) await this.reader.type('export KUBECONFIG=~/.kvorum/prod.conf');
+  }
+
+  /** Continues with a cluster whose hosts have just booted. */
+  public async resume(): Promise<void> {
+    await this.useLibrary();
+    if (existsSync(this.reader.project)) await this.reader.type('npm run synth');
+    const nodes = this.lab.hosts.filter(({ disk }) => existsSync(join(disk, 'etc/kubernetes/kubelet.conf')));
+    await this.waitForTraffic(nodes.map(({ name }) => name));
+    await this.waitForControlPlane();
+    await this.waitForDnsPods();
   }
 
   /** Leaves the user only what the manual says to keep elsewhere: the git repository, and a copy of `secrets/`. */
@@ -68,8 +91,8 @@ export class Journey {
     await this.reader.type(`git clone --quiet ${safe}/repository my-cluster\ncd my-cluster\ncp -a ${safe}/secrets .`);
   }
 
-  public async stop(): Promise<void> {
-    await this.lab.down();
+  public async stop({ keepsDisks = false } = {}): Promise<void> {
+    await (keepsDisks ? this.lab.halt() : this.lab.down());
     this.repo?.remove();
   }
 
@@ -94,10 +117,16 @@ export class Journey {
     edit(this.reader.program, ...changes);
   }
 
+  /** Adds props to `Kubeadm` in `cluster.ts`. */
+  public addProps(props: string): void {
+    this.edit(['new Kubeadm({', `new Kubeadm({\n      ${props},`]);
+  }
+
   /** Makes the program for Debian download a release from the lab's servers. */
   public useMirrors(release: LabRelease = CI_RELEASE): void {
     const { releaseMirror, registryMirrors } = this.lab.servers;
     this.edit([/KubernetesVersion\.of\('.*'\)/, `KubernetesVersion.of('${release}')`]);
+    if (Number(release.split('.')[1]) >= 35) this.addProps(ALLOW_CGROUP_V1);
     this.useSoftware(
       `release({ mirror: '${releaseMirror}' })`,
       `containerdPackage({ mirrors: ${JSON.stringify(registryMirrors)} })`,
@@ -106,11 +135,8 @@ export class Journey {
 
   /** Replaces the defaults of the operating system with calls of `KubernetesPrograms` and `ContainerRuntime`. */
   public useSoftware(programs: string, runtime: string): void {
-    const props = `\n      programs: KubernetesPrograms.${programs},\n      runtime: ContainerRuntime.${runtime},`;
-    this.edit(
-      [/^/, "import { ContainerRuntime, KubernetesPrograms } from 'kvorum/kubeadm';\n"],
-      ['new Kubeadm({', `new Kubeadm({${props}`],
-    );
+    this.edit([/^/, "import { ContainerRuntime, KubernetesPrograms } from 'kvorum/kubeadm';\n"]);
+    this.addProps(`programs: KubernetesPrograms.${programs}, runtime: ContainerRuntime.${runtime}`);
   }
 
   /** Follows the rest of the tutorial, and starts the Pods for the traffic check. */
@@ -121,13 +147,66 @@ export class Journey {
     await deployEcho(this.lab, this.kubeconfig);
   }
 
+  /** Follows the whole tutorial on new hosts. */
+  public async create(release: LabRelease = CI_RELEASE): Promise<void> {
+    await this.boot(...NODES);
+    await this.init();
+    this.useMirrors(release);
+    await this.install();
+  }
+
+  /** Runs a command in the project without a terminal, as a CI job does. It may fail. */
+  public async run(command: string): Promise<Outcome> {
+    const env = {
+      ...{ HOME: this.lab.home, npm_config_update_notifier: 'false' },
+      ...(existsSync(this.kubeconfig) && { KUBECONFIG: this.kubeconfig }),
+    };
+    const outcome = await this.lab.run(command, { cwd: this.reader.project, env });
+    tell(`$ ${command}\n${outcome.stdout}${outcome.stderr}`);
+    return outcome;
+  }
+
+  /** Starts a command without a terminal, and kills it once a shell condition succeeds. */
+  public async killWhen(condition: string, command: string): Promise<void> {
+    await this.reader.type([join(__dirname, 'kill-when.sh'), condition, command].map(quoteBashWord).join(' '));
+  }
+
+  /** Starts a command, and kills it when a step of a runbook begins to act. */
+  public async killAt(runbook: string, step: string, command = 'npx kvorum apply --yes'): Promise<void> {
+    const count = `$(grep -s ' begins ${step}$' ${RUNBOOKS}/${runbook}.journal | wc -l)`;
+    const { stdout: before } = await this.lab.run(`echo -n ${count}`, { cwd: this.reader.project });
+    await this.killWhen(`[ ${count} -gt ${before} ]`, command);
+  }
+
+  /**
+   * Runs a runbook to its end, and returns what the terminal has shown.
+   *
+   * @param options `killAt` is a step at which a first run is killed. `answer` is the word that the runbook asks for.
+   */
+  public async runbook(
+    args: string,
+    { killAt, answer = 'prod' }: { killAt?: string; answer?: string } = {},
+  ): Promise<string> {
+    const command = `npx kvorum run ${args}`;
+    if (killAt !== undefined) await this.killAt(args.split(' ')[0]!, killAt, `${command} <<< ${answer}`);
+    return this.reacting([confirming(answer)], () => this.reader.type(command));
+  }
+
+  /** Replaces a master as the manual says, and returns what the terminal has shown. */
+  public replaceMaster(name: string, ...reactions: readonly Reaction[]): Promise<string> {
+    const adapt = (text: string) => text.replace('master-2', name);
+    const follow = () => this.reader.follow('broken/master.md', 'Replace a master that has failed permanently', adapt);
+    return this.reacting([confirming(name), ...reactions], follow);
+  }
+
   /** Runs an action during which the user does more than agree to the plan. */
   public async reacting<T>(reactions: readonly Reaction[], action: () => Promise<T>): Promise<T> {
-    this.reactions = reactions;
+    const outer = this.reactions;
+    this.reactions = [...outer, ...reactions];
     try {
       return await action();
     } finally {
-      this.reactions = [];
+      this.reactions = outer;
     }
   }
 
@@ -141,10 +220,16 @@ export class Journey {
     }
   }
 
-  /** Runs an action while a client on the first worker uses the virtual IP. */
-  public async keepingTheApiUp(action: () => Promise<unknown>): Promise<void> {
+  /** Runs an action while a client on the first worker uses the API, by default through its own balancer. */
+  public probe(action: () => Promise<unknown>, address = '127.0.0.1'): Promise<Requests> {
     const kubeconfig = join(this.lab.host('master-0').disk, 'etc/kubernetes/admin.conf');
-    await expectFewFailedRequests({ host: this.lab.host('worker-0'), kubeconfig, address: VIRTUAL_IP }, action);
+    return underProbe({ host: this.lab.host('worker-0'), kubeconfig, address }, action);
+  }
+
+  /** Runs an action, and checks that a client of the virtual IP loses few requests. */
+  public async keepingTheApiUp(action: () => Promise<unknown>): Promise<void> {
+    const { failed, sent } = await this.probe(action, VIRTUAL_IP);
+    expect(failed / sent).toBeLessThan(MAX_FAILED_SHARE);
   }
 
   /** Applies the edited program, and commits it. */
@@ -156,7 +241,7 @@ export class Journey {
   /** Destroys the cluster as the manual says, and returns what the terminal has shown. */
   public destroy(): Promise<string> {
     const follow = () => this.reader.follow('how-to/delete.md', 'kubeadm on existing hosts or libvirt');
-    return this.reacting([[/Type prod to continue:/, 'prod']], follow);
+    return this.reacting([confirming('prod')], follow);
   }
 
   /** Checks that hosts have no process, network setting or key of a cluster. */
@@ -172,10 +257,26 @@ export class Journey {
     await this.kubectl('-n kube-system rollout status deployment/coredns --timeout=2m');
   }
 
+  public async waitForControlPlane(): Promise<void> {
+    await this.kubectl('-n kube-system wait pods --selector tier=control-plane --for=condition=Ready --timeout=5m');
+  }
+
+  public waitForTraffic(nodes: readonly string[] = NODES): Promise<void> {
+    return waitForTraffic(this.lab, this.kubeconfig, nodes);
+  }
+
+  /** The running hosts that have the virtual IP. */
+  public async findHolders(): Promise<readonly string[]> {
+    const names = this.lab.hosts.filter(({ pid }) => pid !== undefined).map(({ name }) => name);
+    const addresses = await this.lab.execOn(names, `ip -oneline address show to ${VIRTUAL_IP}`);
+    return names.filter((_, i) => addresses[i] !== '');
+  }
+
   /** Checks that the cluster has exactly these nodes, that they carry traffic, and that nothing is left to do or repair. */
-  public async expectWorking(nodes: readonly string[]): Promise<void> {
+  public async expectWorking(nodes: readonly string[] = NODES): Promise<void> {
     expect(await this.ofNodes('metadata.name')).toEqual(nodes);
-    await waitForTraffic(this.lab, this.kubeconfig, nodes);
+    await this.waitForTraffic(nodes);
+    await this.waitForDnsPods();
     expect(await this.reader.type('npx kvorum plan')).toContain('nothing changes');
     expect(await this.reader.type('kvorum.out/prod/apply.sh --check')).toContain('All hosts are up to date.');
     expect(await this.reader.type('npx kvorum status')).toContain('No problems found');
@@ -188,15 +289,20 @@ export class Journey {
     expect(await this.lab.execOn(MASTERS, request)).toEqual(MASTERS.map(() => '401'));
   }
 
-  /** The snapshots that runbooks have taken, the oldest first. */
-  public snapshots(): readonly Buffer[] {
+  /** The files of the snapshots that runbooks have taken, the oldest first. */
+  public snapshots(): readonly string[] {
     const folder = join(this.lab.home, '.kvorum/backups/prod');
     const names = readdirSync(folder).filter((name) => name.endsWith('Z'));
-    return names.sort().map((name) => readFileSync(join(folder, name, 'etcd.db')));
+    return names.sort().map((name) => join(folder, name, 'etcd.db'));
   }
 
   public kubectl(args: string): Promise<string> {
     return kubectl(this.lab, this.kubeconfig, args);
+  }
+
+  /** What tells this cluster from another with the same name and addresses. */
+  public identity(): Promise<string> {
+    return this.kubectl("get namespace kube-system -o 'jsonpath={.metadata.uid}'");
   }
 
   /** A field of each Node. */
@@ -204,13 +310,13 @@ export class Journey {
     return (await this.kubectl(`get nodes -o 'jsonpath={.items[*].${field}}'`)).split(' ');
   }
 
-  private openTerminal(): void {
+  private openTerminal(library?: string): void {
     if (this.repo === undefined) {
       const { dependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
       this.repo = new EmptyRepo(['cdk8s', 'constructs', ...Object.keys(dependencies)]);
       this.repo.recordOrigin();
     }
     const type = (script: string) => runOnTerminal(this.lab, script, [CONSENT, ...this.reactions], this.limits);
-    this.reader = new Reader(this.lab.home, type, join(this.repo.folder, 'node_modules/kvorum'));
+    this.reader = new Reader(this.lab.home, type, library ?? join(this.repo.folder, 'node_modules/kvorum'));
   }
 }

@@ -22,7 +22,7 @@ const LABS = process.env.KVORUM_LAB_DISKS || '/var/tmp/kvorum-lab';
 export const HALF_AN_HOUR = 1_800_000;
 const HOST_DISKS_GIB = 7;
 /** All hosts share the cores and the disk of one machine, so their etcd is slower than status.sh accepts by default. */
-export const THRESHOLDS = { KVORUM_SLOW_ETCD_MS: '5000' };
+const THRESHOLDS = { KVORUM_SLOW_ETCD_MS: '5000' };
 
 export class Lab {
   /** A lab whose name no other suite or checkout has, so that a run removes only what its killed predecessor has left. */
@@ -126,10 +126,15 @@ export class Lab {
     return Promise.all(names.map(async (name) => (await this.host(name).exec(command)).trim()));
   }
 
-  /** Ends all processes of the lab, and removes its namespaces, cgroups and disks. */
-  public async down(): Promise<void> {
-    await Promise.all(this.hosts.map((host) => host.destroy()));
+  /** Ends all processes of the lab, and removes its namespaces and cgroups. */
+  public async halt(): Promise<void> {
+    await Promise.all(this.hosts.map((host) => host.powerOff()));
     await this.network.remove();
+  }
+
+  /** Halts the lab, and removes its disks. */
+  public async down(): Promise<void> {
+    await this.halt();
     await must('rm', ['-rf', '--one-file-system', this.folder]);
   }
 }

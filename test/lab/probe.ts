@@ -23,11 +23,11 @@ export interface Requests {
   readonly gap: number;
 }
 
-/** Runs `action` while probe-client.ts sends requests from a host to an address, and returns them. */
+/** Runs `action` while probe-client.ts sends requests from a host to an address. It prints and returns what the client has lost. */
 export async function underProbe(
   client: { readonly host: Host; readonly kubeconfig: string; readonly address: string },
-  action: () => Promise<void>,
-): Promise<readonly Request[]> {
+  action: () => Promise<unknown>,
+): Promise<Requests> {
   const node = [process.execPath, '--require', join(__dirname, '../../scripts/run-typescript.cjs')];
   const command = [...node, join(__dirname, 'probe-client.ts'), client.kubeconfig, client.address];
   const child = spawn('ip', inNamespace(client.host.namespace, ...command), { stdio: ['pipe', 'pipe', 'inherit'] });
@@ -42,26 +42,13 @@ export async function underProbe(
     await closed;
   }
   if (child.exitCode !== 0) throw new Error('the probe has failed');
-  return requests;
+  const { sent, failed, gap } = summarize(requests);
+  tell(`${client.address}: ${failed} of ${sent} requests failed, none answered for ${gap} s`);
+  return { sent, failed, gap };
 }
 
-export function summarize(requests: readonly Request[]): Requests {
+function summarize(requests: readonly Request[]): Requests {
   const answers = requests.filter(({ isOk }) => isOk).map(({ endedAt }) => endedAt);
   const gap = answers.reduce((longest, time, i) => Math.max(longest, time - (answers[i - 1] ?? time)), 0);
   return { sent: requests.length, failed: requests.length - answers.length, gap: Math.round(gap / 10) / 100 };
-}
-
-/** All hosts share the cores of one machine, so requests also fail because of its load. */
-const MAX_FAILED_SHARE = 0.1;
-
-/** Runs an action under the probe, prints what the client has lost, and fails if that is too much. */
-export async function expectFewFailedRequests(
-  client: Parameters<typeof underProbe>[0],
-  action: () => Promise<unknown>,
-): Promise<void> {
-  const begin = Date.now();
-  const { sent, failed, gap } = summarize(await underProbe(client, async () => void (await action())));
-  const seconds = Math.round((Date.now() - begin) / 1000);
-  tell(`${seconds} s, ${failed} of ${sent} requests failed, none answered for ${gap} s`);
-  expect(failed / sent).toBeLessThan(MAX_FAILED_SHARE);
 }

@@ -8,6 +8,11 @@ import { judge } from '../judges/shared';
 import { cached, sha256 } from './cache';
 import { link, write } from './files';
 
+/** The release that `kvorum init` writes. */
+export const INIT_RELEASE = RELEASES[36];
+/** The release that is upgraded to `CI_RELEASE`. */
+export const OLD_RELEASE = RELEASES[33];
+
 /** The binaries that hosts download. */
 export const DOWNLOADS = ['kubeadm', 'kubelet', 'kubectl'] as const;
 
@@ -67,13 +72,19 @@ export function labJudges(releases: readonly LabRelease[] = [CI_RELEASE]): reado
 /** The file of a binary. Its path names the version. */
 export const binaryOf = (release: LabRelease, name: Binary): string => realpathSync(judge(BINARIES[release][name]));
 
+export function checksumsOf(release: LabRelease): Record<(typeof DOWNLOADS)[number], string> {
+  const of = (name: Binary) => sha256(readFileSync(binaryOf(release, name)));
+  return { kubeadm: of('kubeadm'), kubelet: of('kubelet'), kubectl: of('kubectl') };
+}
+
 /** Returns a folder like one of Kubernetes' download site, where a .sha256 file holds only the digest. */
 export function buildDownloads(release: LabRelease): Promise<string> {
   const files = DOWNLOADS.map((name) => binaryOf(release, name));
   return cached('downloads', files, async (folder) => {
+    const checksums = checksumsOf(release);
     for (const name of DOWNLOADS) {
       link(join(folder, name), binaryOf(release, name));
-      write(join(folder, `${name}.sha256`), sha256(readFileSync(binaryOf(release, name))));
+      write(join(folder, `${name}.sha256`), checksums[name]);
     }
   });
 }

@@ -1,56 +1,71 @@
-/** Suites that begin with the same cluster form it once, and boot copies of its disks. */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** A copy of a running lab's disks, from which a failed journey continues. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 
-import { must } from '../judges/run';
-import { textsBelow } from '../support/folders';
-import { tell } from '../support/stderr';
-import { sha256 } from './cache';
+import { must, run } from '../judges/run';
+import { judge } from '../judges/shared';
 import { write } from './files';
 import type { Lab } from './lab';
 
-/** What `Lab.up` does not make again. */
-const SAVED = ['hosts', 'home', 'ssh', 'servers/files/debian'];
+/** What `Lab.up` does not create. */
+const SAVED = ['hosts', 'home', 'ssh', 'servers/files'];
+const ETCD_FOLDERS = ['var/lib/etcd', 'data/etcd'];
+const OF_RUNNING_HOSTS = ['pid', 'firmware', 'cgroups', 'usr-work'];
+/** rsync's exit code if a file was deleted while it ran. */
+const VANISHED = 24;
 
-/**
- * Starts a lab with a cluster. Either way, its hosts have just booted after a power cut.
- *
- * @param inputs The files that the cluster depends on, other than the library and the lab.
- * @param form Starts the lab and creates the cluster. It runs unless disks were saved today, with the same code.
- */
-export async function formOrRestore(lab: Lab, inputs: readonly string[], form: () => Promise<void>): Promise<void> {
-  const saved = savedFolder(lab);
-  const keyFile = join(saved, 'key');
-  if (existsSync(keyFile) && readFileSync(keyFile, 'utf8') === keyOf(inputs)) {
-    tell(`Booting the disks in ${saved}`);
-    await lab.up();
-    await copy(saved, lab.folder);
-  } else {
-    await form();
-    await saveDisks(lab, inputs);
+export class SavedDisks {
+  private readonly folder: string;
+  private readonly stepFile: string;
+
+  public constructor(private readonly lab: Lab) {
+    this.folder = `${lab.folder}.saved`;
+    this.stepFile = join(this.folder, 'step');
   }
-  for (const host of lab.hosts) await host.powerOn();
+
+  /** The title of the step before which the disks were saved. Undefined if there is no complete copy. */
+  public get step(): string | undefined {
+    return existsSync(this.stepFile) ? readFileSync(this.stepFile, 'utf8') : undefined;
+  }
+
+  /** Updates the copy while the hosts keep running. */
+  public async save(step: string): Promise<void> {
+    const { lab } = this;
+    const running = lab.hosts.filter(({ pid }) => pid !== undefined).map(({ name }) => name);
+    const etcd = lab.hosts
+      .flatMap(({ disk }) => ETCD_FOLDERS.map((folder) => join(disk, folder)))
+      .filter((folder) => existsSync(folder))
+      .map((folder) => relative(lab.folder, folder));
+    rmSync(this.stepFile, { force: true });
+    await copy(lab.folder, this.folder, SAVED);
+    // Members that are copied at different moments would disagree about what was committed.
+    await lab.execOn(running, 'pkill -STOP -x etcd || true');
+    try {
+      if (etcd.length > 0) await copy(lab.folder, this.folder, etcd);
+    } finally {
+      await lab.execOn(running, 'pkill -CONT -x etcd || true');
+    }
+    // Otherwise the kernel writes the copy during the next step, and slows its etcd.
+    await must('sync', ['--file-system', this.folder]);
+    write(this.stepFile, step);
+  }
+
+  /** Boots the copy in a lab that has no hosts. To them it looks like a power cut. */
+  public async boot(): Promise<void> {
+    await copy(this.folder, this.lab.folder, SAVED);
+    for (const host of this.lab.hosts) await host.powerOn();
+  }
+
+  public async remove(): Promise<void> {
+    await must('rm', ['-rf', '--one-file-system', this.folder]);
+  }
 }
 
-/** Cuts the power of all hosts, and saves their disks for `formOrRestore`. */
-export async function saveDisks(lab: Lab, inputs: readonly string[]): Promise<void> {
-  const saved = savedFolder(lab);
-  await Promise.all(lab.hosts.map((host) => host.powerOff()));
-  await must('rm', ['-rf', '--one-file-system', saved]);
-  mkdirSync(saved);
-  await copy(lab.folder, saved);
-  write(join(saved, 'key'), keyOf(inputs));
-}
-
-const savedFolder = (lab: Lab): string => `${lab.folder}.saved`;
-const copy = (from: string, to: string) => must('cp', ['--archive', '--parents', ...SAVED, to], { cwd: from });
-
-function keyOf(inputs: readonly string[]): string {
-  const code = [
-    textsBelow(join(__dirname, '../../lib')),
-    textsBelow(__dirname),
-    inputs.map((file) => readFileSync(file, 'utf8')),
+async function copy(from: string, to: string, paths: readonly string[]): Promise<void> {
+  const options = [
+    ...['--archive', '--xattrs', '--numeric-ids', '--relative', '--delete', '--inplace', '--modify-window=-1'],
+    ...OF_RUNNING_HOSTS.map((name) => `--exclude=/hosts/*/${name}`),
   ];
-  // The cluster's backups and tokens age.
-  return `${new Date().toDateString()} ${sha256(JSON.stringify(code))}`;
+  const { code, stderr } = await run(judge('rsync'), [...options, ...paths, to], { cwd: from });
+  if (code !== 0 && code !== VANISHED) throw new Error(`cannot copy ${from} to ${to}: ${stderr}`);
 }

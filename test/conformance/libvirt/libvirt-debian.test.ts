@@ -1,4 +1,4 @@
-/** Debian machines on real libvirt daemons. Nothing boots here: see test/deep/libvirt.test.ts. Each test continues the one before. */
+/** Debian machines on real libvirt daemons. Nothing boots here: see test/deep/on-demand/libvirt.test.ts. Each test continues the one before. */
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 

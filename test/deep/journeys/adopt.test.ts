@@ -4,16 +4,14 @@ import { join } from 'node:path';
 
 import { edit, FROM_GIT } from '../../docs/tutorial';
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
-import { describeConformance } from '../../judges/shared';
+import { describeJourney } from '../../lab/describe-journey';
 import { write } from '../../lab/files';
 import { buildByHand, installBinaries, OWNER_FILES, prepareHost } from '../../lab/hand-built/cluster';
 import { CURL_IMAGE } from '../../lab/images';
-import { Journey, MASTERS } from '../../lab/journey';
-import { labJudges } from '../../lab/releases';
+import { MASTERS, NODES, UPGRADE_LIMIT } from '../../lab/journey';
+import { OLD_RELEASE } from '../../lab/releases';
 import type { Reaction } from '../../lab/terminal';
-import { deployEcho, waitForTraffic } from '../../lab/traffic';
-import { inSequence } from '../../support/steps';
-import { BOTH_RELEASES, COMMAND_LIMIT, FROM, NODES, STEP_LIMIT } from './upgraded-cluster';
+import { deployEcho } from '../../lab/traffic';
 
 const PAGE = 'existing-clusters.md';
 const RUNBOOKS = 'kvorum.out/my-cluster/runbooks';
@@ -26,27 +24,23 @@ const EDITED_FLAGS = [
 ];
 const DESCRIBE_FILES = `stat -c '%n %a %U' ${OWNER_FILES.join(' ')} && sha256sum ${OWNER_FILES.join(' ')}`;
 
-jest.setTimeout(1_800_000);
-
-describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) }, () => {
-  const journey = new Journey('adopt');
+describeJourney('adopt', { releases: [OLD_RELEASE, CI_RELEASE] }, (journey, step) => {
   const { lab } = journey;
-  const step = inSequence();
-  let ownerFiles: string;
+  const ownerFiles = join(lab.home, 'owner-files');
 
   const apply = () => journey.reader.type('npx kvorum apply');
   const commandLines = (name: string) => lab.host(name).exec("pgrep -a '^(etcd|kube)'");
 
   async function expectNothingLost(nodes = NODES): Promise<void> {
     expect(await journey.ofNodes('metadata.name')).toEqual(nodes);
-    await waitForTraffic(lab, journey.kubeconfig, nodes);
+    await journey.waitForTraffic(nodes);
     for (const name of nodes) {
       const flags = [`--node-ip=${lab.host(name).address}`, '--max-pods=90'];
       if (MASTERS.includes(name)) flags.push(...EDITED_FLAGS);
       expect((await commandLines(name)).split(/\s/)).toEqual(expect.arrayContaining(flags));
     }
     for (const host of MASTERS.map((name) => lab.host(name))) {
-      expect(await host.exec(DESCRIBE_FILES)).toBe(ownerFiles);
+      expect(await host.exec(DESCRIBE_FILES)).toBe(readFileSync(ownerFiles, 'utf8'));
       await journey.kubectl(`-n kube-system wait pod/virtual-ip-${host.name} --for=condition=Ready --timeout=5m`);
       await host.exec(`test ! -e /var/lib/etcd/member && cd /data/etcd/member &&
         grep -rq k8s:enc:secretbox . && ! grep -rq ${PASSWORD} .`);
@@ -69,25 +63,14 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
     await journey.kubectl(`uncordon ${others}`);
   }
 
-  function replaceMaster(name: string, ...reactions: readonly Reaction[]): Promise<string> {
-    return journey.reacting([[new RegExp(`Type ${name} to continue`), name], ...reactions], () =>
-      journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently', (text) =>
-        text.replace('master-2', name),
-      ),
-    );
-  }
-
-  beforeAll(() => journey.start(BOTH_RELEASES));
-  afterAll(() => journey.stop());
-
   step('begins with a cluster that was built and edited by hand', async () => {
     await journey.boot(...NODES);
-    write(journey.kubeconfig, await buildByHand(lab, FROM), 0o600);
+    write(journey.kubeconfig, await buildByHand(lab, OLD_RELEASE), 0o600);
     await journey.reader.type(`export KUBECONFIG=${journey.kubeconfig}`);
     await journey.kubectl('config rename-context kubernetes-admin@kubernetes prod');
     await deployEcho(lab, journey.kubeconfig);
     await journey.kubectl(`create secret generic old --from-literal=password=${PASSWORD}`);
-    ownerFiles = await lab.host('master-0').exec(DESCRIBE_FILES);
+    write(ownerFiles, await lab.host('master-0').exec(DESCRIBE_FILES));
   });
 
   step('checks and imports it', async () => {
@@ -102,13 +85,13 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
     const file = join(journey.reader.project, 'kvorum.lock.json');
     const lock = readFileSync(file, 'utf8');
     edit(file, [/,\s*"kubeadm unsavedEdits": \{[^}]*\}/, '']);
-    journey.edit([`'${FROM}'`, `'${CI_RELEASE}'`]);
+    journey.edit([`'${OLD_RELEASE}'`, `'${CI_RELEASE}'`]);
     const shown = await journey.reacting([[/Type drop-edits/, 'no']], () =>
       journey.reader.type(`npm run synth\n${RUNBOOKS}/upgrade-kubernetes.sh || [ $? = 30 ]`),
     );
     expect(shown).toMatch(/--data-dir[^]*--encryption-provider-config[^]*save-settings\.sh[^]*Nothing was changed/);
     write(file, lock);
-    journey.edit([`'${CI_RELEASE}'`, `'${FROM}'`]);
+    journey.edit([`'${CI_RELEASE}'`, `'${OLD_RELEASE}'`]);
   });
 
   step('adopts it, and restarts nothing', async () => {
@@ -131,23 +114,19 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
     expect(found.join('')).not.toBe('');
   });
 
-  step(
-    `upgrades it to ${CI_RELEASE}`,
-    async () => {
-      const install = (binary: string, names: readonly string[]) => async () => {
-        for (const name of names) await installBinaries(lab, name, CI_RELEASE, [binary]);
-      };
-      const reactions: readonly Reaction[] = [
-        [/Do not upgrade the kubelet yet/, install('kubeadm', NODES)],
-        ...NODES.map((name): Reaction => [new RegExp(` {6}kubelet-program-${name}:`), install('kubelet', [name])]),
-      ];
-      journey.edit([`'${FROM}'`, `'${CI_RELEASE}'`]);
-      await journey.reacting(reactions, () => journey.allowing(COMMAND_LIMIT, apply));
-      expect(await journey.ofNodes('status.nodeInfo.kubeletVersion')).toEqual(NODES.map(() => `v${CI_RELEASE}`));
-      await expectNothingLost();
-    },
-    STEP_LIMIT,
-  );
+  step(`upgrades it to ${CI_RELEASE}`, async () => {
+    const install = (binary: string, names: readonly string[]) => async () => {
+      for (const name of names) await installBinaries(lab, name, CI_RELEASE, [binary]);
+    };
+    const reactions: readonly Reaction[] = [
+      [/Do not upgrade the kubelet yet/, install('kubeadm', NODES)],
+      ...NODES.map((name): Reaction => [new RegExp(` {6}kubelet-program-${name}:`), install('kubelet', [name])]),
+    ];
+    journey.edit([`'${OLD_RELEASE}'`, `'${CI_RELEASE}'`]);
+    await journey.reacting(reactions, () => journey.allowing(UPGRADE_LIMIT, apply));
+    expect(await journey.ofNodes('status.nodeInfo.kubeletVersion')).toEqual(NODES.map(() => `v${CI_RELEASE}`));
+    await expectNothingLost();
+  });
 
   step('replaces the first master with a new machine', async () => {
     await moveDnsPodTo('master-0');
@@ -155,7 +134,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
     await lab.loseHosts(['master-0']);
     await journey.boot('master-0');
     await prepareHost(lab, 'master-0', CI_RELEASE);
-    const shown = await replaceMaster('master-0', [/Type copy/, 'copy']);
+    const shown = await journey.replaceMaster('master-0', [/Type copy/, 'copy']);
     for (const path of OWNER_FILES) expect(shown).toContain(path);
     await expectNothingLost();
     await journey.reader.type('npx kvorum backup');
@@ -165,7 +144,7 @@ describeConformance('the journey "adopt"', { judges: labJudges(BOTH_RELEASES) },
 
   step('rejoins a master whose etcd is gone, with the files that it has', async () => {
     await lab.host('master-1').exec('rm /etc/kubernetes/manifests/etcd.yaml; while pgrep -x etcd; do sleep 1; done');
-    await replaceMaster('master-1');
+    await journey.replaceMaster('master-1');
     await expectNothingLost();
   });
 

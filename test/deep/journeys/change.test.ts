@@ -1,134 +1,104 @@
-/** Everyday changes of a kubeadm cluster on unmodified Debian hosts, from its creation to its deletion. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** A kubeadm cluster on unmodified Debian hosts is created, changed, destroyed, and created again. */
+import { describeJourney } from '../../lab/describe-journey';
+import { MASTERS, NODES } from '../../lab/journey';
+import { deployEcho } from '../../lab/traffic';
+import { createCluster } from './change/creation';
+import { makeChanges } from './change/everyday';
+import { harden } from './change/hardening';
+import { repairHosts } from './change/repairs';
 
-import { textOf } from '../../docs/guides';
-import { blocksOf } from '../../docs/page';
-import { describeConformance } from '../../judges/shared';
-import { addAddOn, expectAddOnWorking } from '../../lab/add-on';
-import { write } from '../../lab/files';
-import { Journey } from '../../lab/journey';
-import { labJudges } from '../../lab/releases';
-import { checkTraffic } from '../../lab/traffic';
-import { inSequence } from '../../support/steps';
+const FIRST = "{ name: 'master-0', address: '10.0.0.10' },";
+const OTHERS = `
+        { name: 'master-1', address: '10.0.0.11' },
+        { name: 'master-2', address: '10.0.0.12' },`;
 
-const NODES = ['master-0', 'worker-0'];
-const MORE_NODES = [...NODES, 'worker-1'];
-
-jest.setTimeout(1_800_000);
-
-describeConformance('the journey "change"', { judges: labJudges() }, () => {
-  const journey = new Journey('change');
+describeJourney('change', {}, (journey, step) => {
   const { lab } = journey;
-  const step = inSequence();
 
-  beforeAll(() => journey.start());
-  afterAll(() => journey.stop());
+  async function expectMasters(masters: readonly string[]): Promise<void> {
+    const nodes = [...masters, 'worker-0'];
+    await journey.expectWorking(nodes);
+    const labeled = await journey.kubectl('get nodes --selector node-role.kubernetes.io/control-plane -o name');
+    expect(labeled.trim().split('\n')).toEqual(masters.map((name) => `node/${name}`));
+    const backends = await lab.execOn(nodes, "grep -c '10.0.0.1[012]:6443' /etc/haproxy/haproxy.cfg");
+    expect(backends).toEqual(nodes.map(() => `${masters.length}`));
+    // Former masters are asked too: they still run.
+    const holders = await journey.findHolders();
+    expect(holders).toHaveLength(1);
+    expect(masters).toContain(holders[0]);
+    expect(await journey.kubectl("get secret kept -o 'jsonpath={.data.word}'")).toBe(btoa('here'));
+  }
 
-  step('creates a cluster', async () => {
-    await journey.boot(...NODES);
-    await journey.init('--masters 1');
-    journey.useMirrors();
-    await journey.install();
-    await journey.expectWorking(NODES);
-  });
-
-  step('a runbook of another cluster with these addresses stops, even without the API', async () => {
-    const identity = await journey.kubectl("get namespace kube-system -o 'jsonpath={.metadata.uid}'");
-    const backUp = 'KVORUM_IDENTITY=another-cluster KUBECONFIG=/dev/null npx kvorum backup';
-    expect(await journey.reader.type(`${backUp} || [ $? = 10 ]`)).toContain(`its identity is ${identity}`);
-  });
-
-  step('adds a worker', async () => {
-    await journey.reader.type('git clone --quiet . ../colleague\ncp -a secrets node_modules ../colleague');
-    await journey.boot('worker-1');
-    await journey.keepingTheApiUp(async () => {
-      expect(await journey.reader.follow('how-to/workers.md', 'Add a worker node')).toMatch(/^worker-1 +Ready /m);
+  async function scale(killAt: string): Promise<void> {
+    const { failed } = await journey.probe(async () => {
+      await journey.killAt('scale-masters', killAt, 'npx kvorum apply --yes --accept-host-keys');
+      await journey.apply();
     });
-    await journey.expectWorking(MORE_NODES);
+    expect(failed).toBeLessThanOrEqual(5);
+  }
+
+  createCluster(journey, step);
+
+  step('goes from three masters to one, although apply is killed', async () => {
+    await journey.kubectl('create secret generic kept --from-literal=word=here');
+    journey.edit(['replicas: 3', 'replicas: 1'], [OTHERS, '']);
+    await scale('remove-master-1');
+    await expectMasters(['master-0']);
+    for (const host of MASTERS.slice(1).map((name) => lab.host(name))) {
+      await lab.ssh.forgetKey(host);
+      await host.destroy();
+    }
   });
 
-  step('a second checkout is stopped until it has pulled', async () => {
-    const output = await journey.reader.type('cd ../colleague\nnpx kvorum apply --yes || echo "exit code $?"');
-    expect(output).toMatch(/is stale[^]*would have undone[^]*worker-1[^]*Pull first[^]*exit code 1/);
-    const idle = await journey.reader.type('cd ../colleague\ngit pull --quiet\nnpx kvorum apply');
-    expect(idle).toMatch(/nothing changes\s+Secret values on hosts were not compared/);
+  repairHosts(journey, step);
+  harden(journey, step);
+  makeChanges(journey, step);
+
+  step('goes back to three masters, although apply is killed', async () => {
+    await journey.boot(...MASTERS.slice(1));
+    journey.edit(['replicas: 1', 'replicas: 3'], [FIRST, FIRST + OTHERS]);
+    await scale('join-master-1');
+    await expectMasters(MASTERS);
   });
 
-  step('the second checkout adds an add-on in one run', async () => {
-    const colleague = join(lab.home, 'colleague');
-    addAddOn(colleague);
-    await journey.reader.type("cd ../colleague\nnpx kvorum apply\ngit add .\ngit commit -m 'Add an add-on'");
-    await journey.reader.type('git pull --quiet ../colleague\nnpm run synth');
-    await expectAddOnWorking(journey);
+  step('destroys the cluster, and keeps its backups, a mounted volume and the firewall rules of others', async () => {
+    await journey.runbook('run-scheduled-backup');
+    const worker = lab.host('worker-0');
+    await worker.exec(`set -e; mkdir -p /srv/volume /var/lib/kubelet/pods/1/volumes/local; echo precious > /srv/volume/data
+      mount --bind /srv/volume /var/lib/kubelet/pods/1/volumes/local; iptables -A INPUT -s 192.0.2.1 -j DROP`);
+    const listScheduled = () => lab.execOn(NODES, "find /var/backups -name 'etcd-*Z' -printf '%f\\n' | sort");
+    const [backups, scheduled] = [journey.snapshots().length, await listScheduled()];
+    expect(scheduled.join()).toContain('etcd-');
+
+    expect(await journey.destroy()).not.toContain('warning:');
+    expect([journey.snapshots().length, await listScheduled()]).toEqual([backups + 1, scheduled]);
+    expect(await worker.exec('cat /srv/volume/data; iptables -S INPUT')).toMatch(/^precious\n[^]*192\.0\.2\.1/);
+    await journey.expectNoLeftovers(NODES);
   });
 
-  step('changes a kubelet setting, and shows the edits by hand that this overwrites', async () => {
-    journey.edit(['hardening: true,', 'hardening: true,\n      kubelet: { maxPods: 50 },']);
-    // status.sh stops a risky change until the edit is accepted on the host.
-    const file = '/etc/haproxy/haproxy.cfg';
-    await lab.host('worker-1').exec(`echo '# by hand' >> ${file} && bash /etc/kvorum/record.sh add ${file}`);
+  step.attached('creates another cluster without a reboot, whose second DNS Pod waits for a second node', async () => {
+    const dnsNodes = async () =>
+      (await journey.kubectl("-n kube-system get pods -l k8s-app=kube-dns -o 'jsonpath={..spec.nodeName}'")).split(' ');
+    const workers = "workers: [{ name: 'worker-0', address: '10.0.0.20' }]";
+    journey.edit(['replicas: 3', 'replicas: 1'], [OTHERS, ''], [/workers: \[[^\]]*\]/, 'workers: []']);
+    await journey.reader.type('npx kvorum apply');
+    expect(await dnsNodes()).toEqual(['master-0']);
+    journey.edit(['workers: []', workers]);
     await journey.apply();
-    const log = await journey.reader.type('cat kvorum.out/prod/apply.log');
-    expect(log).toMatch(/This run also changes.*\s+~ host worker-1 +\/etc\/haproxy\/haproxy.cfg\s+Steps/);
-    await journey.expectWorking(MORE_NODES);
-    expect(await journey.ofNodes('status.capacity.pods')).toEqual(['50', '50', '50']);
+    expect((await dnsNodes()).sort()).toEqual(['master-0', 'worker-0']);
+    expect(await journey.kubectl("-n kube-system get deployment coredns -o 'jsonpath={.metadata.generation}'")).toBe(
+      '1',
+    );
+    await deployEcho(lab, journey.kubeconfig);
+    await journey.expectWorking(['master-0', 'worker-0']);
   });
 
-  step('takes back a login and a system file when their parts are removed', async () => {
-    const worker = lab.host('worker-1');
-    const state = () => worker.exec('id -Gn leaver; cat ~leaver/.ssh/authorized_keys /etc/issue | grep .');
-    const original = (await worker.exec('grep . /etc/issue')).trim();
-    await journey.reader.type("ssh-keygen -q -t ed25519 -N '' -f ~/leaver");
-    const key = readFileSync(join(lab.home, 'leaver.pub'), 'utf8').trim();
-    const user = `new LoginUser({ name: 'leaver', admin: true, sshAuthorizedKeys: ['${key}'] })`;
-    const banner = "{ name: 'banner', bind: (machine) => machine.addFile({ path: '/etc/issue', contents: 'Hello' }) }";
-    const host = "name: 'worker-1',";
-    const edits = [
-      [host, `${host} parts: [${user}, ${banner}],`],
-      ['{ MachineOs }', '{ LoginUser, MachineOs }'],
-    ] as const;
-    journey.edit(...edits);
-    await journey.apply();
-    expect((await state()).trim()).toBe(`leaver sudo\n${key}\nHello`);
-    journey.edit(...edits.map(([from, to]) => [to, from] as const));
-    await journey.apply();
-    expect((await state()).trim()).toBe(`leaver\n${original}`);
-  });
-
-  step('adds OIDC as the manual does', async () => {
-    const { text } = blocksOf(textOf('how-to/access.md')).find((block) => block.text.includes('const oidc'))!;
-    write(join(journey.reader.project, 'oidc.ts'), text);
-    journey.edit([/^/, "import { oidc } from './oidc';\n"], ['hardening: true,', 'hardening: true,\n      oidc,']);
-    await journey.reader.type("npx kvorum apply\ngit add .\ngit commit -m 'Add OIDC'");
-    const mounted = 'cat /proc/$(pgrep -ox kube-apiserver)/root/etc/kubernetes/authentication/config.yaml';
-    expect(await lab.host('master-0').exec(mounted)).toContain('sso.example.org');
-    await journey.expectWorking(MORE_NODES);
-  });
-
-  step('the traffic check fails while a node drops VXLAN packets', async () => {
-    const rule = 'INPUT --protocol udp --dport 8472 --jump DROP';
-    await lab.host('worker-1').exec(`iptables --insert ${rule}`);
-    const { failed, succeeded } = await checkTraffic(lab, journey.kubeconfig, MORE_NODES);
-    await lab.host('worker-1').exec(`iptables --delete ${rule}`);
-    const broken = NODES.flatMap((node) => [`${node} -> worker-1`, `worker-1 -> ${node}`]);
-    expect(failed).toEqual(expect.arrayContaining(broken));
-    expect(succeeded).toContain('master-0 -> worker-0');
-  });
-
-  step('removes a worker', async () => {
-    journey.edit([/.*name: 'worker-1'.*\n/, '']);
-    await journey.apply();
-    await journey.expectWorking(NODES);
-  });
-
-  step('destroys the cluster, and leaves hosts that a new cluster accepts after a reboot', async () => {
+  step('destroys that too, and leaves hosts that a new cluster accepts after a reboot', async () => {
     await journey.destroy();
     await Promise.all(
       NODES.map(async (name) => {
         const host = lab.host(name);
-        await host.powerOff();
-        await host.powerOn();
+        await host.cyclePower();
         await lab.ssh.waitForLogin(host);
         await host.exec('systemctl is-system-running --wait; ! pgrep "^(kube|etcd|haproxy|keepalived|flanneld)"');
       }),

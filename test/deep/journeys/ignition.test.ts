@@ -1,70 +1,65 @@
-/** The program of `kvorum init --os flatcar`, on the lab's stand-in for Flatcar: a cluster is created, loses a master, and is destroyed. */
+/** The program of `kvorum init --os flatcar`, on the lab's stand-in for Flatcar. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { CI_RELEASE } from '../../judges/kubernetes/releases';
-import { describeConformance } from '../../judges/shared';
-import { bakeryOf, CONTAINERD, createFlatcarDisk, publishExtensions } from '../../lab/flatcar';
-import { Journey, MASTERS, NUMBERS, TRUST_NEW_KEY } from '../../lab/journey';
-import { macOf } from '../../lab/network';
-import { labJudges } from '../../lab/releases';
-import { inSequence } from '../../support/steps';
+import { until } from '../../judges/run';
+import { describeJourney } from '../../lab/describe-journey';
+import { write } from '../../lab/files';
+import { IgnitionHosts, WAITING_FOR_HOSTS } from '../../lab/ignition-hosts';
+import { MASTERS, NODES, TRUST_NEW_KEY } from '../../lab/journey';
 
-const NODES = [...MASTERS, 'worker-0'];
+/** It stands in for Flatcar's updater, and has an update for all hosts but the last. */
+const UPDATE_ENGINE = `#!/bin/sh
+if [ "$1" = -update ]; then [ "$(uname -n)" != master-2 ] && touch /run/update-waits; exit; fi
+if [ -e /run/update-waits ]; then echo CURRENT_OP=UPDATE_STATUS_UPDATED_NEED_REBOOT; else echo CURRENT_OP=UPDATE_STATUS_IDLE; fi
+`;
 
-jest.setTimeout(1_800_000);
-
-describeConformance('the journey "ignition"', { judges: labJudges() }, () => {
-  const journey = new Journey('flatcar');
+describeJourney('ignition', {}, (journey, step) => {
   const { lab } = journey;
-  const step = inSequence();
-  const addressOf = (name: string) => `${lab.network.prefix}.${NUMBERS[name]}`;
+  const hosts = new IgnitionHosts(journey, 'bakery');
+  const first = lab.host('master-0');
 
-  /** Installs hosts with their `.ign` files, which also give them their addresses and their user. */
-  async function boot(...names: readonly string[]): Promise<void> {
-    for (const name of names) {
-      const host = lab.host(name);
-      host.create({ address: addressOf(name), assignsAddress: false });
-      await createFlatcarDisk(lab, host, join(journey.reader.project, `kvorum.out/prod/hosts/${name}/${name}.ign`));
-      lab.ssh.addHost(host);
-      await host.powerOn();
+  step('kvorum apply waits for hosts that boot, and fails when the first loses power in its init', async () => {
+    await hosts.init();
+    const bootAndFail = async () => {
+      for (const name of NODES) await hosts.boot(name);
+      await until('kubeadm runs', () => existsSync(join(first.disk, 'etc/kubernetes/manifests/etcd.yaml')));
+      await first.powerOff();
+    };
+    await journey.reacting([[WAITING_FOR_HOSTS, bootAndFail]], () => journey.reader.type('! npx kvorum apply'));
+    await first.powerOn();
+    await lab.ssh.waitForLogin(first);
+  });
+
+  step('the next apply creates the cluster', async () => {
+    await journey.install();
+    await journey.expectWorking();
+    expect(await first.exec('ls /etc/kvorum')).not.toMatch(/^init\./m);
+  });
+
+  step('updates the masters that have an update, although the runbook is killed', async () => {
+    for (const { disk } of MASTERS.map((name) => lab.host(name))) {
+      write(join(disk, 'var/lib/kvorum/bin/update_engine_client'), UPDATE_ENGINE, 0o755);
+      write(join(disk, 'etc/os-release'), 'ID=flatcar\nVERSION=1\n');
+      write(join(disk, 'etc/tmpfiles.d/update.conf'), 'f+! /etc/os-release - - - - ID=flatcar\\nVERSION=2\\n\n');
     }
-  }
-
-  beforeAll(async () => {
-    await journey.start();
-    await publishExtensions(lab);
-  });
-  afterAll(() => journey.stop());
-
-  step('creates a cluster of hosts that boot while kvorum apply waits', async () => {
-    await journey.init(`--os flatcar --release ${CI_RELEASE} --ssh-key ${lab.ssh.publicKey}`);
-    const mirror = `mirror: '${bakeryOf(lab)}'`;
-    const containerd = JSON.stringify({ version: CONTAINERD, mirrors: lab.servers.registryMirrors });
-    const balancers = `haproxy: { version: '3.2.5', ${mirror} }, keepalived: { version: '2.3.1', ${mirror} }`;
-    journey.useSoftware(`bakery({ ${mirror} })`, `containerd(${containerd})`);
-    journey.edit(
-      [/^/, "import { BalancerPrograms } from 'kvorum/balancer';\n"],
-      ['new NodeLocalEndpoint({', `new NodeLocalEndpoint({ programs: BalancerPrograms.bakery({ ${balancers} }),`],
-      ['flatcar({', `flatcar({ contains: { containerd: '${CONTAINERD}' },`],
-      ...NODES.map((name) => [`52:54:00:00:00:${NUMBERS[name]}`, macOf(addressOf(name))] as const),
-    );
-    await journey.reacting([[/Waiting until every host answers over SSH/, () => boot(...NODES)]], () =>
-      journey.install(),
-    );
-    await journey.expectWorking(NODES);
+    // The program has turned automatic reboots off. The runbook must do so on older machines.
+    const updater = '/etc/systemd/system/locksmithd.service';
+    await lab.execOn(MASTERS, `rm ${updater} && systemctl daemon-reload`);
+    await journey.keepingTheApiUp(() => journey.runbook('update-masters', { killAt: 'fetch-master-1' }));
+    expect(await lab.execOn(MASTERS, 'grep VERSION /etc/os-release')).toEqual(['VERSION=2', 'VERSION=2', 'VERSION=1']);
+    expect(await lab.execOn(MASTERS, `readlink ${updater}`)).toEqual(MASTERS.map(() => '/dev/null'));
   });
 
-  step('replaces a master that has failed permanently', async () => {
-    const dead = lab.host('master-2');
-    const replace = () => journey.reader.follow('broken/master.md', 'Replace a master that has failed permanently');
-    const reactions = [
-      TRUST_NEW_KEY,
-      [/Type master-2 to continue/, 'master-2'],
-      [/Boot a machine with the Ignition config/, () => boot(dead.name)],
-    ] as const;
-    await dead.destroy();
-    await journey.keepingTheApiUp(() => journey.reacting(reactions, replace));
-    await journey.expectWorking(NODES);
+  step('replaces a master that has failed permanently, although the runbook is killed', async () => {
+    await lab.host('master-2').destroy();
+    const boot = [/Boot a machine with the Ignition config/, () => hosts.boot('master-2')] as const;
+    const replace = async () => {
+      await journey.killAt('replace-master', 'remove', 'npx kvorum run replace-master --dead master-2 <<< master-2');
+      await journey.replaceMaster('master-2', TRUST_NEW_KEY, boot);
+    };
+    expect((await journey.probe(() => journey.keepingTheApiUp(replace))).failed).toBeLessThanOrEqual(5);
+    await journey.expectWorking();
   });
 
   step('destroys the cluster', async () => {

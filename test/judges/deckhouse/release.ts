@@ -1,4 +1,4 @@
-/** The Deckhouse release that the runbook suites play. The deep tier sets KVORUM_DECKHOUSE to run them for each. */
+/** The Deckhouse release that the runbook suites play. The deep tier sets KVORUM_DECKHOUSE to the one that `kvorum init` writes. */
 import { etcdJudges } from '../etcd/etcd';
 import { apiServerJudges } from '../kubernetes/apiserver';
 import { shared } from '../shared';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 
 import { Operation } from 'kvorum/operations';
 
-import { ofLastYear } from '../../clusters/end-certificates';
+import { ofLastYear } from '../../lab/expired-certificates';
 import { planOf } from '../plan-of';
 import { deckhouseShape, hosts } from '../shapes';
 import { StubHosts } from './stub-hosts';

@@ -1,0 +1,149 @@
+/** A cluster from the last release is taken over and upgraded. It then loses its power, its quorum, and all but its worker. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { CI_RELEASE } from '../../judges/kubernetes/releases';
+import { must, until } from '../../judges/run';
+import { STORE_JUDGES, storedFiles, useBackupStore } from '../../lab/backup-store';
+import { cached } from '../../lab/cache';
+import { describeJourney } from '../../lab/describe-journey';
+import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT } from '../../lab/journey';
+import { OLD_RELEASE } from '../../lab/releases';
+import { deployShop, expectShopOpen } from '../../lab/shop';
+import type { Reaction } from '../../lab/terminal';
+import { checkout } from '../../package/built';
+import { tell } from '../../support/stderr';
+
+const LAST_RELEASE = 'dbe1de8c';
+const PROCESSES = "pgrep --list-name '^(kube-|kubelet|etcd$|containerd$|haproxy|keepalived|flanneld|coredns)'";
+const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map(confirming);
+
+function buildLastRelease(): Promise<string> {
+  const build = `git -C "$0" archive ${LAST_RELEASE} | tar -x && ln -s "$0/node_modules" . && npm run build`;
+  return cached('kvorum', [LAST_RELEASE, checkout], async (folder) => {
+    await must('bash', ['-o', 'pipefail', '-c', build, checkout], { cwd: folder });
+  });
+}
+
+describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUDGES }, (journey, step) => {
+  const { lab } = journey;
+  const follow = (heading: string, adapt?: (commands: string) => string, more: readonly Reaction[] = []) =>
+    journey.reacting([...CONFIRMATIONS, ...more], () => journey.reader.follow('broken/quorum.md', heading, adapt));
+  const inSnapshots = (text: string) => journey.snapshots().map((file) => readFileSync(file).includes(text));
+
+  async function expectVersions(release: string, etcd: string): Promise<void> {
+    expect(await journey.ofNodes('status.nodeInfo.kubeletVersion')).toEqual(NODES.map(() => `v${release}`));
+    const command = 'for name in kube-apiserver etcd; do /proc/$(pidof $name)/exe --version | sed -n 1p; done';
+    const versions = `Kubernetes v${release}\netcd Version: ${etcd}`;
+    expect(await lab.execOn(MASTERS, command)).toEqual(MASTERS.map(() => versions));
+  }
+
+  async function expectRecovered(): Promise<void> {
+    await journey.kubectl('delete pods --selector app=echo');
+    await journey.expectWorking();
+    await expectShopOpen(journey);
+    await journey.expectNoAnonymousAccess();
+    expect(await journey.reader.type('npx kvorum apply\ngit diff --exit-code')).toContain('No problems found');
+  }
+
+  step('is created by the last release', async () => {
+    lab.ssh.useStockSettings();
+    await journey.useLibrary(await buildLastRelease());
+    await journey.create(OLD_RELEASE);
+    await journey.expectWorking();
+  });
+
+  step('is taken over without a restart, even when the whole program is delivered again', async () => {
+    const state = async () => [await lab.execOn(NODES, PROCESSES), readFileSync(journey.kubeconfig, 'utf8')];
+    const before = await state();
+    await journey.useLibrary();
+    await journey.reader.type('env -u KUBECONFIG npx kvorum apply');
+    const { prod } = JSON.parse(readFileSync(join(journey.reader.project, 'kvorum.lock.json'), 'utf8')).clusters;
+    const stored = await journey.kubectl("-n kube-system get secret kvorum-applied -o 'jsonpath={.data.revision}'");
+    expect(prod).toMatchObject({ identity: await journey.identity(), revision: { number: Number(atob(stored)) } });
+    const idle = await journey.run('npx kvorum apply');
+    expect(idle.code).toBe(0);
+    expect(idle.stdout).toMatch(/nothing changes[^]*last backup: less than an hour ago/);
+    expect(idle.stdout).not.toMatch(/differ|warning/);
+    await journey.reader.type('npx kvorum apply --all-steps');
+    await journey.waitForTraffic();
+    expect(await state()).toEqual(before);
+  });
+
+  step('reports a disruption budget that no drain can meet, before any change', async () => {
+    await deployShop(journey, 'workers');
+    journey.edit([`'${OLD_RELEASE}'`, `'${CI_RELEASE}'`]);
+    const shown = await journey.reader.type('npm run synth\nnpx kvorum run upgrade-kubernetes --until members');
+    expect(shown).toContain('default/shop will block the drain of worker-0');
+    await expectVersions(OLD_RELEASE, '3.5.21');
+  });
+
+  step('is upgraded under an app with a disruption budget', async () => {
+    await deployShop(journey, 'all nodes');
+    await journey.allowing(UPGRADE_LIMIT, () => journey.apply());
+    await journey.expectWorking();
+    await expectShopOpen(journey);
+    await expectVersions(CI_RELEASE, '3.6.5');
+    await journey.expectNoAnonymousAccess();
+    for (const etcd of await lab.execOn(MASTERS, 'pgrep -ax etcd')) expect(etcd).toContain('-cluster-state=existing');
+    expect(inSnapshots('/registry/secrets/default/shop').slice(-2)).toEqual([true, true]);
+    expect(inSnapshots(`kube-apiserver:v${CI_RELEASE}`).slice(-2)).toEqual([false, true]);
+  });
+
+  step('carries traffic after a power cut of all hosts', async () => {
+    await Promise.all(lab.hosts.map((host) => host.powerOff()));
+    for (const host of lab.hosts) await host.powerOn();
+    await journey.waitForTraffic();
+  });
+
+  step('recovers the quorum on the master that joined last, with every acknowledged write', async () => {
+    // An API server acknowledges only what its own etcd member has, so the survivor is up to date.
+    const kubectl = `kubectl --server https://${lab.host('master-2').address}:6443 --request-timeout 10s`;
+    const writer = lab.run(`while ${kubectl} create configmap write-$((++i)) --output name; do :; done`, {
+      env: { KUBECONFIG: journey.kubeconfig },
+    });
+    await journey.kubectl('wait --for=create configmap/write-20 --timeout=2m');
+    await lab.loseHosts(['master-0', 'master-1']);
+    const acknowledged = (await writer).stdout.trim().split('\n');
+
+    await follow('Continue with the survivor');
+    const kept = (await journey.kubectl('get configmaps --output name')).split('\n');
+    expect(acknowledged.filter((name) => !kept.includes(name))).toEqual([]);
+    tell(`All ${acknowledged.length} acknowledged writes are there`);
+    expect(inSnapshots('/registry/configmaps/default/write-20').at(-1)).toBe(true);
+  });
+
+  step.attached('returns to three masters', async () => {
+    for (const name of ['master-1', 'master-0']) {
+      await journey.boot(name);
+      await follow('Return to three masters', (text) => text.replace('master-1', name), [TRUST_NEW_KEY]);
+    }
+    await expectRecovered();
+  });
+
+  step('copies its scheduled backups off the cluster', async () => {
+    await journey.kubectl('create configmap only-in-the-scheduled-backup');
+    await useBackupStore(journey);
+    await journey.apply();
+    await until('a backup is uploaded', () => storedFiles(journey).some((path) => path.includes('latest')), 600_000);
+    await journey.kubectl('--namespace kube-system wait jobs --all --for=condition=Complete --timeout=5m');
+  });
+
+  step.attached('is restored on new masters, from a new laptop', async () => {
+    // The new masters join in the order of their names, and get the first three subnets.
+    const subnets = await journey.ofNodes('spec.podCIDR');
+    expect(subnets.slice(0, 3)).not.toEqual(subnets.slice(0, 3).sort());
+    await lab.loseHosts(MASTERS);
+    await journey.loseHomeFolder();
+    await journey.boot(...MASTERS);
+
+    const stored = storedFiles(journey);
+    let storedWhenVerified: readonly string[] = [];
+    const lookAtStore: Reaction = [/ok {4}verify:/, async () => void (storedWhenVerified = storedFiles(journey))];
+    await follow('No master is left', undefined, [lookAtStore]);
+    expect(storedWhenVerified).toEqual(stored);
+    expect(await journey.ofNodes('spec.podCIDR')).toEqual(subnets);
+    await journey.kubectl('get configmap only-in-the-scheduled-backup');
+    await expectRecovered();
+  });
+});

@@ -1,0 +1,71 @@
+/** The routine work on the cluster of `kvorum init`: restores, reboots, API server settings, keys and certificates. */
+import { AUTHORIZATION_FILES } from '../../kubeadm/webhook-files';
+import { describeJourney } from '../../lab/describe-journey';
+import { expectHardened } from '../../lab/hardening';
+import { MASTERS, NODES } from '../../lab/journey';
+import { onCall } from '../../lab/on-call';
+import { INIT_RELEASE } from '../../lab/releases';
+import { changeApiServers } from './upkeep/api-servers';
+import { renewCertificates } from './upkeep/certificates';
+
+describeJourney('upkeep', { releases: [INIT_RELEASE], judges: ['openssl'] }, (journey, step) => {
+  const { lab } = journey;
+  const snapshot = () => `--snapshot ${journey.snapshots().at(-1)}`;
+
+  step('creates a hardened cluster', async () => {
+    await journey.bootUsed('master-1');
+    await journey.boot(...NODES.filter((name) => name !== 'master-1'));
+    await journey.init();
+    journey.useMirrors(INIT_RELEASE);
+    journey.addProps(`files: ${JSON.stringify(AUTHORIZATION_FILES)}`);
+    journey.addProps("folders: ['/run/konnectivity'], auditLog: { maxAge: 180 }");
+    await journey.install();
+    await journey.expectWorking();
+    expect(await journey.ofNodes('status.nodeInfo.kubeletVersion')).toEqual(NODES.map(() => `v${INIT_RELEASE}`));
+    await expectHardened(lab, journey.kubeconfig, { masters: MASTERS, workers: ['worker-0'] });
+  });
+
+  step('restores a Secret, and a namespace without what its controllers create', async () => {
+    const inShop = (args: string) => journey.kubectl(`-n shop ${args}`);
+    await journey.kubectl('create secret generic precious --from-literal=key=value');
+    await journey.kubectl('create namespace shop');
+    await inShop('create serviceaccount seller');
+    await inShop('create configmap prices --from-literal=tea=3');
+    await inShop('create deployment front --image=registry.k8s.io/pause --replicas=0');
+    await inShop('expose deployment front --port=80');
+    await journey.reader.type('npx kvorum backup');
+    await journey.kubectl('delete secret/precious namespace/shop');
+
+    const restore = `restore-objects ${snapshot()}`;
+    await journey.runbook(`${restore} --kind secrets --namespace default --name precious`, { killAt: 'find' });
+    expect(await journey.kubectl("get secret precious -o 'jsonpath={.data.key}'")).toBe(btoa('value'));
+    await journey.runbook(`${restore} --kind all --namespace shop`);
+    const found = await inShop('get serviceaccounts,configmaps,deployments,services,replicasets -o name');
+    expect(found.trim().split('\n')).toEqual([
+      ...['serviceaccount/default', 'serviceaccount/seller', 'configmap/kube-root-ca.crt', 'configmap/prices'],
+      ...['deployment.apps/front', 'service/front', expect.stringMatching(/^replicaset.apps.front-/)],
+    ]);
+  });
+
+  step('returns the whole cluster to that snapshot', async () => {
+    await journey.kubectl('create configmap later');
+    const { gap } = await journey.probe(() => journey.runbook(`restore-cluster ${snapshot()}`, { killAt: 'swap' }));
+    expect(gap).toBeLessThan(90);
+    expect(await journey.kubectl('get configmap later --ignore-not-found')).toBe('');
+    await onCall(journey).healthy();
+  });
+
+  step('reboots the masters one at a time', async () => {
+    const systemds = () => MASTERS.map((name) => lab.host(name).pid);
+    const before = systemds();
+    const restart = `restart-masters --since ${Math.floor(Date.now() / 1000)}`;
+    const { failed, sent } = await journey.probe(() => journey.runbook(restart, { killAt: 'reboot-master-1' }));
+    expect(systemds().filter((pid) => before.includes(pid))).toEqual([]);
+    // A host that shuts down ends the requests that its API server is answering.
+    expect(failed / sent).toBeLessThan(0.01);
+    await onCall(journey).healthy();
+  });
+
+  changeApiServers(journey, step);
+  renewCertificates(journey, step);
+});

@@ -1,0 +1,36 @@
+import { until } from '../judges/run';
+import { confirming } from './journey';
+import type { Journey } from './journey';
+
+/** An operator who waits for a finding of `kvorum status`, types the command in it, and expects a healthy cluster. */
+export function onCall(journey: Journey) {
+  async function status(prefix = ''): Promise<{ code: number | null; lines: readonly string[] }> {
+    const { code, stdout, stderr } = await journey.run(`${prefix}npx kvorum status`);
+    expect(stderr).toBe('');
+    return { code, lines: stdout.match(/^! .*/gm) ?? [] };
+  }
+
+  /** Waits until the first finding matches, with an exit code that is not 0. It returns the pattern's first group. */
+  async function firstFinding(pattern: RegExp): Promise<string> {
+    let match: RegExpExecArray | null | undefined;
+    const isFound = async () => {
+      const { code, lines } = await status();
+      match = code === 0 ? null : pattern.exec(lines[0] ?? '');
+      return match !== null;
+    };
+    await until(`the first finding is ${pattern}`, isFound, 240_000);
+    return match![1] ?? '';
+  }
+
+  const healthy = () => until('kvorum status exits with 0', async () => (await status()).code === 0, 400_000);
+
+  /** A runbook that asks for consent wants its last argument typed. */
+  async function repair(pattern: RegExp): Promise<void> {
+    const command = await firstFinding(pattern);
+    const consent = command.startsWith('npx') ? [confirming(command.split(' ').at(-1)!)] : [];
+    await journey.reacting(consent, () => journey.reader.type(command));
+    await healthy();
+  }
+
+  return { status, firstFinding, healthy, repair };
+}
