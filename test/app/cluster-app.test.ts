@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 
 import { App, Chart, Lazy } from 'cdk8s';
-import { App as CdktfApp, DataResource, TerraformStack } from 'cdktf';
+import { App as CdktfApp, TerraformStack } from 'cdktf';
 import { Construct } from 'constructs';
 
 import { ClusterApp } from '../../lib/app';
@@ -17,6 +17,7 @@ import {
   renderedManifest,
   SecretValue,
 } from '../../lib/core';
+import { DataResource } from '../support/data-resource';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf, pathsBelow, textsBelow } from '../support/folders';
 import { stderrOf } from '../support/stderr';

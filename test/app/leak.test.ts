@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 
 import { ApiObject, Chart, JsonPatch, Lazy, YamlOutputType } from 'cdk8s';
-import { DataResource, TerraformStack } from 'cdktf';
+import { TerraformStack } from 'cdktf';
 import fc from 'fast-check';
 
 import { ClusterApp } from '../../lib/app';
 import { defineFinding, FileContent, Findings, OutputFile, renderedManifest, SecretValue } from '../../lib/core';
+import { DataResource } from '../support/data-resource';
 import { modesBelow, textsBelow } from '../support/folders';
 import { cases, runs } from '../support/seed';
 import { configMap } from './objects';

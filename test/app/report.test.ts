@@ -3,10 +3,11 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { Chart } from 'cdk8s';
-import { DataResource, TerraformStack } from 'cdktf';
+import { TerraformStack } from 'cdktf';
 
 import { ClusterApp } from '../../lib/app';
 import { defineFinding, Findings, OutputFile, SecretValue } from '../../lib/core';
+import { DataResource } from '../support/data-resource';
 import { textsBelow } from '../support/folders';
 import { stderrOf } from '../support/stderr';
 import { configMap } from './objects';

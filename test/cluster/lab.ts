@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { DataResource, Lazy, LocalBackend, TerraformStack, Token } from 'cdktf';
+import { Lazy, LocalBackend, TerraformStack, Token } from 'cdktf';
 import type { Construct } from 'constructs';
 import { HostAddress, SecretValue } from 'kvorum';
 import type {
@@ -18,6 +18,8 @@ import type {
 } from 'kvorum';
 import { Hostname, KernelModules, MachineOs, SystemdCommand, SystemdUnit } from 'kvorum/machine';
 import type { IMachine, IMachinePart } from 'kvorum/machine';
+
+import { DataResource } from '../support/data-resource';
 
 // A distribution, an endpoint and an infrastructure from outside the package. MultiMasterCluster knows none of them.
 

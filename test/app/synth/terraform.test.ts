@@ -7,7 +7,6 @@ import {
   App as CdktfApp,
   Aspects,
   AssetType,
-  DataResource,
   LocalBackend,
   TerraformAsset,
   TerraformOutput,
@@ -19,6 +18,7 @@ import { Construct } from 'constructs';
 import type * as AppRoom from '../../../lib/app';
 import { ClusterApp } from '../../../lib/app';
 import { Findings, OutputFile, SecretValue } from '../../../lib/core';
+import { DataResource } from '../../support/data-resource';
 import { codesOf, errorOf } from '../../support/errors';
 import { entriesOf, modesBelow, textsBelow } from '../../support/folders';
 import { stderrOf } from '../../support/stderr';
