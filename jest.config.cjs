@@ -13,7 +13,7 @@ const shared = {
 // These run the compiled library.
 const compiled = { ...shared, globalSetup: '<rootDir>/test/package/build-once.cjs' };
 
-// Tests that need only Node, bash and git, but take several seconds a file. `npm run test:all` runs them, and `npm test` does not.
+// Tests that take several seconds a file. `npm run test:all` runs them, and `npm test` does not.
 const SLOW = [
   // Bash, with many processes.
   'deckhouse/dhctl/bootstrap-script',
@@ -23,6 +23,8 @@ const SLOW = [
   'libvirt/apply-script',
   'runbooks/scripts/(?:status/)?(?!tools|objects|typed-blocks|status-language)[^/]+',
   'terraform/apply-script',
+  // Jest itself.
+  'support/skips',
   // Random or exhaustive.
   'existing/(kubeadm|import-hosts|import-selection)',
   'tools/sent-objects',
@@ -56,6 +58,7 @@ module.exports = {
   // By default jest leaves one of two cores idle.
   maxWorkers: Math.max(2, availableParallelism() - 1),
   globalSetup: '<rootDir>/test/support/own-tmp.cjs',
+  reporters: ['default', '<rootDir>/test/support/skip-reporter.cjs'],
   testSequencer: '<rootDir>/test/support/longest-first.cjs',
   projects: [
     {

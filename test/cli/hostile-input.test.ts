@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { newFolder, removeFolder } from '../support/folders';
@@ -55,7 +55,7 @@ describe('what a terminal acts upon is escaped', () => {
   });
 });
 
-(existsSync('/dev/zero') ? it : it.skip).each([
+it.each([
   [['butane', '/dev/zero'], 1],
   [['ignition', 'validate', '/dev/zero'], 1],
   [['audit', 'check', '/dev/zero'], 1],

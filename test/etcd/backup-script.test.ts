@@ -5,8 +5,11 @@ import { dirname, join } from 'node:path';
 import type { BackupStep } from '../../lib/etcd/backup/backup-script';
 import { backupScript } from '../../lib/etcd/backup/backup-script';
 import { must, run } from '../judges/run';
+import { skipWithout } from '../judges/shared';
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { entriesOf, freshFolder } from '../support/folders';
+
+skipWithout({ linux: true });
 
 const folder = freshFolder();
 const at = (path: string): string => join(folder(), path);

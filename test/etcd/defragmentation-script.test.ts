@@ -4,8 +4,11 @@ import { join } from 'node:path';
 
 import { DEFRAGMENTATION_SCRIPT } from '../../lib/etcd/jobs/defragmentation';
 import { run } from '../judges/run';
+import { skipWithout } from '../judges/shared';
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { freshFolder } from '../support/folders';
+
+skipWithout({ linux: true });
 
 const IDS = ['1', '2', '3'];
 const folder = freshFolder();

@@ -6,6 +6,7 @@ import { ClusterApp } from 'kvorum';
 import { Manifests } from 'kvorum/existing';
 
 import { kvorum } from '../cli/kvorum';
+import { itOnLinux } from '../judges/shared';
 import { foundOf } from '../support/findings';
 import { freshFolder, textsBelow } from '../support/folders';
 import type { Files } from './samples';
@@ -148,7 +149,7 @@ it('Manifests warns about a large file that it leaves out', () => {
   expect(foundOf(app, 'KV9010')).toHaveLength(1);
 });
 
-(process.platform === 'linux' ? it : it.skip)('reads a folder whose name is not UTF-8', () => {
+itOnLinux('reads a folder whose name is not UTF-8', () => {
   const inner = Buffer.concat([Buffer.from(`${folder()}/`), Buffer.from([0xef, 0xf0, 0xee, 0xe4])]);
   mkdirSync(inner);
   writeFileSync(Buffer.concat([inner, Buffer.from('/db.yaml')]), BROKEN);

@@ -3,6 +3,7 @@
  * folder) and the real programs (the cache that scripts/judges.sh fills), and what a suite does
  * when one of them is not there.
  */
+import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
@@ -13,6 +14,7 @@ const checkout = resolve(__dirname, '..', '..');
 
 /** The folder of the shared data: KVORUM_SHARED, else `../shared` beside the checkout. */
 const sharedFolder = resolve(setting('KVORUM_SHARED') ?? join(checkout, '..', 'shared'));
+const GET_SHARED = 'run node scripts/download-shared.mjs, and see docs/contributing/shared-data.md';
 
 /** The cache of scripts/judges.sh: the same rule as there. */
 export const judgesFolder = resolve(
@@ -150,12 +152,17 @@ const alsoInPath: readonly Judge[] = [
   ] as const),
 ];
 
-/** What a conformance suite needs. */
+/** What tests need in addition to Node, bash and git. */
 export interface Needs {
   /** Paths below the shared folder, such as `upstream/deckhouse`. Default: none. */
   readonly shared?: readonly string[];
   /** Programs. Default: none. */
   readonly judges?: readonly Judge[];
+  /** For host scripts, which use GNU tools, and for /proc and /dev. */
+  readonly linux?: boolean;
+  readonly root?: boolean;
+  /** An npm registry. */
+  readonly registry?: boolean;
 }
 
 /**
@@ -166,7 +173,7 @@ export interface Needs {
 export function shared(...path: string[]): string {
   const found = join(sharedFolder, ...path);
   if (!existsSync(found)) {
-    throw new Error(`${found} is missing: set KVORUM_SHARED to the folder of the shared data`);
+    throw new Error(`${found} is missing: ${GET_SHARED}`);
   }
   return found;
 }
@@ -185,48 +192,51 @@ export function judge(name: Judge): string {
 }
 
 /**
- * A `describe` for a suite that needs more than Node. Where something is missing, the suite is skipped,
- * and one line says what is missing and how to get it. With KVORUM_CONFORMANCE=required it fails instead, unless
- * it lacks only programs that scripts/judges.sh has marked as unavailable.
+ * Skips the enclosing file or `describe` if something is missing, and the run ends by saying how to get it. With
+ * KVORUM_CONFORMANCE=required it fails instead, unless it lacks only programs that scripts/judges.sh has marked as unavailable.
  *
- * The body runs only when everything is there, so it may call `shared` and `judge` while it declares tests.
+ * @returns whether everything is there.
  */
-export function describeConformance(name: string, needs: Needs, body: () => void): void {
+export function skipWithout(needs: Needs): boolean {
   const missing = missingOf(needs);
-  if (missing === undefined) {
-    describe(name, body);
-  } else if (
-    missingOf({ ...needs, judges: needs.judges?.filter((program) => !isUnavailable(program)) }) === undefined
-  ) {
-    describe.skip(name, () => {
-      // .ci/run recognizes this title.
-      it(`unavailable: ${needs.judges?.filter(isUnavailable).join(', ')}`, () => undefined);
-    });
+  if (missing === undefined) return true;
+  // quiet-environment.cjs, skip-reporter.cjs and .ci/run recognize the titles of these skipped tests.
+  if (missingOf({ ...needs, judges: needs.judges?.filter((program) => !isUnavailable(program)) }) === undefined) {
+    it.skip(`unavailable: ${missing}`, () => undefined);
   } else if (process.env.KVORUM_CONFORMANCE === 'required') {
-    describe(name, () => {
-      it('has everything that it needs', () => {
-        throw new Error(missing);
-      });
+    it('has everything that it needs', () => {
+      throw new Error(missing);
     });
   } else {
-    process.stderr.write(`skipped: ${name}: ${missing}\n`);
-    describe.skip(name, () => {
-      it(missing, () => undefined);
-    });
+    it.skip(`missing: ${missing}`, () => undefined);
   }
+  return false;
+}
+
+/** A `describe` with `skipWithout`. The body runs only if everything is there, so it may call `shared` and `judge` at once. */
+export function describeConformance(name: string, needs: Needs, body: () => void): void {
+  describe(name, () => {
+    if (skipWithout(needs)) body();
+  });
+}
+
+/** A single test that is skipped on other systems. */
+export function itOnLinux(name: string, body: jest.ProvidesCallback): void {
+  describeConformance('on Linux', { linux: true }, () => it(name, body));
 }
 
 /** What is missing of the needs and how to get it, in one line; nothing when everything is there. */
 export function missingOf(needs: Needs): string | undefined {
-  const parts: string[] = [];
-  const folders = (needs.shared ?? []).filter((path) => !existsSync(join(sharedFolder, path)));
-  if (folders.length > 0) {
-    parts.push(`no ${folders.join(', ')} in ${sharedFolder}: set KVORUM_SHARED to the folder of the shared data`);
+  const parts = (needs.judges ?? [])
+    .filter((program) => find(program) === undefined)
+    .map((program) => `no ${program}: run scripts/judges.sh ${componentOf[program] ?? program}`);
+  for (const path of needs.shared ?? []) {
+    if (!existsSync(join(sharedFolder, path))) parts.push(`no ${path} in ${sharedFolder}: ${GET_SHARED}`);
   }
-  const programs = (needs.judges ?? []).filter((program) => find(program) === undefined);
-  if (programs.length > 0) {
-    const components = programs.map((program) => componentOf[program] ?? program);
-    parts.push(`no ${programs.join(', ')}: run scripts/judges.sh ${components.join(' ')}`);
+  if (needs.linux && process.platform !== 'linux') parts.push('no Linux: run the tests in a Linux VM or container');
+  if (needs.root && process.getuid?.() !== 0) parts.push('no root: run the tests as root, on a disposable machine');
+  if (needs.registry && spawnSync('npm', ['view', 'constructs', 'name', '--fetch-retries=0']).status !== 0) {
+    parts.push('no npm registry: connect to one, so that `npm view constructs` works');
   }
   return parts.length > 0 ? parts.join('; ') : undefined;
 }

@@ -3,7 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { ClusterApp } from 'kvorum';
 
 import source from '../../lib/kubeadm/hosts/await-joins.sh';
+import { skipWithout } from '../judges/shared';
 import { debianCluster } from './debian-cluster';
+
+skipWithout({ linux: true });
 
 /** Runs the script for the hosts m1 and w1, and returns its calls of systemctl. */
 function run(kubectl: string) {

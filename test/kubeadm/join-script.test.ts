@@ -7,9 +7,12 @@ import { ClusterApp } from 'kvorum';
 import { KubernetesVersion } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 
+import { skipWithout } from '../judges/shared';
 import { textOf } from '../machine/machines';
 import { newFolder, removeFolder } from '../support/folders';
 import { kubeadm, lab } from './clusters';
+
+skipWithout({ linux: true });
 
 function runJoin(files: Readonly<Record<string, string>>, props: Partial<KubeadmProps> = {}) {
   const cluster = lab(ClusterApp.forTesting(), kubeadm(props));

@@ -5,9 +5,12 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
+import { skipWithout } from '../judges/shared';
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { freshFolder, pathsBelow } from '../support/folders';
 import { clusterOf, filesOf } from './clusters';
+
+skipWithout({ linux: true });
 
 const IMAGE = Buffer.from('QFI\xfb', 'latin1');
 const CA = '-----BEGIN CERTIFICATE-----';

@@ -19,7 +19,10 @@ import { basename, dirname, join } from 'node:path';
 import { DOWNLOAD_SOURCE } from '../../lib/machine/downloads/downloads';
 import { withIgnitionSettings } from '../../lib/machine/downloads/downloads';
 import { run } from '../judges/run';
+import { skipWithout } from '../judges/shared';
 import { freshFolder } from '../support/folders';
+
+skipWithout({ linux: true, judges: ['curl'] });
 
 const folder = freshFolder();
 const at = (path: string): string => join(folder(), path);

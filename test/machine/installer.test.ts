@@ -18,7 +18,10 @@ import { HostNetwork, MachineConfig, MachineOs, RemoteContent, TimeSync } from '
 import type { IMachine, MachineConfigProps } from 'kvorum/machine';
 
 import { requestDownloads, requestProxy } from '../../lib/machine/installer/requests';
+import { skipWithout } from '../judges/shared';
 import { freshFolder, modeOf } from '../support/folders';
+
+skipWithout({ linux: true });
 
 const folder = freshFolder();
 const at = (...path: readonly string[]) => join(folder(), ...path);
@@ -42,7 +45,7 @@ function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, o
       /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED|ORIGINS|ORIGINALS)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
       `${folder()}/`,
     )
-    .replaceAll(' root root ', ` ${owner.user} ${owner.group} `)
+    .replace(/ root root(?=\s)/g, ` ${owner.user} ${owner.group}`)
     .replace(/\nmain .*\n$/, '\n');
   const stubs = `
     dpkg() { [ "$*" = --print-architecture ] && echo arm64; }

@@ -22,11 +22,6 @@ function runScript(name: string): string {
   return stdout.trim();
 }
 
-/** Whether `script` of util-linux is installed, which gives a command a terminal. */
-export function hasScript(): boolean {
-  return spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout?.includes('util-linux') === true;
-}
-
 /** What a command came to. */
 export interface Outcome {
   readonly status: number | null;

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 
 import { load } from 'js-yaml';
 
+import { itOnLinux } from '../judges/shared';
 import type { Outcome } from './built';
-import { hasScript, run } from './built';
+import { run } from './built';
 import { EmptyRepo } from './empty-repo';
 import { textsBelow } from '../support/folders';
 import { AT_LENGTH } from '../support/seed';
@@ -123,7 +124,7 @@ esac
   expect(readFileSync(inFolder('reviewed', 'summary'), 'utf8')).toMatch(/^## This change\n[^]*machine master-0/);
 });
 
-(hasScript() ? it : it.skip)('kvorum init asks on a terminal, until the answer is one that it takes', () => {
+itOnLinux('kvorum init asks on a terminal, until the answer is one that it takes', () => {
   const command = `${process.execPath} node_modules/kvorum/build/cli/main.js init asked`;
   // script gives the command a terminal of its own, and types what it reads.
   const { status } = spawnSync('script', ['-qec', command, '/dev/null'], {

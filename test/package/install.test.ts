@@ -2,11 +2,14 @@ import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs
 import nodeModule from 'node:module';
 import { join } from 'node:path';
 
+import { skipWithout } from '../judges/shared';
 import type { Outcome } from './built';
 import { packedArchive, run } from './built';
 import { commitCheckout } from './git-snapshot';
 import { newFolder, removeFolder } from '../support/folders';
 import { AT_LENGTH } from '../support/seed';
+
+skipWithout({ registry: true });
 
 // What a new user does, with the downloads of npm: from the first command to a cluster, and then as a pipeline on another machine.
 

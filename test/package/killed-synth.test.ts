@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { itOnLinux } from '../judges/shared';
 import { checkout, run } from './built';
 import { newFolder, removeFolder, foldersBelow, modesBelow, textsBelow } from '../support/folders';
 import { AT_LENGTH, randomNumbers, SEED } from '../support/seed';
@@ -195,7 +196,7 @@ test('pairs that share only dist/ do not mix its files either', async () => {
 });
 
 const memory = '/dev/shm';
-(existsSync(memory) ? test : test.skip)('an output folder in another file system is staged there', () => {
+itOnLinux('an output folder in another file system is staged there', () => {
   const elsewhere = join(memory, `kvorum-test-${process.pid}`);
   const env = { OWN_FOLDER: at('apart') };
   try {

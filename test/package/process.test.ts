@@ -1,6 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { itOnLinux } from '../judges/shared';
 import { checkout, run } from './built';
 import { newFolder, removeFolder } from '../support/folders';
 
@@ -56,16 +57,14 @@ test('a reader that closes the pipe early does not fail the command', () => {
   expect(shell(`node ${main} explain | true`)).toEqual({ status: 0, stdout: '', stderr: '' });
 });
 
-const fullDevice = existsSync('/dev/full') ? test : test.skip;
-
-fullDevice('an output that takes no text is one, in a word and not in a stack', () => {
+itOnLinux('an output that takes no text is one, in a word and not in a stack', () => {
   const { status, stderr } = shell(`node ${main} explain > /dev/full`);
   expect(status).toBe(1);
   expect(stderr).toMatch(/^kvorum: the output cannot be written: ENOSPC.*\n$/);
   expect(shell(`node ${main} frobnicate 2> /dev/full`).status).toBe(1);
 });
 
-fullDevice('a warning that cannot be printed does not stop the synth', () => {
+itOnLinux('a warning that cannot be printed does not stop the synth', () => {
   const text = program("const app = new ClusterApp(); Findings.of(app).acknowledge('KV1504', 'why'); app.synth();");
   expect(run('bash', ['-c', 'node -e "$PROGRAM" 2> /dev/full'], folder, { PROGRAM: text }).status).toBe(0);
   const report = JSON.parse(readFileSync(join(folder, 'kvorum.out/report.json'), 'utf8')) as { warnings: unknown[] };

@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { itOnLinux } from '../judges/shared';
 import { freshFolder } from '../support/folders';
-import { checkout, hasScript, run } from './built';
+import { checkout, run } from './built';
 
 // What a program says at its end: to people, and to the log of a pipeline.
 
@@ -37,7 +38,7 @@ describe('a synth that succeeds', () => {
     expect(node(program('app.synth();'), { CI: 'true', KVORUM_QUIET: '1' }).stderr).toBe('');
   });
 
-  (hasScript() ? it : it.skip)('is a few lines on a terminal', () => {
+  itOnLinux('is a few lines on a terminal', () => {
     mkdirSync(join(folder(), 'work'));
     const command = `${process.execPath} -e '${program('app.synth();', ['a', 'bb']).replaceAll("'", `'\\''`)}'`;
     // script gives the program a terminal of its own.

@@ -6,9 +6,12 @@ import type { ClusterShape, Plan } from 'kvorum/operations';
 import { Operation } from 'kvorum/operations';
 
 import { must } from '../judges/run';
+import { skipWithout } from '../judges/shared';
 import { freshFolder } from '../support/folders';
 import { arbiterShape, deckhouseShape, hosts } from './shapes';
 import { assertNoUnknownCommands, stubShellEnv } from './stub-shell';
+
+skipWithout({ linux: true });
 
 const folder = freshFolder();
 

@@ -5,7 +5,18 @@ const { dirname } = require('node:path');
 const ofJest = { paths: [dirname(require.resolve('@jest/core', { paths: [require.resolve('jest')] }))] };
 const { TestEnvironment } = require(require.resolve('jest-environment-node', ofJest));
 
+/** @typedef {{ name: string, mode?: string, children?: Entry[] }} Entry A test or a `describe`. */
+
 const STREAMS = [process.stdout, process.stderr];
+
+/** @type {(entry: Entry) => boolean} Whether `skipWithout` has added it. Jest has no call that skips the enclosing block. */
+const isSkipReason = ({ mode, name }) => mode === 'skip' && /^(?:missing|unavailable): /.test(name);
+
+/** @type {(entry: Entry) => void} */
+function skipAll(entry) {
+  entry.mode = 'skip';
+  entry.children?.forEach(skipAll);
+}
 
 module.exports = class QuietEnvironment extends TestEnvironment {
   #originals = STREAMS.map((stream) => stream.write);
@@ -26,7 +37,8 @@ module.exports = class QuietEnvironment extends TestEnvironment {
     }
   }
 
-  handleTestEvent({ name, test }) {
+  handleTestEvent({ name, test, describeBlock }) {
+    if (name === 'run_describe_start' && describeBlock.children.some(isSkipReason)) skipAll(describeBlock);
     if (name !== 'test_done') return;
     if (test.errors.length > 0) this.#originals[1].call(process.stderr, this.#printed);
     this.#printed = '';

@@ -17,8 +17,11 @@ import { join } from 'node:path';
 
 import { applyScript } from '../../lib/terraform/apply-script';
 import { run, until } from '../judges/run';
+import { skipWithout } from '../judges/shared';
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { newFolder, removeFolder } from '../support/folders';
+
+skipWithout({ linux: true });
 
 // Like Terraform with a backend: it knows no state before `init`.
 const TERRAFORM = `#!/bin/bash

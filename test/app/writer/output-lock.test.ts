@@ -11,6 +11,7 @@ import { ClusterApp } from '../../../lib/app';
 import { OutputLock } from '../../../lib/app/writer/output-lock';
 import { RunName } from '../../../lib/app/writer/run-name';
 import { OutputFile } from '../../../lib/core';
+import { itOnLinux } from '../../judges/shared';
 import { codesOf, errorOf } from '../../support/errors';
 import { entriesOf, foldersBelow } from '../../support/folders';
 import { stderrOf } from '../../support/stderr';
@@ -56,8 +57,6 @@ function startedOf(pid: number): string {
 }
 
 const pidOfDead = (): number => spawnSync('true').pid;
-const onLinux = process.platform === 'linux' ? test : test.skip;
-
 describe('a lock held by a running process', () => {
   let other: ReturnType<typeof spawn>;
   beforeEach(() => (other = spawn('sleep', ['60'], { stdio: 'ignore' })));
@@ -67,7 +66,7 @@ describe('a lock held by a running process', () => {
   });
   const live = (): string => nameOf({ pid: other.pid!, started: startedOf(other.pid!) });
 
-  onLinux('refuses the synth after some time, and names it; nothing is written', () => {
+  itOnLinux('refuses the synth after some time, and names it; nothing is written', () => {
     mkdirSync(at('kvorum.out', live()), { recursive: true });
     const before = Date.now();
     const error = errorOf(() => program().synth());
@@ -80,19 +79,19 @@ describe('a lock held by a running process', () => {
     expect(entriesOf(at('kvorum.out'))).toHaveLength(1);
   });
 
-  onLinux('refuses it also when the clock of the program stands still', () => {
+  itOnLinux('refuses it also when the clock of the program stands still', () => {
     mkdirSync(at('kvorum.out', live()), { recursive: true });
     jest.spyOn(Date, 'now').mockReturnValue(0);
     expect(codesOf(() => program().synth())).toEqual(['KV1549']);
   });
 
-  onLinux('in one folder of the output is enough: another program may share only the manifests', () => {
+  itOnLinux('in one folder of the output is enough: another program may share only the manifests', () => {
     mkdirSync(at('dist', live()), { recursive: true });
     expect(errorOf(() => program().synth()).message).toContain(`another synth writes to ${at('dist')}`);
     expect(entriesOf(folder())).toEqual(['dist']);
   });
 
-  onLinux('is no hindrance when it ends in time', () => {
+  itOnLinux('is no hindrance when it ends in time', () => {
     OutputLock.patience = 2000;
     mkdirSync(at('kvorum.out', live()), { recursive: true });
     const wait = jest.spyOn(Atomics, 'wait').mockImplementation(() => {
@@ -109,7 +108,7 @@ describe('a lock held by a running process', () => {
     expect(entriesOf(at('kvorum.out'))).toEqual(['.written.json', 'report.json']);
   });
 
-  onLinux('is not touched by a synth that is refused for another reason', () => {
+  itOnLinux('is not touched by a synth that is refused for another reason', () => {
     const name = live();
     mkdirSync(at('kvorum.out', name), { recursive: true });
     writeFileSync(at('kvorum.out', name, '0.tmp'), 'theirs');
@@ -130,11 +129,11 @@ describe('a lock is taken over', () => {
 
   test('from a process that is gone', () => expectTakenOver(nameOf({ pid: pidOfDead(), started: '1' })));
 
-  onLinux('of a process whose number another one has by now', () =>
+  itOnLinux('of a process whose number another one has by now', () =>
     expectTakenOver(nameOf({ pid: process.ppid, started: '1' })),
   );
 
-  onLinux('of a process of our own number that was started earlier', () => expectTakenOver(nameOf({ started: '1' })));
+  itOnLinux('of a process of our own number that was started earlier', () => expectTakenOver(nameOf({ started: '1' })));
 
   test('from this thread, which writes synchronously', () => expectTakenOver(nameOf({})));
 });

@@ -259,22 +259,21 @@ test('a file written concurrently by another process is never mixed with ours', 
   expect(readFileSync(at('dist/prod.k8s.yaml'), 'utf8')).toContain('kind: ConfigMap');
 });
 
-const isRoot = process.geteuid?.() === 0;
-
-// Only root can become somebody else for a moment. The check of the folders asks for the real user, who may write.
-(isRoot ? test : test.skip)('a folder of another user gives a coded error, and nothing is written', () => {
+test('a folder that passes the access check but is not writable gives a coded error, and nothing is written', () => {
+  const isRoot = process.geteuid?.() === 0;
+  jest.spyOn(fs, 'accessSync').mockReturnValue();
   mkdirSync(at('dist'));
-  chmodSync(at('dist'), 0o755);
+  chmodSync(at('dist'), 0o555);
   chmodSync(folder(), 0o777);
   const app = program();
-  process.seteuid!(65534);
+  if (isRoot) process.seteuid!(65534);
   try {
     const error = errorOf(() => app.synth());
     expect(error.code).toBe('KV1545');
     expect(error.message).toContain('EACCES');
     expect(error.message).toContain('nothing was written');
   } finally {
-    process.seteuid!(0);
+    if (isRoot) process.seteuid!(0);
   }
   expect(entriesOf(folder())).toEqual(['dist']);
   expect(entriesOf(at('dist'))).toEqual([]);

@@ -7,10 +7,12 @@ import { ClusterApp, SecretValue } from 'kvorum';
 import { BlockDevice, DataDisk, LoginUser, MachineConfig, SudoRules } from 'kvorum/machine';
 import type { DataDiskProps, IMachinePart, LoginUserProps } from 'kvorum/machine';
 
-import { describeConformance, judge } from '../../judges/shared';
+import { describeConformance, judge, skipWithout } from '../../judges/shared';
 import { DEBIAN, SSH_KEY } from '../../machine/cloud-clusters';
 import { freshFolder, textsBelow } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
+
+skipWithout({ linux: true, root: true });
 
 const folder = freshFolder();
 const at = (path: string): string => join(folder(), path);

@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { defineFail, prelude } from '../../../lib/core/output/prelude';
+import { skipWithout } from '../../judges/shared';
 import { freshFolder, pathsBelow } from '../../support/folders';
+
+skipWithout({ linux: true });
 
 const folder = freshFolder();
 const ALL = prelude('ask_yes_no', 'ask_to_type', 'take_lock', 'with_progress', 'print_progress');

@@ -22,9 +22,12 @@ import { loginFileOf } from 'kvorum/operations';
 import { InstallerContainer } from '../../judges/deckhouse/installer-container';
 import type { Outcome } from '../../judges/run';
 import { run, until } from '../../judges/run';
+import { skipWithout } from '../../judges/shared';
 import { freshFolder, modeOf } from '../../support/folders';
 import { CLOUDS } from '../clouds';
 import { base64, PEM } from '../keys';
+
+skipWithout({ linux: true, judges: ['ssh'] });
 
 const IMAGE = 'registry.deckhouse.io/deckhouse/ce/install:v1.76.0';
 const TOOLS =

@@ -7,10 +7,13 @@ import { ClusterApp, SecretValue } from 'kvorum';
 import { EtcdConnection, EtcdVersion } from 'kvorum/etcd';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 
+import { skipWithout } from '../../judges/shared';
 import { link, write } from '../../lab/files';
 import { textOf } from '../../machine/machines';
 import { freshFolder } from '../../support/folders';
 import { hosts, kubeadm, lab } from '../clusters';
+
+skipWithout({ linux: true, judges: ['openssl'] });
 
 const SCRIPT = '/etc/kvorum/renew-certificates.sh';
 const PODS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];

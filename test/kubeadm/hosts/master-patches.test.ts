@@ -8,12 +8,15 @@ import type { MultiMasterClusterProps } from 'kvorum';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { Operation } from 'kvorum/operations';
 
+import { skipWithout } from '../../judges/shared';
 import { write } from '../../lab/files';
 import { textOf } from '../../machine/machines';
 import { planOf } from '../../runbooks/plan-of';
 import { kubeadmShape, mastersAlone } from '../../runbooks/shapes';
 import { freshFolder } from '../../support/folders';
 import { hosts, kubeadm, lab, masters, WORKERS } from '../clusters';
+
+skipWithout({ linux: true });
 
 const ETCD = 'etcd-existing+json.json';
 const DNS = 'corednsdeployment-spread.json';

@@ -10,9 +10,12 @@ import { ClusterSecrets } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { skipWithout } from '../../judges/shared';
 import { freshFolder, modeOf, newFolder, removeFolder } from '../../support/folders';
 import { hosts as ignitionHosts, kubeadm, lab } from '../clusters';
 import { debianCluster } from '../debian-cluster';
+
+skipWithout({ linux: true });
 
 const PROGRAMS = {
   bootstrap: { phase: 'bootstrap' },

@@ -5,8 +5,11 @@ import { dirname, join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
+import { skipWithout } from '../../judges/shared';
 import { freshFolder, newFolder, removeFolder } from '../../support/folders';
 import { debianCluster } from '../debian-cluster';
+
+skipWithout({ linux: true });
 
 const root = freshFolder();
 const output = newFolder();

@@ -8,8 +8,11 @@ import { ClusterApp } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { skipWithout } from '../../judges/shared';
 import { freshFolder, newFolder, removeFolder } from '../../support/folders';
 import { debianCluster } from '../debian-cluster';
+
+skipWithout({ linux: true });
 
 jest.setTimeout(600_000);
 

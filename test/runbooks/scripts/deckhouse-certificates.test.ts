@@ -4,10 +4,13 @@ import { readFileSync } from 'node:fs';
 
 import { Operation } from 'kvorum/operations';
 
+import { judge, skipWithout } from '../../judges/shared';
 import { ofLastYear } from '../../lab/expired-certificates';
 import { planOf } from '../plan-of';
 import { deckhouseShape, hosts } from '../shapes';
 import { StubHosts } from './stub-hosts';
+
+skipWithout({ judges: ['openssl'] });
 
 const AT = '10.0.0.1';
 const PKI = 'etc/kubernetes/pki';
@@ -16,7 +19,7 @@ const script = planOf(Operation.renewCertificates(), deckhouseShape(3)).script()
 let world: StubHosts;
 
 const openssl = (...args: readonly string[]): string =>
-  execFileSync('/usr/bin/openssl', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+  execFileSync(judge('openssl'), args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
 const disk = (path: string): string => world.path(`disks/${AT}/${path}`);
 const read = (path: string): string => readFileSync(disk(path), 'utf8');
 
@@ -47,7 +50,7 @@ function make(path: string, subject: string, extensions: readonly string[], ca?:
 /** Subject, names and uses of a certificate, in any order. */
 const facts = (pem: string): string => {
   const args = ['x509', '-noout', '-subject', '-ext', 'subjectAltName,extendedKeyUsage'];
-  const lines = execFileSync('/usr/bin/openssl', args, { input: pem, encoding: 'utf8' });
+  const lines = execFileSync(judge('openssl'), args, { input: pem, encoding: 'utf8' });
   return lines.trim().split('\n').sort().join('\n');
 };
 const isValid = (path: string, ca: string): boolean => {
@@ -61,7 +64,7 @@ const isValid = (path: string, ca: string): boolean => {
 
 beforeEach(() => {
   world = new StubHosts(hosts(3));
-  world.keep('programs/openssl', '#!/bin/bash\nexec /usr/bin/openssl "$@"\n', 0o755);
+  world.keep('programs/openssl', `#!/bin/bash\nexec '${judge('openssl')}' "$@"\n`, 0o755);
   for (const ca of ['ca', 'front-proxy-ca', 'etcd/ca']) make(`${PKI}/${ca}.crt`, `/CN=${ca.replace('/', '-')}`, []);
 });
 afterEach(() => world.end());

@@ -8,8 +8,12 @@ import { join } from 'node:path';
 import type { ShapeHost } from 'kvorum/operations';
 
 import type { Outcome } from '../../judges/run';
+import { skipWithout } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 import { assertNoUnknownCommands, stubShellEnv } from '../stub-shell';
+
+// This applies to every test file that imports these hosts.
+skipWithout({ linux: true });
 
 const STUBS = join(__dirname, 'stubs');
 

@@ -5,10 +5,13 @@ import { join } from 'node:path';
 
 import { Operation, runbooksOf } from 'kvorum/operations';
 
+import { skipWithout } from '../../judges/shared';
 import { freshFolder } from '../../support/folders';
 import { SHAPES } from '../every-plan';
 import { planOf } from '../plan-of';
 import { kubeadmShape } from '../shapes';
+
+skipWithout({ linux: true });
 
 const folder = freshFolder();
 

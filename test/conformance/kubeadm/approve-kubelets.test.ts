@@ -5,7 +5,10 @@ import { join } from 'node:path';
 
 import { withValues } from '../../../lib/core/output/bash-source';
 import source from '../../../lib/kubeadm/hardening/approve-kubelets.sh';
+import { skipWithout } from '../../judges/shared';
 import { freshFolder } from '../../support/folders';
+
+skipWithout({ linux: true, judges: ['openssl'] });
 
 const folder = freshFolder();
 const OWN = ['DNS.1 = w1', 'IP.1 = 10.0.0.20'];
