@@ -2,7 +2,7 @@
 // Runs the commands of the gate and the deep tier, and counts what has passed.
 const { spawn } = require('node:child_process');
 const { once } = require('node:events');
-const { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } = require('node:fs');
+const { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join, relative } = require('node:path');
 
@@ -17,12 +17,16 @@ const { join, relative } = require('node:path');
  * @property {string} [cwd]
  * @property {Record<string, string>} [env] More variables.
  * @property {boolean} [isBuffered] Print the output at the end, so that it does not mix with another command's.
+ * @property {boolean} [isNewcomer] Run jest through as-newcomer.sh.
  *
  * @typedef {{ status: string, title: string, failureMessages: string[] }} TestResult
  * @typedef {{ name: string, status: string, message: string, startTime: number, endTime: number, assertionResults: TestResult[] }} FileResult
  */
 
 const root = join(__dirname, '../..');
+
+/** Where as-newcomer.sh copies the checkout. */
+const NEWCOMER_CHECKOUT = '/var/cache/kvorum-newcomer/my clone';
 
 /** @type {(begin: number) => number} */
 const secondsSince = (begin) => Math.round((Date.now() - begin) / 1000);
@@ -78,14 +82,18 @@ async function runCommand(command, { cwd = root, env = {}, isBuffered = false } 
  * @type {(command: string, files?: readonly string[], options?: Options) => Promise<Tally>}
  */
 async function runJest(command, files = [], options = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'kvorum-ci-'));
+  const { cwd = root, isNewcomer = false } = options;
+  // The newcomer writes the report, and may have no access to root's TMPDIR.
+  const folder = mkdtempSync(join(isNewcomer ? '/tmp' : tmpdir(), 'kvorum-ci-'));
   try {
+    if (isNewcomer) chmodSync(folder, 0o733);
+    const line = isNewcomer ? `scripts/ci/as-newcomer.sh ${command}` : command;
     const report = join(folder, 'report.json');
     const selection = files.length === 0 ? [] : ['--runTestsByPath', ...files];
-    const { failed } = await runCommand(command, options, ['--json', `--outputFile=${report}`, ...selection]);
+    const { failed } = await runCommand(line, options, ['--json', `--outputFile=${report}`, ...selection]);
     /** @type {FileResult[]} */
     const results = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')).testResults : [];
-    const tally = sum(results.map((result) => countFile(result, options.cwd ?? root)));
+    const tally = sum(results.map((result) => countFile(result, isNewcomer ? NEWCOMER_CHECKOUT : cwd)));
     if (tally.failed.length > 0) return tally;
     // A run can fail although every test has passed, or leave out a file that is in no project.
     const missing = files.filter((file) => !tally.files.some(({ name }) => name === file));

@@ -11,7 +11,7 @@ const STATIC_CHECKS = [
   'npm run --silent lint',
   'npm run --silent format:check',
   'npm run --silent types',
-  "git ls-files .ci/run .ci/deep 'scripts/*.sh' 'lib/*.sh' 'test/lab/*.sh' 'test/clusters/*.sh' | xargs shellcheck",
+  "git ls-files .ci/run .ci/deep 'scripts/*.sh' 'lib/*.sh' 'test/lab/*.sh' 'test/deep/*.sh' 'bench/*.sh' | xargs shellcheck",
   'npm run --silent api:check',
   'npm run --silent docs:check',
   'npm run --silent package:check',
@@ -24,7 +24,7 @@ const STATIC_CHECKS = [
 const IN_NPM_TEST = ['tools', 'objects', 'typed-blocks'];
 const WITHOUT_GUARDS = ['walk', 'status/', 'macos', 'installer', 'release-channel', 'stub-hosts'];
 
-/** Slow tests that need only Node and bash. Guards against data loss and leaks always belong in the gate. */
+/** Slow tests that need only Node, bash, openssl and ssh-keygen. Guards against data loss and leaks always belong in the gate. */
 const SLOW_TESTS = [
   'package/(released-programs|released-locks|first-command|start-up)',
   // Data loss.
@@ -49,10 +49,12 @@ const SLOW_TESTS = [
   // The verdicts of status.sh, and the programs in the manual.
   'runbooks/scripts/status/status-(lost|output)',
   'docs/(snippets|docstrings|advice)',
+  // The gate's own rule for skipped tests.
+  'support/skips',
 ];
 
 const REAL_PROGRAMS = [
-  'conformance/(kubeadm/config-validate|machine/machine-hosts)',
+  'conformance/(kubeadm/config-validate|kubeadm/approve-kubelets|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/etcd-backup',
@@ -89,7 +91,7 @@ const STAGES = {
   ],
   fast: [
     installIfMissing,
-    () => runJest(`npm test -- --maxWorkers=${WORKERS}`),
+    () => runJest(`npm test -- --maxWorkers=${WORKERS}`, [], { isNewcomer: true }),
     () => runJest(`npx jest --maxWorkers=${WORKERS}`, findTests(SLOW_TESTS)),
   ],
   programs: [
