@@ -1,4 +1,4 @@
-# The checks that need only Node, npm, bash and git. The comparisons with real programs run in .ci/run.
+# The checks that need neither root nor shared data. The comparisons with real programs run in .ci/run.
 name: test
 
 on:
