@@ -9,12 +9,15 @@ import type { Deviation, Screen } from '../../judges/deckhouse/converge-operator
 import { CTRL_C, operateOnTerminal } from '../../judges/deckhouse/converge-operator';
 import { DhctlCommands } from '../../judges/deckhouse/dhctl-commands';
 import { addSshLogin, InstallerContainer } from '../../judges/deckhouse/installer-container';
+import { skipWithout } from '../../judges/shared';
 import { itAtLength } from '../../support/seed';
 import { hosts } from '../shapes';
 import { assertNoUnknownCommands } from '../stub-shell';
 import { onlySteps } from './only-steps';
 import { StubCloud } from './stub-cloud';
 import { StubHosts } from './stub-hosts';
+
+skipWithout({ judges: ['ssh'] });
 
 const CHECK = 'terraform check';
 const EDIT = 'config edit provider-cluster-configuration';

@@ -7,11 +7,14 @@ import type { Deviation, Screen } from '../../judges/deckhouse/converge-operator
 import { operateOnTerminal } from '../../judges/deckhouse/converge-operator';
 import { DhctlCommands } from '../../judges/deckhouse/dhctl-commands';
 import { addSshLogin, InstallerContainer } from '../../judges/deckhouse/installer-container';
+import { skipWithout } from '../../judges/shared';
 import { hosts } from '../shapes';
 import { assertNoUnknownCommands } from '../stub-shell';
 import { onlySteps } from './only-steps';
 import { StubCloud } from './stub-cloud';
 import { StubHosts } from './stub-hosts';
+
+skipWithout({ judges: ['ssh'] });
 
 /** The other steps need a real cluster. */
 const STEPS = /^(converge|replicas|image|join|leave)/;
