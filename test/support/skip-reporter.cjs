@@ -1,4 +1,6 @@
 // Ends a run with what its skipped tests need. test/judges/shared.ts puts that into the title of a skipped test.
+const { setImmediate } = require('node:timers');
+
 module.exports = class SkipReporter {
   /** @type {(contexts: unknown, run: import('@jest/test-result').AggregatedResult) => void} */
   onRunComplete(_, { testResults: files }) {
