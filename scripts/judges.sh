@@ -191,8 +191,7 @@ keep() {
 go_build() {
   local go_json=$PWD/unpacked/usr/share/gocode/src/github.com/coreos/go-json
   if ${use_debian_go_json:-false}; then
-    download_debian golang-github-coreos-go-json-dev
-    dpkg-deb --extract ./*.deb unpacked
+    unpack_debian bookworm golang-github-coreos-go-json-dev
     echo 'module github.com/coreos/go-json' > "$go_json/go.mod"
     go mod edit -replace "github.com/coreos/go-json=$go_json"
   fi
@@ -391,27 +390,45 @@ path_or_debian() {
   echo "on the machine: $(command -v "$1")"
 }
 
-# download_debian PACKAGE...: downloads Debian packages into the current folder.
-download_debian() {
-  need apt-get "it downloads the package $1"
-  need dpkg-deb "it unpacks the package $1"
-  if ! apt-get -q download "$@" >&2; then
-    [ "$(id -u)" = 0 ] || fail "apt knows no package $1, and only root can update its lists"
-    apt-get -q -o DPkg::Lock::Timeout=300 update >&2
-    apt-get -q download "$@" >&2
-  fi
+# debian_mirror: the machine's own mirror if it runs Debian, and otherwise Debian's default.
+debian_mirror() {
+  local mirror
+  # shellcheck disable=SC2016 # apt replaces the field
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
+  echo "${mirror:-http://deb.debian.org/debian}"
 }
 
-# debian_file NAME PACKAGE VERSION FILE [LIBRARY...]: one file of a Debian package, which is unpacked and not installed: a
+# unpack_debian SUITE[,SUITE] PACKAGE...: downloads the newest packages of these suites into the current folder, and unpacks them into
+# unpacked/. apt gets its own lists, once a run, so the machine's release does not matter and stays as it is.
+unpack_debian() {
+  local apt=$work/apt-$1 keyring=/usr/share/keyrings/debian-archive-keyring.gpg suite deb
+  local own=(-q -o "Dir::Etc::SourceList=$apt/sources.list" -o "Dir::Etc::SourceParts=$apt/parts"
+    -o "Dir::Etc::Preferences=$apt/preferences" -o "Dir::Etc::PreferencesParts=$apt/parts" -o "Dir::State::Lists=$apt/lists"
+    -o Dir::State::status=/dev/null -o "Dir::Cache=$apt/cache" -o Dir::Cache::pkgcache=pkgcache.bin
+    -o APT::Default-Release= -o Acquire::Languages=none)
+  need apt-get "it downloads the package $2"
+  need dpkg-deb "it unpacks the package $2"
+  if [ ! -e "$apt/updated" ]; then
+    [ -e "$keyring" ] || fail "$keyring is missing: install the package debian-archive-keyring"
+    mkdir -p "$apt"/{lists/partial,cache/archives/partial,parts}
+    for suite in ${1//,/ }; do echo "deb [signed-by=$keyring] $(debian_mirror) $suite main"; done > "$apt/sources.list"
+    printf 'Package: *\nPin: release *\nPin-Priority: 500\n' > "$apt/preferences"
+    apt-get "${own[@]}" -o APT::Update::Error-Mode=any update >&2
+    touch "$apt/updated"
+  fi
+  apt-get "${own[@]}" download "${@:2}" >&2
+  for deb in ./*.deb; do dpkg-deb --extract "$deb" unpacked; done
+}
+
+# debian_file NAME PACKAGE VERSION FILE [LIBRARY...]: one file of a Debian 12 package, which is unpacked and not installed: a
 # package of a server would start it. Its version must begin with VERSION. LIBRARY is a package whose libraries it needs.
 debian_file() {
   local name=$1 package=$2 version=$3 file=$4 found
   shift 4
   if [ ! -x "$cache/programs/$name-debian/$name" ]; then
-    download_debian "$package" "$@"
+    unpack_debian bookworm "$package" "$@"
     found=$(dpkg-deb --field "$package"_*.deb Version)
-    [[ $found == "$version".* ]] || fail "$package is $found here, and $version is needed"
-    for deb in ./*.deb; do dpkg-deb --extract "$deb" unpacked; done
+    [[ $found == "$version".* ]] || fail "$package is $found in Debian 12, and $version is needed"
     mkdir out
     if [ $# = 0 ]; then
       cp "unpacked/$file" "out/$name"
@@ -432,28 +449,14 @@ debian_file() {
 }
 
 # newest_debian_file NAME PACKAGE VERSION FILE LIBRARY...: one file of the newest package that Debian has in any suite, VERSION or
-# later. It runs with the libraries of its own suite, the C library and its loader among them. apt gets lists of its own, so that the
-# machine goes on installing from its release.
+# later. It runs with the libraries of its own suite, the C library and its loader among them.
 newest_debian_file() {
-  local name=$1 package=$2 version=$3 file=$4 found mirror
+  local name=$1 package=$2 version=$3 file=$4 found
   shift 4
   if [ ! -x "$cache/programs/$name-debian/$name" ]; then
-    need apt-get "it downloads the package $package"
-    need dpkg-deb "it unpacks the package $package"
-    mirror=$(apt-get -q download --print-uris base-files | sed -n "s|^'\(.*\)/pool/.*|\1|p")
-    [ -n "$mirror" ] || fail "apt does not say where it has Debian's packages from"
-    mkdir -p apt/lists/partial apt/cache/archives/partial apt/parts
-    printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s %s main\n' \
-      "$mirror" sid "$mirror" experimental > apt/sources.list
-    printf 'Package: *\nPin: release *\nPin-Priority: 500\n' > apt/preferences
-    local own=(-q -o "Dir::Etc::SourceList=$PWD/apt/sources.list" -o "Dir::Etc::SourceParts=$PWD/apt/parts"
-      -o "Dir::Etc::Preferences=$PWD/apt/preferences" -o "Dir::State::Lists=$PWD/apt/lists" -o "Dir::Cache=$PWD/apt/cache"
-      -o Acquire::Languages=none)
-    apt-get "${own[@]}" update >&2
-    apt-get "${own[@]}" download "$package" "$@" >&2
+    unpack_debian sid,experimental "$package" "$@"
     found=$(dpkg-deb --field "$package"_*.deb Version)
     dpkg --compare-versions "$found" ge "$version" || fail "$package is $found in Debian, and $version is needed"
-    for deb in ./*.deb; do dpkg-deb --extract "$deb" unpacked; done
     mkdir -p out/libraries
     cp "unpacked/$file" "out/libraries/$name"
     cp -P unpacked/usr/lib/*-linux-gnu/*.so* out/libraries/
