@@ -17,7 +17,7 @@ import { PlatformRepo } from '../package/platform-repo';
 import { program as formerYandexProgram } from '../released/5fb34d4/programs/examples/deckhouse-yandex/main';
 import { newFolder, removeFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { crdsOf, JUDGED_RELEASES, judgeDhctl, judgeSettings } from './deckhouse/settings';
+import { crdNeeds, crdsOf, JUDGED_RELEASES, judgeDhctl, judgeSettings } from './deckhouse/settings';
 
 const EXAMPLES: readonly (readonly [string, (app: ClusterApp, release: DeckhouseRelease) => unknown])[] = [
   [
@@ -68,7 +68,8 @@ afterAll(() => {
 });
 
 describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
-  const needs = { shared: ['upstream/deckhouse'], judges: ['etcd', 'kube-apiserver', 'kubectl'] } as const;
+  const policies = schemas === 'v1.66' ? [] : [`upstream/deckhouse/policies/${schemas}`];
+  const needs = { shared: [...crdNeeds(schemas), ...policies], judges: ['etcd', 'kube-apiserver', 'kubectl'] } as const;
 
   describeConformance('the examples', needs, () => {
     let server: ApiServer;

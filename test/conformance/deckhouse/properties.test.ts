@@ -14,7 +14,7 @@ import { text, TEXTS } from '../random-texts';
 import { DAMAGES, damaged, fitting, pathsOf } from '../random-values';
 import type { KindClass } from './object-kinds';
 import { classOf, isInRelease, OBJECT_KINDS } from './object-kinds';
-import { crdsOf, JUDGED_RELEASES } from './settings';
+import { crdNeeds, crdsOf, JUDGED_RELEASES } from './settings';
 
 // What the library accepts, the API server accepts: shown on random objects that fit the tables, and on the same objects
 // with one value damaged. fast-check prints the seed and the smallest case of a failure.
@@ -25,7 +25,7 @@ const KINDS = OBJECT_KINDS.filter(({ kind }) => !['ModuleConfig', 'SSHCredential
 );
 
 const SECRET = 'hunter2-the-secret';
-const needs = { shared: ['upstream/deckhouse'], judges: ['etcd', 'kube-apiserver', 'kubectl'] } as const;
+const judges = ['etcd', 'kube-apiserver', 'kubectl'] as const;
 const RUNS = cases(150);
 
 /** The manifest that the library makes of an object, or the errors with which it refuses it. Nothing else may come out. */
@@ -52,7 +52,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
   const release = DeckhouseRelease.of(version);
   const kinds = KINDS.filter(([kind]) => isInRelease(kind, schemas));
 
-  describeConformance('random objects', needs, () => {
+  describeConformance('random objects', { shared: crdNeeds(schemas), judges }, () => {
     let server: ApiServer;
     beforeAll(async () => {
       server = await ApiServer.start({ crds: crdsOf(schemas) });

@@ -28,6 +28,12 @@ export const JUDGED_RELEASES: readonly (readonly [release: string, schemas: Sche
 /** What a suite lists in its needs when it judges settings or CRDs. */
 export const schemaNeeds: readonly string[] = schemaReleases.map((release) => `upstream/deckhouse/${release}`);
 
+/** What a suite needs for every kind of a release. scripts/download-shared.mjs cannot provide this CRD of 1.66. */
+export const crdNeeds = (release: SchemaRelease): readonly string[] => [
+  ...schemaNeeds,
+  `upstream/deckhouse/${release}/crds/cluster_authorization_rule.yaml`,
+];
+
 export type Module = TypedModule;
 
 /** The kinds of the files that dhctl reads, and the files of their schemas. */

@@ -13,7 +13,7 @@ import { RAW_SETTINGS } from '../../../lib/deckhouse/settings/raw';
 import { describeConformance, shared } from '../../judges/shared';
 import { isInRelease, isPlatformKind } from './object-kinds';
 import type { SchemaRelease } from './settings';
-import { merged, schemaNeeds, schemaReleases } from './settings';
+import { merged, crdNeeds, schemaReleases } from './settings';
 
 interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;
@@ -47,7 +47,7 @@ const ON_PURPOSE: readonly RegExp[] = [
   /^node-manager allowedBundles\[\]=/,
 ];
 
-describeConformance("the library's Deckhouse schemas", { shared: schemaNeeds }, () => {
+describeConformance("the library's Deckhouse schemas", { shared: crdNeeds('v1.66') }, () => {
   const cases = schemaReleases
     .flatMap((folder) => KINDS.map((table): [string, SchemaRelease, KindTable] => [table.kind, folder, table]))
     .filter(([kind, folder]) => isInRelease(kind, folder));
