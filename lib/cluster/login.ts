@@ -10,6 +10,13 @@ import type { IDistribution } from '../roles/roles';
 import type { ClusterLogin } from '../topology/login';
 import { LOGIN_FILE, renderLogin } from '../topology/login';
 
+const loginFiles = new WeakSet<OutputFile>();
+
+/** Whether a file has the operator's login. A program without `login` may write its own file to that path. */
+export function isLoginFile(file: OutputFile): boolean {
+  return loginFiles.has(file);
+}
+
 /** Writes the operator's login. The runbooks get their own copy, so that their folder works on any machine. */
 export function writeLogin(context: ClusterContext, { hosts }: HostPlan, login: ClusterLogin): void {
   const { chart, folder, deployed } = context;
@@ -32,7 +39,7 @@ export function writeLogin(context: ClusterContext, { hosts }: HostPlan, login: 
     known.flatMap(({ name, address }) => (name === host ? (address ?? []) : [])),
   );
   const scope = new Construct(chart, 'ssh-login');
-  new OutputFile(scope, 'cluster', { path: `${folder}/${LOGIN_FILE}`, content });
+  loginFiles.add(new OutputFile(scope, 'cluster', { path: `${folder}/${LOGIN_FILE}`, content }));
   if (context._hasRunbooks !== false)
     new OutputFile(scope, 'runbooks', { path: `${folder}/runbooks/${LOGIN_FILE}`, content });
 }

@@ -15,7 +15,7 @@ import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
 import { membersOf } from '../topology/cluster-mark';
-import { LOGIN_FILE } from '../topology/login';
+import { isLoginFile } from './login';
 import { writtenObjects } from './written-objects';
 
 /** The digests and the contents of one kind of output. */
@@ -113,7 +113,6 @@ export function digestsOfFiles(
     'runbooks/',
     'create/',
     'BOOT.md',
-    LOGIN_FILE,
     'shape.json',
     'plan.json',
     'keys.json',
@@ -128,6 +127,7 @@ export function digestsOfFiles(
   const files = chart.node.findAll().filter((construct) => OutputFile.isOutputFile(construct));
   return Object.fromEntries(
     files
+      .filter((file) => !isLoginFile(file))
       .filter(({ path, place }) => place === 'output' && !left.some((start) => path.startsWith(`${folder}/${start}`)))
       // Domains are recorded as fields, with their own effects. Only the scripts add information: hypervisors and
       // images.

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterLogin, ExistingHostsProps } from 'kvorum';
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, MultiMasterCluster, OutputFile, SecretValue } from 'kvorum';
 
 import { describeUnreachable, MasterLocks } from '../../lib/tools/apply/access/master-locks';
 import { RunLog } from '../../lib/tools/apply/run-log';
@@ -52,6 +52,12 @@ it('a login changes neither the record of the cluster nor a script', () => {
   const file = expect.stringContaining('* - ops ');
   const before = synth();
   expect(synth({ user: 'ops' })).toEqual({ ...before, 'login.txt': file, 'runbooks/login.txt': file });
+});
+
+it("the record has a program's own login.txt", () => {
+  const app = deckhouse();
+  new OutputFile(app.node.findChild('prod'), 'notes', { path: 'prod/login.txt', content: 'Ask the admins.' });
+  expect(app.render().find(({ path }) => path === 'prod/shape.json')?.text).toContain('file/prod/login.txt');
 });
 
 it.each<readonly [ClusterLogin, string]>([
