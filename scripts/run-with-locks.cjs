@@ -1,16 +1,18 @@
 // Runs each program that has a cluster in a git repository of its own, with a lock for each of its apps:
 //   node scripts/run-with-locks.cjs adopt PROGRAMS LOCKS COMMAND.js
 //     writes the locks to LOCKS, with the command of the release that contains PROGRAMS
-//   node scripts/run-with-locks.cjs update PROGRAMS LOCKS RESULTS.json
-//     commits the locks from LOCKS, and then records the synth, `plan` and `accept` of this checkout
+//   node scripts/run-with-locks.cjs update FOLDER...
+//     commits the locks from FOLDER/locks, and records this checkout's synth, `plan` and `accept` of FOLDER/programs in
+//     FOLDER/updates.json. One process for all releases compiles the library only once
 const { execFileSync } = require('node:child_process');
 const { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } = require('node:fs');
 const { basename, join, resolve } = require('node:path');
 
 const { enterNewFolder, listPrograms, listSources, runProgram } = require('./load-program.cjs');
 
-const [mode, ...paths] = process.argv.slice(2);
-const [programs, locks, target] = paths.map((path) => resolve(path));
+const [mode, ...given] = process.argv.slice(2);
+const paths = given.map((path) => resolve(path));
+let [programs, locks, target] = paths;
 const locksOf = (program) => join(locks, program.replace(/(?:\/main)?\.ts$/, ''));
 
 /** Makes the working folder a repository with the sources of a program and its locks, in one commit. */
@@ -24,7 +26,7 @@ function checkOut(program) {
   const git = (...args) => execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args]);
   git('init', '--quiet', '--template=');
   git('add', '--force', '--', ...files.map((file) => basename(file)));
-  git('commit', '--quiet', '--message', 'Add the cluster');
+  git('-c', 'maintenance.auto=false', 'commit', '--quiet', '--message', 'Add the cluster');
 }
 
 /** Runs a program. Returns its outcome, and the lock and output folder of each app that wrote a cluster. */
@@ -75,6 +77,9 @@ if (mode === 'adopt') {
     listSources(programs, program).some((file) => readFileSync(file, 'utf8').includes('MultiMasterCluster'));
   listPrograms(programs).filter(mayHaveCluster).forEach(adopt);
 } else {
-  const withLocks = listPrograms(programs).filter((program) => existsSync(locksOf(program)));
-  writeFileSync(target, JSON.stringify(Object.fromEntries(withLocks.map((program) => [program, update(program)]))));
+  for (const folder of paths) {
+    [programs, locks, target] = ['programs', 'locks', 'updates.json'].map((name) => join(folder, name));
+    const withLocks = listPrograms(programs).filter((program) => existsSync(locksOf(program)));
+    writeFileSync(target, JSON.stringify(Object.fromEntries(withLocks.map((program) => [program, update(program)]))));
+  }
 }

@@ -2,6 +2,7 @@
  * An update of the library changes nothing about a running cluster. Each released program that has a cluster is run with the lock
  * that its own release wrote (`test/released/COMMIT/locks`), in a git repository, and then planned and accepted.
  */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { Change, ClusterRecord } from 'kvorum/operations';
@@ -9,6 +10,7 @@ import { Lock } from 'kvorum/operations';
 
 import { LIBRARY_VERSION } from '../../lib/core/version';
 import type { Ended } from '../cli/kvorum';
+import { must } from '../judges/run';
 import { differencesOf } from '../released/differences';
 import {
   folderOf,
@@ -59,6 +61,20 @@ function uncomparedValues({ route, fields }: ClusterRecord): object {
   return { ...(route && { route }), fields: Object.fromEntries(obstacles) };
 }
 
+const folder = newProgramFolder();
+beforeAll(async () => {
+  const releases = releasesWith('locks');
+  for (const release of releases) {
+    for (const name of ['programs', 'locks']) unpack(filesOf(release, name), join(folder, release, name));
+  }
+  const script = join(__dirname, '../../scripts/run-with-locks.cjs');
+  await must(process.execPath, [script, 'update', ...releases], {
+    cwd: folder,
+    env: process.env as Record<string, string>,
+  });
+});
+afterAll(() => removeFolder(folder));
+
 it('every release since the first has locks', () => {
   expect(releasesWith('locks')).toEqual(releasesWith('programs').filter((release) => release !== '1cc8e5d'));
 });
@@ -70,19 +86,9 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
     [...writtenByRelease(release, program).keys()].some((path) => path.endsWith('/shape.json')),
   );
   const withLock = programs.filter((program) => Object.keys(locksOf(program)).length > 0);
-  const folder = newProgramFolder();
   let updates: Readonly<Record<string, Update>>;
 
-  beforeAll(async () => {
-    for (const name of ['programs', 'locks']) unpack(filesOf(release, name), join(folder, name));
-    updates = await resultsOf<Update>(
-      'scripts/run-with-locks.cjs',
-      'update',
-      join(folder, 'programs'),
-      join(folder, 'locks'),
-    );
-  });
-  afterAll(() => removeFolder(folder));
+  beforeAll(() => void (updates = JSON.parse(readFileSync(join(folder, release, 'updates.json'), 'utf8'))));
 
   it('exist for every program that has a cluster', () => {
     expect(withCluster.length).toBeGreaterThan(20);

@@ -1,5 +1,6 @@
 /** The flags and exit codes of the scripts that an operator runs. They are found by running the scripts. */
 import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
 
 import { link, write } from '../lab/files';
@@ -72,21 +73,26 @@ function exitCodesOf(text: string): readonly string[] {
   return /Exit codes?:.*/.exec(text)?.[0].match(/(?<=[:,;] )\d+/g) ?? [];
 }
 
+const toolPaths = spawnSync('bash', ['-c', `type -P ${TOOLS}`], { encoding: 'utf8' }).stdout.match(/.+/g)!;
+/** How scripts have ended. Several releases lead to the same script, with mostly the same flags. */
+const endings = new Map<string, { status: number | null; stderr: string }>();
+
 /** Runs a script once with each line of arguments, in a folder of its own. */
 function run(path: string, text: string, lines: readonly string[]): Readonly<Record<string, string>> {
   const folder = newFolder();
   const env = { HOME: folder, TMPDIR: folder, PATH: join(folder, 'bin') };
+  const digest = createHash('sha256').update(text).digest('hex');
   const start = (line: string) => {
     const args = line.split(' ').filter(Boolean);
-    const { status, stderr } = spawnSync('bash', [path, ...args], { cwd: folder, env, input: '', encoding: 'utf8' });
+    const key = `${path} ${digest} ${line}`;
+    if (!endings.has(key))
+      endings.set(key, spawnSync('bash', [path, ...args], { cwd: folder, env, input: '', encoding: 'utf8' }));
+    const { status, stderr } = endings.get(key)!;
     const flag = stderr.includes(line) ? line : args[0]!;
     return { status, complaints: (line === '' ? stderr : stderr.replaceAll(flag, 'FLAG')).split('\n') };
   };
   try {
-    const tools = spawnSync('bash', ['-c', `type -P ${TOOLS}`], { encoding: 'utf8' })
-      .stdout.trim()
-      .split('\n');
-    for (const tool of tools) link(join(env.PATH, basename(tool)), tool);
+    for (const tool of toolPaths) link(join(env.PATH, basename(tool)), tool);
     write(join(folder, path), text, 0o755);
     const usual = start('').complaints;
     const rejection = start(UNKNOWN).complaints.find((complaint) => !usual.includes(complaint));
