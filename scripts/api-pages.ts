@@ -24,6 +24,13 @@ function describeExport({ name, symbol, declaration }: Export): readonly string[
     const table = ts.isInterfaceDeclaration(declaration) ? propsTable(symbol) : '';
     const bases = declaration.heritageClauses?.map((clause) => `\`${clause.getText().replace(/\s+/g, ' ')}\``) ?? [];
     const members = [...declaration.members].filter((member) => !ts.isPropertySignature(member) && isPublic(member));
+    // An interface with a class's name adds members to it.
+    members.push(
+      ...symbol
+        .declarations!.slice(1)
+        .filter(ts.isInterfaceDeclaration)
+        .flatMap((merged) => [...merged.members]),
+    );
     return [...head, bases.join(', '), table, ...members.flatMap((member) => describeMember(name, member))];
   }
   if (ts.isTypeAliasDeclaration(declaration)) return [...head, code(`type ${name} = ${declaration.type.getText()}`)];

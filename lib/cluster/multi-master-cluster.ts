@@ -1,3 +1,4 @@
+/* eslint-disable @typescript-eslint/no-unsafe-declaration-merging -- `steps` is defined below the class */
 import { Chart } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 
@@ -140,11 +141,6 @@ export class MultiMasterCluster extends Chart {
     }
   }
 
-  /** What to do with the output, in order. The report contains these steps. */
-  public get steps(): readonly ClusterStep[] {
-    return stepsOf(this);
-  }
-
   /**
    * The Deckhouse objects of the cluster: module settings, node groups, static nodes.
    *
@@ -226,6 +222,25 @@ export class MultiMasterCluster extends Chart {
     });
   }
 }
+
+// A subclass may redeclare `steps` as a property, or override it with a getter. TypeScript allows both only for a
+// member of an interface.
+/** A subclass may override `steps`. That does not change the report. */
+export interface MultiMasterCluster {
+  /** What to do with the output, in order. The report contains these steps. */
+  readonly steps: readonly ClusterStep[];
+}
+
+// It is an accessor, because the steps depend on the objects that the program adds later.
+Object.defineProperty(MultiMasterCluster.prototype, 'steps', {
+  configurable: true,
+  get(this: MultiMasterCluster): readonly ClusterStep[] {
+    return stepsOf(this);
+  },
+  set(this: MultiMasterCluster, value: readonly ClusterStep[]): void {
+    Object.defineProperty(this, 'steps', { value, configurable: true, enumerable: true, writable: true });
+  },
+});
 
 /** Wraps an exception from outside the library, and keeps it as the cause, with its stack. */
 function wrapStrategyError(path: string, cause: unknown): KvorumError {
