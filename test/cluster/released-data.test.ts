@@ -1,14 +1,22 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
 import { dirname, join } from 'node:path';
 
 import * as kvorumExports from 'kvorum';
 import { ClusterApp } from 'kvorum';
 import * as deckhouseExports from 'kvorum/deckhouse';
+import * as machineExports from 'kvorum/machine';
 
+import { Lock } from '../../lib/changes/lock/lock';
+import { readCreationRecord } from '../../lib/tools/apply/creation/creation-record';
+import { AppliedSecret } from '../../lib/tools/apply/record/applied-record';
+import { LocalFiles } from '../../lib/tools/kubeconfig/local-files';
 import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
+import { itOnLinux } from '../judges/shared';
+import { releasesWith } from '../released/releases';
 import { filesOf, listReleases, unpack } from '../released/store';
-import { program } from '../released/stored-program.cjs';
+import { APPLIED, IDENTITY, program, runOnHost } from '../released/stored-program.cjs';
 import { silentStderr } from '../support/stderr';
 
 // What users of a release have stored: scripts/record-stored.cjs ran that release.
@@ -85,5 +93,40 @@ describe.each(withLock)('the lock of %s', (release) => {
     expect(command('accept')).toMatchObject({ code: 0, err: '' });
     synth(1);
     expect(command('plan').code).toBe(0);
+  });
+});
+
+describe.each(releasesWith('stored/host'))('after an apply of %s', (release) => {
+  const read = (file: string) => readFileSync(at(file), 'utf8');
+  const record = Lock.parse(lockOf(release)).cluster('prod')!;
+  const { identity, revision, ...began } = record;
+  beforeEach(() => unpack(filesOf(release, 'stored'), folder()));
+  afterEach(() => jest.restoreAllMocks());
+
+  it('the next lock keeps the identity, and continues the revisions', () => {
+    checkOut(release);
+    synth(1);
+    command('accept');
+    expect(Lock.parse(read('kvorum.lock.json')).cluster('prod')).toMatchObject({
+      identity: IDENTITY,
+      revision: { number: 3, ids: [expect.any(String), ...revision!.ids] },
+    });
+  });
+
+  it("the cluster's record and that of a creation are read", () => {
+    const kubectl = { get: () => ({ objects: [JSON.parse(read('kvorum-applied.json'))] }) };
+    expect(AppliedSecret.read(kubectl as never)?.applied).toEqual({ ...APPLIED, revision, record });
+    expect(readCreationRecord(folder())).toEqual(began);
+  });
+
+  it('the files in the home folder are found by their owner', () => {
+    jest.spyOn(os, 'homedir').mockReturnValue(at('home'));
+    expect(LocalFiles.of('prod', { ...began, identity }).kubeconfig).toMatch(/\/prod\.\w{8}\.conf$/);
+  });
+
+  itOnLinux('a host reverts the files and the sudo that were delivered', () => {
+    runOnHost({ ...kvorumExports, ...machineExports }, at('host'), 'retire');
+    expect([existsSync(at('host/created')), read('host/replaced')]).toEqual([false, 'original']);
+    expect(read('host/gpasswd.log')).toBe('--delete admin sudo\n');
   });
 });

@@ -1,0 +1,1 @@
+own text 02fe4ee271b3

@@ -1,0 +1,1 @@
+own text ca58893eb678

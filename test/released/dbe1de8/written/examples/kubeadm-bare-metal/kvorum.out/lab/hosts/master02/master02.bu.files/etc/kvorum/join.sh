@@ -1,0 +1,1 @@
+own text 76334dacf24b

@@ -1,0 +1,1 @@
+own text 8b4fe78028e0

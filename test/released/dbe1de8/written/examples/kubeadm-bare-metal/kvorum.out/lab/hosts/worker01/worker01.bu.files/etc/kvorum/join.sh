@@ -1,0 +1,1 @@
+own text c5b5b82d9dd1

@@ -1,0 +1,1 @@
+own text 1ba1392a998a

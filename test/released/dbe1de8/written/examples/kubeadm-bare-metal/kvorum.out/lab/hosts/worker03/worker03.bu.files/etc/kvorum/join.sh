@@ -1,0 +1,1 @@
+own text bb160e9d0ea0

@@ -1,0 +1,1 @@
+own text 9ebad9ab820b

@@ -1,0 +1,1 @@
+own text ead3325fee2f

@@ -1,0 +1,1 @@
+own text e36b73c85c81

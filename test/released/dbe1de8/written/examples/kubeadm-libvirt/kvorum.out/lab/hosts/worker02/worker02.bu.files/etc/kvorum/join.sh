@@ -1,0 +1,1 @@
+own text 1e444eb16af9

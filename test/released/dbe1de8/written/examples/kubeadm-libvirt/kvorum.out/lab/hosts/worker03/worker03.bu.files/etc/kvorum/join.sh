@@ -1,0 +1,1 @@
+own text 59d29cecc267

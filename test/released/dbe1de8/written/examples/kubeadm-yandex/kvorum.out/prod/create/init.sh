@@ -1,0 +1,1 @@
+own text 74cdf597bd41

@@ -1,0 +1,1 @@
+own text d53e2bca92a6

@@ -1,0 +1,1 @@
+own text b285a2d0950d

@@ -1,0 +1,1 @@
+own text 39dc8bbd7a90

@@ -1,0 +1,1 @@
+own text f1f2f10a2c63

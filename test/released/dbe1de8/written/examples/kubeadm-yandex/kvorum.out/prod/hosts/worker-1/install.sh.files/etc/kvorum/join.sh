@@ -1,0 +1,1 @@
+own text 132fdfa53945

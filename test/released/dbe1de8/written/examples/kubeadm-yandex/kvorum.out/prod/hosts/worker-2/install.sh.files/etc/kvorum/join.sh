@@ -1,0 +1,1 @@
+own text cf5ec5c4ab89

@@ -1,0 +1,1 @@
+own text 149fd15c2690

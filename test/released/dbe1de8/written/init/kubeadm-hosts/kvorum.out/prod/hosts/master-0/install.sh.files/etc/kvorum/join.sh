@@ -1,0 +1,1 @@
+own text 426b3c5bbf69

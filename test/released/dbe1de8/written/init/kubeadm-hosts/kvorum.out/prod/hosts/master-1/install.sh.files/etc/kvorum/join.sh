@@ -1,0 +1,1 @@
+own text b248dbb962fb

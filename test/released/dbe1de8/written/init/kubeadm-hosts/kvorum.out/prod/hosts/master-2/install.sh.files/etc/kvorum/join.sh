@@ -1,0 +1,1 @@
+own text 2b467555aa8c

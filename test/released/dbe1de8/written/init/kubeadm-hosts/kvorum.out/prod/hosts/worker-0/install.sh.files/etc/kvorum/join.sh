@@ -1,0 +1,1 @@
+own text b3ab6218c9dd

@@ -1,0 +1,1 @@
+own text 6f04293a1fba

@@ -1,0 +1,1 @@
+own text 5ca9a26787fb

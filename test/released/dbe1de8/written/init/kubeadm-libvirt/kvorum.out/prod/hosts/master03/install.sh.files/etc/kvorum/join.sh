@@ -1,0 +1,1 @@
+own text d344b7c7725d

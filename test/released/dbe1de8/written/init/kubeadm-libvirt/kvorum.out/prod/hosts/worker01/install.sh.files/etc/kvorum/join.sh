@@ -1,0 +1,1 @@
+own text 87db512d0454

@@ -1,0 +1,1 @@
+own text bcd9e22915e3

@@ -1,0 +1,1 @@
+own text a269573d8bd5

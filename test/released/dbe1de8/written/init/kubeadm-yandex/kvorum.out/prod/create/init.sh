@@ -1,0 +1,1 @@
+own text 3050bf9e91c7

@@ -1,0 +1,1 @@
+own text 4e777f4c38ba

@@ -1,0 +1,1 @@
+own text 131a3ca39677

@@ -1,0 +1,1 @@
+own text e1aa6f72c4d1

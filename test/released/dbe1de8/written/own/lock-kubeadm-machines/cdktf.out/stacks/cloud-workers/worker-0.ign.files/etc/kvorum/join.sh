@@ -1,0 +1,1 @@
+own text 5d4e6fe22764

@@ -1,0 +1,1 @@
+own text 02279c3c985d

@@ -1,0 +1,1 @@
+own text d9bb8100877d

@@ -1,0 +1,1 @@
+own text ec67ddd598e8

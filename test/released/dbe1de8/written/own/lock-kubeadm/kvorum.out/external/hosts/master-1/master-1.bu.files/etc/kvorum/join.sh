@@ -1,0 +1,1 @@
+own text 4bc25f89e9a8

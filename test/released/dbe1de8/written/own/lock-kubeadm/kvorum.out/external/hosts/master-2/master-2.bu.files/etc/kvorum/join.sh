@@ -1,0 +1,1 @@
+own text f6ee5f1f6b2a

@@ -1,0 +1,1 @@
+own text b60d6c0ef449

@@ -1,0 +1,1 @@
+own text fcba16c8cb05

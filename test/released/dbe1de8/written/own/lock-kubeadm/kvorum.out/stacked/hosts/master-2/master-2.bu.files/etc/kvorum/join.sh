@@ -1,0 +1,1 @@
+own text c69232058d9b

@@ -1,0 +1,1 @@
+own text 0e541e70f69a

@@ -1,0 +1,1 @@
+own text 0d62d29762db
