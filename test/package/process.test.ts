@@ -49,19 +49,19 @@ test('codes are explained without any other package', () => {
 });
 
 test('a reader that closes the pipe early does not fail the command', () => {
-  expect(shell(`node ${main} explain | head -1`)).toEqual({
+  expect(shell(`node '${main}' explain | head -1`)).toEqual({
     status: 0,
     stdout: expect.stringMatching(/^KV1001 .*\n$/),
     stderr: '',
   });
-  expect(shell(`node ${main} explain | true`)).toEqual({ status: 0, stdout: '', stderr: '' });
+  expect(shell(`node '${main}' explain | true`)).toEqual({ status: 0, stdout: '', stderr: '' });
 });
 
 itOnLinux('an output that takes no text is one, in a word and not in a stack', () => {
-  const { status, stderr } = shell(`node ${main} explain > /dev/full`);
+  const { status, stderr } = shell(`node '${main}' explain > /dev/full`);
   expect(status).toBe(1);
   expect(stderr).toMatch(/^kvorum: the output cannot be written: ENOSPC.*\n$/);
-  expect(shell(`node ${main} frobnicate 2> /dev/full`).status).toBe(1);
+  expect(shell(`node '${main}' frobnicate 2> /dev/full`).status).toBe(1);
 });
 
 itOnLinux('a warning that cannot be printed does not stop the synth', () => {
