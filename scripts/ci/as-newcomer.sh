@@ -8,21 +8,21 @@ if [ $# = 0 ] || [ "$EUID" != 0 ]; then
   echo 'usage, as root: scripts/ci/as-newcomer.sh COMMAND...' >&2
   exit 64
 fi
+# The copy is a private tmpfs, which disappears with the run: deleting so many files from a disk is slow.
+[ "$1" = --unshared ] || exec unshare --mount "$0" --unshared "$@"
+shift
 cd "$(dirname "$0")/../.."
 source scripts/ci/environment.sh
 [ -n "${KVORUM_NODE:-}" ] || scripts/judges.sh node-24
 umask 022
 
-# Jest's transform cache depends on the path, so all runs use the same one, in turn. commands.cjs has it too.
+# Jest's transform cache depends on the path, so all runs use the same one. commands.cjs has it too.
 work=/var/cache/kvorum-newcomer
 copy="$work/my clone"
-exec 9> "$work.lock"
-flock --nonblock 9 || { echo "Waiting for another run in $work to end." && flock 9; }
-rm -rf "$work"
-trap 'rm -rf "$work"' EXIT
+mkdir -p "$work"
+mount -t tmpfs -o mode=755 newcomer "$work"
 mkdir -p "$work/bin" "$work/home"
 
-# With hard links, chown would also change the original's files.
 git clone --quiet --no-hardlinks --no-checkout . "$copy"
 git -C "$copy" read-tree HEAD
 # The gate also tests what is not committed yet.
@@ -41,5 +41,5 @@ for name in npm npx; do ln -s "../npm/bin/$name-cli.js" "$work/bin/$name"; done
 
 chown -hR 65534:65534 "$work"
 cd "$copy"
-setpriv --reuid 65534 --regid 65534 --clear-groups \
-  env -i HOME="$work/home" PATH="$work/bin" CI=true ${KVORUM_SEED:+"KVORUM_SEED=$KVORUM_SEED"} "$@" 9>&-
+exec setpriv --reuid 65534 --regid 65534 --clear-groups \
+  env -i HOME="$work/home" PATH="$work/bin" CI=true ${KVORUM_SEED:+"KVORUM_SEED=$KVORUM_SEED"} "$@"
