@@ -115,19 +115,38 @@ function wordsOf(code: string): readonly string[] {
   return code.replace(/^ *#.*|\\[nt]/gm, ' ').match(/\w+/g) ?? [];
 }
 
+interface LibraryFunction extends Definition {
+  /** The distinct words of its code. */
+  readonly words: readonly string[];
+}
+
+/** Most scripts have the same library parts. Some parts contain a cluster's values, so the cache needs a limit. */
+const parsedParts = new Map<string, readonly LibraryFunction[]>();
+const MAX_PARSED_PARTS = 200;
+
+function parseLibraryPart(code: string): readonly LibraryFunction[] {
+  let functions = parsedParts.get(code);
+  if (functions === undefined) {
+    if (parsedParts.size >= MAX_PARSED_PARTS) parsedParts.clear();
+    functions = findDefinitions(code).map((one) => ({ ...one, words: [...new Set(wordsOf(one.text))] }));
+    parsedParts.set(code, functions);
+  }
+  return functions;
+}
+
 /**
  * Removes the functions of a library that a script does not need. Any mention of a name outside comments keeps its function.
  *
  * @param library The parts of the script whose functions are only called by their literal names.
  */
 export function removeUnusedFunctions(script: string, library: readonly string[]): string {
-  const definitions = library.flatMap(findDefinitions);
+  const definitions = library.flatMap(parseLibraryPart);
   const used = new Set(wordsOf(remove(script, definitions)));
   let unused = definitions;
   for (;;) {
     const reached = unused.filter(({ name }) => used.has(name));
     if (reached.length === 0) return remove(script, unused);
     unused = unused.filter((one) => !reached.includes(one));
-    for (const word of reached.flatMap(({ text }) => wordsOf(text))) used.add(word);
+    for (const { words } of reached) for (const word of words) used.add(word);
   }
 }
