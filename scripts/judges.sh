@@ -105,6 +105,7 @@ judges=(
   "apt-ftparchive  path_or_debian      apt-utils"
   "conntrack       path_or_debian      conntrack"
   "nft             path_or_debian      nftables"
+  "rsync           path_or_debian      rsync"
   "ssh             path_or_debian      openssh-client"
 )
 

@@ -7,11 +7,13 @@ const { tmpdir } = require('node:os');
 const { join, relative } = require('node:path');
 
 /**
+ * @typedef {{ name: string, seconds: number }} Time
+ *
  * @typedef {object} Tally
  * @property {number} passed
  * @property {string[]} failed One line for each failure.
  * @property {string[]} skipped The suites of programs that scripts/judges.sh has marked as unavailable.
- * @property {{ name: string, seconds: number }[]} files The time of each test file.
+ * @property {(Time & { tests: Time[] })[]} files The time of each test file, and of its tests.
  *
  * @typedef {object} Options
  * @property {string} [cwd]
@@ -19,7 +21,7 @@ const { join, relative } = require('node:path');
  * @property {boolean} [isBuffered] Print the output at the end, so that it does not mix with another command's.
  * @property {boolean} [isNewcomer] Run jest through as-newcomer.sh.
  *
- * @typedef {{ status: string, title: string, failureMessages: string[] }} TestResult
+ * @typedef {{ status: string, title: string, duration?: number, failureMessages: string[] }} TestResult
  * @typedef {{ name: string, status: string, message: string, startTime: number, endTime: number, assertionResults: TestResult[] }} FileResult
  */
 
@@ -116,7 +118,11 @@ function countFile(result, checkout) {
     }),
   );
   if (result.status === 'failed' && tally.failed.length === 0) tally.failed.push(describe(result.message));
-  return { ...tally, files: [{ name, seconds: Math.round((result.endTime - result.startTime) / 1000) }] };
+  const tests = result.assertionResults.map(({ title, duration = 0 }) => ({
+    name: title,
+    seconds: Math.round(duration / 1000),
+  }));
+  return { ...tally, files: [{ name, seconds: Math.round((result.endTime - result.startTime) / 1000), tests }] };
 }
 
 /**

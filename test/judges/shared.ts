@@ -33,6 +33,7 @@ export type Judge =
   | 'kubectl'
   | 'containerd'
   | 'skopeo'
+  | 'rsync'
   | 'shellcheck'
   | 'etcdctl-3.6'
   | 'etcdutl-3.6'
@@ -140,6 +141,7 @@ const alsoInPath: readonly Judge[] = [
     'mkfs.xfs',
     'iptables',
     'skopeo',
+    'rsync',
     'fish',
     'zsh',
     'terraform',

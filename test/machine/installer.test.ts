@@ -36,7 +36,7 @@ function render(bind: (machine: IMachine) => void, props: Partial<MachineConfigP
 }
 
 /**
- * Runs the function of an installer that writes the files, in a folder and as this user. test/deep/debian/by-hand.test.ts runs whole
+ * Runs the function of an installer that writes the files, in a folder and as this user. The journey "change" runs whole
  * installers as root. `curl` serves the folder `www`.
  */
 function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, options = '') {

@@ -68,6 +68,8 @@ export function breakHosts(journey: Journey, step: Step): void {
     await master.exec("echo 'level: Wrong' > /etc/kubernetes/audit/policy.yaml; pkill -KILL -x kube-apiserver");
     const run = () => journey.runbook('repair-api-server --master master-1', { killAt: 'policy' });
     expect((await journey.probe(run)).failed).toBeLessThanOrEqual(3);
+    // The master now has a minimal policy instead of the planned one.
+    await journey.runbook('repair-host --node master-1');
     await healthy();
   });
 }

@@ -6,7 +6,7 @@ import type { Journey } from '../../../lab/journey';
 import { onCall } from '../../../lab/on-call';
 
 /** etcd works for 30 ms of every 480, as on a storage that answers after half a second. */
-const SLOW_DOWN = `systemd-run --quiet --unit=slow-etcd --property='ExecStopPost=pkill -CONT -x etcd' \\
+const SLOW_DOWN = `systemd-run --quiet --unit=slow-etcd --property='ExecStopPost=/usr/bin/pkill -CONT -x etcd' \\
   sh -c "while kill -STOP $(pgrep -x etcd); do sleep 0.45; kill -CONT $(pgrep -x etcd); sleep 0.03; done"`;
 
 /** Moves the data of etcd to a disk of its own, which then fails. */
