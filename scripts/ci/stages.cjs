@@ -1,5 +1,5 @@
 // @ts-check
-// What the gate runs. It should take at most 20 minutes on two cores: if you add something slow, leave another test to the deep tier.
+// What the gate runs. It must not get slower: if you add something slow, leave another test to the deep tier.
 const { existsSync } = require('node:fs');
 
 const { findTests, runCommand, runJest, sum } = require('./commands.cjs');

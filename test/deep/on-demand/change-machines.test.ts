@@ -11,7 +11,7 @@ import { LibvirtHosts } from 'kvorum/libvirt';
 import type { LibvirtHostsProps } from 'kvorum/libvirt';
 
 import { APPLY, LibvirtSite, MASTERS, refusal } from '../../conformance/libvirt/libvirt-site';
-import { HYPERVISORS } from '../../judges/hypervisors';
+import { HYPERVISORS, LIBVIRT_JUDGES } from '../../judges/hypervisors';
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { must } from '../../judges/run';
 import { judge } from '../../judges/shared';
@@ -27,7 +27,7 @@ const masters = { ...MASTERS, addresses: Object.values(HOSTS).slice(0, 3) };
 const workers = { memory: 6144, cores: 2, addresses: [HOSTS.worker01] };
 const LARGER = { ...masters, memory: 6144 };
 
-describeJourney('change-machines', { judges: ['libvirtd', 'shellcheck'] }, (journey, step) => {
+describeJourney('change-machines', { judges: [...LIBVIRT_JUDGES, 'shellcheck'] }, (journey, step) => {
   const { lab } = journey;
   let site: LibvirtSite;
 

@@ -171,19 +171,23 @@ describeConformance('the libvirt scripts', { judges: [...LIBVIRT_JUDGES, 'iptabl
     }
   });
 
-  const withFilter = existsSync('/proc/sys/net/bridge') ? it : it.skip;
-  withFilter('explains a loaded br_netfilter, and turns it off only when told to', async () => {
-    const value = (): Promise<string> =>
-      site.lab.must(`${site.lab.ssh('node3')} sysctl -n net.bridge.bridge-nf-call-iptables`);
-    expect((await site.prepare('node3', 'node3')).stderr).not.toContain('Docker');
-    await site.lab.must(`${site.lab.ssh('node3')} ip link add docker0 type bridge`);
-    expect(await site.prepare('node3', 'node3')).toEqual(
-      refusal(/br_netfilter is loaded[^]*Docker is on this machine/),
-    );
-    expect(await value()).toBe('1');
-    expect((await site.prepare('node3', 'node3 --bridge-filter off')).stdout).toMatch(/modules-load[^]*sysctl\.d/);
-    expect(await value()).toBe('0');
-    expect((await site.prepare('node3', 'node3')).stdout).toContain('Nothing to do.');
+  describe('with br_netfilter', () => {
+    if (!existsSync('/proc/sys/net/bridge'))
+      it.skip('missing: no br_netfilter: run modprobe br_netfilter', () => undefined);
+
+    it('explains a loaded br_netfilter, and turns it off only when told to', async () => {
+      const value = (): Promise<string> =>
+        site.lab.must(`${site.lab.ssh('node3')} sysctl -n net.bridge.bridge-nf-call-iptables`);
+      expect((await site.prepare('node3', 'node3')).stderr).not.toContain('Docker');
+      await site.lab.must(`${site.lab.ssh('node3')} ip link add docker0 type bridge`);
+      expect(await site.prepare('node3', 'node3')).toEqual(
+        refusal(/br_netfilter is loaded[^]*Docker is on this machine/),
+      );
+      expect(await value()).toBe('1');
+      expect((await site.prepare('node3', 'node3 --bridge-filter off')).stdout).toMatch(/modules-load[^]*sysctl\.d/);
+      expect(await value()).toBe('0');
+      expect((await site.prepare('node3', 'node3')).stdout).toContain('Nothing to do.');
+    });
   });
 });
 
