@@ -34,7 +34,7 @@ export class IgnitionHosts {
       image: [
         'inImage()',
         'inImage()',
-        "kubernetes: true, haproxy: true, keepalived: true, cniPlugins: '/usr/lib/cni'",
+        "kubernetes: true, haproxy: true, keepalived: true, cniPlugins: '/opt/cni/bin'",
       ],
     }[this.source];
     if (this.source === 'bakery') await publishExtensions(lab);
