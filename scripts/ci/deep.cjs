@@ -52,7 +52,9 @@ async function runAndRecord(suite, commit) {
   const times = tally.files.flatMap((file) => (file.name.startsWith('test/deep/journeys/') ? file.tests : [file]));
   const steps = Object.fromEntries(times.map(({ name, seconds }) => [name, seconds]));
   const date = new Date(begin).toISOString().slice(0, 10);
-  records.write(suite.name, { commit, date, result, seconds: secondsSince(begin), seed, steps });
+  const failedFiles = suite.files.filter((file) => tally.failed.some((line) => line.startsWith(`${file}:`)));
+  const run = { commit, date, seconds: secondsSince(begin), seed, steps };
+  records.write(suite.name, { result, ...run, ...(failedFiles.length > 0 && { failedFiles }) });
   return tally;
 }
 
@@ -92,8 +94,9 @@ async function runAll(names, minutes = Infinity) {
 /** @type {(name: string) => Promise<Tally>} */
 async function continueSuite(name) {
   checkOut();
-  const seed = records.read()[name]?.seed ?? 0;
-  const tally = await runSuite(findCommitted(name), { KVORUM_SEED: `${seed}`, KVORUM_CONTINUE: '1' });
+  const suite = findCommitted(name);
+  const { seed = 0, failedFiles: files = suite.files } = records.read()[name] ?? {};
+  const tally = await runSuite({ ...suite, files }, { KVORUM_SEED: `${seed}`, KVORUM_CONTINUE: '1' });
   console.log(`This run is not recorded. Only a run from the start counts: .ci/deep ${name}`);
   return tally;
 }

@@ -11,6 +11,7 @@ const { join } = require('node:path');
  * @property {string} date The day of the run, such as 2026-03-01.
  * @property {number} seconds
  * @property {Record<string, number>} steps The seconds of each step of a journey, and of each other test file.
+ * @property {string[]} [failedFiles]
  * @property {number} seed KVORUM_SEED repeats the run with it.
  */
 

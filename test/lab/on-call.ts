@@ -1,11 +1,11 @@
 import { until } from '../judges/run';
-import { confirming } from './journey';
+import { KNOWN_OUTPUT } from './journey';
 import type { Journey } from './journey';
 
 /** An operator who waits for a finding of `kvorum status`, types the command in it, and expects a healthy cluster. */
 export function onCall(journey: Journey) {
   async function status(prefix = ''): Promise<{ code: number | null; lines: readonly string[] }> {
-    const { code, stdout, stderr } = await journey.run(`${prefix}npx kvorum status`);
+    const { code, stdout, stderr } = await journey.run(`${prefix}${KNOWN_OUTPUT} npx kvorum status`);
     expect(stderr).toBe('');
     return { code, lines: stdout.match(/^! .*/gm) ?? [] };
   }
@@ -27,8 +27,8 @@ export function onCall(journey: Journey) {
   /** A runbook that asks for consent wants its last argument typed. */
   async function repair(pattern: RegExp): Promise<void> {
     const command = await firstFinding(pattern);
-    const consent = command.startsWith('npx') ? [confirming(command.split(' ').at(-1)!)] : [];
-    await journey.reacting(consent, () => journey.reader.type(command));
+    const [, args, answer] = /^npx kvorum run ((?:.* )?(\S+))$/.exec(command) ?? [];
+    await (args === undefined ? journey.reader.type(command) : journey.runbook(args, { answer }));
     await healthy();
   }
 
