@@ -8,7 +8,7 @@ import { Operation } from 'kvorum/operations';
 import { until } from '../../judges/run';
 import { describeJourney } from '../../lab/describe-journey';
 import { IgnitionHosts } from '../../lab/ignition-hosts';
-import { MASTERS, NODES } from '../../lab/journey';
+import { MASTERS, NODES, VIRTUAL_IP } from '../../lab/journey';
 import { onCall } from '../../lab/on-call';
 import { deployEcho } from '../../lab/traffic';
 import { textsBelow } from '../../support/folders';
@@ -100,12 +100,13 @@ describeJourney('self-forming', {}, (journey, step) => {
   });
 
   step('masters become workers, and workers masters', async () => {
+    const scale = (killAt: string) => journey.probe(() => journey.runbook('scale-masters', { killAt }), VIRTUAL_IP);
     const listMasters = () => journey.kubectl('get nodes --selector node-role.kubernetes.io/control-plane -o name');
     hosts.addRunbook(Operation.scaleMasters({ to: ['master-0'], former: 'workers' }));
-    await journey.keepingTheApiUp(() => journey.runbook('scale-masters', { killAt: 'remove-master-1' }));
+    expect((await scale('remove-master-1')).failed).toBeLessThanOrEqual(5);
     expect([await listMasters(), await journey.ofNodes('metadata.name')]).toEqual(['node/master-0\n', NODES]);
     hosts.addRunbook(Operation.scaleMasters({ to: MASTERS }), 1);
-    await journey.keepingTheApiUp(() => journey.runbook('scale-masters', { killAt: 'join-master-1' }));
+    expect((await scale('join-master-1')).failed).toBeLessThanOrEqual(5);
     expect(await listMasters()).toBe(MASTERS.map((name) => `node/${name}\n`).join(''));
     await journey.waitForControlPlane();
   });
