@@ -33,10 +33,9 @@ function checkOut() {
 }
 
 /** @type {(suite: Suite, variables: Record<string, string>) => Promise<Tally>} */
-function runSuite({ files, command, judges = [], env, workers = 1 }, variables) {
+function runSuite({ files, command, env, workers = 1 }, variables) {
   const options = { cwd: checkout, env: { KVORUM_AT_LENGTH: '1', ...variables, ...env } };
   return runInOrder([
-    async () => (judges.length === 0 ? sum([]) : runCommand('scripts/judges.sh', options, judges)),
     () => runJest(`node node_modules/jest/bin/jest.js --maxWorkers=${workers}`, files, options),
     async () => (command === undefined ? sum([]) : runCommand(command, options)),
   ]);
@@ -59,14 +58,15 @@ async function runAndRecord(suite, commit) {
 }
 
 /**
- * The working tree may have tests that the commit lacks.
+ * Installs the programs of a suite, and returns it as HEAD has it: the working tree may have other tests.
  *
  * @type {(name: string) => Suite}
  */
-function findCommitted(name) {
+function prepareSuite(name) {
   const committed = /** @type {import('./suites.cjs')} */ (require(join(checkout, 'scripts/ci/suites.cjs')));
   const suite = [...committed.PARTS, ...committed.ON_DEMAND].find((one) => one.name === name);
   if (suite === undefined) throw new Error(`HEAD has no suite ${name}: commit it first`);
+  if (suite.judges) execFileSync('scripts/judges.sh', suite.judges, { cwd: checkout, stdio: 'inherit' });
   return suite;
 }
 
@@ -84,7 +84,7 @@ async function runAll(names, minutes = Infinity) {
   for (const name of names) {
     if (secondsSince(begin) + records.expectedSeconds(name) > minutes * 60) continue;
     commit ??= checkOut();
-    tallies.set(name, await runAndRecord(findCommitted(name), commit));
+    tallies.set(name, await runAndRecord(prepareSuite(name), commit));
   }
   if (tallies.size === 0) console.log(`Nothing that needs a run fits into ${minutes} minutes.`);
   printResults([...tallies.keys()]);
@@ -94,7 +94,7 @@ async function runAll(names, minutes = Infinity) {
 /** @type {(name: string) => Promise<Tally>} */
 async function continueSuite(name) {
   checkOut();
-  const suite = findCommitted(name);
+  const suite = prepareSuite(name);
   const { seed = 0, failedFiles: files = suite.files } = records.read()[name] ?? {};
   const tally = await runSuite({ ...suite, files }, { KVORUM_SEED: `${seed}`, KVORUM_CONTINUE: '1' });
   console.log(`This run is not recorded. Only a run from the start counts: .ci/deep ${name}`);

@@ -19,9 +19,9 @@ const PROCESSES = "pgrep --list-name '^(kube-|kubelet|etcd$|containerd$|haproxy|
 const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map(confirming);
 
 function buildLastRelease(): Promise<string> {
-  const build = `git -C "$0" archive ${LAST_RELEASE} | tar -x && ln -s "$0/node_modules" . && npm run build`;
-  return cached('kvorum', [LAST_RELEASE, checkout], async (folder) => {
-    await must('bash', ['-o', 'pipefail', '-c', build, checkout], { cwd: folder });
+  const build = `git -C "$0" archive ${LAST_RELEASE} | tar -x && npm ci && npm run build`;
+  return cached('kvorum', LAST_RELEASE, async (folder) => {
+    await must('bash', ['-o', 'pipefail', '-c', build, checkout], { cwd: folder, env: process.env });
   });
 }
 
