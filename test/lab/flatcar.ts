@@ -33,6 +33,7 @@ export const bakeryOf = (lab: Lab): string => `http://${lab.network.gateway}/git
 /** Creates a disk, and applies an Ignition config to it. It has Kubernetes and CNI plugins only if a release is given. */
 export async function createFlatcarDisk(lab: Lab, host: Host, config: string, kubernetes?: LabRelease): Promise<void> {
   await createIgnitionDisk(lab.network, host, { config, kubernetes });
+  mkdirSync(join(host.disk, 'opt/cni'), { recursive: true });
   const units = join(host.usr, 'lib/systemd/system');
   write(join(units, 'loop-devices.service'), LOOP_DEVICES);
   link(join(units, 'sysinit.target.wants/loop-devices.service'), '../loop-devices.service');
