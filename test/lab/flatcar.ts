@@ -30,7 +30,7 @@ ExecStart=sh -c 'seq 0 63 | xargs -I N mknod /dev/loopN b 7 N'
 /** The `mirror` of the bakery. */
 export const bakeryOf = (lab: Lab): string => `http://${lab.network.gateway}/github`;
 
-/** Creates a disk, and applies an Ignition config to it. It has Kubernetes and CNI plugins only if a release is given. */
+/** Creates a disk, and applies an Ignition config to it. It has no CNI plugins, and Kubernetes only if a release is given. */
 export async function createFlatcarDisk(lab: Lab, host: Host, config: string, kubernetes?: LabRelease): Promise<void> {
   await createIgnitionDisk(lab.network, host, { config, kubernetes });
   mkdirSync(join(host.disk, 'opt/cni'), { recursive: true });

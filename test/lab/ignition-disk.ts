@@ -1,5 +1,5 @@
 /** The disk of a host whose image has a runtime and the balancers. The real Ignition applies its config before the first boot. */
-import { cpSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { must } from '../judges/run';
@@ -67,7 +67,6 @@ export async function createIgnitionDisk(network: Network, host: Host, options: 
 
   if (kubernetes !== undefined) {
     write(join(host.usr, 'lib/systemd/system/kubelet.service'), KUBELET_UNIT);
-    cpSync(join(image, 'usr/lib/cni'), join(host.disk, 'opt/cni/bin'), { recursive: true });
     for (const name of DOWNLOADS) {
       await must('install', ['-D', binaryOf(kubernetes, name), join(host.usr, 'bin', name)]);
     }

@@ -1,4 +1,5 @@
 /** The program of `kvorum init --os flatcar`, and hosts that boot from its `.ign` files. */
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { EtcdVersion } from 'kvorum/etcd';
@@ -11,16 +12,17 @@ import { bakeryOf, CONTAINERD, createFlatcarDisk, publishExtensions } from './fl
 import { NODES, NUMBERS, RUNBOOKS } from './journey';
 import type { Journey } from './journey';
 import { macOf } from './network';
+import { checksumsOf } from './releases';
 
 export const WAITING_FOR_HOSTS = /Waiting until every host answers over SSH/;
 
 const addressOf = (name: string): string => `10.0.0.${NUMBERS[name]}`;
 
 export class IgnitionHosts {
-  /** @param source Where the hosts get Kubernetes, haproxy and keepalived. */
+  /** @param source Where the hosts get Kubernetes. Without the bakery, their image has the balancers and CNI plugins. */
   public constructor(
     private readonly journey: Journey,
-    private readonly source: 'bakery' | 'image',
+    private readonly source: 'bakery' | 'image' | 'download',
   ) {}
 
   /** Creates the program and the keys. */
@@ -29,13 +31,13 @@ export class IgnitionHosts {
     const { lab } = journey;
     const mirror = `mirror: '${bakeryOf(lab)}'`;
     const extensions = `haproxy: { version: '3.2.5', ${mirror} }, keepalived: { version: '2.3.1', ${mirror} }`;
+    const baseUrl = `${lab.servers.releaseMirror}/v${CI_RELEASE}/bin/linux/amd64`;
+    const download = JSON.stringify({ baseUrl, sha256: checksumsOf(CI_RELEASE) });
+    const others = "haproxy: true, keepalived: true, cniPlugins: '/opt/cni/bin'";
     const [kubernetes, balancers, inImage] = {
       bakery: [`bakery({ ${mirror} })`, `bakery({ ${extensions} })`, ''],
-      image: [
-        'inImage()',
-        'inImage()',
-        "kubernetes: true, haproxy: true, keepalived: true, cniPlugins: '/opt/cni/bin'",
-      ],
+      image: ['inImage()', 'inImage()', `kubernetes: true, ${others}`],
+      download: [`download(${download})`, 'inImage()', others],
     }[this.source];
     if (this.source === 'bakery') await publishExtensions(lab);
     await journey.init(`--os flatcar --release ${CI_RELEASE} --ssh-key ${lab.ssh.publicKey}`);
@@ -59,6 +61,9 @@ export class IgnitionHosts {
     host.create({ address, assignsAddress: false });
     const config = join(project, `kvorum.out/prod/hosts/${name}/${name}.ign`);
     await createFlatcarDisk(lab, host, config, this.source === 'image' ? CI_RELEASE : undefined);
+    if (this.source !== 'bakery') {
+      cpSync(join(host.folder, 'image/usr/lib/cni'), join(host.disk, 'opt/cni/bin'), { recursive: true });
+    }
     lab.ssh.addHost(host);
     await host.powerOn();
   }

@@ -32,12 +32,7 @@ export function cases(count: number): number {
   return AT_LENGTH ? count : Math.ceil(count / 4);
 }
 
-/**
- * Every nth entry of a list that takes long; the seed chooses which. The deep tier tries all, or with KVORUM_PART=1/2 the first of
- * two parts.
- */
+/** Every nth entry of a list that takes long; the seed chooses which. The deep tier tries all. */
 export function sampleOf<T>(list: readonly T[], step = 4): readonly T[] {
-  if (!AT_LENGTH) return list.filter((_, i) => i % step === SEED % Math.min(step, list.length));
-  const [part = 1, parts = 1] = process.env.KVORUM_PART?.split('/').map(Number) ?? [];
-  return list.filter((_, i) => Math.floor((i * parts) / list.length) === part - 1);
+  return AT_LENGTH ? list : list.filter((_, i) => i % step === SEED % Math.min(step, list.length));
 }

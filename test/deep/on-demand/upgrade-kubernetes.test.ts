@@ -5,7 +5,7 @@ import { CI_RELEASE, RELEASES } from '../../judges/kubernetes/releases';
 import { describeJourney } from '../../lab/describe-journey';
 import { IgnitionHosts } from '../../lab/ignition-hosts';
 import { NODES, UPGRADE_LIMIT } from '../../lab/journey';
-import { buildDownloads, checksumsOf } from '../../lab/releases';
+import { buildDownloads } from '../../lab/releases';
 
 const NEXT = RELEASES[35];
 
@@ -17,13 +17,10 @@ const ALLOW_CGROUP_V1 = [
 ].join(' | ');
 
 describeJourney('upgrade', { releases: [CI_RELEASE, NEXT] }, (journey, step) => {
-  const hosts = new IgnitionHosts(journey, 'image');
+  const hosts = new IgnitionHosts(journey, 'download');
 
   step('creates a cluster', async () => {
     await hosts.init();
-    const baseUrl = `${journey.lab.servers.releaseMirror}/v${CI_RELEASE}/bin/linux/amd64`;
-    const download = JSON.stringify({ baseUrl, sha256: checksumsOf(CI_RELEASE) });
-    journey.edit(['KubernetesPrograms.inImage()', `KubernetesPrograms.download(${download})`]);
     await hosts.install();
   });
 
