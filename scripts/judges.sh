@@ -90,7 +90,6 @@ judges=(
   "cdktf-cli       npm_command         cdktf 0.21.0"
   "cdktn           npm_packages        cdktf@npm:cdktn@0.24.0 constructs@10.7.2 cdk8s@2.70.106"
   "typescript      npm_command         tsc 7.0.2"
-  "node-22         node_binary         22.22.0"
   "node-24         node_binary         24.22.1"
   # For the lab in test/lab.
   "etcd-3.6.5      go_command          go.etcd.io/etcd/server/v3 v3.6.5"

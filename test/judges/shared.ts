@@ -109,7 +109,6 @@ export type Judge =
   | 'cdktf'
   | 'cdktn'
   | 'tsc'
-  | 'node-22'
   | 'node-24';
 
 /** The name under which scripts/judges.sh knows a program, where it is not the program's own. */
