@@ -41,7 +41,7 @@ const PARTS = listSuites({
   adopt: { tests: ['deep/journeys/adopt'], judges: BEFORE_UPGRADE },
   ignition: { tests: ['deep/journeys/(ignition|self-forming)'] },
   deckhouse: { tests: ['deep/journeys/deckhouse'], env: INIT_DECKHOUSE },
-  'deckhouse-runbooks': { tests: ['deep/deckhouse'], env: INIT_DECKHOUSE },
+  'deckhouse-runbooks': { tests: ['deep/deckhouse'], env: INIT_DECKHOUSE, workers: 2 },
   etcd: {
     tests: ['conformance/(etcd|runbooks)', 'deep/(etcd-.*|runbooks-killed)', 'runbooks/(?!scripts/walk).*'],
     judges: ['kubeadm-1.31'],
@@ -65,7 +65,7 @@ const ON_DEMAND = listSuites({
     tests: ['deep/on-demand/(kubernetes-(older|newer)|upgrade-kubernetes)'],
     judges: [...components(31, 32, 33, 36, 37), ...wholeRelease(35), ...etcd('3.6.6')],
   },
-  'deckhouse-1.76': { tests: ['deep/deckhouse'], env: { KVORUM_DECKHOUSE: '1.76' } },
+  'deckhouse-1.76': { tests: ['deep/deckhouse'], env: { KVORUM_DECKHOUSE: '1.76' }, workers: 2 },
   'tool-versions': { tests: ['deep/on-demand/(npm-versions|yandex-provider)'], judges: ['yandex-provider'] },
   'own-kernel': { tests: ['deep/on-demand/own-kernel'] },
   machines: { tests: ['deep/on-demand/(downloads|move-hosts|change-machines)'] },
