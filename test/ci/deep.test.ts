@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { NEW_PROGRAM } from '../../lib/tools/scaffold/choices';
@@ -19,6 +20,8 @@ describe('the versions that kvorum init writes', () => {
 
   it.each(['upkeep', 'faults'])('%s runs that of Kubernetes', (name) => {
     expect(INIT_RELEASE).toBe(NEW_PROGRAM.kubeadm);
+    // The lab serves no other release than those that a journey declares.
+    expect(readFileSync(part(name).files[0], 'utf8')).toContain('{ releases: [INIT_RELEASE]');
     expect(part(name).judges).toEqual(expect.arrayContaining(Object.values(BINARIES[INIT_RELEASE])));
   });
 

@@ -33,6 +33,11 @@ export async function expireKubelet(host: Host, master: Host): Promise<void> {
   await host.exec('systemctl restart kubelet || true');
 }
 
+/** Makes the client certificate in a kubeconfig on this machine expire. */
+export function expireKubeconfig(file: string, master: Host): void {
+  expire('/', file, master.disk, 'ca');
+}
+
 function expire(disk: string, path: string, diskWithCa: string, ca: string): void {
   let file = join(disk, path);
   if (!existsSync(join(file, '..')) || (!existsSync(file) && !isLink(file))) return;

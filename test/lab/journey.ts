@@ -181,7 +181,7 @@ export class Journey {
   }
 
   /**
-   * Runs a runbook to its end, and returns what the terminal has shown.
+   * Runs a runbook, checks its journal, and returns what the terminal has shown.
    *
    * @param options `killAt` is a step at which a first run is killed. `answer` is the word that the runbook asks for.
    */
@@ -190,8 +190,13 @@ export class Journey {
     { killAt, answer = 'prod' }: { killAt?: string; answer?: string } = {},
   ): Promise<string> {
     const command = `${KNOWN_OUTPUT} npx kvorum run ${args}`;
-    if (killAt !== undefined) await this.killAt(args.split(' ')[0]!, killAt, `${command} <<< ${answer}`);
-    return this.reacting([confirming(answer)], () => this.reader.type(command));
+    const name = args.split(' ')[0]!;
+    if (killAt !== undefined) await this.killAt(name, killAt, `${command} <<< ${answer}`);
+    const shown = await this.reacting([confirming(answer)], () => this.reader.type(command));
+    const read = (kind: string) => readFileSync(join(this.reader.project, RUNBOOKS, `${name}.${kind}`), 'utf8');
+    const [, plan] = /^plan=(\w+)$/m.exec(read('sh'))!;
+    expect(read('journal').endsWith(`END ${plan}\n`)).toBe(!args.includes('--until'));
+    return shown;
   }
 
   /** Replaces a master as the manual says, and returns what the terminal has shown. */

@@ -18,11 +18,11 @@ const CHECK_SECONDS = 60;
 
 const labels = { app: 'echo' };
 
-/** Each Pod answers with the name of its node. */
+/** Each Pod answers with the name of its node. As process 1, httpd would ignore SIGTERM and delay every reboot. */
 const container = {
   name: 'echo',
   image: BUSYBOX_IMAGE,
-  command: ['sh', '-c', 'echo $NODE > /tmp/index.html; exec httpd -f -p 8080 -h /tmp'],
+  command: ['sh', '-c', 'echo $NODE > /tmp/index.html; trap exit TERM; httpd -f -p 8080 -h /tmp & wait'],
   env: [{ name: 'NODE', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
   readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 },
 };

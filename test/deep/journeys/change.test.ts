@@ -62,7 +62,7 @@ describeJourney('change', {}, (journey, step) => {
   });
 
   step('destroys the cluster, and keeps its backups, a mounted volume and the firewall rules of others', async () => {
-    await journey.runbook('run-scheduled-backup');
+    await journey.reader.type('npx kvorum run run-scheduled-backup');
     const worker = lab.host('worker-0');
     await worker.exec(`set -e; mkdir -p /srv/volume /var/lib/kubelet/pods/1/volumes/local; echo precious > /srv/volume/data
       mount --bind /srv/volume /var/lib/kubelet/pods/1/volumes/local; iptables -A INPUT -s 192.0.2.1 -j DROP`);

@@ -19,10 +19,19 @@ describeJourney('ignition', {}, (journey, step) => {
   const hosts = new IgnitionHosts(journey, 'bakery');
   const first = lab.host('master-0');
 
-  step('kvorum apply waits for hosts that boot, and fails when the first loses power in its init', async () => {
+  step('neither new masters nor apply.sh create a cluster unless they are asked to', async () => {
     await hosts.init();
+    await journey.reader.type('npm run synth');
+    for (const name of MASTERS) await hosts.boot(name);
+    for (const host of lab.hosts) await lab.ssh.waitForLogin(host);
+    const outcome = await journey.run(`kvorum.out/prod/apply.sh --accept-host-keys ${MASTERS.join(' ')}`);
+    expect(outcome).toMatchObject({ code: 1, stderr: expect.stringContaining('--create-cluster') });
+    expect(await first.exec('ls /var/lib/kvorum/begun-* || true')).toBe('');
+  });
+
+  step('kvorum apply waits for the last host, and fails when the first loses power in its init', async () => {
     const bootAndFail = async () => {
-      for (const name of NODES) await hosts.boot(name);
+      await hosts.boot('worker-0');
       await until('kubeadm runs', () => existsSync(join(first.disk, 'etc/kubernetes/manifests/etcd.yaml')));
       await first.powerOff();
     };

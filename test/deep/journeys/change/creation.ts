@@ -16,10 +16,10 @@ export function createCluster(journey: Journey, step: Step): void {
   const { lab } = journey;
   const [first, second, third, worker] = NODES.map((name) => lab.host(name));
 
-  async function expectFailure(command: string, message: string | RegExp): Promise<void> {
-    const { code, stdout, stderr } = await journey.run(command);
-    expect(stdout + stderr).toMatch(message);
-    expect(code).toBe(1);
+  async function expectFailure(command: string, message: string | RegExp, stream = 'stderr'): Promise<void> {
+    const outcome = await journey.run(command);
+    expect(outcome[stream]).toMatch(message);
+    expect(outcome.code).toBe(1);
   }
 
   step('shows the keys of new hosts, and trusts them only on request', async () => {
@@ -30,7 +30,7 @@ export function createCluster(journey: Journey, step: Step): void {
     journey.edit(['hardening: true,', '']);
     await journey.reader.type('npm run synth');
     const [, fingerprint] = (await third.exec('ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub')).split(' ');
-    await expectFailure(`${INSTALLER} --check`, `master-2 10.0.0.12 ssh-ed25519 ${fingerprint}`);
+    await expectFailure(`${INSTALLER} --check`, `master-2 10.0.0.12 ssh-ed25519 ${fingerprint}`, 'stdout');
     expect(await journey.reader.type(`${INSTALLER} --check --accept-host-keys`)).toContain(`join: ${NODES.join(' ')}`);
   });
 
@@ -45,7 +45,8 @@ export function createCluster(journey: Journey, step: Step): void {
     await third.exec('mkdir -p /var/lib/etcd/member');
     await worker.exec('systemd-run --quiet --unit=listener socat TCP-LISTEN:10250,fork /dev/null');
     await worker.exec('until ss -Hlnt | grep -q :10250; do sleep 0.1; done');
-    await expectFailure(INSTALLER, /master-2: .*\/var\/lib\/etcd\/member[^]*worker-0: port 10250 is in use/);
+    const problems = /master-2: .*\/lib\/etcd\/member[^]*worker-0: port 10250 is in use[^]*cannot create the cluster/;
+    await expectFailure(INSTALLER, problems);
     await third.exec('rm -r /var/lib/etcd');
     await worker.exec('systemctl stop listener');
     expect((await lab.execOn(NODES, 'ls -d /etc/kvorum /usr/bin/containerd || true')).join('')).toBe('');

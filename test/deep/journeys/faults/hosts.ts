@@ -32,6 +32,7 @@ export function breakHosts(journey: Journey, step: Step): void {
     step(`repairs ${title}`, async () => {
       await master.exec(damage);
       await repair(new RegExp(`^! master-1: ${finding}.*?((?:npx kvorum run|ssh) .*)`));
+      await until('no note is left', async () => (await status()).lines.length === 0, 100_000);
     });
   }
 

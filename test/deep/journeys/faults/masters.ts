@@ -1,7 +1,7 @@
 /** Faults of etcd and the control plane, up to those that need a new machine. */
 import type { Step } from '../../../lab/describe-journey';
 import { ETCDCTL, memberId, PKI, withoutPod } from '../../../lab/etcd';
-import { MASTERS, TRUST_NEW_KEY } from '../../../lab/journey';
+import { MASTERS, RUNBOOKS, TRUST_NEW_KEY } from '../../../lab/journey';
 import type { Journey } from '../../../lab/journey';
 import { onCall } from '../../../lab/on-call';
 
@@ -105,5 +105,7 @@ export function breakMasters(journey: Journey, step: Step): void {
       journey.probe(() => journey.runbook(rebuild, { killAt: 'remove-master-0' })),
     );
     expect(failed).toBeLessThanOrEqual(5);
+    // One master stands for all, so the operator abandons the run.
+    await journey.reader.type(`rm ${RUNBOOKS}/rebuild-masters.journal`);
   });
 }

@@ -83,8 +83,7 @@ export function changeApiServers(journey: Journey, step: Step): void {
     expect(await askEach("get secrets -A -o 'jsonpath={.items[*].data.word}'")).toEqual(['a2VwdA== a2VwdA==']);
     expect(read(`${RUNBOOKS}/rotate-encryption-key.log`)).not.toContain(key);
     await journey.expectWorking();
-    expect(await journey.runbook(`restore-cluster --snapshot ${older} || [ $? = 10 ]`)).toContain(
-      'snapshot needs key1',
-    );
+    const restore = `npx kvorum run restore-cluster --snapshot ${older} < /dev/null || echo "exit code $?"`;
+    expect(await journey.reader.type(restore)).toMatch(/snapshot needs key1[^]*exit code 10/);
   });
 }

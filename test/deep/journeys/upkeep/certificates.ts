@@ -2,7 +2,7 @@
 import { until } from '../../../judges/run';
 import type { Step } from '../../../lab/describe-journey';
 import { ETCDCTL, loseEtcdData, memberId, PKI } from '../../../lab/etcd';
-import { expireControlPlane, expireKubelet } from '../../../lab/expired-certificates';
+import { expireControlPlane, expireKubeconfig, expireKubelet } from '../../../lab/expired-certificates';
 import type { Host } from '../../../lab/host';
 import { MASTERS } from '../../../lab/journey';
 import type { Journey } from '../../../lab/journey';
@@ -42,6 +42,7 @@ export function renewCertificates(journey: Journey, step: Step): void {
     await lab.execOn(MASTERS, `systemctl stop ${UNIT}.timer`);
     for (const host of lab.hosts) await expireKubelet(host, first);
     for (const master of masters) await expireControlPlane(master);
+    expireKubeconfig(journey.kubeconfig, first);
     await journey.runbook('renew-certificates', { killAt: 'ended' });
     await journey.runbook('renew-kubelets');
     expect(await journey.kubectl('get nodes')).not.toContain('NotReady');
