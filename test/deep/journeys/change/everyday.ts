@@ -30,11 +30,11 @@ export function makeChanges(journey: Journey, step: Step): void {
   step('adds a worker through a jump host, leaves no token, and restarts nothing on the master', async () => {
     const processes = () => master.exec("pgrep '^(etcd|kube-apiserver|kubelet)$'");
     const before = await processes();
+    await journey.boot('worker-1');
     await lab.addStockHosts({ jump: 5 });
     await lab.ssh.trustKey(lab.host('jump'));
     await journey.reader.type('ip rule add to 10.0.0.21 ipproto tcp dport 22 prohibit');
     await journey.reader.type('git clone --quiet . ../colleague\ncp -a secrets node_modules ../colleague');
-    await journey.boot('worker-1');
     await journey.keepingTheApiUp(async () => {
       const jump = (text: string) => text.replace('npx kvorum apply', "KVORUM_SSH='ssh -l ops -J ops@jump' $&");
       expect(await journey.reader.follow('how-to/workers.md', 'Add a worker node', jump)).toMatch(/^worker-1 +Ready /m);
