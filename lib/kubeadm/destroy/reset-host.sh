@@ -25,6 +25,7 @@ reset_host() {
   stop_pods /var/lib/kubelet/pods/*
   unmount_volumes
   remove_pods
+  stop_idle_shims
   if [ ${#endpoint_units[@]} != 0 ]; then stop_units "${endpoint_units[@]}"; fi
   remove_pod_network
   set_backups_aside
@@ -92,6 +93,15 @@ remove_pods() {
     for folder; do mount -t tmpfs empty "$folder"; done
     kubeadm reset phase cleanup-node --cri-socket="$0"' "$cri_socket" "${folders[@]}" > /dev/null 2>&1 ||
     echo 'warning the container runtime still lists the stopped Pods. The next kubelet removes them'
+}
+
+# A containerd that restarts can lose track of a Pod's shim, which then stays until a reboot. Shims ignore SIGTERM.
+stop_idle_shims() {
+  local pid socket
+  socket=$(realpath -m "${cri_socket#unix://}")
+  for pid in $(pgrep --full "^[^ ]*containerd-shim[^ ]* -namespace k8s\.io .*-address $socket( |\$)"); do
+    pgrep --parent "$pid" > /dev/null || kill -KILL "$pid" 2> /dev/null || true
+  done
 }
 
 # --- the Pod network

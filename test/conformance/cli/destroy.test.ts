@@ -43,6 +43,12 @@ read -r pid < <(exec bash -c 'trap "echo ${uid} >> ../stopped-pods; exit" TERM; 
 echo 0::/kubepods.slice/kubepods-pod${uid.replaceAll('-', '_')}.slice > cgroup
 mount --bind cgroup "/proc/$pid/cgroup"`;
 
+/** Boot commands that start a process with the command line of a shim. If it is killed, its ID is added to a list. */
+function startShim(id, { namespace = 'k8s.io', folder = '/run/containerd', program = 'sleep infinity' } = {}) {
+  const line = `/usr/bin/containerd-shim-runc-v2 -namespace ${namespace} -id ${id} -address ${folder}/containerd.sock`;
+  return `{ (trap '' TERM; exec -a '${line}' ${program}) || echo ${id} >> killed-shims; } &> /dev/null &`;
+}
+
 describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sops', 'systemd-analyze'] }, () => {
   const secrets = newFolder();
   const env = { SECRETS: secrets, KVORUM_SSH: join(__dirname, 'isolated-host.sh') };
@@ -149,6 +155,17 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     put('w1', 'var/lib/kubelet/pods/nfs-server/volumes/kubernetes.io~empty-dir/cache/file');
     put('w1', 'boot', startPod('nfs-server'));
     expect([(await destroy()).code, toy.read('masters/stopped-pods')]).toEqual([0, 'nfs-client\nnfs-server\n']);
+  });
+
+  test('ends a shim that containerd has lost, but none that has a container or another owner', async () => {
+    const shims = [
+      startShim('lost'),
+      startShim('busy', { program: "bash -c 'sleep infinity & wait'" }),
+      startShim('docker', { namespace: 'moby' }),
+      startShim('k3s', { folder: '/run/k3s/containerd' }),
+    ];
+    put('w1', 'boot', [...shims, `until [ "$(pgrep -cx sleep)" = ${shims.length} ]; do :; done`].join('\n'));
+    expect([(await destroy()).code, toy.read(on('w1', 'killed-shims'))]).toEqual([0, 'lost\n']);
   });
 
   test('reports every host of another cluster, also of one with the same keys', async () => {
