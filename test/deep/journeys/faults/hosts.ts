@@ -9,7 +9,7 @@ const FAULTS = [
   [
     'an invalid haproxy.cfg',
     "sed -i 's/^    balance .*/    balance nothing/' /etc/haproxy/haproxy.cfg; systemctl restart haproxy || true",
-    String.raw`haproxy is not running: \[/etc/haproxy/haproxy.cfg:`,
+    'haproxy is not running: [/etc/haproxy/haproxy.cfg:',
   ],
   [
     'an invalid manifest',
@@ -31,7 +31,10 @@ export function breakHosts(journey: Journey, step: Step): void {
   for (const [title, damage, finding] of FAULTS) {
     step(`repairs ${title}`, async () => {
       await master.exec(damage);
-      await repair(new RegExp(`^! master-1: ${finding}.*?((?:npx kvorum run|ssh) .*)`));
+      const isFound = async () => (await status()).lines.some((line) => line.startsWith(`! master-1: ${finding}`));
+      await until(finding, isFound, 240_000);
+      // An edited file is listed before its effect.
+      await repair(/^! master-1: .*?((?:npx kvorum run repair-host|ssh) .*)/);
       await until('no note is left', async () => (await status()).lines.length === 0, 100_000);
     });
   }

@@ -88,7 +88,7 @@ export function breakMasters(journey: Journey, step: Step): void {
     );
     await lab.ssh.forgetKey(first);
     await first.destroy();
-    await firstFinding(/^! master-0 does not answer.*npx kvorum run replace-master --dead master-0$/);
+    await firstFinding(/^! master-0: this master is no longer an etcd member.* replace-master --dead master-0$/);
     expect((await journey.run('npx kvorum verify')).code).toBeGreaterThanOrEqual(4);
     await journey.boot('master-0');
     await lab.ssh.trustKey(first);
