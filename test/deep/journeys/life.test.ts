@@ -94,6 +94,8 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await Promise.all(lab.hosts.map((host) => host.powerOff()));
     for (const host of lab.hosts) await host.powerOn();
     await journey.waitForTraffic();
+    await journey.waitForControlPlane();
+    await journey.waitForDnsPods();
   });
 
   step('recovers the quorum on the master that joined last, with every acknowledged write', async () => {
