@@ -1,6 +1,7 @@
 /** Measures what a client of the API loses while something happens to the cluster. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
@@ -31,6 +32,7 @@ export async function underProbe(
   const node = [process.execPath, '--require', join(__dirname, '../../scripts/run-typescript.cjs')];
   const command = [...node, join(__dirname, 'probe-client.ts'), client.kubeconfig, client.address];
   const child = spawn('ip', inNamespace(client.host.namespace, ...command), { stdio: ['pipe', 'pipe', 'inherit'] });
+  const stolenBefore = readStolenSeconds();
   const closed = once(child, 'close');
   const requests: Request[] = [];
   createInterface({ input: child.stdout }).on('line', (line) => requests.push(JSON.parse(line) as Request));
@@ -44,7 +46,14 @@ export async function underProbe(
   if (child.exitCode !== 0) throw new Error('the probe has failed');
   const { sent, failed, gap } = summarize(requests);
   tell(`${client.address}: ${failed} of ${sent} requests failed, none answered for ${gap} s`);
+  tell(`Meanwhile, the hypervisor withheld ${Math.round(readStolenSeconds() - stolenBefore)} s of CPU time`);
   return { sent, failed, gap };
+}
+
+/** Requests also fail if other virtual machines starve this one, which no log of the hosts shows. */
+function readStolenSeconds(): number {
+  const stolenTicks = readFileSync('/proc/stat', 'utf8').split(/\s+/)[8];
+  return Number(stolenTicks) / 100;
 }
 
 function summarize(requests: readonly Request[]): Requests {
