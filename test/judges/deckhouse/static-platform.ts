@@ -27,7 +27,6 @@ import { MASTER, PlatformObjects, WAITS } from './platform-objects';
 import { DECKHOUSE, UPSTREAM, upstream } from './release';
 
 const PKI = 'etc/kubernetes/pki/etcd';
-const WATCHED = ['/api/v1/nodes', '/apis/deckhouse.io/v1alpha2/staticinstances'];
 const QUEUE = { empty: "- 'main' queue: empty.\n- no tasks to handle.\n", busy: "- 'main' queue: 3 tasks.\n" };
 
 /** As much of an object of the API as it looks at. */
@@ -208,13 +207,14 @@ export class StaticPlatform extends PlatformObjects {
 
   private async watch(): Promise<void> {
     while (!this.isStopped) {
-      await new Promise((resolve) => setTimeout(resolve, 400));
+      await new Promise((resolve) => setTimeout(resolve, 200));
       await this.updateWebhooks();
       await this.renewLeases();
       // Without etcd it has no API, and does nothing.
       const hasEtcd = await this.hosts.etcdctl(this.voice, 'get', 'x').catch(() => undefined);
       if (hasEtcd === undefined) continue;
-      const items = (await Promise.all(WATCHED.map((path) => this.api.list<ApiObject>(path)))).flat();
+      const list = await this.kubectl(['get', 'nodes,staticinstances', '-o', 'json']);
+      const { items } = JSON.parse(list) as { items: readonly ApiObject[] };
       this.masters = items
         .filter(({ metadata }) => MASTER in (metadata.labels ?? {}))
         .map(({ metadata }) => metadata.name);

@@ -128,14 +128,6 @@ export class ApiServer {
     });
   }
 
-  /** The objects under a path such as `/api/v1/nodes`. Use it in loops, where starting kubectl takes too much CPU time. */
-  public async list<T>(path: string): Promise<T[]> {
-    const { status, body } = await this.send('GET', path);
-    if (status !== 200) throw new Error(`kube-apiserver answered ${status}: ${body}`);
-    const { kind, items } = JSON.parse(body) as { kind: string; items: T[] };
-    return items.map((item) => ({ kind: kind.replace(/List$/, ''), ...item }));
-  }
-
   /** The bearer token of another user. */
   public tokenOf(user: keyof typeof USERS): string {
     return `${this.token}${Object.keys(USERS).indexOf(user)}`;
