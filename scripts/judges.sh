@@ -196,8 +196,9 @@ go_build() {
     go mod edit -replace "github.com/coreos/go-json=$go_json"
   fi
   mkdir out
+  # The linker drops the debug information, so the compiler need not write it.
   CGO_ENABLED=0 GOWORK=off GOFLAGS='-mod=mod -trimpath -buildvcs=false' \
-    go build -ldflags "-s -w $4" -o "out/$1" "$3" >&2
+    go build -gcflags all=-dwarf=false -ldflags "-s -w $4" -o "out/$1" "$3" >&2
   keep out "$1-$2"
 }
 
