@@ -9,6 +9,8 @@ import { inNamespace } from './network';
 import type { Network } from './network';
 
 const FIRST_LOGIN = ['-l', 'ops', '-o', 'BatchMode=yes', '-o', 'StrictHostKeyChecking=accept-new'];
+/** The default of OpenSSH 9.2, sntrup761, takes nine times the CPU time for a login, and runbooks log in for every command. */
+const KEY_EXCHANGE = 'KexAlgorithms curve25519-sha256';
 
 export class Ssh {
   /** The file with the key that the hosts accept for the user `ops`. */
@@ -75,6 +77,7 @@ export class Ssh {
   private writeConfig(settings: readonly string[]): void {
     const { folder, knownHosts } = this;
     const files = [`IdentityFile ${folder}/key`, 'IdentitiesOnly yes', `UserKnownHostsFile ${knownHosts}`];
-    write(join(folder, 'config'), [`Include ${folder}/hosts/*`, 'Host *', ...files, ...settings, ''].join('\n'));
+    const lines = [`Include ${folder}/hosts/*`, 'Host *', KEY_EXCHANGE, ...files, ...settings];
+    write(join(folder, 'config'), `${lines.join('\n')}\n`);
   }
 }
