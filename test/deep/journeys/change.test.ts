@@ -1,5 +1,6 @@
 /** A kubeadm cluster on unmodified Debian hosts is created, changed, destroyed, and created again. */
 import { describeJourney } from '../../lab/describe-journey';
+import { BUSYBOX_IMAGE } from '../../lab/images';
 import { MASTERS, NODES } from '../../lab/journey';
 import { deployEcho } from '../../lab/traffic';
 import { createCluster } from './change/creation';
@@ -64,6 +65,11 @@ describeJourney('change', {}, (journey, step) => {
   step('destroys the cluster, and keeps its backups, a mounted volume and the firewall rules of others', async () => {
     await journey.reader.type('npx kvorum run run-scheduled-backup');
     const worker = lab.host('worker-0');
+    // As process 1, sleep ignores SIGTERM, so destroy has to kill it.
+    await journey.kubectl(`run sleeper --image=${BUSYBOX_IMAGE} -- sleep 7777`);
+    await journey.kubectl('wait pod/sleeper --for=condition=Ready --timeout=2m');
+    const countSleepers = () => worker.exec("pgrep --count --full --exact 'sleep 7777' || true");
+    expect(await countSleepers()).toBe('1\n');
     await worker.exec(`set -e; mkdir -p /srv/volume /var/lib/kubelet/pods/1/volumes/local; echo precious > /srv/volume/data
       mount --bind /srv/volume /var/lib/kubelet/pods/1/volumes/local; iptables -A INPUT -s 192.0.2.1 -j DROP`);
     const listScheduled = () => lab.execOn(NODES, "find /var/backups -name 'etcd-*Z' -printf '%f\\n' | sort");
@@ -73,6 +79,7 @@ describeJourney('change', {}, (journey, step) => {
     expect(await journey.destroy()).not.toContain('warning:');
     expect([journey.snapshots().length, await listScheduled()]).toEqual([backups + 1, scheduled]);
     expect(await worker.exec('cat /srv/volume/data; iptables -S INPUT')).toMatch(/^precious\n[^]*192\.0\.2\.1/);
+    expect(await countSleepers()).toBe('0\n');
     await journey.expectNoLeftovers(NODES);
   });
 
