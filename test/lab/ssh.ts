@@ -9,7 +9,7 @@ import { inNamespace } from './network';
 import type { Network } from './network';
 
 const FIRST_LOGIN = ['-l', 'ops', '-o', 'BatchMode=yes', '-o', 'StrictHostKeyChecking=accept-new'];
-/** The default of OpenSSH 9.2, sntrup761, takes nine times the CPU time for a login, and runbooks log in for every command. */
+/** The default of OpenSSH 9.2, sntrup761, takes far more CPU time for a login, and runbooks log in for every command. */
 const KEY_EXCHANGE = 'KexAlgorithms curve25519-sha256';
 
 export class Ssh {
