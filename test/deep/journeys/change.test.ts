@@ -83,19 +83,10 @@ describeJourney('change', {}, (journey, step) => {
     await journey.expectNoLeftovers(NODES);
   });
 
-  step.attached('creates another cluster without a reboot, whose second DNS Pod waits for a second node', async () => {
-    const dnsNodes = async () =>
-      (await journey.kubectl("-n kube-system get pods -l k8s-app=kube-dns -o 'jsonpath={..spec.nodeName}'")).split(' ');
-    const workers = "workers: [{ name: 'worker-0', address: '10.0.0.20' }]";
-    journey.edit(['replicas: 3', 'replicas: 1'], [OTHERS, ''], [/workers: \[[^\]]*\]/, 'workers: []']);
-    await journey.reader.type('npx kvorum apply');
-    expect(await dnsNodes()).toEqual(['master-0']);
-    journey.edit(['workers: []', workers]);
-    await journey.apply();
-    expect((await dnsNodes()).sort()).toEqual(['master-0', 'worker-0']);
-    expect(await journey.kubectl("-n kube-system get deployment coredns -o 'jsonpath={.metadata.generation}'")).toBe(
-      '1',
-    );
+  step.attached('creates another cluster without a reboot', async () => {
+    journey.edit(['replicas: 3', 'replicas: 1'], [OTHERS, '']);
+    await journey.reader.type("npx kvorum apply\ngit commit -am 'Create the cluster again'");
+    expect(await journey.kubectl('get secret kept --ignore-not-found')).toBe('');
     await deployEcho(lab, journey.kubeconfig);
     await journey.expectWorking(['master-0', 'worker-0']);
   });

@@ -84,6 +84,22 @@ export function createCluster(journey: Journey, step: Step): void {
     await journey.expectWorking();
   });
 
+  step('has its DNS Pods on two nodes without a restart, because the second Pod waits for a second node', async () => {
+    const inSystem = (args: string) => journey.kubectl(`-n kube-system ${args}`);
+    const dnsNodes = async () =>
+      (await inSystem("get pods -l k8s-app=kube-dns -o 'jsonpath={.items[*].spec.nodeName}'")).split(' ');
+    expect(new Set(await dnsNodes()).size).toBe(2);
+    expect(await inSystem("get deployment coredns -o 'jsonpath={.metadata.generation}'")).toBe('1');
+
+    const others = NODES.slice(1).join(' ');
+    await journey.kubectl(`cordon ${others}`);
+    await inSystem('delete pods -l k8s-app=kube-dns');
+    await inSystem("wait deployment/coredns '--for=jsonpath={.status.availableReplicas}=1' --timeout=2m");
+    expect(await dnsNodes()).toEqual(['master-0']);
+    await journey.kubectl(`uncordon ${others}`);
+    await journey.waitForDnsPods();
+  });
+
   step('leaves no token and no way to create a second cluster, and holds back its packages', async () => {
     expect(await journey.kubectl(LIST_TOKENS)).toBe('');
     expect(await first.exec('ls /etc/kvorum /etc/systemd/system/kvorum-join.service.d')).not.toMatch(/init|create/);
