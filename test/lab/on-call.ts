@@ -24,10 +24,10 @@ export function onCall(journey: Journey) {
 
   const healthy = () => until('kvorum status exits with 0', async () => (await status()).code === 0, 400_000);
 
-  /** A runbook that asks for consent wants its last argument typed. */
+  /** A runbook that asks for consent wants the value of its first option typed. */
   async function repair(pattern: RegExp): Promise<void> {
     const command = await firstFinding(pattern);
-    const [, args, answer] = /^npx kvorum run ((?:.* )?(\S+))$/.exec(command) ?? [];
+    const [, args, answer] = /^npx kvorum run (\S+(?: --\S+ (\S+))?.*)$/.exec(command) ?? [];
     await (args === undefined ? journey.reader.type(command) : journey.runbook(args, { answer }));
     await healthy();
   }
