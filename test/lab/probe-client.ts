@@ -29,18 +29,20 @@ const connection = {
 };
 
 const READ = { path: '/api/v1/namespaces/kube-system' };
-const WRITE = {
+const writeOf = (name: string) => ({
   method: 'PATCH',
-  path: '/api/v1/namespaces/default/configmaps/probe?fieldManager=probe&force=true',
+  path: `/api/v1/namespaces/default/configmaps/${name}?fieldManager=probe&force=true`,
   headers: { 'Content-Type': 'application/apply-patch+yaml' },
-};
+});
 
 function send(number: number): void {
   const isWrite = number % 5 === 0;
-  const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'probe' }, data: { number: `${number}` } };
+  // Open writes must not share an object: the API server would repeat all but one of them, until they time out.
+  const name = `probe-${address}-${number % 50}`;
+  const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { number: `${number}` } };
   const sentAt = Date.now();
   let isOk = false;
-  const call = request({ ...connection, ...(isWrite ? WRITE : READ) }, (response) => {
+  const call = request({ ...connection, ...(isWrite ? writeOf(name) : READ) }, (response) => {
     isOk = response.statusCode === 200 || response.statusCode === 201;
     response.on('error', () => (isOk = false)).resume();
   });
