@@ -49,7 +49,8 @@ describeJourney('upkeep', { releases: [INIT_RELEASE], judges: ['openssl'] }, (jo
 
   step('returns the whole cluster to that snapshot', async () => {
     await journey.kubectl('create configmap later');
-    await journey.runbook(`restore-cluster ${snapshot()}`, { killAt: 'swap' });
+    const { gap } = await journey.probe(() => journey.runbook(`restore-cluster ${snapshot()}`, { killAt: 'swap' }));
+    expect(gap).toBeLessThan(90);
     expect(await journey.kubectl('get configmap later --ignore-not-found')).toBe('');
     await onCall(journey).healthy();
   });
