@@ -97,8 +97,17 @@ stop_static_pods() {
     for pid in $pids; do
       case $half_seconds in 70) kill "$pid" || true ;; 90) kill -KILL "$pid" || true ;; esac
     done
+    # @while_waiting@
     sleep 0.5
   done
+}
+
+end_closed_api_server() {
+  # An API server that has closed its port only waits for its watches, until the kubelet kills it. Its last requests get 3 seconds.
+  if ! listeners=$(ss -Hlntp) || [[ $listeners = *'"kube-apiserver"'* ]]; then open_at=$half_seconds; fi
+  if [ $((half_seconds - ${open_at:-0})) = 7 ]; then
+    for pid in $(pgrep -x kube-apiserver); do kill -KILL "$pid" || true; done
+  fi
 }
 
 # Lines for a host: moves copies of manifests away, so that a stopped component cannot start from one.

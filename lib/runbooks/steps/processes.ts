@@ -22,16 +22,23 @@ export const MOVE_COPIES = BASH.lines('move_copies', { copies: FIND_COPIES });
 const API_PODS = 'kube-apiserver kube-controller-manager kube-scheduler';
 
 /** Code for a host that stops its API server and the components that use it. */
-export const STOP_API_PODS = stopStaticPods(API_PODS, '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler) ');
+export const STOP_API_PODS = stopStaticPods(
+  API_PODS,
+  '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler) ',
+  BASH.lines('end_closed_api_server'),
+);
 
 /** Code for a host that stops the static Pod of its etcd member. */
 export function stopEtcdPod({ dataDir }: EtcdPlaces): string {
   return stopStaticPods('etcd', `^([^ ]*/)?etcd .*--data-dir=${dataDirPattern(dataDir)}( |$)`);
 }
 
-/** @param processes A pattern for `pgrep -f` that matches only the processes of these Pods. */
-function stopStaticPods(pods: string, processes: string): string {
-  return BASH.lines('stop_static_pods', { move_copies: MOVE_COPIES, pods, processes });
+/**
+ * @param processes A pattern for `pgrep -f` that matches only the processes of these Pods.
+ * @param whileWaiting Code that runs twice a second, until the processes have ended.
+ */
+function stopStaticPods(pods: string, processes: string, whileWaiting = ''): string {
+  return BASH.lines('stop_static_pods', { move_copies: MOVE_COPIES, pods, processes, while_waiting: whileWaiting });
 }
 
 /**
@@ -44,12 +51,10 @@ export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Ste
     id,
     title: text('The API servers on these masters are stopped'),
     hosts,
-    expect: text(
-      'No process is left. An API server takes half a minute to close its watches: wait until it has exited.',
-    ),
+    expect: text('No process is left.'),
     look: "pgrep -af '^kube-(apiserver|controller-manager|scheduler)'",
     seconds: 120,
-    takes: '31 s',
+    takes: '15 s',
     back: text('move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'),
     effects: [
       { type: 'mend', ailment: 'copied manifest', hosts },

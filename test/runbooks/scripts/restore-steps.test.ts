@@ -10,6 +10,7 @@ import { onlySteps } from './only-steps';
 import { StubHosts } from './stub-hosts';
 
 const UID = '0b0e4c1e-5f0a-4d0b-9a53-7d1c2f3e4a5b';
+const CONSENT = { after: 'Type prod', line: 'prod' };
 const { address } = hosts(1)[0]!;
 // Stub hosts have their own /var/lib, but not their own /run.
 const script = planOf(Operation.restoreCluster(), kubeadmShape(1))
@@ -24,7 +25,7 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 const runStep = (id: string, ...args: readonly string[]) =>
-  world.run(onlySteps(script, new RegExp(`^${id}$`)), ['--snapshot', world.path('snapshot.db'), ...args]);
+  world.run(onlySteps(script, new RegExp(`^${id}$`)), ['--snapshot', world.path('snapshot.db'), ...args], CONSENT);
 
 describe('stop-etcd', () => {
   let etcd: ChildProcess;
@@ -50,6 +51,25 @@ describe('stop-etcd', () => {
     startEtcd('exec sleep 600', '[ -e "$DISK/etc/kubernetes/manifests/etcd.yaml" ]');
     expect(await runStep('stop-etcd')).toMatchObject({ code: 0, stdout: expect.stringContaining('      stop-etcd') });
     expect(etcd.signalCode).toBeNull();
+  });
+});
+
+describe('stop-api', () => {
+  let server: ChildProcess;
+  afterEach(() => server.kill('SIGKILL'));
+
+  // SIGTERM is the last resort after 35 seconds, so it shows that nothing has ended the process earlier.
+  it.each([
+    ['kills an API server that has closed its port', `echo 'users:(("haproxy",pid=1,fd=3))'`, 'SIGKILL'],
+    ['waits for one that still listens', `echo 'users:(("kube-apiserver",pid=1,fd=3))'`, 'SIGTERM'],
+    ['waits if ss fails', 'exit 1', 'SIGTERM'],
+  ])('%s', async (_, listeners, signal) => {
+    server = spawn('sleep', ['600'], { stdio: 'ignore' });
+    const isAlive = `grep -qs . /proc/${server.pid}/cmdline`;
+    world.override('pgrep', `*kube-*apiserver*) ${isAlive} && echo ${server.pid} || exit 1 ;;`);
+    world.override('ss', `-Hlntp) ${listeners} ;;`);
+    expect(await runStep('stop-api')).toMatchObject({ code: 0 });
+    expect(server.signalCode).toBe(signal);
   });
 });
 

@@ -269,8 +269,7 @@ export const COMMON: RunbookCatalogue = {
   'The temporary copy of the snapshot is removed from the master': 'Временная копия снимка удалена с master-узла',
   'The directory is gone.': 'Каталога нет.',
   'The API servers on these masters are stopped': 'API-серверы этих master-узлов остановлены',
-  'No process is left. An API server takes half a minute to close its watches: wait until it has exited.':
-    'Процессов не осталось. API-сервер закрывает watch-соединения около 30 секунд: дождитесь его завершения.',
+  'No process is left.': 'Процессов не осталось.',
   'The API servers are running': 'API-серверы работают',
   'etcd is stopped': 'etcd остановлен',
   'No etcd process is left.': 'Процессов etcd не осталось.',
