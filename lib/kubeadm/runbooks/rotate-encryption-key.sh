@@ -66,8 +66,17 @@ case $keys in
     sync "${config%/*}"
     ;;
 esac
-# The kubelet restarts it. A second signal from a resumed run only makes it exit sooner.
-if pid=$(pgrep -o -f '^kube-apiserver '); then kill "$pid"; fi
+# Restarting the kubelet resets the back-off, which delays each start of a container longer than the last.
+systemctl restart kubelet
+if pid=$(pgrep -o -f '^kube-apiserver '); then
+  # The kubelet starts it again. A second signal from a resumed run only makes it exit sooner.
+  kill "$pid"
+  for ((half_seconds = 0; half_seconds < 60; half_seconds++)); do
+    if [ ! -e "/proc/$pid" ]; then break; fi
+    # @end_closed@
+    sleep 0.5
+  done
+fi
 HOST
 }
 forget() {

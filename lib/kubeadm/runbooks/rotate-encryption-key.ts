@@ -9,6 +9,7 @@ import type { Step } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
 import { handOver } from '../../runbooks/steps/leader';
 import { checkMembers } from '../../runbooks/steps/members';
+import { END_CLOSED_API_SERVER } from '../../runbooks/steps/processes';
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import type { RunbookText } from '../../runbooks/text';
 import { text } from '../../runbooks/text';
@@ -114,6 +115,7 @@ function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: 
     done: lists.join("' | '"),
     forget: id === 'write' ? BASH.lines('forget') : '',
     hand_over: handOver(cluster),
+    end_closed: END_CLOSED_API_SERVER,
   };
   return cluster.masters.flatMap((host): readonly Step[] => [
     {

@@ -103,10 +103,10 @@ stop_static_pods() {
 }
 
 end_closed_api_server() {
-  # An API server that has closed its port only waits for its watches, until the kubelet kills it. Its last requests get 3 seconds.
+  # An API server that has closed its port only waits for its watches, for up to a minute. Its last requests get 3 seconds.
   if ! listeners=$(ss -Hlntp) || [[ $listeners = *'"kube-apiserver"'* ]]; then open_at=$half_seconds; fi
   if [ $((half_seconds - ${open_at:-0})) = 7 ]; then
-    for pid in $(pgrep -x kube-apiserver); do kill -KILL "$pid" || true; done
+    for closed in $(pgrep -x kube-apiserver); do kill -KILL "$closed" || true; done
   fi
 }
 

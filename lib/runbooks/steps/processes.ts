@@ -19,13 +19,16 @@ export const FIND_COPIES = `${BASH.definition('find_copies')}\nfind_copies`;
 /** Code for a host that prevents a stopped component from starting again from a copy of its manifest. */
 export const MOVE_COPIES = BASH.lines('move_copies', { copies: FIND_COPIES });
 
+/** Code for a loop on a host that counts `half_seconds` until an API server has exited. It shortens that wait. */
+export const END_CLOSED_API_SERVER = BASH.lines('end_closed_api_server');
+
 const API_PODS = 'kube-apiserver kube-controller-manager kube-scheduler';
 
 /** Code for a host that stops its API server and the components that use it. */
 export const STOP_API_PODS = stopStaticPods(
   API_PODS,
   '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler) ',
-  BASH.lines('end_closed_api_server'),
+  END_CLOSED_API_SERVER,
 );
 
 /** Code for a host that stops the static Pod of its etcd member. */

@@ -67,10 +67,13 @@ beforeEach(() => {
     '-o -f ^kube-'*) pod=\${3#^} && [ -e "$DISK/etc/kubernetes/manifests/\${pod% }.yaml" ] && echo 100 ;;`,
   );
   world.override('ps', `'-o etimes= -p 100') echo 0 ;;`);
+  // After a crash, the kubelet backs off until it is restarted.
   world.override(
     'curl',
-    `*:6443/readyz) [ -e "$DISK/${MANIFEST}" ] && ! grep -qxE "broken|broken on $ADDRESS" "$DISK/${EDITED}" ;;`,
+    `*:6443/readyz) if grep -qxE "broken|broken on $ADDRESS" "$DISK/${EDITED}"; then touch "$DISK/back-off"; fi
+      [ -e "$DISK/${MANIFEST}" ] && [ ! -e "$DISK/back-off" ] ;;`,
   );
+  world.override('systemctl', `'restart kubelet') rm -f "$DISK/back-off" ;;`);
   for (const address of world.addresses) {
     world.write(address, EDITED, 'old');
     world.write(address, POLICY, 'old policy\n');

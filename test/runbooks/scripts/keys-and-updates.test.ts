@@ -48,9 +48,12 @@ describe('rotate-encryption-key', () => {
     for (const address of world.addresses) world.write(address, CONFIG, config({ key1: OLD }));
     world.keep('key', `${NEW}\r\n`);
     world.override('pgrep', "*'-f ^kube-apiserver ') echo none ;;");
+    // A kubelet that has already restarted the API server backs off, until it is restarted itself.
+    world.override('systemctl', `'restart kubelet') rm -f "$DISK/back-off" ;;`);
     program(
       'restart',
-      `cp "$DISK/${CONFIG}" "$DISK/running"; echo "$ADDRESS:" $(grep -o 'key[12]' "$DISK/running") >> "$LAB/changes"`,
+      `if [ -e "$DISK/back-off" ]; then exit; fi; touch "$DISK/back-off"
+      cp "$DISK/${CONFIG}" "$DISK/running"; echo "$ADDRESS:" $(grep -o 'key[12]' "$DISK/running") >> "$LAB/changes"`,
     );
     kubectl('echo "$ADDRESS: Secrets" >> "$LAB/changes"');
   });

@@ -38,6 +38,8 @@ functions() {
       if [ "$saved" != "$manifest" ]; then put_file "@previous@/files$saved" "$saved"; fi
     done < <(find @previous@/files -type f -printf '/%P\n')
     put_file "@previous@/files$manifest" "$manifest"
+    # Restarting the kubelet resets the back-off of crashing Pods.
+    systemctl restart kubelet
   }
 }
 

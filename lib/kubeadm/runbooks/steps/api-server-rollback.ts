@@ -11,7 +11,7 @@ const BASH = new BashFile(source);
 const START_SECONDS = 180;
 /** What `--wait` can raise it to. A broken API server must not stay down for an hour. */
 const LONGEST_START_SECONDS = 600;
-/** After repeated crashes, the kubelet waits for minutes before it starts a container again. */
+/** How long an API server with its previous manifest and files may take to be ready. */
 const RETURN_SECONDS = 300;
 
 /** The time that a step needs for a failed start and its rollback. */
