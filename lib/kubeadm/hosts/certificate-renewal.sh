@@ -165,8 +165,8 @@ find_unhealthy() {
 
 wait_for_turn() {
   local holder reason
-  # The second attempt finds the master that has won a race.
-  if holder=$(take_lease || { sleep 5 && take_lease; }); then
+  # After a lost race, only the next attempt finds the winner. That goes for the race after the pause, too.
+  if holder=$(take_lease || { sleep 5 && { take_lease || take_lease; }; }); then
     [ -z "$holder" ] || postpone "$holder is renewing its certificates"
   elif ! $is_urgent; then
     postpone 'the API does not respond'

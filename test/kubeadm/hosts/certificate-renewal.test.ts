@@ -131,6 +131,13 @@ it('waits for the lock, for the holder of the Lease and for a stopped component,
   expect(run()).toEqual(postponed('/etc/kubernetes/manifests/etcd.yaml is missing'));
 });
 
+it('waits for the winner after it has lost two races for the Lease, even in the last days', () => {
+  createMaster(1);
+  write(at('rival-1'), '7||');
+  write(at('rival-2'), `8|m3|${new Date().toISOString()}`);
+  expect(run()).toEqual({ code: 0, status: 'postponed m3 is renewing its certificates', steps: [] });
+});
+
 it('takes the Lease of a dead holder', () => {
   createMaster(89);
   leaseOf('m2', 31);

@@ -28,7 +28,12 @@ case "${0##*/} $*" in
       'get nodes') printf '%s\n' 'm1 10.77.0.11' 'm2 10.77.0.12' ;;
       'get pods') echo "kube-scheduler-m2 m2 $(is pod-down && echo False || echo True)" ;;
       'patch lease') echo release >> "$ROOT/log" ;;
-      *) cat > /dev/null && echo "$3 lease" >> "$ROOT/log" ;;
+      *)
+        cat > /dev/null
+        # Another master is faster, and leaves this Lease.
+        for rival in "$ROOT"/rival-*; do [ ! -e "$rival" ] || { mv "$rival" "$ROOT/lease" && exit 1; }; done
+        echo "$3 lease" >> "$ROOT/log"
+        ;;
     esac
     ;;
   *) echo "unknown command: ${0##*/} $*" >> "$ROOT/log" && exit 127 ;;

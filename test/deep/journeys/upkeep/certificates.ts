@@ -52,6 +52,7 @@ export function renewCertificates(journey: Journey, step: Step): void {
 
   step('the timer renews one master at a time, which then serves the new certificate', async () => {
     for (const master of masters) await shorten(master, 60);
+    await journey.waitForControlPlane();
     const outcomes = await Promise.all(masters.map(renew));
     expect(outcomes).toContain('renewed');
     const winner = masters[outcomes.indexOf('renewed')];
