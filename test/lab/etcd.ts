@@ -9,6 +9,14 @@ export const ETCDCTL = `/proc/$(pgrep -ox etcd)/root/usr/local/bin/etcdctl --cac
 export const memberId = (name: string): string =>
   `$(${ETCDCTL} member list | awk -F ', ' '$3 == "${name}" { print $1 }')`;
 
+/** Removes a member through another. etcd refuses until the remaining members have been connected for five seconds. */
+export async function removeMember(name: string, through: Host): Promise<void> {
+  const remove = `${ETCDCTL} member remove ${memberId(name)} 2>&1 || true`;
+  let answer = '';
+  await until('etcd has settled', async () => !(answer = await through.exec(remove)).includes('unhealthy cluster'));
+  expect(answer).toContain('removed from cluster');
+}
+
 /** A command that runs another while a static Pod is stopped. Its manifest is then in /root. */
 export const withoutPod = (name: string, command: string): string =>
   `mv ${MANIFESTS}/${name}.yaml /root/ && while pgrep -x ${name}; do sleep 1; done; ${command} && mv /root/${name}.yaml ${MANIFESTS}/`;

@@ -1,6 +1,6 @@
 /** Faults of etcd and the control plane, up to those that need a new machine. */
 import type { Step } from '../../../lab/describe-journey';
-import { ETCDCTL, memberId, PKI, withoutPod } from '../../../lab/etcd';
+import { ETCDCTL, memberId, PKI, removeMember, withoutPod } from '../../../lab/etcd';
 import { MASTERS, RUNBOOKS, TRUST_NEW_KEY } from '../../../lab/journey';
 import type { Journey } from '../../../lab/journey';
 import { onCall } from '../../../lab/on-call';
@@ -79,7 +79,7 @@ export function breakMasters(journey: Journey, step: Step): void {
   });
 
   step('names the side to stop if the first master has started a second cluster', async () => {
-    await second.exec(`${ETCDCTL} member remove ${memberId('master-0')}`);
+    await removeMember('master-0', second);
     const unguard = `sed -i -e /--initial-cluster-state/d -e 's#--initial-cluster=.*#--initial-cluster=master-0=https://10.0.0.10:2380#' /root/etcd.yaml`;
     await first.exec(withoutPod('etcd', `rm -r /var/lib/etcd/member; ${unguard}`));
     await first.exec('pkill -KILL -x kube-apiserver || true');

@@ -1,7 +1,7 @@
 /** Certificates are renewed by the runbooks, and by the timer of `hardening`. The last step leaves the first master broken. */
 import { until } from '../../../judges/run';
 import type { Step } from '../../../lab/describe-journey';
-import { ETCDCTL, loseEtcdData, memberId, PKI } from '../../../lab/etcd';
+import { loseEtcdData, PKI, removeMember } from '../../../lab/etcd';
 import { expireControlPlane, expireKubeconfig, expireKubelet } from '../../../lab/expired-certificates';
 import type { Host } from '../../../lab/host';
 import { MASTERS } from '../../../lab/journey';
@@ -76,7 +76,7 @@ export function renewCertificates(journey: Journey, step: Step): void {
   step.attached(
     'a master without data starts no cluster, and renewals wait for it until the last 14 days',
     async () => {
-      await second.exec(`${ETCDCTL} member remove ${memberId('master-0')}`);
+      await removeMember('master-0', second);
       await loseEtcdData(first);
       await shorten(third, 60);
       expect(await renew(third)).toBe('postponed the API server of master-0 is not ready');
