@@ -38,7 +38,7 @@ export function stopEtcdPod({ dataDir }: EtcdPlaces): string {
 
 /**
  * @param processes A pattern for `pgrep -f` that matches only the processes of these Pods.
- * @param whileWaiting Code that runs twice a second, until the processes have ended.
+ * @param whileWaiting Code that runs every half second, until the processes have exited.
  */
 function stopStaticPods(pods: string, processes: string, whileWaiting = ''): string {
   return BASH.lines('stop_static_pods', { move_copies: MOVE_COPIES, pods, processes, while_waiting: whileWaiting });
@@ -57,7 +57,7 @@ export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Ste
     expect: text('No process is left.'),
     look: "pgrep -af '^kube-(apiserver|controller-manager|scheduler)'",
     seconds: 120,
-    takes: '15 s',
+    takes: '16 s',
     back: text('move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'),
     effects: [
       { type: 'mend', ailment: 'copied manifest', hosts },
