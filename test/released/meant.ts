@@ -156,4 +156,8 @@ export const MEANT: readonly MeantDifference[] = [
     difference: /^own\/ts-(props-read|versions-table|machine-double)\.ts: does not compile: TS\d+/,
     why: 'They read props, list every value of a type, or implement IMachine: CONTRIBUTING.md says that this is not promised.',
   },
+  {
+    difference: /\/renew-certificates\.sh: line \d+ " {2}(# The second attempt|if holder=\$\(take_lease )/,
+    why: 'A master that lost two races for the Lease restarted its control plane beside the winner.',
+  },
 ];
