@@ -1,7 +1,7 @@
 import { decimal, either, flag, list, object, oneOf, optional, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import type { RequestedResources } from './patterns';
-import { CPU_REQUEST, MEMORY_REQUEST, REQUESTED_RESOURCES } from './patterns';
+import { CPU_REQUEST, POD_MEMORY, REQUESTED_RESOURCES } from './patterns';
 
 /** Limits within which the vertical autoscaler sets a request. */
 export interface CiliumRequestBounds {
@@ -227,8 +227,8 @@ const CPU_BOUNDS = object<CiliumRequestBounds>({
   limitRatio: optional(decimal()),
 });
 const MEMORY_BOUNDS = object<CiliumRequestBounds>({
-  max: optional(either(decimal(), MEMORY_REQUEST), { platformDefault: '4Gi' }),
-  min: optional(either(decimal(), MEMORY_REQUEST), { platformDefault: '128Mi' }),
+  max: optional(either(decimal(), POD_MEMORY), { platformDefault: '4Gi' }),
+  min: optional(either(decimal(), POD_MEMORY), { platformDefault: '128Mi' }),
   limitRatio: optional(decimal()),
 });
 

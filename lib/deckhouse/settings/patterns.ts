@@ -14,9 +14,15 @@ export const CPU_REQUEST = either(
   text({ pattern: /^[0-9]+m?$/, form: 'whole cores or millicores, for example 500m' }),
 );
 
-/** A memory request. The Deckhouse schemas reject a number. */
+/** A memory request of the control plane or a node. The Deckhouse schemas reject a number. */
 export const MEMORY_REQUEST = text({
   pattern: /^[0-9]+(\.[0-9]+)?(E|P|T|G|M|K|Ei|Pi|Ti|Gi|Mi|Ki)?$/,
+  form: 'a number with an optional suffix, for example 512Mi',
+});
+
+/** The memory of a module's Pods. These schemas write kilobytes as Kubernetes does, with a small `k`. */
+export const POD_MEMORY = text({
+  pattern: /^[0-9]+(\.[0-9]+)?(E|P|T|G|M|k|Ei|Pi|Ti|Gi|Mi|Ki)?$/,
   form: 'a number with an optional suffix, for example 512Mi',
 });
 
@@ -39,7 +45,7 @@ export interface RequestedResources {
 /** The schema of CPU and memory. */
 export const REQUESTED_RESOURCES = object<RequestedResources>({
   cpu: optional(CPU_REQUEST),
-  memory: optional(MEMORY_REQUEST),
+  memory: optional(POD_MEMORY),
 });
 
 /** Converts a duration in hours, minutes and seconds, such as `1h30m`, to seconds. */

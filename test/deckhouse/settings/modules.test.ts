@@ -10,6 +10,7 @@ describe('settings of the modules that are part of an install', () => {
   it.each<[string, TypedModule, object, number]>([
     ['1.66', 'deckhouse', { releaseChannel: 'Stable', bundle: 'Minimal', logLevel: 'Debug' }, 1],
     ['1.66', 'cni-cilium', { tunnelMode: 'VXLAN', resourcesManagement: { mode: 'VPA', vpa: { cpu: { max: 2 } } } }, 1],
+    ['1.76', 'cni-cilium', { resourcesManagement: { static: { requests: { memory: '900k' } } } }, 1],
     ['1.66', 'cni-flannel', { podNetworkMode: 'VXLAN' }, 1],
     ['1.66', 'cni-simple-bridge', {}, 1],
     ['1.66', 'user-authn', { publishAPI: { enabled: true, https: { mode: 'Global' } } }, 2],
@@ -39,6 +40,12 @@ describe('settings of the modules that are part of an install', () => {
       'cni-cilium',
       { resourcesManagement: { vpa: { mode: 'InPlaceOrRecreate' } } },
       'KV1207 settings.resourcesManagement.vpa.mode',
+    ],
+    [
+      '1.76',
+      'cni-cilium',
+      { resourcesManagement: { static: { requests: { memory: '900K' } } } },
+      'KV1206 settings.resourcesManagement.static.requests.memory',
     ],
     ['1.76', 'cni-flannel', { podNetworkMode: 'vxlan' }, 'KV1204 settings.podNetworkMode'],
     ['1.76', 'cni-simple-bridge', { tunnelMode: 'VXLAN' }, 'KV1201 settings.tunnelMode'],
