@@ -103,7 +103,8 @@ function validateServer(proxy: Proxy, server: ProxyServer, verifiesByDefault: bo
   const { host, line, options } = server;
   if (isMalformedIpv4(host) && !options.has('init-addr'))
     return [at(line, BALANCER_FILE.haproxySyntax, { message: `${host} is not an IP address` })];
-  const usesTls = options.has('ssl') || (options.has('check') && connectionsOf(proxy, server).includes('tls'));
+  const usesTls =
+    options.has('ssl') || (options.has('check') && connectionsOf(server, rulesOf(proxy, 'connect')).includes('tls'));
   const verifies = options.has('verify') ? options.get('verify') === 'required' : verifiesByDefault;
   if (!usesTls || !verifies || options.has('ca-file')) return [];
   const message = 'the server uses TLS, but has neither a ca-file nor `verify none`';
@@ -111,8 +112,7 @@ function validateServer(proxy: Proxy, server: ProxyServer, verifiesByDefault: bo
 }
 
 /** How each connection of a server's check is made. A `connect` rule ignores the server's options unless it has `default`. */
-function connectionsOf(proxy: Proxy, server: ProxyServer): readonly ('tls' | 'plain' | 'elsewhere')[] {
-  const connects = rulesOf(proxy, 'connect');
+function connectionsOf(server: ProxyServer, connects: readonly Rule[]): readonly ('tls' | 'plain' | 'elsewhere')[] {
   return (connects.length > 0 ? connects : [['default']]).map((words) => {
     if (words.includes('ssl') || (words.includes('default') && hasTlsChecks(server))) return 'tls';
     const port = words.includes('port') ? words[words.indexOf('port') + 1] : server.options.get('port');
@@ -121,12 +121,26 @@ function connectionsOf(proxy: Proxy, server: ProxyServer): readonly ('tls' | 'pl
   });
 }
 
-/** The arguments of the rules in force. The rules of a section replace those of its defaults. */
-function rulesOf({ checkLines, checkType, header }: Proxy, action: string): readonly (readonly string[])[] {
+/** The words of a check rule, without its keyword. */
+type Rule = readonly string[];
+
+/** The rules in force. The rules of a section replace those of its defaults. */
+function allRulesOf({ checkLines, checkType, header }: Proxy): readonly Rule[] {
   const keyword = checkType === 'httpchk' ? 'http-check' : checkType;
   const rules = checkLines.filter(({ words }) => words[0] === keyword);
   const own = rules.filter(({ start }) => start > header.start);
-  return (own.length > 0 ? own : rules).filter(({ words }) => words[1] === action).map(({ words }) => words.slice(2));
+  return (own.length > 0 ? own : rules).map(({ words }) => words.slice(1));
+}
+
+/** The arguments of the rules with this action. */
+function rulesOf(proxy: Proxy, action: string): readonly Rule[] {
+  return allRulesOf(proxy).flatMap(([first, ...args]) => (first === action ? [args] : []));
+}
+
+/** The `connect` rules that a request follows. One that comes after all other rules only opens a connection. */
+function connectsWithRequest(proxy: Proxy): readonly Rule[] {
+  const [connects, rules] = [rulesOf(proxy, 'connect'), allRulesOf(proxy)];
+  return rules.length > 1 && rules.at(-1)?.[0] === 'connect' ? connects.slice(0, -1) : connects;
 }
 
 /** Whether the check fails if the answer is 400, which an API server gives to a request without TLS. */
@@ -150,8 +164,8 @@ function adviseOnChecks(proxy: Proxy): readonly LineProblem[] {
     at(header, type, { message, fix }),
   ];
   const checked = servers.filter(({ options }) => options.has('check'));
-  const withTls = checked.filter((server) => connectionsOf(proxy, server).includes('tls'));
-  const plain = checked.find((server) => connectionsOf(proxy, server).includes('plain'));
+  const withTls = checked.filter((server) => connectionsOf(server, rulesOf(proxy, 'connect')).includes('tls'));
+  const plain = checked.find((server) => connectionsOf(server, connectsWithRequest(proxy)).includes('plain'));
   if (hasOnlyConnectRules(proxy)) {
     const message = `the servers of ${name} are checked without a request: \`http-check connect\` replaces the check of the defaults`;
     return advice(HAPROXY.blindCheck, message, `remove \`http-check connect\`; then ${USE_REQUEST}`);

@@ -131,6 +131,11 @@ describeConformance('the health checks of an imported haproxy.cfg', { judges: ['
     expect(await compare('guide', content)).toMatchObject({ before: 'UP L6OK', after: 'UP L6OK', isSaidDown: false });
   });
 
+  it('needs no TLS for a last connection without a request', async () => {
+    const content = configuration([], [...CONNECT, 'http-check connect', 'server'], '', false);
+    expect(await compare('last', content)).toMatchObject({ before: 'UP L4OK', after: 'UP L4OK', isSaidDown: false });
+  });
+
   it.each([
     ['connect', ['http-check connect'], 'UP L4OK'],
     ['send', ['http-check connect', 'http-check send meth GET'], 'DOWN without an answer'],
