@@ -30,9 +30,11 @@ interface Result {
 function stepOf(operation: Operation, shape: ClusterShape, id?: string) {
   const whole = withOwnIds(planOf(operation, shape).script());
   if (id !== undefined && !whole.includes(`\nstep ${id} `)) throw new Error(`${operation.name} has no step ${id}`);
-  const script = whole.replace(/^step (\S+) (\S+) \d+/gm, (_, step: string, kind: string) =>
-    step === id ? `step ${step} ${kind} 1` : ':',
-  );
+  const script = whole
+    .replaceAll('/run/flannel/', '/var/lib/flannel/')
+    .replace(/^step (\S+) (\S+) \d+/gm, (_, step: string, kind: string) =>
+      step === id ? `step ${step} ${kind} 1` : ':',
+    );
   return async (args: readonly string[] = [], confirmation?: string): Promise<Result> => {
     const typed = confirmation === undefined ? undefined : { after: `Type ${confirmation}`, line: confirmation };
     const { code, stdout, stderr } = await world.run(script, args, typed);
@@ -252,15 +254,34 @@ describe('replace-master', () => {
 
   it('does not remove a member that works', async () => expectPassed(await step('remove')(DEAD, 'master-3')));
 
-  it('resets a host that is no longer a member, and keeps a copy of its data', async () => {
+  const RESET = '10.0.0.3: kubeadm reset --force --skip-phases=remove-etcd-member';
+  function leaveCluster(): void {
     world.knowMembers(hosts(2));
     stopEtcd('10.0.0.3');
     world.remove('disks/10.0.0.3/etc/kubernetes/admin.conf');
     world.write('10.0.0.3', DATA, 'data');
-    const reset = '10.0.0.3: kubeadm reset --force --skip-phases=remove-etcd-member';
-    expectPassed(await step('clear')(DEAD, 'master-3'), [reset]);
+  }
+
+  it('resets a host that is no longer a member, and keeps a copy of its data', async () => {
+    leaveCluster();
+    expectPassed(await step('clear')(DEAD, 'master-3'), [RESET]);
     const [copy] = entriesOf(world.path('disks/10.0.0.3/var/lib/etcd-old'));
     expect(world.read('10.0.0.3', `var/lib/etcd-old/${copy}/snap/db`)).toBe('data');
+  });
+
+  it.each([
+    ['flannel', ['10.0.0.3: ip link delete cni0'], undefined],
+    ['bridge', [], 'old'],
+  ])('with the plugin %s, a reset host also runs %j', async (type, changes, subnet) => {
+    leaveCluster();
+    world.write('10.0.0.3', 'etc/cni/net.d/10-pods.conflist', `{ "type": "${type}" }`);
+    world.write('10.0.0.3', 'var/lib/flannel/subnet.env', 'old');
+    world.override(
+      'ip',
+      `'link show '*) [ "$3" = cni0 ] ;;\n'link delete '*) echo "$ADDRESS: ip $*" >> "$LAB/changes" ;;`,
+    );
+    expectPassed(await step('clear')(DEAD, 'master-3'), [RESET, ...changes]);
+    expect(world.read('10.0.0.3', 'var/lib/flannel/subnet.env')).toBe(subnet);
   });
 
   it('does not reset a host that is a member', async () => {

@@ -19,6 +19,10 @@ do_clear_host() {
 # @before_reset@
 # The skipped phase would delete the etcd data, which may be the last copy.
 if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member@cert_dir@; fi
+# A Node that is registered again may get another Pod subnet.
+if grep -rqsE '"type": *"flannel"' /etc/cni/net.d; then
+  # @forget_pod_subnet@
+fi
 # @after_reset@
 mkdir -p @data_dir@-old
 if [ -e @data_dir@/member ]; then mv @data_dir@/member "@data_dir@-old/$(date +%s)"; fi

@@ -11,6 +11,7 @@ import { copyExtraFiles } from '../extra-files/copy';
 import { KEPT_FILES, RESTORE_EXTRA_FILES, saveExtraFiles, startExtraPods } from '../extra-files/keep';
 import { joinMaster } from './join';
 import source from './new-master.sh';
+import { FORGET_POD_SUBNET } from './pod-subnet';
 import { STOP_JOINING } from './start-join';
 
 const BASH = new BashFile(source);
@@ -78,6 +79,7 @@ function clearStep(
       data_dir: dataDir,
       cert_dir: certificatesFlag(pki),
       before_reset: isBoot ? STOP_JOINING : '',
+      forget_pod_subnet: FORGET_POD_SUBNET,
       after_reset: '',
       // A host that joins at boot gets the marker file once it is a member. The manifests exist from its first attempt.
       marks: isBoot ? '/var/lib/kvorum/member' : API_SERVER_MANIFESTS,

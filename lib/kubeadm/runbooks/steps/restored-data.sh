@@ -40,9 +40,6 @@ do_reset_pod_subnet() {
   on "$1" << 'HOST'
 # flanneld reads its subnet only when it starts, and the bridge keeps the address that it was created with.
 pkill -KILL -x flanneld || [ $? = 1 ]
-for link in cni0 flannel.1; do
-  if ip link show "$link" > /dev/null 2>&1; then ip link delete "$link"; fi
-done
-rm /run/flannel/subnet.env
+# @forget_pod_subnet@
 HOST
 }

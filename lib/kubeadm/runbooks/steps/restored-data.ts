@@ -3,6 +3,7 @@ import type { Step } from '../../../runbooks/step';
 import { oldData } from '../../../runbooks/steps/restore';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import { FORGET_POD_SUBNET } from './pod-subnet';
 import source from './restored-data.sh';
 
 const BASH = new BashFile(source);
@@ -25,7 +26,7 @@ export function verifyRestoredData(cluster: KubeadmRunbookCluster): Step {
 /** Nodes get their Pod subnets in the order in which they join, so a new master may use another one than in the snapshot. */
 export function resetPodSubnets({ masterNames }: KubeadmRunbookCluster): Step {
   return {
-    ...BASH.step('reset_pod_subnet'),
+    ...BASH.step('reset_pod_subnet', { forget_pod_subnet: FORGET_POD_SUBNET }),
     id: 'pod-subnets',
     title: text('flannel uses no other Pod subnet than that of the restored Node'),
     hosts: masterNames,

@@ -53,7 +53,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=e37de7d30c6a8d36
+plan=e73ae17167e86028
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -1267,6 +1267,13 @@ if [ -e /var/lib/kvorum/delivered/list ] && bash /etc/kvorum/record.sh begin; th
 for unit in kvorum-init kvorum-join; do if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi; done
 # The skipped phase would delete the etcd data, which may be the last copy.
 if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member; fi
+# A Node that is registered again may get another Pod subnet.
+if grep -rqsE '"type": *"flannel"' /etc/cni/net.d; then
+for link in cni0 flannel.1; do
+  if ip link show "$link" > /dev/null 2>&1; then ip link delete "$link"; fi
+done
+rm -f /run/flannel/subnet.env
+fi
 mkdir -p /var/lib/etcd-old
 if [ -e /var/lib/etcd/member ]; then mv /var/lib/etcd/member "/var/lib/etcd-old/$(date +%s)"; fi
 rm -rf /etc/kubernetes/stopped /var/lib/kvorum/member /var/lib/kvorum/begun-*
