@@ -39,7 +39,7 @@ check_clients() {
     report_kubelet_request "$host"
   fi
   if has_failed blocked-write && is_still_blocking; then report_write "$(tell 'writes fail')" failed; fi
-  if has_failed unreadable && [ -z "$slowest" ] && ! is_young kube-apiserver; then report_unreadable; fi
+  if has_failed unreadable && [ -z "$slowest" ] && ! is_young kube-apiserver && ! is_refused_by_etcd; then report_unreadable; fi
   if has_failed secret; then
     if [[ $error = */registry/* ]]; then
       report_unreadable
@@ -70,6 +70,10 @@ restore_virtual_address() {
 # A log still names a webhook for a while after it was deleted.
 is_still_blocking() {
   [[ ! $error =~ webhook\ \"([a-z0-9.-]+)\" ]] || grep -q "^webhook [^ ]* [^ ]* ${BASH_REMATCH[1]} " "$work/${admin_master:-$host}"
+}
+# A list also fails while its etcd member is a learner, or has no leader. The objects are intact then.
+is_refused_by_etcd() {
+  [[ $error =~ failed\ to\ list\ [^\ ]+\ (etcdserver:|context\ (deadline|canceled)|rpc\ error:\ code\ =\ (Unavailable|DeadlineExceeded|Canceled)) ]]
 }
 # One object that the API server cannot read makes every list of its kind fail.
 report_unreadable() {
@@ -115,12 +119,14 @@ report_kubelet_request() {
     found kubelet-untrusted "$RANK_KUBELET_API" problem "$1" 'the API server on %s and its kubelet do not accept each other, so kubectl logs and exec fail: %s. Restore its files: %s' "$host" "$error" "$(for_host "$1" restore_host)"
   fi
 }
-# save COMMAND FILE: a command that writes the output to a private file, and never overwrites an earlier copy.
-save() { echo "(umask 077; set -C; $1 > $2)"; }
+# saved_path NAME: where the operator saves an object. In the project, the file would count as a source of the program, and git would pick it up.
+saved_path() { printf '%s/.kvorum/%s-%s' '~' "$local_name" "$1"; }
+# save COMMAND NAME: a command that writes the output to a private file, and never overwrites an earlier copy.
+save() { echo "(umask 077; set -C; mkdir -p ~/.kvorum; $1 > $(saved_path "$2"))"; }
 # advise_deletion KIND NAME [NAMESPACE]
 advise_deletion() {
   local object="${3:+-n $3 }$1 $2" file=$1-${3:+$3-}$2.yaml
-  tell 'If you save and delete it, %s puts it back. To go on without it: %s' "$(as_command "kubectl create -f $file")" \
+  tell 'If you save and delete it, %s puts it back. To go on without it: %s' "$(as_command "kubectl create -f $(saved_path "$file")")" \
     "$(as_command "$(save "$own_kubectl get $object -o yaml" "$file") && $own_kubectl delete $object")"
 }
 report_discovery() {

@@ -43,7 +43,7 @@ function removeDns(): void {
 const REPAIR = './repair-host.sh --node master-1';
 const WEBHOOK = 'webhook ValidatingWebhookConfiguration policies check.example.org Fail guard/hook';
 const DELETE_WEBHOOK =
-  '> validatingwebhookconfiguration-policies.yaml) && kubectl delete validatingwebhookconfiguration policies';
+  '> ~/.kvorum/prod-validatingwebhookconfiguration-policies.yaml) && kubectl delete validatingwebhookconfiguration policies';
 const DEAD_WEBHOOK =
   'Internal error occurred: failed calling webhook "check.example.org": failed to call webhook: service "hook" not found';
 const DENIED = 'admission webhook "check.example.org" denied the request: no team label';
@@ -299,6 +299,7 @@ describe('requests that only a log shows', () => {
   const NOW = -3600;
   const UNREADABLE =
     'cacher (secrets): unexpected ListAndWatch error: unable to transform key "/registry/secrets/shop/key"';
+  const LIST_FAILED = 'cacher (nodes): unexpected ListAndWatch error: failed to list *core.Node';
   const CLOSED = `Failed calling webhook, failing closed check.example.org: ${DEAD_WEBHOOK}`;
   test.each<Case>([
     [
@@ -318,6 +319,18 @@ describe('requests that only a log shows', () => {
       [['the API cannot read the object /registry/secrets/shop/key', "del /registry/secrets/shop/key'"]],
     ],
     ['but not once it is gone', () => log('kube-apiserver', UNREADABLE, NOW, NOW), 0, []],
+    [
+      'an object that cannot be decoded has to be searched for',
+      () => log('kube-apiserver', `${LIST_FAILED}: proto: wrong wireType = 0`, NOW, NOW),
+      4,
+      [['the API cannot read some stored nodes', "--order=DESCEND --limit=5'"]],
+    ],
+    [
+      'but not if etcd has refused the list',
+      () => log('kube-apiserver', `${LIST_FAILED}: etcdserver: rpc not supported for learner`, NOW, NOW),
+      0,
+      [],
+    ],
     [
       'a conversion webhook that fails',
       () =>
