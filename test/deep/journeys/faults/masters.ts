@@ -96,7 +96,7 @@ export function breakMasters(journey: Journey, step: Step): void {
   });
 
   step('rebuilds a healthy master, although the runbook is killed', async () => {
-    const rebuild = `rebuild-masters --since ${Math.floor(Date.now() / 1000)} --until works-master-0`;
+    const rebuild = `rebuild-masters --since ${Math.floor(Date.now() / 1000)} --until balancers-master-0`;
     const reinstall = async () => {
       await first.destroy();
       await journey.boot('master-0');
