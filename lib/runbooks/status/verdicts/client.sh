@@ -73,7 +73,7 @@ is_still_blocking() {
 }
 # A list also fails while its etcd member is a learner, or has no leader. The objects are intact then.
 is_refused_by_etcd() {
-  [[ $error =~ failed\ to\ list\ [^\ ]+\ (etcdserver:|context\ (deadline|canceled)|rpc\ error:\ code\ =\ (Unavailable|DeadlineExceeded|Canceled)) ]]
+  [[ $error =~ failed\ to\ list\ [^:]+:\ (etcdserver:|context\ (deadline|canceled)|rpc\ error:\ code\ =\ (Unavailable|DeadlineExceeded|Canceled)) ]]
 }
 # One object that the API server cannot read makes every list of its kind fail.
 report_unreadable() {

@@ -300,6 +300,8 @@ describe('requests that only a log shows', () => {
   const UNREADABLE =
     'cacher (secrets): unexpected ListAndWatch error: unable to transform key "/registry/secrets/shop/key"';
   const LIST_FAILED = 'cacher (nodes): unexpected ListAndWatch error: failed to list *core.Node';
+  const WIDGETS_FAILED =
+    'cacher (widgets.example.org): unexpected ListAndWatch error: failed to list example.org/v1, Kind=Widget';
   const CLOSED = `Failed calling webhook, failing closed check.example.org: ${DEAD_WEBHOOK}`;
   test.each<Case>([
     [
@@ -328,6 +330,12 @@ describe('requests that only a log shows', () => {
     [
       'but not if etcd has refused the list',
       () => log('kube-apiserver', `${LIST_FAILED}: etcdserver: rpc not supported for learner`, NOW, NOW),
+      0,
+      [],
+    ],
+    [
+      'nor if etcd was down for a custom resource',
+      () => log('kube-apiserver', `${WIDGETS_FAILED}: rpc error: code = Unavailable desc = error reading`, NOW, NOW),
       0,
       [],
     ],
