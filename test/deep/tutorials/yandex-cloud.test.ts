@@ -11,8 +11,9 @@ import { newFolder, removeFolder } from '../../support/folders';
 import { NO_ANSWER } from '../infrastructures/kubeadm-program';
 
 const PAGE = 'start/yandex-cloud.md';
+const ISOLATED_HOST = join(__dirname, '../../conformance/cli/isolated-host.sh');
 
-describeConformance('the Yandex Cloud tutorial', terraformNeeds, () => {
+describeConformance('the Yandex Cloud tutorial', { ...terraformNeeds, root: true }, () => {
   const home = newFolder();
   let terraform: Terraform;
   let reader: Reader;
@@ -60,14 +61,21 @@ describeConformance('the Yandex Cloud tutorial', terraformNeeds, () => {
     for (const name of ['api_address', 'public_address']) expect(output).toContain(name);
   });
 
-  test('kvorum apply waits for the machines', async () => {
+  test('kvorum apply creates no cluster while the masters do not answer, because they may have one', async () => {
     const output = await reader.follow(PAGE, 'Install', (commands) =>
       commands
         .replaceAll(/\w+_ADDRESS/g, '127.0.0.1')
         .replace(/^(ssh|npx) /gm, '! $&')
         .replace('kvorum apply', '$& --yes --wait 1'),
     );
-    expect(output).toContain('the cluster is created only if every master answers');
+    expect(output).toContain('already has master-0, master-1, master-2. No new cluster is created.');
+  });
+
+  test('it offers to create the cluster once they answer, and have no data', async () => {
+    await reader.type('mkdir -p ~/masters/10.0.{0.10,128.11,192.12}/{etc,run,var/lib,var/log,usr/local}');
+    const output = await reader.type(`! MASTERS=~/masters KVORUM_SSH=${ISOLATED_HOST} npx kvorum apply`);
+    expect(output).toMatch(/Create the cluster over SSH[^]*To go on, add --yes/);
+    expect(output).not.toContain('adopt');
   });
 
   test('the commands that kvorum destroy prints destroy every resource', async () => {
