@@ -95,7 +95,7 @@ describeConformance('the health checks of an imported haproxy.cfg', { judges: ['
       const rows = (await readAll(client).catch(() => '')).split('\n').map((row) => row.split(','));
       const row = rows.find(([, proxy]) => proxy === 'a');
       state = ['status', 'check_status', 'check_code'].map((key) => row?.[rows[0]!.indexOf(key)] ?? '').join(' ');
-      return /^no check|^(?:UP|DOWN)\S* (?:\S+ )?L\d/.test(state);
+      return /^no check|^(?:UP|DOWN)\S* (?:\S+ )?(?:L\d|SOCKERR)/.test(state);
     });
     if (programs.ended(name) !== undefined) return 'rejected';
     await programs.kill(name);
@@ -134,6 +134,12 @@ describeConformance('the health checks of an imported haproxy.cfg', { judges: ['
   it('needs no TLS for a last connection without a request', async () => {
     const content = configuration([], [...CONNECT, 'http-check connect', 'server'], '', false);
     expect(await compare('last', content)).toMatchObject({ before: 'UP L4OK', after: 'UP L4OK', isSaidDown: false });
+  });
+
+  it('keeps two requests in a row, which haproxy cannot send', async () => {
+    const send = 'http-check send meth GET uri /failing';
+    const content = configuration([], [send, send, ...HTTP, 'server'], 'check-ssl', false);
+    expect(await compare('twice', content)).toMatchObject({ before: 'DOWN SOCKERR', after: 'DOWN SOCKERR' });
   });
 
   it.each([
