@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { TerraformStack } from 'cdktf';
 
 import { ClusterApp } from '../../../lib/app';
-import { KvorumError } from '../../../lib/core';
+import { Findings, KvorumError } from '../../../lib/core';
 import {
   MasterInstance,
   type MasterInstanceProps,
@@ -60,6 +60,7 @@ describeConformance(`random machines, seed ${SEED}`, terraformNeeds, () => {
   it(`are taken by Terraform and keep to the rules: ${STACKS * EACH} whole ones, and what is left of as many damaged ones`, async () => {
     const random = new Mulberry(SEED);
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
+    Findings.of(app).acknowledge('KV7105', 'a small etcd disk is slow, but the cloud accepts it');
 
     /** A machine that nothing is wrong with. */
     function machine(id: string, network: YandexNetwork): MasterInstanceProps {
