@@ -78,3 +78,17 @@ it.each([
   }
   expect(readProgram(folder())).toMatchObject({ compiler: undefined, command });
 });
+
+it.each<[string, (text: string) => Buffer]>([
+  ['UTF-8', (text) => Buffer.from(text)],
+  ['UTF-16LE', (text) => Buffer.from(text, 'utf16le')],
+  ['UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16()],
+])('reads a cdk8s.yaml in %s with a byte order mark before a comment', (_encoding, encode) => {
+  writeFileSync(join(folder(), 'cdk8s.yaml'), encode('\ufeff# кластер\r\napp: node main.js\r\n'));
+  expect(readProgram(folder())?.command).toBe('node main.js');
+});
+
+it('reads a cdk8s.yaml with a comment in a legacy encoding', () => {
+  writeFileSync(join(folder(), 'cdk8s.yaml'), Buffer.from('# café\napp: node main.js\n', 'latin1'));
+  expect(readProgram(folder())?.command).toBe('node main.js');
+});

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 
+import { decodeLoosely } from '../../yaml/bytes';
 import { YamlError } from '../../yaml/error';
 import { CommandError, UsageError } from '../system/errors';
 import { readYamlString } from '../system/yaml-text';
@@ -59,7 +60,7 @@ export function requireProgram(given: string | undefined): Program {
 
 function appOf(path: string): string | undefined {
   try {
-    return readYamlString(readFileSync(path, 'utf8'), 'app');
+    return readYamlString(decodeLoosely(readFileSync(path)), 'app');
   } catch (e) {
     const { code } = e as NodeJS.ErrnoException;
     if (code === undefined && !(e instanceof YamlError)) throw e;
