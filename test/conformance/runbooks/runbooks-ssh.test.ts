@@ -51,6 +51,32 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
     expect(await output(login, 'login_name=m1 probe 10.0.0.1')).toBe(REACHED);
   });
 
+  describe.each<ClusterLogin>([{}, { jumpHost: 'ops@10.0.0.4' }])('with %j', (login) => {
+    const AGENT = 'eval "$(ssh-agent -a /run/agent)" > /dev/null';
+    const CROWD = `for i in {1..6}; do ssh-keygen -q -t ed25519 -N '' -f /run/key-$i; done; ssh-add -q /run/key-?`;
+    const WRONG = { keyFile: '/run/host-key' };
+
+    test.each<readonly [string, ClusterLogin, string]>([
+      ['the key file, although the agent has six other keys', {}, `${AGENT}; ${CROWD}`],
+      [
+        'the key file, if only the SSH configuration names that agent',
+        {},
+        `${AGENT}; ${CROWD}; unset SSH_AUTH_SOCK; ln -s /run/agent ~; echo 'IdentityAgent ~/agent' > ~/.ssh/config`,
+      ],
+      ["the agent's key, if the key file is wrong", WRONG, `${AGENT}; ssh-add -q ~/"my key"; ${CROWD}`],
+      ['RequestTTY force', {}, "echo 'RequestTTY force' > ~/.ssh/config"],
+      ['a RemoteCommand', {}, "echo 'RemoteCommand tmux' > ~/.ssh/config"],
+    ])('logs in with %s', async (_, key, prepare) => {
+      expect(await output({ ...login, ...key }, `${prepare}; probe 10.0.0.1`)).toBe(REACHED);
+    });
+
+    test('says so if too many wrong keys were offered', async () => {
+      expect(await output({ ...login, ...WRONG }, `${AGENT}; ${CROWD}; probe 10.0.0.1`)).toMatch(
+        /^unknown\n.*Too many authentication failures.*login\.keyFile/,
+      );
+    });
+  });
+
   test('keeps the order of output and errors in one file, and keeps them apart in two', async () => {
     const call = `run_ssh 10.0.0.1 'for i in 1 2 3; do echo out; echo err >&2; done'`;
     const commands = `${call} > both 2>&1; ${call} > one 2> two; grep -hxE 'out|err' both two one | xargs`;
