@@ -6,7 +6,7 @@ import { FileContent, OutputFile } from '../core/output/output-file';
 import { toYaml } from '../core/output/yaml';
 import { checkProps } from '../core/schema/props';
 import type { SecretValue } from '../core/secrets/secret-value';
-import { renderUserData, validateLogins } from '../machine/cloud-init/user-data';
+import { bindUserData, validateLogins } from '../machine/cloud-init/user-data';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { checkMasterCount, HostProblems } from '../roles/check-hosts';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -198,7 +198,7 @@ function steps(folder: string, { os, prefix }: Settings): MachinePlan {
 /** The files of a machine's NoCloud seed, by name. They contain no secret. `apply.sh` builds an ISO image from them. */
 function seedFiles(domain: Domain, config: MachineConfig): Readonly<Record<string, string | FileContent>> {
   return {
-    'user-data': FileContent.lazy(() => renderUserData(config)),
+    'user-data': bindUserData(config),
     'meta-data': toYaml({ 'instance-id': domain.name, 'local-hostname': domain.host }),
     'network-config': FileContent.lazy(() => config._networkConfig()),
   };

@@ -6,7 +6,7 @@ import { Construct } from 'constructs';
 
 import { FileContent, OutputFile } from '../core/output/output-file';
 import { OWNER_ONLY } from '../core/output/owner-only';
-import { renderUserData } from '../machine/cloud-init/user-data';
+import { bindUserData } from '../machine/cloud-init/user-data';
 import type { MachineSetup } from '../machine/config/machine-os';
 import type { ConfiguredHost } from '../roles/plans';
 import { TerraformExpression } from './terraform-expression';
@@ -82,7 +82,7 @@ export function writeConfigOf(
   new OutputFile(stack, path, {
     path,
     place: 'stack',
-    content: FileContent.lazy(() => (setup === 'ignition' ? config.ignition() : renderUserData(config))),
+    content: setup === 'ignition' ? FileContent.lazy(() => config.ignition()) : bindUserData(config),
     mode: 0o600,
   });
   return path;

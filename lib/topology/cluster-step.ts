@@ -155,6 +155,7 @@ export interface ClusterStep {
    * that before it asks. Each line has fields that are separated by tabs:
    * - `changed`, a host, the name of an item such as a file, and optionally the machine config entry that it belongs to.
    * - `unseen`, a host, and why it could not be compared. The exit code is still 0.
+   * - `problem`, a host, and why the step must not run. `kvorum apply` then stops before its first step.
    *
    * @default - only the plan is shown
    */

@@ -29,7 +29,12 @@ describe('the changes of hosts', () => {
     expect(await find(['printf', '%s\n', ...items.map((item) => `changed\tm1\t${item}`), 'unseen\tw1\tdown'])).toEqual({
       changed: ['user a', '/own.conf', '/old'].map((name) => ({ host: 'm1', name })),
       unseen: [{ host: 'w1', reason: 'down' }],
+      problems: [],
     });
+  });
+
+  it('have each problem once, with its hosts', async () => {
+    expect((await find(['printf', 'problem\t%s\tno sudo\n', 'm1', 'w1'])).problems).toEqual(['m1, w1: no sudo']);
   });
 
   it('are unseen if the command fails', async () => {

@@ -25,6 +25,7 @@ import create from './create.sh';
 import inspectHost from './inspect-host.sh';
 import { usesInstaller } from './installed-hosts';
 import join from './join.sh';
+import lockOut from './lock-out.sh';
 import runbookSteps from './runbook-steps.sh';
 import { HOST_ACCESS } from './ssh';
 import update from './update.sh';
@@ -54,7 +55,7 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
       print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),
       print_discovery: indent(printDiscovery(CERTIFICATES, '"--ttl=$1m" --description=apply.sh')),
     }),
-    ...[create, withValues(batches, { list_budgets: LIST_BUDGETS }), update, runbookSteps],
+    ...[create, withValues(batches, { list_budgets: LIST_BUDGETS }), lockOut, update, runbookSteps],
   ];
   return source
     .replace('# @includes@\n', () => includes.join('\n'))

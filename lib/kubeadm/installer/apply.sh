@@ -143,7 +143,10 @@ apply() {
   validate_once "${selected[@]}"
   check_cluster
   [ ${#new[@]} = 0 ] || check_version_for_join
-  if $has_installer; then plan_updates "${members[@]}"; fi
+  if $has_installer; then
+    check_new_logins "${new[@]}"
+    plan_updates "${members[@]}"
+  fi
   stop_on_problems
 
   [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"

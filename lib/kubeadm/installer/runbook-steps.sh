@@ -39,6 +39,7 @@ step_join() {
     [ "${state[$host]}" = member ] || { check_state "$host" && new+=("$host"); }
   done
   validate_once "${new[@]}"
+  [ ${#problems[@]} != 0 ] || check_new_logins "${new[@]}"
   [ -n "$control" ] || problems+=('no reachable master is a member of the cluster')
   check_version_for_join
   stop_on_problems

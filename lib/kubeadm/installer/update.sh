@@ -7,7 +7,7 @@ selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "
 # Only runbooks change these items on members.
 protected=("${key_files[@]}" '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
-compare() { run_installer "$1" diff "${selection[@]}" > "$work/$1.differences"; }
+compare() { diff_host "$1" "${selection[@]}" > "$work/$1.differences"; }
 
 # compare_hosts HOST...: writes the items that differ to $work/HOST.items, and sets `changed` to the hosts that have some.
 compare_hosts() {
@@ -16,13 +16,14 @@ compare_hosts() {
   in_parallel compare "$@"
   for host; do
     succeeded compare "$host" || problems+=("$host: cannot compare its files: $(last_line compare "$host")")
+    add_lock_outs compare "$host"
     grep -E '^(/|package |unit )' "$work/$host.differences" | sort -u > "$work/$host.items" || true
     if [ -s "$work/$host.items" ]; then changed+=("$host"); fi
   done
 }
 
 # Neither this script nor a runbook replaces keys.
-list_entries() { run_installer "$1" diff --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries"; }
+list_entries() { diff_host "$1" --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries"; }
 
 # Prints the lines of a step's `listChanges`, whatever the state of the cluster.
 list_changes() {
@@ -39,6 +40,7 @@ list_changes() {
   in_parallel list_entries "${members[@]}"
   for host in "${members[@]}"; do
     if succeeded list_entries "$host"; then
+      lock_outs list_entries "$host" | awk -v host="$host" '{ print "problem\t" host "\t" $0 }'
       LC_ALL=C sort -u "$work/$host.entries" | awk -v host="$host" '/^(\/|package |unit )/ { print "changed\t" host "\t" $0 }'
     else
       printf 'unseen\t%s\t%s\n' "$host" "$(last_line list_entries "$host")"

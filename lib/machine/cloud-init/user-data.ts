@@ -1,16 +1,23 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
+import { FileContent } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneUser } from '../butane/config';
 import { INSTALLER } from '../codes/installer';
 import type { MachineConfig } from '../config/machine-config';
 
+/** The `user-data` that a machine boots with. From then on, its installer counts the groups of these users as its own. */
+export function bindUserData(machine: MachineConfig): FileContent {
+  machine._hasOwnUserData = true;
+  return FileContent.lazy(() => renderUserData(machine));
+}
+
 /**
  * Renders cloud-init's `user-data`: the host name, the users that have SSH keys, and the sudo rules. That is what the
  * installer needs to log in. It reads the config with placeholders, so no secret can get into the result.
  */
-export function renderUserData(machine: MachineConfig): string {
+function renderUserData(machine: MachineConfig): string {
   const config = machine.toButane();
   const files = sudoFiles(config).map(({ path, content }) => ({ path, permissions: '0440', content }));
   return `#cloud-config\n${toYaml({

@@ -50,6 +50,12 @@ export type { MachineConfigProps } from './machine-config-props';
 export class MachineConfig extends Construct implements IMachine {
   /** The operating system. */
   public readonly os: MachineOs;
+  /**
+   * Whether cloud-init creates the machine's first users from this config.
+   *
+   * @internal
+   */
+  public _hasOwnUserData = false;
   /** The host name. */
   public readonly host: string;
   /** The folder of the files below the output folder. */
@@ -90,7 +96,7 @@ export class MachineConfig extends Construct implements IMachine {
     this.pointer = given.pointer;
     this.limit = given.platform && PLATFORM_LIMITS[given.platform];
     if (this.os.setup === 'installer') {
-      this.file('Installer', 'install.sh', (output) => output.installer());
+      this.file('Installer', 'install.sh', (output) => output.installer(this._hasOwnUserData));
       Findings.of(this).addCheck(() =>
         validateForInstaller(this.toButane(), collection.entries, this.os).map(([type, details]) => ({
           type,

@@ -74,11 +74,11 @@ export class MachineOutput {
   }
 
   /** The installer script of the config. */
-  public installer(): string | SecretValue {
+  public installer(hasOwnUserData: boolean): string | SecretValue {
     const { os, entries } = this.source;
     return withSecrets(
       (reveal) => buildConfig(entries, os, reveal),
-      (config) => renderInstaller(withoutMountPoints(config), this.comment()),
+      (config) => renderInstaller(withoutMountPoints(config), this.comment(), hasOwnUserData),
     );
   }
 

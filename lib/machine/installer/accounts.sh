@@ -14,7 +14,7 @@ put_group() {
   if [ -z "$gid" ]; then groupadd ${2:+"--gid=$2"} "${@:3}" "$1"; else groupmod "--gid=$2" "$1"; fi
 }
 
-# put_user NAME OPTION...: the options are those of useradd. An existing user keeps the groups that are not among them.
+# put_user NAME OPTION...: the options are those of useradd. It only adds groups.
 put_user() {
   local name=$1 uid comment home shell option group changes=() entry="user $1"
   is_selected /etc/passwd || return 0
@@ -53,7 +53,7 @@ remove_account() {
 # put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.
 put_password() {
   local entry="user $1"
-  [ "$(getent shadow "$1" | cut -d : -f 2 || true)" != "$2" ] || return 0
+  [ "$(password_of "$1")" != "$2" ] || return 0
   begin_change /etc/shadow || return 0
   printf '%s:%s\n' "$1" "$2" | chpasswd --encrypted
 }
@@ -72,6 +72,7 @@ put_ssh_keys() {
   wanted=$(grep -vxF -f <(printf '%s\n' "$previous" "$keys") <<< "$present" || true)
   wanted=$(printf '%s\n' "$wanted" "$keys" | sed '/^$/d')
   [[ $(sed '/^$/d' <<< "$present" | sort) != "$(sort <<< "$wanted")" || $keys != "$previous" ]] || return 0
+  if [[ $mode = diff && $1 = "$login" ]] && is_selected "$record"; then report_login_keys "$present" "$wanted"; fi
   begin_change "$record" || return 0
   # shellcheck disable=SC2016 # the variables are for the inner shell
   [ "$present" = "$wanted" ] || runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \

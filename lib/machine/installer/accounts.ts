@@ -37,7 +37,7 @@ function renderUser(user: ButaneUser): readonly string[] {
     user.system === true && '--system',
   ].filter((flag) => flag !== false);
   return [
-    `record_user ${quoteBashWord(name)}${groups.includes('sudo') ? ' sudo' : ''}`,
+    ['record_grants', quoteBashWord(name), singleQuote(hash ?? ''), ...groups.map(quoteBashWord)].join(' '),
     ['put_user', name, ...options, ...flags].map(quoteBashWord).join(' '),
     ...(hash === undefined ? [] : [`put_password ${quoteBashWord(name)} ${singleQuote(hash)}`]),
     ['put_ssh_keys', name, ...keys].map(quoteBashWord).join(' '),

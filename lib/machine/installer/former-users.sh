@@ -1,18 +1,7 @@
 # --- users who leave the program
 
-# A file for each user of the program. It has the line `sudo` if the program has ever put the user into that group.
-readonly USERS=/var/lib/kvorum/users
 # With a user's name appended: the sudo rules of a login that has left the program while it was in use.
 readonly KEPT_RULES=/etc/sudoers.d/zz-kvorum-login-
-
-is_in_sudo_group() { [[ ,$(getent group sudo | cut -d : -f 4), = *,"$1",* ]]; }
-
-# record_user NAME [sudo]
-record_user() {
-  if [ "$mode" = diff ] || ! is_selected /etc/passwd; then return; fi
-  mkdir -p "$USERS"
-  if [ $# = 2 ]; then echo "$2" > "$USERS/$1"; else touch "$USERS/$1"; fi
-}
 
 # keep_sudo_rules USER: copies the delivered rules that apply to the user, because this run may edit or remove their files.
 keep_sudo_rules() {
@@ -32,21 +21,15 @@ keep_sudo_rules() {
 }
 
 # has_other_login USER: whether the user has a password, or SSH keys that are not the program's.
-has_other_login() {
-  [[ $(getent shadow "$1" | cut -d : -f 2) = [^\!*]* ]] ||
-    grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"
-}
+has_other_login() { has_password "$1" || grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"; }
 
 # retire_user NAME: the account and its home folder stay.
 retire_user() {
-  local entry="user $1"
-  if is_in_sudo_group "$1"; then
-    if [ ! -e "$USERS/$1" ] && has_other_login "$1"; then
-      warn "the user $1 has left the program, but stays in the group sudo, which may not come from it. To revoke that, run: gpasswd --delete $1 sudo"
-    elif [[ -s $USERS/$1 || ! -e $USERS/$1 ]] && record_change /etc/group; then
-      gpasswd --delete "$1" sudo > /dev/null || fail "cannot remove $1 from the group sudo"
-    fi
-  fi
+  read_grants "$1"
+  # Release 0.3.0 recorded only keys. An account that nobody else can use has its rights from the program.
+  if [ ! -e "$USERS/$1" ] && ! has_other_login "$1"; then grants[$1]='group sudo'; fi
+  warn_about_unknown_grants "$1"
+  revoke_grants "$1"
   put_ssh_keys "$1"
 }
 
@@ -57,7 +40,7 @@ retire_users_except() {
   is_selected /etc/passwd || return 0
   while read -r name; do
     if matches "$name" "$@" || ! is_selected "$SSH_KEYS/$name"; then continue; fi
-    if [ "$name" = "${SUDO_USER:-root}" ]; then
+    if [ "$name" = "$login" ]; then
       warn "the user $name has left the program, but is the login in use, and keeps its SSH keys and sudo rules." \
         "To revoke them, run \`kvorum apply --all-steps\` with another login"
       keep_sudo_rules "$name"

@@ -13,6 +13,7 @@
 #
 # It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
 # run that the program no longer has. If such a file has replaced one of the system, the original is put back.
+# It does not install a config that would take sudo from the user who runs it.
 set -euo pipefail
 umask 022
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C DEBIAN_FRONTEND=noninteractive
@@ -300,6 +301,7 @@ main() {
   fi
   read_origins
   choose_alternatives
+  protect_login
   # A mirror may need these certificates.
   put_certificates
   if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/ && has_package ca-certificates; then
@@ -309,6 +311,8 @@ main() {
   install_packages
   put_files
   retire_old_files
+  # The login may need a group until its new sudo rule is there.
+  revoke_grants "${!wanted_groups[@]}"
   [ "$mode" = install ] || { list_unfinished; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then

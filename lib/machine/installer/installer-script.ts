@@ -1,13 +1,15 @@
 import { bashArray, quoteBashWord, singleQuote } from '../../core/output/bash-word';
 import { defineFail, prelude } from '../../core/output/prelude';
-import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
+import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneLink, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
 import { renderAccountCommands } from './accounts';
 import accountFunctions from './accounts.sh';
 import { renderDiskCommands } from './disks';
 import diskFunctions from './disks.sh';
 import formerUsers from './former-users.sh';
+import grants from './grants.sh';
 import source from './install.sh';
+import login from './login.sh';
 import originals from './originals.sh';
 import type { Alternative, InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
 import { readRequests } from './requests';
@@ -25,27 +27,35 @@ const UNITS = '/etc/systemd/system';
  * the entries that it would omit.
  *
  * @param title One line for the comment at the top.
+ * @param hasOwnUserData Whether cloud-init has created the host's first users from this config.
  */
-export function renderInstaller(config: ButaneConfig, title: string): string {
+export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserData: boolean): string {
   const { files = [], directories = [], links = [] } = config.storage ?? {};
   const units = config.systemd?.units ?? [];
   const { packages, downloads, alternatives, proxy, privatePaths } = readRequests(files);
   const isCertificate = ({ path }: ButaneFile): boolean => path.startsWith(`${CA_DIRECTORY}/`);
+  const isSudoRule = ({ path }: { readonly path: string }): boolean => /^\/etc\/sudoers(?:\.d\/[^/]+)?$/.test(path);
   const unitNames = (enabled: boolean): readonly string[] =>
     units.filter((unit) => unit.enabled === enabled && unit.mask !== true).map(({ name }) => name);
   const lines = [
     ...(proxy === undefined ? [] : [renderProxy(proxy)]),
+    `has_own_user_data=${hasOwnUserData}`,
     bashArray('packages', packages),
     bashArray('enabled_units', unitNames(true)),
     bashArray('disabled_units', unitNames(false)),
     renderFunction('choose_alternatives', alternatives.map(renderAlternative)),
     renderHostSetup(config),
     renderFunction('put_certificates', files.filter(isCertificate).map(renderFile)),
+    renderFunction('put_sudo_rules', [
+      ...files.filter(isSudoRule).map(renderFile),
+      ...links.filter(isSudoRule).map(renderLink),
+    ]),
     renderFunction('put_files', [
       ...directories.map((directory) => renderDirectory(directory, privatePaths)),
       ...downloads.map(renderDownload),
-      ...files.filter((file) => !isCertificate(file)).map(renderFile),
-      ...links.map(({ path, target = '' }) => `put_link ${quoteBashWord(path)} ${quoteBashWord(target)}`),
+      ...files.filter((file) => !isCertificate(file) && !isSudoRule(file)).map(renderFile),
+      ...links.filter((link) => !isSudoRule(link)).map(renderLink),
+      'put_sudo_rules',
       ...units.flatMap((unit) => renderUnit(unit, privatePaths)),
       // The download lists are files, so `diff` has already reported any change.
       ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT)
@@ -74,7 +84,7 @@ function renderFunction(name: string, commands: readonly string[]): string {
   const body = (commands.length === 0 ? [':'] : commands).map((command) => `  ${command}`);
   return [
     '',
-    '# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text',
+    '# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text',
     `${name}() {`,
     ...body,
     '}',
@@ -92,6 +102,10 @@ function renderFile(file: ButaneFile): string {
   // bash cannot hold a NUL byte in a string.
   if (inline.includes('\0')) return `put_base64 ${target} ${Buffer.from(inline).toString('base64')}`;
   return `put_text ${target} ${singleQuote(inline)}`;
+}
+
+function renderLink({ path, target = '' }: ButaneLink): string {
+  return `put_link ${quoteBashWord(path)} ${quoteBashWord(target)}`;
 }
 
 function renderDownload({ path, architecture, url, sha256, request }: RequestedDownload): string {
@@ -129,16 +143,14 @@ function attributes({ path, mode, user, group }: ButaneDirectory, defaultMode: n
  */
 function renderHostSetup(config: ButaneConfig): string {
   const disks = renderDiskCommands(config);
-  const accounts = renderAccountCommands(config);
-  const commands = [...disks, ...accounts];
   return [
     '',
     ...(disks.length === 0 ? [] : [diskFunctions]),
     accountFunctions,
+    grants,
     formerUsers,
-    '# shellcheck disable=SC2016 # password hashes are quoted text',
-    'set_up_host() {',
-    ...commands.map((command) => `  ${command}`),
-    '}',
+    login,
+    renderFunction('set_up_accounts', renderAccountCommands(config)),
+    renderFunction('set_up_host', [...disks, 'set_up_accounts']),
   ].join('\n');
 }

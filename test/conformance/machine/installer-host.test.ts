@@ -36,8 +36,8 @@ function onHost(parts: readonly IMachinePart[], lines: string) {
     ${installerOf(parts).replace(/\nmain .*\n$/, '\n')}
     install_packages() { echo "\${packages[*]}" >> ${at('packages')}; }
     udevadm() { [ "$*" = settle ]; }
-    install() { mode=install; set_up_host; }
-    compare() { mode=diff; set_up_host; }
+    install() { mode=install; set_up_host; revoke_grants "\${!wanted_groups[@]}"; }
+    compare() { mode=diff; set_up_host; revoke_grants "\${!wanted_groups[@]}"; }
     ${lines}`,
   );
   const { status, stdout, stderr } = spawnSync('unshare', ['--mount', '--net', 'bash', at('host.sh')], {
@@ -154,6 +154,9 @@ describeConformance("the installer's user setup", {}, () => {
     new LoginUser({ name: 'kvorum-ops', uid: 4320, sshAuthorizedKeys: [SSH_KEY], ...props }),
   ];
 
+  const run = (login: string) => `systemctl() { [ "$*" = daemon-reload ]; }; mount -t tmpfs run /run
+    login=${login}; (main install > /dev/null); (main diff)`;
+
   it('creates a user once, and then changes what differs', () => {
     expect(onHost(user(), "only=('/usr/*'); compare; install")).toMatchObject({ status: 0, stdout: '' });
     expect(onHost(user(), 'compare').stdout).toBe('/etc/group\n/etc/passwd\n/var/lib/kvorum/ssh-keys/kvorum-ops');
@@ -197,14 +200,104 @@ describeConformance("the installer's user setup", {}, () => {
     ]);
   });
 
+  describe('a demoted user', () => {
+    const passwordHash = SecretValue.unsafePlainText('$6$salt$hash');
+    const admin = user({ admin: true, groups: ['kvorum-team'], passwordHash });
+    const RIGHTS = 'echo $(groups_of kvorum-ops) "$(password_of kvorum-ops)"';
+    const EXISTING = 'useradd -m -u 4320 -G sudo kvorum-ops';
+    const AS_RELEASED = 'echo sudo > /var/lib/kvorum/users/kvorum-ops';
+
+    it.each([
+      ['loses its groups and its password', 'install', '*', /^$/],
+      ['keeps what others have granted since', 'install; usermod -aG adm -p own kvorum-ops', 'adm own', /^$/],
+      ['keeps a group that it had before', `${EXISTING}; install`, 'sudo *', /gpasswd --delete kvorum-ops sudo/],
+      ["loses a group from the program's user data", `${EXISTING}; has_own_user_data=true; install`, '*', /^$/],
+      [
+        'loses what kvorum 0.4 has recorded, with warnings about the rest',
+        `install; ${AS_RELEASED}`,
+        'kvorum-team $6$salt$hash',
+        /gpasswd --delete kvorum-ops kvorum-team\n.*usermod --password/,
+      ],
+      [
+        'loses all that kvorum 0.4 has granted, after one run with the same program',
+        `install; ${AS_RELEASED}; usermod -aG adm kvorum-ops; install`,
+        'adm *',
+        /^$/,
+      ],
+    ])('%s', (_, prepare, stdout, warning) => {
+      expect(onHost(admin, prepare).status).toBe(0);
+      expect(onHost(user(), 'compare').stdout).toContain('/etc/group');
+      expect(onHost(user(), `${run('root')}; ${RIGHTS}`)).toEqual({
+        status: 0,
+        stdout,
+        stderr: expect.stringMatching(warning),
+      });
+      expect(onHost(user(), `usermod -aG sudo kvorum-ops; install; ${RIGHTS}`).stdout).toContain('sudo');
+    });
+
+    it('loses the same by leaving the program', () => {
+      onHost(admin, 'install; usermod -aG adm kvorum-ops');
+      expect(onHost([], `install; compare; ${RIGHTS}`).stdout).toBe('adm *');
+    });
+  });
+
+  describe('the login in use', () => {
+    const rule = (who: object, noPassword = true, name = 'ops') =>
+      new SudoRules({ name, rules: [{ ...who, commands: 'ALL', noPassword }] });
+    const OPS = { user: 'kvorum-ops' };
+    const byName = [...user(), rule(OPS)];
+    const byGroup = [...user({ admin: true }), rule({ group: 'sudo' })];
+    const withPassword = [...user(), rule(OPS, false)];
+    const SUDO = 'runuser -u kvorum-ops -- sudo -n id -u';
+    const access = () => shell('cat etc/{passwd,group,sudoers.d/*}');
+    beforeEach(() => shell('rm -rf etc/sudoers.d; mkdir etc/sudoers.d; echo "127.0.0.1 $HOSTNAME" >> etc/hosts'));
+
+    it.each<readonly [string, IMachinePart[], IMachinePart[], string]>([
+      ['a password in its rule', byName, withPassword, ':'],
+      ['the same, without mount namespaces', byName, withPassword, 'unshare() { false; }'],
+      ['the removal of its rule', byName, user(), ':'],
+      ['a later rule that wins', byName, [...byName, rule(OPS, false, 'zz')], ':'],
+      ['the loss of its group', byGroup, [...user(), rule({ group: 'sudo' })], ':'],
+      ['the loss of a group that sshd requires', byGroup, byName, 'sshd() { echo allowgroups sudo; }'],
+      ['the loss of its shell', byName, [...user({ shell: '/usr/sbin/nologin' }), rule(OPS)], ':'],
+      ['its deletion', byName, [new LoginUser({ name: 'kvorum-ops', shouldExist: false }), rule(OPS)], ':'],
+    ])('is protected from %s, which another login may deliver', (_, before, after, prepare) => {
+      onHost(before, run('root'));
+      const unchanged = access();
+      expect(onHost(after, `${prepare}; ${run('kvorum-ops')}`)).toMatchObject(failure('Take two steps'));
+      expect(access()).toBe(unchanged);
+      expect(onHost(after, run('root'))).toEqual({ status: 0, stdout: '', stderr: '' });
+    });
+
+    it.each<readonly [string, IMachinePart[], IMachinePart[], string]>([
+      ['moves to another file', byName, [...user(), rule(OPS, true, 'other')], ':'],
+      ['moves from its group to its name', byGroup, byName, ':'],
+      ['moves from its name to a new group', byName, byGroup, ':'],
+      [
+        "is replaced by somebody else's",
+        byName,
+        user(),
+        "printf '%s\\n' 'User_Alias TEAM = kvorum-ops' 'TEAM ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/theirs",
+      ],
+    ])('may have a rule that %s', (_, before, after, prepare) => {
+      onHost(before, `${run('root')}; ${prepare}`);
+      expect(onHost(after, `${run('kvorum-ops')}; ${SUDO}`)).toEqual({ status: 0, stdout: '0', stderr: '' });
+    });
+
+    it('has its keys reported only if one is removed', () => {
+      onHost(byName, run('root'));
+      const notes = (...keys: string[]) => onHost(user({ sshAuthorizedKeys: keys }), 'login=kvorum-ops compare').stderr;
+      expect(notes(SSH_KEY, NEW_KEY)).toBe('');
+      expect(notes(NEW_KEY)).toBe(`login key now: ${SSH_KEY}\nlogin key afterwards: ${NEW_KEY}\n`);
+    });
+  });
+
   describe('a user who leaves the program', () => {
     const RULE = 'ALL=(root) NOPASSWD: ALL';
     const admin = [
       ...user({ admin: true }),
       new SudoRules({ rules: [{ group: 'sudo', commands: 'ALL', noPassword: true }] }),
     ];
-    const run = (login: string) => `systemctl() { [ "$*" = daemon-reload ]; }; mount -t tmpfs run /run
-      export SUDO_USER=${login}; (main install > /dev/null); (main diff)`;
     const ACCESS = `id -Gn kvorum-ops; grep -rh . ${KEYS} /etc/sudoers.d || true`;
     const AS_RELEASED = 'rm -r /var/lib/kvorum/{users,file-origins}';
     const OWN_KEY = `echo 'ssh-ed25519 theirs' >> ${KEYS}`;
@@ -215,15 +308,15 @@ describeConformance("the installer's user setup", {}, () => {
       ['', OWN_KEY, 'kvorum-ops\nssh-ed25519 theirs'],
       [' that kvorum 0.3 delivered', AS_RELEASED, 'kvorum-ops'],
     ])('loses the keys and sudo rights%s', (_, prepare, stdout) => {
-      expect(onHost(admin, `${run('other')}; ${prepare}`)).toEqual({ status: 0, stdout: '', stderr: '' });
+      expect(onHost(admin, `${run('root')}; ${prepare}`)).toEqual({ status: 0, stdout: '', stderr: '' });
       expect(onHost([], "only=('/usr/*'); compare; install").stdout).toBe('');
       expect(onHost([], 'compare').stdout).toBe('/etc/group\n/var/lib/kvorum/ssh-keys/kvorum-ops');
-      expect(onHost([], `${run('other')}; ${ACCESS}`)).toEqual({ status: 0, stdout, stderr: '' });
+      expect(onHost([], `${run('root')}; ${ACCESS}`)).toEqual({ status: 0, stdout, stderr: '' });
     });
 
     it.each([
       ['does not come', ':', /^$/],
-      ['may not come', `${OWN_KEY}; rm -r /var/lib/kvorum/users`, /stays in the group sudo/],
+      ['may not come', `${OWN_KEY}; rm -r /var/lib/kvorum/users`, /the group sudo. It stays/],
     ])('keeps a group that %s from the program', (_, prepare, warning) => {
       onHost(user(), `install; usermod -aG sudo kvorum-ops; ${prepare}`);
       expect(onHost([], 'install; id -Gn kvorum-ops')).toMatchObject({
@@ -238,7 +331,7 @@ describeConformance("the installer's user setup", {}, () => {
         stdout: `kvorum-ops sudo\n${SSH_KEY}\nkvorum-ops ${RULE}`,
         stderr: expect.stringContaining('is the login in use'),
       });
-      expect(onHost([], `${run('other')}; ${ACCESS}`)).toEqual({ status: 0, stdout: 'kvorum-ops', stderr: '' });
+      expect(onHost([], `${run('root')}; ${ACCESS}`)).toEqual({ status: 0, stdout: 'kvorum-ops', stderr: '' });
     });
   });
 

@@ -6,6 +6,7 @@ import { ClusterApp } from 'kvorum';
 import { loginFileOf, Operation } from 'kvorum/operations';
 
 import { prelude } from '../../../lib/core/output/prelude';
+import LOCK_OUT from '../../../lib/kubeadm/installer/lock-out.sh';
 import HOST_KEYS from '../../../lib/runbooks/script/host-keys.sh';
 import { SSH_FUNCTIONS } from '../../../lib/runbooks/script/ssh';
 import type { Deviation } from '../../judges/deckhouse/converge-operator';
@@ -75,6 +76,25 @@ describeConformance('the SSH transport', { judges: ['ssh', 'sshd'] }, () => {
         /^unknown\n.*Too many authentication failures.*login\.keyFile/,
       );
     });
+  });
+
+  test.each<readonly [what: string, keyFile: string, prepare: string, kept: string, isStopped: boolean]>([
+    ['the key in use', '~/old', ':', 'new', true],
+    ['another key', '~/old', ':', 'old', false],
+    ['a key that only the agent has', '/run/host-key', 'ssh-add -q old', 'new', true],
+    ["the agent's key, once keyFile names the new one", '~/new', 'ssh-add -q old', 'new', false],
+    ['the key file of a command that tells nothing', '~/old', "is_openssh=''", 'new', true],
+    ['another key, with such a command', '~/new', "is_openssh=''", 'new', false],
+  ])('apply.sh checks the removal of %s', async (_, keyFile, prepare, kept, isStopped) => {
+    const commands = `${LOCK_OUT}
+      cd && work=. && declare -A address=([m1]=10.0.0.1)
+      for key in old new; do ssh-keygen -q -t ed25519 -N '' -f $key; done
+      cat old.pub new.pub > 'my key.pub'
+      eval "$(ssh-agent -a /run/agent)" > /dev/null; ${prepare}
+      run_installer() { { sed 's/^/login key now: /' 'my key.pub'; echo "login key afterwards: $(< ${kept}.pub) renamed"; } >&2; }
+      diff_host m1 2> m1.compare
+      lock_outs compare m1`;
+    expect(await output({ keyFile }, commands)).toMatch(isStopped ? /would lose its SSH key. Take two steps/ : /^$/);
   });
 
   test('keeps the order of output and errors in one file, and keeps them apart in two', async () => {

@@ -111,6 +111,24 @@ it('installs all hosts, and then joins the masters in order, and the workers', (
   expect(readFileSync(join(hosts(), 'commands'), 'utf8')).not.toContain('0123456789abcdef');
 });
 
+describe('a lock-out on the last host', () => {
+  beforeEach(() => differ('m1', HAPROXY));
+
+  it.each(['member', 'empty'])('stops the run before any change, if that host is %s', (state) => {
+    writeFileSync(onHost('w1', 'notes'), 'problem: no sudo\n');
+    expect(apply('steady', [...MEMBERS.slice(1), state])).toMatchObject({
+      status: 1,
+      steps: '',
+      stderr: expect.stringContaining('error: w1: no sudo'),
+    });
+  });
+
+  it('is listed for kvorum apply', () => {
+    writeFileSync(onHost('w1', 'notes'), 'problem: no sudo\n');
+    expect(apply('steady', MEMBERS, '--list-changes').stdout).toContain('problem\tw1\tno sudo\n');
+  });
+});
+
 it('continues an interrupted run', () => {
   expect(apply('bootstrap', ['member', 'joining', 'empty', 'member'])).toMatchObject({
     status: 0,

@@ -10,6 +10,8 @@ export interface HostChanges {
   readonly changed: readonly { readonly host: string; readonly name: string }[];
   /** The hosts that could not be compared, including those that have not joined yet. */
   readonly unseen: readonly { readonly host: string; readonly reason: string }[];
+  /** Why the tasks must not run. Each problem names its hosts. */
+  readonly problems: readonly string[];
 }
 
 /** Compares the hosts with the program. It changes nothing, and asks no question. */
@@ -19,6 +21,7 @@ export async function findHostChanges(
 ): Promise<HostChanges> {
   const changed = new Map<string, HostChanges['changed'][number]>();
   const unseen = new Map<string, string>();
+  const hostsByProblem = new Map<string, readonly string[]>();
   for (const { listChanges, hosts } of tasks) {
     if (listChanges === undefined) continue;
     const outcome = await runCommand(listChanges);
@@ -30,12 +33,17 @@ export async function findHostChanges(
     for (const line of outcome.stdout.split('\n')) {
       const [kind, host = '', text = '', owner = text] = line.split('\t');
       if (kind === 'unseen') unseen.set(host, text);
+      if (kind === 'problem') hostsByProblem.set(text, [...(hostsByProblem.get(text) ?? []), host]);
       if (kind !== 'changed') continue;
       const name = isEntry(cluster, text) ? text : owner;
       changed.set(`${host} ${name}`, { host, name });
     }
   }
-  return { changed: [...changed.values()], unseen: [...unseen].map(([host, reason]) => ({ host, reason })) };
+  return {
+    changed: [...changed.values()],
+    unseen: [...unseen].map(([host, reason]) => ({ host, reason })),
+    problems: [...hostsByProblem].map(([problem, hosts]) => `${hosts.join(', ')}: ${problem}`),
+  };
 }
 
 /** A program can add a drop-in as a file of its own, or as a part of its unit. */

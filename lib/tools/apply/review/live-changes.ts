@@ -16,7 +16,7 @@ import type { AppliedRecord } from '../record/applied-record';
 import { decrypted, isEncrypted, keysOf, objectsIn } from '../tasks/manifest-objects';
 import { objectTasks } from '../tasks/select-tasks';
 import type { Task } from '../tasks/tasks';
-import { findHostChanges } from './host-changes';
+import type { HostChanges } from './host-changes';
 
 /** How the running cluster differs from the manifests that `apply` sends. */
 export interface LiveChanges extends Pick<Differences, 'changes' | 'unseen'> {
@@ -92,7 +92,12 @@ function shows(row: DraftRow, change: DraftRow): boolean {
 }
 
 /** Describes what the tasks change in addition to the plan, what differs and stays so, and what was not compared. */
-export async function describeLiveChanges(run: ApplyRun, live: LiveChanges, tasks: readonly Task[]): Promise<string> {
+export function describeLiveChanges(
+  run: ApplyRun,
+  live: LiveChanges,
+  hosts: HostChanges,
+  tasks: readonly Task[],
+): string {
   const { cluster } = run;
   const objects = unplannedChanges(live, cluster.rows);
   const sent = keysOf(tasks);
@@ -104,7 +109,6 @@ export async function describeLiveChanges(run: ApplyRun, live: LiveChanges, task
     objects.filter(({ target }) => !sent.has(target.name)),
     run.log.style,
   );
-  const hosts = await run.log.during('comparing the files on the hosts', [], () => findHostChanges(run, tasks));
   const unplanned = hosts.changed.filter(({ host, name }) => !isPlannedEntry(cluster, host, name));
   const files = [...groupBy(unplanned, ({ host }) => host)].map(
     ([host, entries]) => `~ host ${host}  ${entries.map(({ name }) => name).join(', ')}`,

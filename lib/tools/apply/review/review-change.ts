@@ -18,6 +18,7 @@ import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
 import { validateAssumedRelease } from './assumed-release';
 import { reviewFirstDeliveries } from './first-deliveries';
+import { findHostChanges } from './host-changes';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
 import type { LiveSelector } from './live-selectors';
 import { describeLiveCount, findLiveSelectors, keepLiveCounts } from './live-selectors';
@@ -113,9 +114,11 @@ async function reviewWithCluster(
     defersManifests,
   );
   const tasks = allTasks(planned);
-  const differences = await describeLiveChanges(
+  const hosts = await log.during('comparing the files on the hosts', [], () => findHostChanges(run, tasks));
+  const differences = describeLiveChanges(
     run,
     narrowChanges(allowed, (key) => offered.has(key)),
+    hosts,
     tasks,
   );
   log.write(differences + describeSteps(cluster, planned));
@@ -125,6 +128,7 @@ async function reviewWithCluster(
     const made = changes.filter(({ target }) => planned.runbook !== undefined || sent.has(target.name));
     stopOnProblems([
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
+      ...hosts.problems,
       ...validateMasterCount(cluster, (await run.api.connect()).masters),
       ...validateAssumedRelease(cluster, run.kubectl),
       ...validateNodeCounts(cluster, made),

@@ -1,0 +1,105 @@
+# --- the groups and passwords that the program has granted
+
+# A file for each user of the program. After the line `grants`, it has:
+#   group NAME        the installer has put the user into this group
+#   found NAME        the program lists this group, but the user was in it already
+#   password DIGEST   the installer has set the password hash with this SHA-256 digest
+# A file of release 0.4.0 is empty, or has the line `sudo` if the program has ever listed that group.
+readonly USERS=/var/lib/kvorum/users
+# By user: what the program lists, and the lines of the user's file.
+declare -A wanted_groups=() wanted_passwords=() grants=()
+
+# The groups of a user in /etc/group, without the primary one.
+groups_of() { awk -F : -v user="$1" 'index("," $4 ",", "," user ",") { print $1 }' /etc/group; }
+is_in_group() { grep -qxF "$2" <<< "$(groups_of "$1")"; }
+password_of() { getent shadow "$1" | cut -d : -f 2 || true; }
+has_password() { [[ $(password_of "$1") = [^\!*]* ]]; }
+# Locking a password puts `!` before its hash.
+password_digest() { printf '%s' "${1#!}" | sha256sum | cut -d ' ' -f 1; }
+has_grant() { grep -qxF "$2" <<< "${grants[$1]}"; }
+has_older_record() { [[ -e $USERS/$1 || -e $SSH_KEYS/$1 ]] && ! grep -qsx grants "$USERS/$1"; }
+
+read_grants() { grants[$1]=$(sed '/^grants$/d; s/^sudo$/group sudo/' "$USERS/$1" 2> /dev/null || true); }
+
+write_grants() {
+  [ "$mode" = install ] || return 0
+  mkdir -p "$USERS"
+  (umask 077 && printf 'grants\n%s\n' "${grants[$1]}" | sed '/^$/d' > "$USERS.new")
+  sync "$USERS.new"
+  mv "$USERS.new" "$USERS/$1"
+}
+
+# has_unrecorded_grants USER: whether cloud-init or an earlier release has created the user from the program.
+has_unrecorded_grants() {
+  local created first_run
+  ! grep -qsx grants "$USERS/$1" || return 1
+  if ! has_older_record "$1"; then $has_own_user_data && [ ! -e "$INSTALLED" ]; return; fi
+  ! $has_own_user_data || return 0
+  created=$(stat -c %.3W "$(getent passwd "$1" | cut -d : -f 6)" 2> /dev/null) && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
+  [[ $created$first_run != *[^0-9.]* ]] && ((10#${first_run/./} > 0 && 10#${created/./} >= 10#${first_run/./}))
+}
+
+# Earlier releases recorded neither passwords nor other groups than sudo.
+warn_about_unknown_grants() {
+  local group start="the program does not give the user $1" why='It stays, because an earlier release has not recorded who'
+  has_older_record "$1" || return 0
+  for group in $(groups_of "$1"); do
+    has_grant "$1" "group $group" || has_grant "$1" "found $group" ||
+      warn "$start the group $group. $why granted it. To revoke it, run: gpasswd --delete $1 $group"
+  done
+  if [ -z "${wanted_passwords[$1]-}" ] && has_password "$1"; then
+    warn "$start its password. $why set it. To revoke it, run: usermod --password '*' $1"
+  fi
+}
+
+# record_grants USER HASH GROUP...: runs before the user gets them, so that an interrupted run forgets nothing. HASH may be empty.
+record_grants() {
+  local group line
+  is_selected /etc/passwd || return 0
+  wanted_groups[$1]=${*:3} wanted_passwords[$1]=${2:+$(password_digest "$2")}
+  read_grants "$1"
+  for group in "${@:3}"; do
+    if ! is_in_group "$1" "$group" || has_unrecorded_grants "$1"; then line="group $group"; else line="found $group"; fi
+    has_grant "$1" "group $group" || grants[$1]=$(grep -vxF "found $group" <<< "${grants[$1]}" || true)$'\n'$line
+  done
+  line="password ${wanted_passwords[$1]}"
+  [ -z "$2" ] || has_grant "$1" "$line" || grants[$1]+=$'\n'$line
+  warn_about_unknown_grants "$1"
+  write_grants "$1"
+}
+
+leave_group() {
+  record_change /etc/group || return 0
+  gpasswd --delete "$1" "$2" > /dev/null || fail "cannot remove $1 from the group $2"
+}
+
+# With `!` instead of `*`, an sshd without PAM would also reject the user's keys.
+remove_password() {
+  record_change /etc/shadow || return 0
+  usermod --password '*' "$1" || fail "cannot remove the password of $1"
+}
+
+# revoke_grants USER...: revokes what the program has granted and no longer lists. A password that somebody has changed stays.
+revoke_grants() {
+  local name type value kept entry
+  for name; do
+    kept='' entry="user $name"
+    while read -r type value; do
+      if [[ -z $type || " ${wanted_groups[$name]-} ${wanted_passwords[$name]-} " = *" $value "* ]]; then
+        kept+=${type:+$type $value$'\n'}
+      elif [ "$type" = group ] && is_in_group "$name" "$value"; then
+        leave_group "$name" "$value"
+      elif [[ $type = password && $value = "$(password_digest "$(password_of "$name")")" ]]; then
+        remove_password "$name"
+      else
+        if [ "$type" = found ] && is_in_group "$name" "$value"; then
+          warn "the user $name stays in the group $value, which it had before the program listed it. To revoke that, run: gpasswd --delete $name $value"
+        fi
+        # Somebody else may grant the same later.
+        record_change "$USERS/$name" || true
+      fi
+    done <<< "${grants[$name]}"
+    grants[$name]=$kept
+    write_grants "$name"
+  done
+}
