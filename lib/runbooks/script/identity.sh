@@ -7,9 +7,11 @@ data() {
     set +e +o pipefail
     export LC_ALL=C
     # In protobuf, the name is followed by three empty fields and the UID.
-    match=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
-    # Objects may mention the identities of other clusters, so this is only for data in another encoding.
-    if [ -z "$match" ] && "$@" | grep -aqF -- "$cluster_identity"; then match=$cluster_identity; fi
+    name=$'^\vkube-system\022\032"[*][$]'
+    match=$("$@" | tr -d '\000' | grep -m 1 -aoE "${name}[0-9a-f-]{36}")
+    # The first object of that name may not be the namespace. A bare UID counts only in data with another encoding, because
+    # objects may mention the identities of other clusters.
+    if [[ $match != *"$cluster_identity" ]] && "$@" | tr -d '\000' | grep -aqE -- "${match:+$name}$cluster_identity"; then match=$cluster_identity; fi
     printf '%s\n' "${match##*$}"
   ) 2> /dev/null
   is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }

@@ -61,6 +61,14 @@ test.each([
   expect(await world.look([], env)).toMatchObject({ code: 0, stderr: '' });
 });
 
+test.each([
+  ['comes after another object named kube-system', database(OWN), 0],
+  ['is only mentioned in another cluster', OWN, 10],
+])('an identity that %s', async (_, rest, code) => {
+  world.write('10.0.0.1', 'var/lib/etcd/member/snap/db', database(OTHER) + rest);
+  expect(await world.run(backUp, ['--check'])).toMatchObject({ code });
+});
+
 test('no scheduled backup is started in another cluster', async () => {
   meet({ api: OTHER, master: OWN });
   expect(await world.run(renderRunScript('prod', ['a/b'], []))).toMatchObject({ code: 1, stderr: saying(OTHER) });
