@@ -43,6 +43,8 @@ import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { clusterImages, upgradeImages } from './kubernetes/images';
+import { KEY_LIST_FILE } from './secrets/files';
+import { listEncryptionKeys } from './secrets/key-list';
 import { keyDigests, requireKnownKeys } from './secrets/known-keys';
 import { withStandardSource } from './secrets/standard-source';
 import { validateCluster } from './validate-cluster';
@@ -156,12 +158,16 @@ export class Kubeadm implements IDistribution {
   /** Builds the parts of all hosts, and the accompanying files for operators. */
   private machines(context: ClusterContext, plan: ClusterPlan, controlPlane: ControlPlane): readonly HostParts[] {
     const files = new Construct(context.chart, 'kubeadm');
-    const { secrets, encryptionKeyNumber } = plan.props;
+    const { secrets, encryption, encryptionKeyNumber = 1 } = plan.props;
     // `kvorum accept` copies this file into the lock.
     new OutputFile(files, 'keys', {
       path: `${context.folder}/keys.json`,
       content: keyDigests(secrets, encryptionKeyNumber),
     });
+    if (encryption !== 'none' && context._hasRunbooks !== false && plan.input.etcd?.external === undefined) {
+      const content = listEncryptionKeys(secrets, encryptionKeyNumber);
+      new OutputFile(files, 'key-list', { path: `${context.folder}/${KEY_LIST_FILE}`, content });
+    }
     if (plan.formerKey !== undefined) {
       // The runbook reads the key from this file, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });

@@ -14,7 +14,7 @@ export type {
 } from '../kubeadm/runbooks/kubeadm-runbooks';
 export type { KubeadmRunbooksProps, KubeadmRunbooksProps as KubeadmShapeProps } from '../kubeadm/runbooks/cluster';
 export type { PolicyOnMasters, ReconfigureControlPlaneProps } from '../kubeadm/runbooks/reconfigure-control-plane';
-export type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/rotate-encryption-key';
+export type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/encryption/rotate-encryption-key';
 export { EtcdRunbooks } from '../etcd/runbooks/etcd-runbooks';
 export type { EtcdScaleMastersProps, UpgradeEtcdProps } from '../etcd/runbooks/etcd-runbooks';
 export type { EtcdRunbooksProps, EtcdRunbooksProps as ExternalEtcdShapeProps } from '../etcd/runbooks/cluster';

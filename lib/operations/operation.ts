@@ -25,8 +25,8 @@ import type {
 import { CHANGE_SERVERS, MOVE, notOnMasters, UPGRADE_KUBERNETES } from '../kubeadm/runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from '../kubeadm/runbooks/reconfigure-control-plane';
 import { RECONFIGURE } from '../kubeadm/runbooks/reconfigure-control-plane';
-import type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/rotate-encryption-key';
-import { ROTATE } from '../kubeadm/runbooks/rotate-encryption-key';
+import type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/encryption/rotate-encryption-key';
+import { ROTATE } from '../kubeadm/runbooks/encryption/rotate-encryption-key';
 import { OPERATIONS } from '../runbooks/codes';
 import { without } from '../runbooks/host';
 import { resolveHosts } from '../runbooks/masters-to';

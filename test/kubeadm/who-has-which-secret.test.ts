@@ -60,7 +60,8 @@ test("the files next to a host's config contain no other secrets, and only the o
   const modes = modesBelow(join(folder(), 'out'));
   for (const [path, names] of files) {
     const host = /\/hosts\/([^/]+)\//.exec(path)?.[1];
-    const allowed = host === undefined ? [] : host.startsWith('master') ? MASTER : WORKER;
+    const ofCluster = path.endsWith('/encryption-keys') ? ['encryption-key'] : [];
+    const allowed = host === undefined ? ofCluster : host.startsWith('master') ? MASTER : WORKER;
     expect([path, names.filter((name) => !allowed.includes(name))]).toEqual([path, []]);
     if (names.length > 0) expect([path, modes[path]]).toEqual([path, '0600']);
   }

@@ -28,6 +28,11 @@ export function fromEnvironment(name: string): string {
   return value;
 }
 
+/** Replaces a leading `~/` with the home folder. */
+export function expandHome(path: string): string {
+  return path.startsWith('~/') ? join(homedir(), path.slice(2)) : path;
+}
+
 /**
  * Reads a text file.
  *
@@ -36,7 +41,7 @@ export function fromEnvironment(name: string): string {
  * @throws KV1101 if it does not exist or is empty, KV1102 if it cannot be read as text.
  */
 export function fromFile(path: string, fix = 'create the file, or name another one'): string {
-  const home = path.startsWith('~/') ? join(homedir(), path.slice(2)) : path;
+  const home = expandHome(path);
   const full = isAbsolute(home) ? home : join(process.cwd(), home);
   let value: string;
   try {

@@ -25,6 +25,9 @@ import { text } from '../../runbooks/text';
 import { changeEtcdServers } from './change-etcd-servers';
 import type { KubeadmRunbooksProps } from './cluster';
 import { CLUSTER_CONFIGURATION, ETCD_SERVERS, KubeadmRunbookCluster } from './cluster';
+import type { RotateEncryptionKeyProps } from './encryption/rotate-encryption-key';
+import { ROTATE, rotateEncryptionKey } from './encryption/rotate-encryption-key';
+import { withSnapshotKeys } from './encryption/snapshot-keys';
 import { withRecord } from './host-state/compare';
 import { rebuildMasters, replaceMaster, scaleMasters } from './masters/change-masters';
 import { updateMasters } from './masters/update-masters';
@@ -38,8 +41,6 @@ import { repairApiServer } from './repairs/repair-api-server';
 import { repairHost } from './repairs/repair-host';
 import { restoreAddon } from './repairs/restore-addon';
 import { restoreAdminAccess } from './repairs/restore-admin-access';
-import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
-import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
 import { saveSettings } from './save-settings';
 import type { InstalledControlPlane } from './steps/accepted-settings';
 import type { NewFile } from './steps/new-files';
@@ -343,7 +344,7 @@ export class KubeadmRunbooks extends Runbooks {
       const cluster = this._cluster;
       const beforeApi = [verifyRestoredData(cluster), resetPodSubnets(cluster)];
       const restore = restoreCluster(cluster, (host) => checkMasterHealth(cluster, host), { beforeApi });
-      return withAcceptedSettings(cluster, withKeyOfSnapshot(cluster, restore), this._controlPlane?.accepted);
+      return withSnapshotKeys(cluster, withAcceptedSettings(cluster, restore, this._controlPlane?.accepted));
     });
   }
 

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
+
+import { expandHome } from '../../core/secrets/secret-sources';
 
 /** A CA's files in the cluster's secrets folder. */
 export interface AuthorityFiles {
@@ -24,6 +25,9 @@ export const BOOTSTRAP_TOKEN = 'bootstrap-token';
 /** The key that encrypts Secrets in etcd. */
 export const ENCRYPTION_KEY = 'encryption-key';
 
+/** The file in a cluster's output with all its encryption keys, for restores. */
+export const KEY_LIST_FILE = 'encryption-keys';
+
 /** The file of the first encryption key, or of a later one that replaces it. */
 export function encryptionKeyFile(number: number): string {
   return number === 1 ? ENCRYPTION_KEY : `${ENCRYPTION_KEY}-${number}`;
@@ -42,7 +46,7 @@ const FORMAT = 'format';
  * @param path The folder; `~/` means the home folder.
  */
 export function newerFormat(path: string): string | undefined {
-  const file = join(path.startsWith('~/') ? join(homedir(), path.slice(2)) : path, FORMAT);
+  const file = join(expandHome(path), FORMAT);
   if (!existsSync(file)) return undefined;
   return `the secrets folder ${path} was created by a newer version of kvorum`;
 }

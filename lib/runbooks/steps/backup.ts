@@ -21,6 +21,9 @@ export function archiveTo(file: string): string {
   return BASH.lines('archive', { file });
 }
 
+/** Lines for a host that put the binaries in `$tools` on its path. */
+export const FIND_TOOLS = (BASH.commandsOf('do_find_tools')[0] as RunbookCommand).run;
+
 /** Finds the binaries that read snapshots, which a host may only have inside the etcd container. */
 export function findTools(hosts: readonly string[]): Step {
   return {
@@ -100,12 +103,11 @@ export function backUpBeforeRepair(cluster: RunbookCluster, hours: number): Step
 /** Takes a snapshot at the end of an upgrade or a recovery, with the binaries of the etcd that runs by then. */
 export function backUpResult(cluster: RunbookCluster): Step {
   const step = backUp(cluster, 'final-backup');
-  const [tools] = BASH.commandsOf('do_find_tools') as readonly RunbookCommand[];
   return {
     ...step,
     kind: 'back_up_result',
     title: text('A snapshot of the result is verified and copied to your machine'),
-    commands: [{ on: 'serving', run: `${BASH.lines('running_version')}\n${tools!.run}` }, ...step.commands],
+    commands: [{ on: 'serving', run: `${BASH.lines('running_version')}\n${FIND_TOOLS}` }, ...step.commands],
     fallback: BASH.lines('warn_of_no_snapshot'),
     messages: [NO_SNAPSHOT, text('Warning: there is no snapshot of the result. Take one: %s')],
     back: text('nothing to roll back'),

@@ -7,13 +7,15 @@ import { CommandError } from '../system/errors';
 export interface Snapshot {
   /** The SHA-256 of its database, in hexadecimal. */
   readonly digest: string;
+  /** Whether it ends with a checksum. A copy of etcd's database file has none, so damage may go unnoticed. */
+  readonly hasChecksum: boolean;
   /** The certificates in its objects, in PEM. Every namespace has the cluster's CA. */
   readonly certificates: ReadonlySet<string>;
   /** The UIDs of its cluster-scoped objects named kube-system. Empty if namespaces are encrypted. */
   readonly identities: ReadonlySet<string>;
   /** The addresses of its etcd members. */
   readonly members: ReadonlySet<string>;
-  /** The numbers of the keys that encrypt its Secrets: 2 for `key2`. */
+  /** The numbers of the keys that encrypt its Secrets, or once did: 2 for `key2`. */
   readonly keyNumbers: ReadonlySet<number>;
 }
 
@@ -51,10 +53,9 @@ export async function readSnapshot(file: string): Promise<Snapshot> {
     members: new Set<string>(),
     keyNumbers: new Set<number>(),
   };
-  let text = '';
-  for await (const chunk of createReadStream(file, { end: databaseBytes - 1, highWaterMark: 2 ** 20 })) {
-    hash.update(chunk as Buffer);
-    text = text.slice(-OVERLAP) + (chunk as Buffer).toString('latin1');
+  const database = createReadStream(file, { end: databaseBytes - 1, highWaterMark: 2 ** 20 });
+  for await (const { chunk, text } of readOverlapping(database)) {
+    hash.update(chunk);
     for (const [pem] of text.matchAll(/-----BEGIN CERTIFICATE-----[\w+/=\s]{1,8192}-----END CERTIFICATE-----/g)) {
       // A substring would keep its whole chunk in memory.
       found.certificates.add(Buffer.from(pem).toString());
@@ -68,9 +69,19 @@ export async function readSnapshot(file: string): Promise<Snapshot> {
   if (checksum.length > 0 && !checksum.equals(digest)) {
     throw new CommandError(`${file} is damaged: its checksum does not match. Use another snapshot`);
   }
-  return { digest: digest.toString('hex'), ...found };
+  return { digest: digest.toString('hex'), hasChecksum: checksum.length > 0, ...found };
 }
 
-async function readRange(file: string, start: number, length: number): Promise<Buffer> {
+/** Yields each chunk, and its bytes as a string that begins with the end of the previous one. */
+export async function* readOverlapping(chunks: AsyncIterable<Buffer>): AsyncGenerator<{ chunk: Buffer; text: string }> {
+  let text = '';
+  for await (const chunk of chunks) {
+    text = text.slice(-OVERLAP) + chunk.toString('latin1');
+    yield { chunk, text };
+  }
+}
+
+/** Reads up to `length` bytes of a file. */
+export async function readRange(file: string, start: number, length: number): Promise<Buffer> {
   return Buffer.concat((await createReadStream(file, { start, end: start + length - 1 }).toArray()) as Buffer[]);
 }

@@ -11,8 +11,9 @@ import type { Task } from '../apply/tasks/tasks';
 import { runbookTask, tasksOf } from '../apply/tasks/tasks';
 import { CommandError } from '../system/errors';
 import { confirmByTyping } from '../system/question';
+import { describeSnapshot } from './describe-snapshot';
 import { readSnapshot } from './read-snapshot';
-import { masterNames, validateProgram, validateSnapshot } from './validate-restore';
+import { masterNames, validateKeys, validateProgram, validateSnapshot } from './validate-restore';
 
 /** The choices of the operator. */
 export interface RestoreOptions {
@@ -35,6 +36,7 @@ export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Pr
   const { cluster } = run;
   const restore = restoreTask(cluster, options);
   const install = installTask(cluster);
+  run.log.write(`${await describeSnapshot(options.snapshot, Date.now())}\n`);
   if (install === undefined) {
     rejectEmptyCluster(cluster, await run.holdMasters(true));
     return runOnExistingMasters(run, restore);
@@ -44,13 +46,18 @@ export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Pr
     ...validateSnapshot(cluster, snapshot, options.isForeign),
     ...missingPrograms(run, [install, restore]),
   ]);
-  run.log.write(`${options.snapshot} is intact, and matches the keys of ${cluster.name}.\n`);
+  const state = snapshot.hasChecksum ? 'is intact' : 'has no checksum, so damage may go unnoticed';
+  run.log.write(`${options.snapshot} ${state}. It has the CA of ${cluster.name}.\n`);
 
   // One question for all new keys, since status.sh needs the workers too. Only a master's key can stop the restore.
   await runCommand({ words: [install.commands[0]!.words[0]!, '--check-host-keys'] }, { echo: run.log, asks: true });
   const states = await run.holdMasters();
   if (findInstalledMasters(states, snapshot.digest).length === states.size) return runOnExistingMasters(run, restore);
-  stopOnProblems([...validateProgram(cluster), ...validateMasters(states, snapshot.digest)]);
+  stopOnProblems([
+    ...validateProgram(cluster),
+    ...validateKeys(cluster, snapshot),
+    ...validateMasters(states, snapshot.digest),
+  ]);
   stopOnProblems(await failedChecks(run, [install]));
   run.log.write(`The masters of ${cluster.name} have no data. To restore it:\n${formatTasks([install, restore])}`);
   confirm(run, options);

@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { recordedKeyNumber } from '../../kubeadm/changes/describe-cluster';
+import { encryptionKeyFile, KEY_LIST_FILE } from '../../kubeadm/secrets/files';
 import { parseCertificate } from '../../kubeadm/secrets/forms';
 import type { ClusterOutput } from '../apply/cluster-output';
 import { masterAddresses } from '../kubeconfig/api-addresses';
@@ -25,13 +25,6 @@ export function validateSnapshot(cluster: ClusterOutput, snapshot: Snapshot, isF
       `the snapshot is of a cluster with another CA than ${caFile}. Use a snapshot of ${name}, and the secrets that it was created with`,
     );
   }
-  const keyNumber = recordedKeyNumber(wanted);
-  if (snapshot.keyNumbers.size > 0 && !snapshot.keyNumbers.has(keyNumber ?? 0)) {
-    problems.push(
-      `the snapshot's Secrets are encrypted with key ${[...snapshot.keyNumbers].join(' or ')}, but the program has ` +
-        `${keyNumber === undefined ? 'no key' : `key ${keyNumber}`}. Check out the program and the lock from the time of the snapshot`,
-    );
-  }
   const identity = deployed?.identity;
   if (isForeign || (identity !== undefined && snapshot.identities.has(identity))) return problems;
   if (identity !== undefined && snapshot.identities.size > 0) {
@@ -44,6 +37,24 @@ export function validateSnapshot(cluster: ClusterOutput, snapshot: Snapshot, isF
     );
   }
   return problems;
+}
+
+/**
+ * Saves the installation of masters that would have no key for the snapshot. It may also name keys that it no longer
+ * needs, so one is enough here: the runbook checks each needed key.
+ */
+export function validateKeys({ folder }: ClusterOutput, { keyNumbers }: Snapshot): readonly string[] {
+  const numbers = [...keyNumbers].sort((a, b) => a - b);
+  if (numbers.length === 0) return [];
+  const needed = `the snapshot's Secrets are encrypted with key ${numbers.join(' or ')}`;
+  const file = join(folder, KEY_LIST_FILE);
+  if (!existsSync(file)) return [`${needed}, but the program has no key. Remove its \`encryption: 'none'\``];
+  const list = readFileSync(file, 'utf8');
+  if (numbers.some((number) => list.includes(`key${number} `))) return [];
+  return [
+    `${needed}, but the program's secrets have no valid ${numbers.map(encryptionKeyFile).join(' or ')}. ` +
+      'Put it back. The tar file next to a snapshot has its keys',
+  ];
 }
 
 /** The installer follows the program, and the runbook follows the lock, so they must describe the same masters. */

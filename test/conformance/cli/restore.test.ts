@@ -47,6 +47,7 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
     writeFileSync(at('namespace'), await server.stored('/registry/namespaces/kube-system'));
     await Promise.all([
       saveSnapshot('own', '192.0.2.1', 'secrets/pki/ca.crt', 1),
+      saveSnapshot('rotated', '192.0.2.1', 'secrets/pki/ca.crt', 2),
       saveSnapshot('moved', '192.0.2.77', 'secrets/pki/ca.crt', 1),
       saveSnapshot('other', '192.0.2.77', 'secrets/pki/etcd/ca.crt', 2),
     ]);
@@ -99,12 +100,20 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
   });
 
   test('reports everything in which a snapshot differs from the cluster', async () => {
-    await expectRejected(
-      restore('other'),
-      'another CA',
-      'with key 2, but the program has key 1',
-      'addresses: 192.0.2.77',
-    );
+    await expectRejected(restore('other'), 'another CA', 'addresses: 192.0.2.77');
+  });
+
+  test('installs masters for a snapshot with another key only if the secrets have that key', async () => {
+    await expectRejected(restore('rotated'), 'no valid encryption-key-2');
+    await toy.kvorum(`secrets init ${env.SECRETS} --encryption-key 2`);
+    expect([(await restore('rotated')).code, toy.ran()]).toEqual([0, WHOLE_RUN]);
+  });
+
+  test.each([
+    ['own', 'is intact'],
+    ['own.etcd/member/snap/db', 'has no checksum'],
+  ])('says before its question that %s %s', async (file, state) => {
+    expect((await restore(file, 'no\n')).out).toMatch(new RegExp(`It is from etcd 3[^]*${state}[^]*Type toy`));
   });
 
   test('does not install another version than the lock has', async () => {

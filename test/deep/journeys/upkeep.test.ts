@@ -7,6 +7,7 @@ import { onCall } from '../../lab/on-call';
 import { INIT_RELEASE } from '../../lab/releases';
 import { changeApiServers } from './upkeep/api-servers';
 import { renewCertificates } from './upkeep/certificates';
+import { rotateAndRestore } from './upkeep/encryption-keys';
 
 describeJourney('upkeep', { releases: [INIT_RELEASE], judges: ['openssl'] }, (journey, step) => {
   const { lab } = journey;
@@ -47,14 +48,6 @@ describeJourney('upkeep', { releases: [INIT_RELEASE], judges: ['openssl'] }, (jo
     ]);
   });
 
-  step('returns the whole cluster to that snapshot', async () => {
-    await journey.kubectl('create configmap later');
-    const { gap } = await journey.probe(() => journey.runbook(`restore-cluster ${snapshot()}`, { killAt: 'swap' }));
-    expect(gap).toBeLessThan(90);
-    expect(await journey.kubectl('get configmap later --ignore-not-found')).toBe('');
-    await onCall(journey).healthy();
-  });
-
   step('reboots the masters one at a time', async () => {
     const systemds = () => MASTERS.map((name) => lab.host(name).pid);
     const before = systemds();
@@ -67,5 +60,6 @@ describeJourney('upkeep', { releases: [INIT_RELEASE], judges: ['openssl'] }, (jo
   });
 
   changeApiServers(journey, step);
+  rotateAndRestore(journey, step);
   renewCertificates(journey, step);
 });

@@ -4,7 +4,7 @@ import type { Plan } from 'kvorum/operations';
 
 import { toYaml } from '../../../lib/core/output/yaml';
 import { planOf } from '../plan-of';
-import { hosts, kubeadmShape, mastersAlone } from '../shapes';
+import { hosts, mastersAlone } from '../shapes';
 import { StubHosts } from './stub-hosts';
 
 let world: StubHosts;
@@ -79,16 +79,6 @@ describe('rotate-encryption-key', () => {
     prepare();
     expect(await run()).toMatchObject({ code: 10, stderr: expect.stringContaining(reason) });
     expect(world.changes).toEqual([]);
-  });
-
-  it.each([
-    ['key1', 0],
-    ['key7', 10],
-  ])('a snapshot with %s on masters with key1: exit code %d', async (key, code) => {
-    world.keep('etcd.db', `\0k8s:enc:secretbox:v1:key6:\0k8s:enc:secretbox:v1:${key}:\0`);
-    world.override('pgrep', "'-f '* | '-o -f '*) exit 1 ;;");
-    const restore = planOf(Operation.restoreCluster(), kubeadmShape(3, { encryptionKeyNumber: 2 })).script();
-    expect(await world.run(restore, ['--snapshot', world.path('etcd.db'), '--until', 'key'])).toMatchObject({ code });
   });
 });
 

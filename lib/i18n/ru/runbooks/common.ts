@@ -4,7 +4,9 @@ import type { RunbookCatalogue } from '../../catalogue';
 export const COMMON: RunbookCatalogue = {
   'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests':
     'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests',
-  'the new key, as written in its file': 'новый ключ, как он записан в файле',
+  "the program's encryption key, as written in its file": 'ключ шифрования из программы, как он записан в файле',
+  'the contents of `encryption-keys` in the cluster directory':
+    'содержимое файла `encryption-keys` в каталоге кластера',
   'the node group of the host': 'группа узлов этого хоста',
   Cluster: 'Кластер',
   'the path to `libvirt/apply.sh` in the cluster directory': 'путь к `libvirt/apply.sh` в каталоге кластера',

@@ -5,29 +5,40 @@ export const KUBEADM: RunbookCatalogue = {
     'завершите ротацию, затем выполните ротацию на прежний ключ; не удаляйте ключи из файла вручную',
   'The API server can decrypt with the new key': 'API-сервер может расшифровывать новым ключом',
   'The API server writes with the new key': 'API-сервер шифрует новым ключом',
-  'The API server has only the new key': 'У API-сервера остался только новый ключ',
+  'The API server has only the key of the program': 'У API-сервера остался только ключ из программы',
   'Re-encrypts all Secrets with a new key and removes the old key from the masters.':
     'Перешифровывает все Secret новым ключом и убирает старый ключ с master-узлов.',
   'A backup of the new key. Each API server restarts three times.':
     'Резервная копия нового ключа. Каждый API-сервер перезапускается трижды.',
   'the file with the new key (default: the one that the synth has written)':
     'файл с новым ключом (по умолчанию тот, что записал synth)',
-  'When the apply has finished, make a new etcd snapshot. Keep the old key for as long as you keep older snapshots.':
-    'После завершения apply сделайте новый снимок etcd. Храните старый ключ, пока храните старые снимки.',
-  'Run `kvorum accept` and the program, then make a new etcd snapshot right away. Keep the old key for as long as you keep older snapshots.':
-    'Выполните `kvorum accept`, запустите программу и сразу сделайте новый снимок etcd. Храните старый ключ, пока храните прежние снимки.',
+  'Keep the old key for as long as you keep older snapshots.': 'Храните старый ключ, пока храните старые снимки.',
+  'Take a new snapshot of the external etcd. {keepOldKey}': 'Сделайте новый снимок внешнего etcd. {keepOldKey}',
+  'Run `kvorum accept` and the program. {advice}': 'Выполните `kvorum accept` и запустите программу. {advice}',
   'The masters have no keys other than the old and the new one':
     'На master-узлах нет других ключей, кроме старого и нового',
   'The old key is listed, and so is the new one if a rotation has already started.':
     'Старый ключ, а если ротация уже начата, то и новый.',
   'The keys are listed in this order: {keys}. The API server has restarted since the change.':
     'Ключи в таком порядке: {keys}. После этого API-сервер перезапустился.',
-  'Every Secret is encrypted with the new key': 'Все Secret зашифрованы новым ключом',
+  'Every Secret is encrypted with the key of the program': 'Все Secret зашифрованы ключом из программы',
   'No errors. Do not continue after an error: a Secret that is still encrypted with the old key would be lost.':
     'Ни одной ошибки. После ошибки не продолжайте: Secret, оставшийся со старым ключом, будет потерян.',
-  'The masters have the key of the encrypted Secrets in the snapshot':
-    'На master-узлах есть ключ, которым зашифрованы Secret в снимке',
-  'The key that the cluster had when the snapshot was made.': 'Ключ, который был у кластера в момент снимка.',
+  "the list of encryption keys, or /dev/null to keep the masters' keys (default: that of the synth)":
+    'список ключей шифрования или /dev/null, чтобы не менять ключи на master-узлах (по умолчанию тот, что записал synth)',
+  'finish the restore. The replaced data needs the keys in /var/lib/kvorum/encryption-before-*':
+    'завершите восстановление. Для заменённых данных нужны ключи из /var/lib/kvorum/encryption-before-*',
+  "The keys that encrypt the snapshot's Secrets are listed":
+    'Составлен список ключей, которыми зашифрованы Secret в снимке',
+  'The keys that the cluster used when the snapshot was taken, if any.':
+    'Ключи, которые кластер использовал в момент снимка, если они были.',
+  'Every key that the snapshot needs is available': 'Доступны все ключи, которые нужны снимку',
+  "Each of those keys is listed here, or is among the program's secrets.":
+    'Каждый из этих ключей есть в списке или среди секретов программы.',
+  "The masters have the keys of the snapshot, and write with the program's key":
+    'На master-узлах есть ключи снимка, а запись шифруется ключом из программы',
+  'The first key is {key}. Skip this step if the cluster has no encryption.':
+    'Первый ключ — {key}. Пропустите этот шаг, если в кластере нет шифрования.',
   'Updates the operating system of the masters, one at a time.':
     'Обновляет операционную систему master-узлов по одному.',
   'Automatic reboots are disabled on the masters': 'Автоматическая перезагрузка master-узлов отключена',

@@ -1,26 +1,25 @@
 /** Changes that restart the API servers one at a time. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { OidcIssuer } from '../../../judges/oidc-issuer';
 import { until } from '../../../judges/run';
 import type { Step } from '../../../lab/describe-journey';
-import { MASTERS, RUNBOOKS } from '../../../lab/journey';
+import { MASTERS } from '../../../lab/journey';
 import type { Journey } from '../../../lab/journey';
 import { inNamespace } from '../../../lab/network';
 import { onCall } from '../../../lab/on-call';
 
+/** What kubectl prints for each API server, without repetitions. */
+export async function askEachApiServer(journey: Journey, args: string): Promise<readonly string[]> {
+  const ask = (name: string) => journey.run(`kubectl --server https://${journey.lab.host(name).address}:6443 ${args}`);
+  return [...new Set((await Promise.all(MASTERS.map(ask))).map(({ stdout }) => stdout.trim()))];
+}
+
 export function changeApiServers(journey: Journey, step: Step): void {
   const { lab } = journey;
-  const read = (path: string) => readFileSync(join(journey.reader.project, path), 'utf8');
+  const askEach = (args: string) => askEachApiServer(journey, args);
   /** It ends with the lab's network. */
   let issuer: OidcIssuer;
-
-  /** What kubectl prints for each API server, without repetitions. */
-  async function askEach(args: string): Promise<readonly string[]> {
-    const ask = (name: string) => journey.run(`kubectl --server https://${lab.host(name).address}:6443 ${args}`);
-    return [...new Set((await Promise.all(MASTERS.map(ask))).map(({ stdout }) => stdout.trim()))];
-  }
 
   async function waitForLogins(): Promise<void> {
     const token = issuer.token({ aud: 'kubernetes', sub: 'reader' });
@@ -64,26 +63,5 @@ export function changeApiServers(journey: Journey, step: Step): void {
   step('matches the program once the edit is reverted', async () => {
     await journey.reader.type('git checkout cluster.ts\nnpx kvorum apply');
     await journey.expectWorking();
-  });
-
-  step('rotates the encryption key, although apply is killed', async () => {
-    const older = journey.snapshots().at(-1);
-    for (const namespace of ['default', 'kube-public']) {
-      await journey.kubectl(`-n ${namespace} create secret generic old --from-literal=word=kept`);
-    }
-    await journey.kubectl(`patch secret old -p '{"immutable":true}'`);
-    await journey.reader.type('npx kvorum secrets init secrets --encryption-key 2');
-    journey.addProps('encryptionKeyNumber: 2');
-    await journey.killAt('rotate-encryption-key', 'write-master-1');
-    await journey.apply();
-
-    const key = read('secrets/encryption-key-2').trim();
-    const keys = await lab.execOn(MASTERS, 'grep secret: /etc/kubernetes/encryption/config.yaml');
-    expect(keys).toEqual(MASTERS.map(() => `secret: "${key}"`));
-    expect(await askEach("get secrets -A -o 'jsonpath={.items[*].data.word}'")).toEqual(['a2VwdA== a2VwdA==']);
-    expect(read(`${RUNBOOKS}/rotate-encryption-key.log`)).not.toContain(key);
-    await journey.expectWorking();
-    const restore = `npx kvorum run restore-cluster --snapshot ${older} < /dev/null || echo "exit code $?"`;
-    expect(await journey.reader.type(restore)).toMatch(/snapshot needs key1[^]*exit code 10/);
   });
 }

@@ -1,24 +1,23 @@
-import { integer, object, required } from '../../core/schema/schema';
-import { BashFile } from '../../runbooks/bash-file';
-import { OPERATIONS } from '../../runbooks/codes';
-import type { Procedure } from '../../runbooks/procedure';
-import { requireNoAlerts } from '../../runbooks/procedure';
-import type { Refusal } from '../../runbooks/refusal';
-import { createRejection } from '../../runbooks/refusal';
-import type { Step } from '../../runbooks/step';
-import { backUp, findTools } from '../../runbooks/steps/backup';
-import { handOver } from '../../runbooks/steps/leader';
-import { checkMembers } from '../../runbooks/steps/members';
-import { END_CLOSED_API_SERVER } from '../../runbooks/steps/processes';
-import { checkMasterHealth } from '../../runbooks/steps/works';
-import type { RunbookText } from '../../runbooks/text';
-import { text } from '../../runbooks/text';
-import type { KubeadmRunbookCluster } from './cluster';
+import { integer, object, required } from '../../../core/schema/schema';
+import { BashFile } from '../../../runbooks/bash-file';
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { Procedure } from '../../../runbooks/procedure';
+import { requireNoAlerts } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
+import type { Step } from '../../../runbooks/step';
+import { backUp, backUpResult, findTools } from '../../../runbooks/steps/backup';
+import { handOver } from '../../../runbooks/steps/leader';
+import { checkMembers } from '../../../runbooks/steps/members';
+import { END_CLOSED_API_SERVER } from '../../../runbooks/steps/processes';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
+import type { RunbookText } from '../../../runbooks/text';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import { CONFIG, LIST_SECRETS, SHOW_KEYS } from './config';
 import source from './rotate-encryption-key.sh';
 
 const BASH = new BashFile(source);
-const READERS = { keys_of_host: BASH.lines('keys_of_host'), secret_of: BASH.lines('secret_of') };
-const LOOK = 'grep name: /etc/kubernetes/encryption/config.yaml';
 const GO_ON = text(
   'finish the rotation, then rotate back to the previous key. Never take a key out of the file by hand',
 );
@@ -45,7 +44,7 @@ interface Stage {
 const STAGES = [
   { id: 'read', title: text('The API server can decrypt with the new key'), keys: ['old', 'new'] },
   { id: 'write', title: text('The API server writes with the new key'), keys: ['new', 'old'] },
-  { id: 'drop', title: text('The API server has only the new key'), keys: ['new'] },
+  { id: 'drop', title: text('The API server has only the key of the program'), keys: ['new'] },
 ] as const satisfies readonly Stage[];
 
 /** Replaces the key that encrypts Secrets, while the cluster runs. */
@@ -54,7 +53,11 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
     return createRejection(OPERATIONS.nothingToDo, 'the cluster has this key already', 'name another number');
   }
   const keys = { old: `key${cluster.encryptionKeyNumber}`, new: `key${to}` };
-  const [read, write, drop] = STAGES;
+  const [read, write] = STAGES;
+  const keepOldKey = text('Keep the old key for as long as you keep older snapshots.');
+  const advice = cluster.hasEtcd
+    ? keepOldKey
+    : text('Take a new snapshot of the external etcd. {keepOldKey}', { keepOldKey });
   return {
     name: 'rotate-encryption-key',
     purpose: text('Re-encrypts all Secrets with a new key and removes the old key from the masters.'),
@@ -79,37 +82,43 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
       backUp(cluster),
       ...useKeys(cluster, keys, read),
       ...useKeys(cluster, keys, write),
-      rewriteSecrets(cluster, keys),
-      ...useKeys(cluster, keys, drop),
+      ...retireOtherKeys(cluster, keys.new),
+      backUpResult(cluster),
     ],
-    afterApply: text(
-      'When the apply has finished, make a new etcd snapshot. Keep the old key for as long as you keep older snapshots.',
-    ),
-    afterwards: text(
-      'Run `kvorum accept` and the program, then make a new etcd snapshot right away. Keep the old key for as long as you keep older snapshots.',
-    ),
+    afterApply: advice,
+    afterwards: text('Run `kvorum accept` and the program. {advice}', { advice }),
   };
+}
+
+/** Rewrites every Secret, and only then drops the other keys. All API servers must already write with the named key, `$key`. */
+export function retireOtherKeys(cluster: KubeadmRunbookCluster, name: string): readonly Step[] {
+  const [, , drop] = STAGES;
+  return [rewriteSecrets(cluster, name), ...useKeys(cluster, { new: name }, drop)];
 }
 
 function knownKeys({ masterNames }: KubeadmRunbookCluster, keys: Keys): Step {
   return {
-    ...BASH.step('known_keys', { ...READERS, ...keys }),
+    ...BASH.step('known_keys', { config: CONFIG, ...keys }),
     id: 'keys',
     title: text('The masters have no keys other than the old and the new one'),
     hosts: masterNames,
     expect: text('The old key is listed, and so is the new one if a rotation has already started.'),
-    look: LOOK,
+    look: SHOW_KEYS,
     seconds: 5,
     back: text('nothing was changed yet'),
     effects: [],
   };
 }
 
-function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: used }: Stage): readonly Step[] {
+function useKeys(
+  cluster: KubeadmRunbookCluster,
+  keys: Partial<Keys>,
+  { id, title, keys: used }: Stage,
+): readonly Step[] {
   const fromHere = STAGES.slice(STAGES.findIndex((stage) => stage.id === id));
   const lists = fromHere.map((stage) => stage.keys.map((key) => keys[key]).join(' '));
   const values = {
-    ...READERS,
+    config: CONFIG,
     ...keys,
     wanted: lists[0]!,
     done: lists.join("' | '"),
@@ -127,7 +136,7 @@ function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: 
       expect: text('The keys are listed in this order: {keys}. The API server has restarted since the change.', {
         keys: values.wanted,
       }),
-      look: LOOK,
+      look: SHOW_KEYS,
       seconds: 420,
       back: GO_ON,
       changesHost: true,
@@ -141,14 +150,14 @@ function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: 
   ]);
 }
 
-function rewriteSecrets({ hasEtcd, masterNames }: KubeadmRunbookCluster, keys: Keys): Step {
+function rewriteSecrets({ hasEtcd, masterNames }: KubeadmRunbookCluster, name: string): Step {
   return {
-    ...BASH.step('rewrite_secrets', keys),
+    ...BASH.step('rewrite_secrets', { new: name, list_secrets: LIST_SECRETS }),
     ...(hasEtcd
       ? { hosts: masterNames.slice(0, 1) }
       : { hosts: masterNames, isInTurn: true, question: BASH.lines('is_rewritten_by_host') }),
     id: 'secrets',
-    title: text('Every Secret is encrypted with the new key'),
+    title: text('Every Secret is encrypted with the key of the program'),
     expect: text(
       'No errors. Do not continue after an error: a Secret that is still encrypted with the old key would be lost.',
     ),
@@ -156,24 +165,4 @@ function rewriteSecrets({ hasEtcd, masterNames }: KubeadmRunbookCluster, keys: K
     back: GO_ON,
     effects: [{ type: 'rewrite Secrets' }],
   };
-}
-
-/** Adds a key check to the start of a restore. With a snapshot from before a key rotation, no API server would become ready. */
-export function withKeyOfSnapshot(
-  { masterNames, encryptionKeyNumber }: KubeadmRunbookCluster,
-  restore: Procedure,
-): Procedure {
-  if (encryptionKeyNumber === 1) return restore;
-  const check: Step = {
-    ...BASH.step('key_of_snapshot', READERS),
-    id: 'key',
-    title: text('The masters have the key of the encrypted Secrets in the snapshot'),
-    hosts: masterNames,
-    expect: text('The key that the cluster had when the snapshot was made.'),
-    look: LOOK,
-    seconds: 1,
-    back: text('nothing was changed yet'),
-    effects: [],
-  };
-  return { ...restore, variables: [...(restore.variables ?? []), 'needed'], steps: [check, ...restore.steps] };
 }
