@@ -118,7 +118,7 @@ describeJourney('self-forming', {}, (journey, step) => {
     await lab.loseHosts(MASTERS);
     for (const name of MASTERS) await hosts.boot(name);
     for (const name of MASTERS) await waitForFile(name, 'member');
-    await journey.runbook(`restore-cluster --snapshot ${journey.snapshots().at(-1)}`);
+    await journey.runbook(`restore-cluster --snapshot ${journey.snapshots().at(-1)}`, { killAt: 'swap' });
     await journey.kubectl('get configmap last');
     await journey.waitForTraffic();
   });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { Step } from '../../../lab/describe-journey';
-import { confirming, MASTERS, RUNBOOKS } from '../../../lab/journey';
+import { MASTERS, RUNBOOKS } from '../../../lab/journey';
 import type { Journey } from '../../../lab/journey';
 import { onCall } from '../../../lab/on-call';
 import { askEachApiServer } from './api-servers';
@@ -39,8 +39,11 @@ export function rotateAndRestore(journey: Journey, step: Step): void {
     const restore = `npx kvorum restore ${journey.snapshots().findLast((file) => !usesNewKey(file))!}`;
     await journey.kubectl('delete secret old');
     await journey.kubectl('create configmap later');
-    await journey.killAt('restore-cluster', 'swap', `${restore} <<< prod`);
-    const shown = await journey.reacting([confirming('prod')], () => journey.reader.type(restore));
+    const { gap } = await journey.probe(() =>
+      journey.killAt('restore-cluster', 'secrets', `KVORUM_CONFIRMED=prod ${restore}`),
+    );
+    expect(gap).toBeLessThan(90);
+    const shown = await journey.reader.type(restore);
     expect(shown).toMatch(/minutes? ago\. It is from Kubernetes 1\.[^]*prod is restored\./);
     expect(await journey.kubectl('get configmap later --ignore-not-found')).toBe('');
     await onCall(journey).healthy();
