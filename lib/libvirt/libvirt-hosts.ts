@@ -28,7 +28,7 @@ import { containerDisk, guestParts, INTERFACE } from './guest-parts';
 import type { LibvirtHostsProps, LibvirtNodeOptions, Settings } from './libvirt-hosts-props';
 import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
 import { changeMachines } from './runbooks/change-machines';
-import { applyScript, machineTable } from './scripts/apply';
+import { applyScript, lockedMacs, machineTable } from './scripts/apply';
 import { renderHypervisorScript } from './scripts/prepare-hypervisor';
 import { validateDisk, validateDomain, validateEndpoint, validatePlacement, validateProps } from './validate';
 
@@ -119,6 +119,8 @@ export class LibvirtHosts implements IInfrastructure {
     }
     write('prepare-hypervisor.sh', renderHypervisorScript(settings));
     write('apply.sh', applyScript(settings, domains));
+    const macs = context.deployed === undefined ? '' : lockedMacs(context.deployed, domains);
+    if (macs !== '') write('locked-macs.txt', macs);
     if (distribution.ca !== undefined) write('ca.crt', distribution.ca);
     return steps(`files/${folder}/libvirt`, settings);
   }

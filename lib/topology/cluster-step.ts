@@ -60,7 +60,7 @@ export interface HostsTeardown {
 
 /**
  * How `kvorum destroy` reverts a step.
- * - `machines`: `list` prints a line for each machine, and `run` destroys them with their disks.
+ * - `machines`: `list` prints a line for each machine, and `run` destroys them with their disks, except those marked `keep`.
  * - `manual`: a person runs the commands.
  *
  * @internal

@@ -5,10 +5,13 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
+import { ClusterApp } from 'kvorum';
+
+import { machines } from '../../examples/kubeadm-libvirt/main';
 import { skipWithout } from '../judges/shared';
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { freshFolder, pathsBelow } from '../support/folders';
-import { clusterOf, filesOf } from './clusters';
+import { clusterOf, filesOf, workers } from './clusters';
 
 skipWithout({ linux: true });
 
@@ -37,7 +40,7 @@ const changes = (): readonly string[] => (existsSync(at('changes')) ? read('chan
 const setReady = (...masters: readonly number[]): void =>
   put('ready', masters.map((n) => `10.150.0.16${n}\n`).join(''));
 
-/** Puts a running machine, as `apply.sh` creates it, on a hypervisor. */
+/** Puts a running machine, as `apply.sh` of 0.4.0 creates it, on a hypervisor. */
 function addMachine(host: string, hypervisor: string, stage = 'ready'): void {
   const settings = /^settings='(.*)'$/m.exec(script)![1]!;
   const attributes = `cluster="${sha256(CA.replaceAll(' ', ''))}" stage="${stage}" settings="${settings}"`;
@@ -261,6 +264,44 @@ describe('destroying the cluster', () => {
     expect(pathsBelow(folder()).filter((path) => /^node.*lab-/.test(path))).toEqual([
       'node3/pool/lab-master01-mine.qcow2',
     ]);
+  });
+
+  const remaining = (): readonly string[] => pathsBelow(folder()).filter((path) => /^node.*\.xml$/.test(path));
+  const dropWorker = (): void => edit('libvirt/apply.sh', /^add_host worker01 .*\n/m, '');
+
+  it('keeps a machine of a cluster with a longer prefix, even with the same CA and addresses', async () => {
+    put(
+      'node3/lab-new-master01.xml',
+      read('node3/lab-master01.xml').replace(' stage=', ' masters="10.150.0.161" stage='),
+    );
+    expect([await apply('--destroy lab'), remaining()]).toEqual([SUCCESS, ['node3/lab-new-master01.xml']]);
+  });
+
+  it('removes a machine that has left the program, if its metadata has one of the masters', async () => {
+    await apply('--replace worker01');
+    dropWorker();
+    expect([await apply('--destroy lab'), remaining()]).toEqual([SUCCESS, []]);
+  });
+
+  it('without such metadata, removes it only if the lock has it', async () => {
+    dropWorker();
+    expect([await apply('--destroy lab'), remaining()]).toEqual([SUCCESS, ['node3/lab-worker01.xml']]);
+    put('lock.json', files['shape.json']);
+    const app = ClusterApp.forTesting({ lock: at('lock.json') });
+    const later = filesOf(clusterOf(workers({ addresses: machines.workers!.addresses.slice(1) }), {}, app));
+    put('libvirt/locked-macs.txt', later['libvirt/locked-macs.txt']);
+    expect([await apply('--destroy lab'), remaining()]).toEqual([SUCCESS, []]);
+  });
+
+  it.each([
+    ['--destroy lab', 'ready'],
+    ['--erase-configs --force --only master01', 'ready'],
+    ['--only master01', 'starting'],
+    ['--only master01', 'removing'],
+  ])('%s rejects a %s machine with its name and CA, but another address', async (args, stage) => {
+    addMachine('master01', 'node3', stage);
+    edit('node3/lab-master01.xml', "address='52:", "address='02:");
+    expectRejected(await apply(args), 'lab-master01 on node3 may belong to another cluster');
   });
 
   it('needs its prefix, and its CA', async () => {

@@ -12,8 +12,8 @@
 #
 # kvorum destroy calls these, and takes a backup in between:
 #
-#   apply.sh --list-machines    list the machines of the cluster, also those that have left the program
-#   apply.sh --destroy PREFIX   destroy them all with their disks. The prefix of their names is the confirmation
+#   apply.sh --list-machines    list the machines of the cluster, also those that have left the program. `keep` marks doubtful ones
+#   apply.sh --destroy PREFIX   destroy the others with their disks. The prefix of their names is the confirmation
 #
 # The runbook change-machines calls these, and checks the cluster in between:
 #
@@ -34,8 +34,8 @@ set -f
 
 # --- the cluster
 
-hypervisors=() hosts=()
-declare -A uri=() role=() address=() mac=() home=() memory=() cores=() disks=()
+hypervisors=() hosts=() master_addresses=()
+declare -A uri=() role=() address=() mac=() locked_mac=() home=() memory=() cores=() disks=()
 add_hypervisor() {
   hypervisors+=("$1")
   uri[$1]=$2
@@ -43,6 +43,7 @@ add_hypervisor() {
 # add_host NAME ROLE ADDRESS MAC HYPERVISOR MIB CORES SERIAL:GIB...
 add_host() {
   hosts+=("$1")
+  if [ "$2" = master ]; then master_addresses+=("$3"); fi
   role[$1]=$2 address[$1]=$3 mac[$1]=$4 home[$1]=$5 memory[$1]=$6 cores[$1]=$7 disks[$1]=${*:8}
 }
 # @cluster@
@@ -106,6 +107,10 @@ check_names() {
     fi
   done
 }
+# check_proved HOST HYPERVISOR: for what is done without a question.
+check_proved() {
+  is_proved "$1" "$2" || obstacle "$(describe_unproved "$1" "$2"). If so, set another prefix. Otherwise revert the address, or use --replace $1"
+}
 # check_spare HOST: the cluster can do without the data of this master.
 check_spare() {
   local host serving='' silent=''
@@ -144,6 +149,7 @@ plan_new() {
 }
 # plan_unfinished HOST HYPERVISOR
 plan_unfinished() {
+  check_proved "$1" "$2"
   if [ "${power[$1/$2]}" = on ] && [ "${stage[$1/$2]}" != removing ]; then
     obstacle "$1 was started on $2 before it was complete. To create it again: --replace $1"
   fi
@@ -151,6 +157,7 @@ plan_unfinished() {
 }
 # plan_destruction HOST HYPERVISOR [VOLUME_TO_KEEP]
 plan_destruction() {
+  is_proved "$1" "$2" || echo "note  $(describe_unproved "$1" "$2")"
   if [[ " ${to_destroy[*]} " != *" $1 "* ]]; then to_destroy+=("$1"); fi
   plan "destroy $1 on $2 with its disks${3:+, except $3}" remove "$@"
 }
@@ -167,6 +174,7 @@ plan_create() {
       plan_new "$1"
       ;;
     starting)
+      check_proved "$1" "$at"
       is_starting=yes
       plan "start $1" start "$1"
       ;;
@@ -212,16 +220,20 @@ plan_prune() {
   for at in $(others_of "$1"); do plan_destruction "$1" "$at"; done
 }
 
-# own_machines: prints HOST/HYPERVISOR for each domain of this cluster.
+# own_machines: prints HOST/HYPERVISOR for each domain with this cluster's prefix and CA.
 own_machines() {
   local key
   for key in "${!stage[@]}"; do
     if [ "${stage[$key]}" != foreign ]; then echo "$key"; fi
   done | sort
 }
-# plan_destroy HOST: another cluster's domain with its name means that this output has the wrong keys or hypervisors.
+# plan_destroy HOST: another cluster's domain with its name means that this output has the wrong keys, addresses or hypervisors.
 plan_destroy() {
-  if [ "${stage[$1/${home[$1]}]-}" = foreign ]; then obstacle "the domain $prefix-$1 on ${home[$1]} was not created for this cluster and its CA"; fi
+  case ${stage[$1/${home[$1]}]-absent} in
+    absent) ;;
+    foreign) obstacle "the domain $prefix-$1 on ${home[$1]} was not created for this cluster and its CA" ;;
+    *) check_proved "$1" "${home[$1]}" ;;
+  esac
 }
 
 plan_update() {
@@ -284,6 +296,7 @@ plan_erase() {
   fi
   found=$(config_of "$1")
   if [ "$found" = erased ]; then return; fi
+  check_proved "$1" "${home[$1]}"
   if [ -z "$force" ]; then plan "wait until $1 has joined" await_kubelet "$1"; fi
   plan "erase the Ignition config of $1 on ${home[$1]}" erase_config "$1"
 }
@@ -342,7 +355,9 @@ shutdown_seconds=${timeout:-$((given_wait > 300 ? given_wait : 300))} join_secon
 here=$(dirname "$0")
 read -ra virsh <<< "${KVORUM_VIRSH:-virsh}"
 for program in "${virsh[0]}" curl; do command -v "$program" > /dev/null || fail "$program is not installed"; done
-# Two clusters may have the same name, but not the same CA.
+if [ -e "$here/locked-macs.txt" ]; then
+  while read -r host value; do locked_mac[$host]=$value; done < "$here/locked-macs.txt"
+fi
 identity=$prefix
 if [ -e "$here/ca.crt" ]; then
   grep -q 'BEGIN CERTIFICATE' "$here/ca.crt" || fail 'this is a preview, with placeholders for secrets. Use the output of a real synth'
@@ -383,12 +398,19 @@ if [ "$task" = create ] && [ -z "$only" ]; then
 fi
 if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
 stop_on_obstacles
-if [ "$check" = list ]; then
-  for key in $(own_machines); do echo "$prefix-${key%/*} on ${key#*/}"; done
-  exit_code=0 && exit
-elif [ "$task" = destroy ]; then
-  for key in $(own_machines); do plan "destroy ${key%/*} on ${key#*/} with its disks" remove "${key%/*}" "${key#*/}"; done
+if [ "$task" = destroy ]; then
+  for key in $(own_machines); do
+    host=${key%/*} at=${key#*/}
+    if ! is_proved "$host" "$at"; then
+      echo "keep  $(describe_unproved "$host" "$at")"
+    elif [ "$check" = list ]; then
+      echo "$prefix-$host on $at"
+    else
+      plan "destroy $host on $at with its disks" remove "$host" "$at"
+    fi
+  done
 fi
+if [ "$check" = list ]; then exit_code=0 && exit; fi
 if [ -n "$needs_image" ]; then with_progress 'the image' provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then

@@ -1,6 +1,8 @@
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { withValues } from '../../core/output/bash-source';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { defineFail, prelude } from '../../core/output/prelude';
+import { stringAt } from '../../core/schema/fields-at';
 import { HELP, requirements } from '../../runbooks/script/beginning';
 import { DOMAIN_SETTINGS } from '../changes/describe-domains';
 import type { Domain } from '../domain';
@@ -44,6 +46,18 @@ export function applyScript(settings: Settings, domains: readonly Domain[]): str
     ].join('\n'),
     functions: [imageFunctions, seedFunctions, volumeFunctions, domainFunctions].join('\n').trimEnd(),
   });
+}
+
+/**
+ * A line for each machine that has a MAC address only in the lock, by which `apply.sh` recognizes it. The script itself
+ * does not depend on the lock.
+ */
+export function lockedMacs({ hosts, fields }: ClusterRecord, domains: readonly Domain[]): string {
+  const lines = Object.keys(hosts).flatMap((host) => {
+    const mac = stringAt(fields, `machine/${host} mac`, 'value');
+    return mac === undefined || domains.some((domain) => domain.mac === mac) ? [] : `${host} ${mac}\n`;
+  });
+  return lines.join('');
 }
 
 /** The script lines that describe the desired machines. */

@@ -1,7 +1,7 @@
 # --- domains
 #
 # A domain is defined before its volumes exist, and undefined after they are gone. So a volume is ours only if a domain of ours
-# refers to it. The metadata of the domain names its cluster, and the stage that it is in:
+# refers to it. The metadata of the domain has its cluster's CA and master addresses, and the stage that it is in:
 #
 #   creating   its volumes are incomplete, and it has never run
 #   copying    the same, and the originals are on another hypervisor
@@ -26,9 +26,33 @@ recorded() {
 files_of() {
   sed -nE "s/.*<(source|entry name='[^']*') (file|dev|pool|protocol)='([^']*)'.*/\3/p" <<< "${definition[$1/$2]-}"
 }
+# macs_of HOST HYPERVISOR
+macs_of() {
+  sed -n "s/.*<mac address='\([^']*\)'.*/\1/p" <<< "${definition[$1/$2]}"
+}
 # has_own_interface HOST HYPERVISOR: whether the domain has the network interface of the program, and no other.
 has_own_interface() {
-  [ "$(sed -n "s/.*<mac address='\([^']*\)'.*/\1/p" <<< "${definition[$1/$2]}")" = "${mac[$1]}" ]
+  [ "$(macs_of "$1" "$2")" = "${mac[$1]}" ]
+}
+# is_host_name NAME: the domain prod-new-master01 is master01 of prod-new, and not new-master01 of prod.
+is_host_name() {
+  [[ $1 =~ ^(master|worker)[0-9]+$ || -n ${mac[$1]-}${locked_mac[$1]-} ]]
+}
+# is_proved HOST HYPERVISOR: a copy of a project has the same prefix and CA, but other addresses. Domains of releases up to 0.4.0
+# show theirs only through the MAC address, which is derived from it.
+is_proved() {
+  local one
+  for one in $(recorded masters "$1" "$2"); do
+    if [[ " ${master_addresses[*]} " = *" $one "* ]]; then return 0; fi
+  done
+  for one in ${mac[$1]-} ${locked_mac[$1]-}; do
+    if has "$one" "$(macs_of "$1" "$2")"; then return 0; fi
+  done
+  return 1
+}
+# describe_unproved HOST HYPERVISOR
+describe_unproved() {
+  echo "$prefix-$1 on $2 may belong to another cluster with the same name and CA: neither the program nor the lock has its address"
 }
 # others_of HOST: the hypervisors that have a machine of the host, although the program does not put it there.
 others_of() {
@@ -51,6 +75,7 @@ survey() {
     while read -r name <&5; do
       if [[ ! $name =~ ^"$prefix"-([a-z0-9.-]+)$ ]]; then continue; fi
       host=${BASH_REMATCH[1]}
+      is_host_name "$host" || continue
       definition[$host/$at]=$(on "$at" dumpxml --inactive "$name")
       stage[$host/$at]=foreign power[$host/$at]=off
       if [ "$(recorded cluster "$host" "$at")" = "$identity" ]; then stage[$host/$at]=$(recorded stage "$host" "$at"); fi
@@ -80,7 +105,7 @@ differences() {
 
 # define HOST STAGE
 define() {
-  local at=${home[$1]} element="<kvorum:machine xmlns:kvorum=\"$namespace\" cluster=\"$identity\" stage=\"$2\" settings=\"$settings\"/>"
+  local at=${home[$1]} element="<kvorum:machine xmlns:kvorum=\"$namespace\" cluster=\"$identity\" stage=\"$2\" settings=\"$settings\" masters=\"${master_addresses[*]}\"/>"
   sed "s|<metadata/>|<metadata>$element</metadata>|" "$here/$1.xml" > "$work/domain.xml"
   on "$at" define "$work/domain.xml"
   definition[$1/$at]=$(cat "$work/domain.xml")
@@ -88,7 +113,7 @@ define() {
 # mark HOST HYPERVISOR STAGE
 mark() {
   on "$2" metadata "$prefix-$1" "$namespace" --config --key kvorum \
-    --set "<machine cluster='$identity' stage='$3' settings='$(recorded settings "$1" "$2")'/>"
+    --set "<machine cluster='$identity' stage='$3' settings='$(recorded settings "$1" "$2")' masters='$(recorded masters "$1" "$2")'/>"
 }
 # power_of HOST HYPERVISOR: "on" or "off", as of now.
 power_of() {
