@@ -29,8 +29,7 @@ export function writeRunbooks(
   earlier: EarlierRuns,
 ): void {
   const ofPlans = plans.flatMap((plan) => (isRefusal(plan) ? [] : plan.files()));
-  const begun = earlier.openFiles.map((name): RunbookFile => ({ name, text: () => earlier.read(name) }));
-  const files = [...new Map([...runbooks, ...ofPlans, ...begun].map((file) => [file.name, file])).values()];
+  const files = [...new Map([...runbooks, ...ofPlans, ...earlier.openFiles].map((file) => [file.name, file])).values()];
   if (files.length === 0) return;
   for (const name of earlier.open) {
     const [script, journal] = ['sh', 'journal'].map((kind) => `${earlier.shownFolder}/${name}.${kind}`);

@@ -12,7 +12,7 @@ import { CLOUDS, inCloud } from '../deckhouse/clouds';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { freshFolder, modeOf, newFolder, removeFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';
-import { kvorum } from './kvorum';
+import { kvorumRuns } from './kvorum';
 
 const program = newFolder();
 const folder = freshFolder();
@@ -63,13 +63,13 @@ function master(address: string, authority = ca): void {
 }
 
 const run = (distribution: string, ...args: readonly string[]) =>
-  kvorum('kubeconfig', '--output', join(program, distribution, 'kvorum.out'), '--file', at('kube/config'), ...args);
+  kvorumRuns('kubeconfig', '--output', join(program, distribution, 'kvorum.out'), '--file', at('kube/config'), ...args);
 const written = () => load(readFileSync(at('kube/config'), 'utf8'));
 const withServer = (server: string) => ({ clusters: [{ cluster: { server, 'tls-server-name': 'kubernetes' } }] });
 
-it('takes the credentials from a reachable master, and uses the virtual IP', () => {
+it('takes the credentials from a reachable master, and uses the virtual IP', async () => {
   master('10.77.0.12');
-  const { code, out, err } = run('kubeadm');
+  const { code, out, err } = await run('kubeadm');
   expect([code, err, out.split('\n')[1]]).toEqual([0, '', `export KUBECONFIG=${at('kube/config')}`]);
   expect(written()).toMatchObject({
     ...withServer('https://10.77.0.100:8443'),
@@ -78,56 +78,60 @@ it('takes the credentials from a reachable master, and uses the virtual IP', () 
   expect([modeOf(at('kube/config')), readdirSync(at('kube'))]).toEqual(['0600', ['config']]);
 });
 
-it('falls back to a single master, with a warning', () => {
+it('falls back to a single master, with a warning', async () => {
   master('10.77.0.11');
   answers('10.77.0.13');
-  expect(run('kubeadm')).toMatchObject({ code: 0, err: expect.stringContaining('is a single master') });
+  expect(await run('kubeadm')).toMatchObject({ code: 0, err: expect.stringContaining('is a single master') });
   expect(written()).toMatchObject(withServer('https://10.77.0.13:6443'));
 });
 
-it('reports that the address is unchecked without kubectl', () => {
+it('reports that the address is unchecked without kubectl', async () => {
   master('10.77.0.11');
   rmSync(at('bin/kubectl'));
-  expect(run('kubeadm')).toMatchObject({ code: 0, err: expect.stringContaining('was not checked') });
+  expect(await run('kubeadm')).toMatchObject({ code: 0, err: expect.stringContaining('was not checked') });
 });
 
-it("replaces Deckhouse's loopback address, and needs --host where the program has no addresses", () => {
+it("replaces Deckhouse's loopback address, and needs --host where the program has no addresses", async () => {
   master('ubuntu@198.51.100.7');
-  expect(run('deckhouse')).toMatchObject({ code: 1, err: expect.stringContaining('--host') });
-  expect(run('deckhouse', '--host', 'ubuntu@198.51.100.7').code).toBe(0);
+  expect(await run('deckhouse')).toMatchObject({ code: 1, err: expect.stringContaining('--host') });
+  expect((await run('deckhouse', '--host', 'ubuntu@198.51.100.7')).code).toBe(0);
   expect(written()).toMatchObject(withServer('https://198.51.100.7:6443'));
-  expect(run('deckhouse', '--host', 'ubuntu@198.51.100.7', '--server', 'https://127.0.0.1:6443', '--force').code).toBe(
-    0,
-  );
+  expect(
+    (await run('deckhouse', '--host', 'ubuntu@198.51.100.7', '--server', 'https://127.0.0.1:6443', '--force')).code,
+  ).toBe(0);
   expect(written()).toMatchObject(withServer('https://127.0.0.1:6443'));
 });
 
-it('takes the last known addresses of the masters that dhctl has created', () => {
+it('takes the last known addresses of the masters that dhctl has created', async () => {
   const homedir = jest.spyOn(os, 'homedir').mockReturnValue(folder());
-  const runWith = (addresses: string) => {
+  const runWith = async (addresses: string) => {
     writeFileSync(at('.kvorum/addresses/prod'), addresses);
-    return run('aws').code;
+    return (await run('aws')).code;
   };
   try {
     master('192.0.2.11');
-    expect(run('aws').code).toBe(1);
+    expect((await run('aws')).code).toBe(1);
     mkdirSync(at('.kvorum/addresses'), { recursive: true });
-    expect(runWith('format 1\nother-prod-master-0 192.0.2.11\n')).toBe(1);
-    expect(runWith('format 2\nprod-master-0 192.0.2.11\n')).toBe(1);
-    expect(runWith('format 1\nprod-master-1 192.0.2.11\n')).toBe(0);
+    expect(await runWith('format 1\nother-prod-master-0 192.0.2.11\n')).toBe(1);
+    expect(await runWith('format 2\nprod-master-0 192.0.2.11\n')).toBe(1);
+    expect(await runWith('format 1\nprod-master-1 192.0.2.11\n')).toBe(0);
     expect(written()).toMatchObject(withServer('https://192.0.2.11:6443'));
   } finally {
     homedir.mockRestore();
   }
 });
 
-it("replaces the user's file only with --force, and can be repeated", () => {
+it("replaces the user's file only with --force, and can be repeated", async () => {
   master('10.77.0.11');
   mkdirSync(at('kube'));
   writeFileSync(at('kube/config'), 'mine', { mode: 0o644 });
-  expect(run('kubeadm')).toMatchObject({ code: 1, out: '', err: expect.stringContaining('--force') });
+  expect(await run('kubeadm')).toMatchObject({ code: 1, out: '', err: expect.stringContaining('--force') });
   expect([written(), readdirSync(at('kube'))]).toEqual(['mine', ['config']]);
-  expect([run('kubeadm', '--force').code, run('kubeadm').code, modeOf(at('kube/config'))]).toEqual([0, 0, '0600']);
+  expect([(await run('kubeadm', '--force')).code, (await run('kubeadm')).code, modeOf(at('kube/config'))]).toEqual([
+    0,
+    0,
+    '0600',
+  ]);
 });
 
 it.each([
@@ -142,8 +146,8 @@ it.each([
   ],
   ['--host is an option of ssh', () => undefined, ['--host=-oProxyCommand=x'], 64, 'is not an address'],
   ['--server is not a URL', () => undefined, ['--server', '10.0.0.1'], 64, 'is not a URL'],
-])('writes nothing if %s', (_, prepare, args, code, message) => {
+])('writes nothing if %s', async (_, prepare, args, code, message) => {
   prepare();
-  expect(run('kubeadm', ...args)).toMatchObject({ code, out: '', err: expect.stringContaining(message) });
+  expect(await run('kubeadm', ...args)).toMatchObject({ code, out: '', err: expect.stringContaining(message) });
   expect(existsSync(at('kube/config'))).toBe(false);
 });

@@ -56,7 +56,7 @@ const clusterFiles = {
 const CLUSTERS =
   'CLUSTER is the name of a cluster in the program; the default is all. Run the program first: this command uses its last output, which it finds as plan does.';
 
-/** The options of the commands that start a script of the last synth. */
+/** The options of the commands that start a script of the output. */
 const scriptOptions = { app, output: clusterFiles.output } as const;
 const scriptLanguage = {
   type: 'string',
@@ -64,7 +64,8 @@ const scriptLanguage = {
   choices: ['en', 'ru'],
   description: 'the language of messages (default: that of the locale)',
 } as const;
-const LAST_OUTPUT = 'It uses the output of the last synth, so it also works if the program does not compile.';
+const CURRENT_OUTPUT =
+  'It synthesizes first if the output does not match the program and the lock. If that fails, it uses the last output.';
 const RUNBOOK_CODES =
   "The exit code is the script's: 10 nothing was changed, 20 a step failed or timed out, 30 canceled.";
 
@@ -296,7 +297,7 @@ export const COMMANDS = {
   status: {
     positionals: '[CLUSTER...]',
     summary: 'check the health of the running clusters, and say how to repair them',
-    details: `It starts runbooks/status.sh, which contacts the hosts but changes nothing. The default is all clusters. ${LAST_OUTPUT}`,
+    details: `It starts runbooks/status.sh, which contacts the hosts but changes nothing. The default is all clusters. ${CURRENT_OUTPUT}`,
     options: {
       json,
       report: {
@@ -310,7 +311,7 @@ export const COMMANDS = {
   backup: {
     positionals: '[CLUSTER]',
     summary: 'take an etcd snapshot, verify it, and copy it to ~/.kvorum/backups',
-    details: `It starts runbooks/back-up.sh. ${LAST_OUTPUT} ${RUNBOOK_CODES}`,
+    details: `It starts runbooks/back-up.sh. ${CURRENT_OUTPUT} ${RUNBOOK_CODES}`,
     options: { 'accept-host-keys': runOptions['accept-host-keys'], lang: scriptLanguage, ...scriptOptions },
   },
   run: {
@@ -318,7 +319,7 @@ export const COMMANDS = {
     summary: 'start a runbook; without a name, list them',
     details:
       'The options below come before RUNBOOK. Everything after it goes to the script: `kvorum run RUNBOOK --help` shows what it takes. ' +
-      `${LAST_OUTPUT} ${RUNBOOK_CODES}`,
+      `${CURRENT_OUTPUT} ${RUNBOOK_CODES}`,
     forwardsArguments: true,
     options: {
       cluster: { type: 'string', value: 'NAME', description: 'the cluster, if the program has several' },
@@ -431,14 +432,14 @@ export const COMMANDS = {
   verify: {
     positionals: '[CLUSTER...]',
     summary: 'check whether the running clusters match the program',
-    details: `${CLUSTERS} It runs their runbooks/status.sh, which contacts the masters but changes nothing.`,
+    details: `It starts runbooks/status.sh, which contacts the masters but changes nothing. The default is all clusters. ${CURRENT_OUTPUT}`,
     options: scriptOptions,
   },
   kubeconfig: {
     positionals: '[CLUSTER]',
     summary: "write an administrator's kubeconfig that works from this machine",
     details:
-      'Run the program first. The command reads admin.conf from a master over SSH, with the command in KVORUM_SSH if that is set. ' +
+      'The command finds the output as status does, and reads admin.conf from a master over SSH, with the command in KVORUM_SSH if that is set. ' +
       'It takes the first address at which kubectl can log in: the virtual IP, the endpoint, or a master. The file has mode 0600.',
     options: {
       file: { type: 'string', value: 'FILE', description: 'the file to write (default ~/.kvorum/CLUSTER.conf)' },

@@ -13,6 +13,7 @@ import { validateAssumedRelease } from '../../tools/apply/review/assumed-release
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
 import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
+import { describeCopiedLock } from '../../tools/project/other-cluster';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
@@ -61,6 +62,8 @@ export async function apply(
   if (!options.skipsManifests) rejectSharedFiles(cluster);
   if (values['dry-run'] === true) {
     printableSink(out).write(describeRun(cluster, options, styleOf(out)));
+    const doubt = describeCopiedLock(cluster);
+    if (doubt !== undefined) err.write(`warning: ${doubt}\n`);
     return EXIT.ok;
   }
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';

@@ -1,32 +1,23 @@
 import { toPrintable } from '../../core/errors/printable';
 import type { RunbookFolder } from '../../tools/runbooks/runbook-folder';
-import { requireOneCluster, withRunbookFolders } from '../../tools/runbooks/runbook-folder';
+import { findRunbookFolders, requireOneCluster } from '../../tools/runbooks/runbook-folder';
 import { toOptions } from '../../tools/system/invocation';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT, exitCodeOfStatus } from '../exit-codes';
 
 /** Checks the health of the running clusters. */
-export function status(
-  { positionals, values }: Args<'status'>,
-  out: TextSink,
-  err: TextSink,
-): number | Promise<number> {
+export async function status({ positionals, values }: Args<'status'>, out: TextSink, err: TextSink): Promise<number> {
   const { json, report, lang } = values;
-  return withRunbookFolders(values, positionals, err, (folders) => {
-    if (json === true) requireOneCluster(folders, 'name one for --json');
-    const options = toOptions({ json, report, lang });
-    return folders.length === 1 ? checkCluster(folders[0]!, options, err) : checkClusters(folders, options, out, err);
-  });
+  const folders = await findRunbookFolders(values, positionals, err);
+  if (json === true) requireOneCluster(folders, 'name one for --json');
+  const options = toOptions({ json, report, lang });
+  return folders.length === 1 ? checkCluster(folders[0]!, options, err) : checkClusters(folders, options, out, err);
 }
 
 /** The same check, which prints the name even of a single cluster. */
-export function verify(
-  { positionals, values }: Args<'verify'>,
-  out: TextSink,
-  err: TextSink,
-): number | Promise<number> {
-  return withRunbookFolders(values, positionals, err, (folders) => checkClusters(folders, [], out, err));
+export async function verify({ positionals, values }: Args<'verify'>, out: TextSink, err: TextSink): Promise<number> {
+  return checkClusters(await findRunbookFolders(values, positionals, err), [], out, err);
 }
 
 async function checkClusters(

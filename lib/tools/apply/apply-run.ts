@@ -1,11 +1,14 @@
 import { join } from 'node:path';
 
+import type { Owner } from '../../changes/owner';
+import { ownerOf, readOwner } from '../../changes/owner';
 import { stringAt } from '../../core/schema/fields-at';
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
+import { confirmCluster, describeCopiedLock, rejectOtherOwner } from '../project/other-cluster';
 import { CommandError, InterruptedError } from '../system/errors';
 import type { Invocation } from '../system/invocation';
 import { Kubectl } from '../system/kubectl';
-import { takePidFile } from '../system/pid-file';
+import { APPLY_PID_FILE, takePidFile } from '../system/pid-file';
 import type { Ask } from '../system/question';
 import type { TextSink } from '../system/text-sink';
 import { ApiAccess } from './access/api-access';
@@ -75,6 +78,8 @@ export class ApplyRun {
   public hasRecorded = false;
   /** Set when the change is reviewed. */
   public firstDeliveries: FirstDeliveries = NO_FIRST_DELIVERIES;
+  /** The cluster that this run's last synth has written the output for. */
+  private owner: Owner;
   private readonly releasePidFile: () => void;
 
   /** @throws CommandError if another run uses the cluster's folder. */
@@ -85,8 +90,9 @@ export class ApplyRun {
     private readonly command: 'apply' | 'restore' | 'destroy' = 'apply',
   ) {
     const { folder, wanted } = cluster;
+    this.owner = readOwner(folder);
     this.journal = new Journal(folder, command);
-    this.releasePidFile = takePidFile(join(folder, 'apply.pid'), '`kvorum apply`');
+    this.releasePidFile = takePidFile(join(folder, APPLY_PID_FILE), '`kvorum apply`');
     this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
     this.steps = new StepCounter(this.log);
     const etcdData = stringAt((cluster.deployed ?? cluster.wanted).fields, 'kubeadm localEtcd.dataDir', 'value');
@@ -107,6 +113,12 @@ export class ApplyRun {
   /** Runs the program again, because its output depends on the lock. */
   public async synthesize(): Promise<void> {
     this.cluster = await this.log.during('running the program', [], this.options.synthesize);
+    this.owner = readOwner(this.cluster.folder);
+  }
+
+  /** @throws CommandError if the files of a step are another cluster's by now. */
+  public checkOutput(step?: string): void {
+    rejectOtherOwner(this.cluster.folder, this.owner, step);
   }
 
   /**
@@ -143,6 +155,8 @@ export class ApplyRun {
     const restoreEnvironment = prepareStepEnvironment(invocation.runPrefix, waitSeconds, this.log.style);
     try {
       this.log.note(`\n--- ${new Date().toISOString()} kvorum ${this.command} ${this.cluster.name}\n`);
+      const doubt = describeCopiedLock(this.cluster);
+      if (doubt !== undefined) confirmCluster(doubt, ownerOf(this.cluster.deployed!), this.log);
       await this.api.avoidOtherAddresses();
       return await work();
     } catch (e) {

@@ -6,8 +6,9 @@ import { join } from 'node:path';
 
 import { cloudPlace } from '../../changes/lock/cloud-place';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { readOwner } from '../../changes/owner';
 import { runbookName } from '../../roles/runbook-hosts';
-import { IDENTITY_FILE, LOCAL_FILES } from '../../runbooks/script/identity';
+import { LOCAL_FILES } from '../../runbooks/script/identity';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError } from '../system/errors';
 import source from './local-files.sh';
@@ -24,9 +25,7 @@ export class LocalFiles {
 
   /** Finds the files as the cluster's scripts do, without the lock. */
   public static ofOutput({ name, folder, wanted }: SynthesizedCluster): LocalFiles {
-    const file = join(folder, 'runbooks', IDENTITY_FILE);
-    const identity = existsSync(file) ? /^identity (\S+)/m.exec(readFileSync(file, 'utf8'))?.[1] : undefined;
-    return LocalFiles.of(name, { ...wanted, identity });
+    return LocalFiles.of(name, { ...wanted, identity: readOwner(folder).identity });
   }
 
   private constructor(

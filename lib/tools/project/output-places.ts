@@ -23,7 +23,7 @@ export function programOf({ output, app }: ClusterFiles): Program | undefined {
 }
 
 /** These commands can do without the program, so they wait less for it than `kvorum plan`. */
-const SECONDS = 120;
+export const PROGRAM_SECONDS = 120;
 const SILENT: TextSink = { write: () => undefined };
 
 /**
@@ -51,7 +51,7 @@ export function withClusterPlaces(
     return action(withoutProgram(e));
   }
   if (program === undefined) return action([given]);
-  return planProgram(program, { folder: '.', seconds: SECONDS, progress: err }, SILENT, (apps) =>
+  return planProgram(program, { folder: '.', seconds: PROGRAM_SECONDS, progress: err }, SILENT, (apps) =>
     placesOf(apps, given, files.lock),
   )
     .catch(withoutProgram)

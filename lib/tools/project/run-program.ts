@@ -26,6 +26,12 @@ export interface ProgramOptions extends Omit<ShellOptions, 'env'> {
    * @default false
    */
   readonly writesOutput?: boolean;
+  /**
+   * Whether apps with errors are read too. Their plans may be incomplete.
+   *
+   * @default false
+   */
+  readonly allowsErrors?: boolean;
 }
 
 /**
@@ -56,7 +62,7 @@ export async function planProgram<T>(
     const apps = appsIn(place);
     const codes = [...new Set(apps.flatMap(({ errors }) => errors))];
     const isRefused = codes.length > 0 && codes.every((code) => code === CHANGES.refused.code);
-    if (isRefused) return read(apps);
+    if (isRefused || (codes.length > 0 && options.allowsErrors === true)) return read(apps);
     if (codes.length > 0) throw new CommandError(`the program has errors, so there is no plan: ${codes.join(', ')}`);
     if (problem !== undefined) throw problem;
     if (apps.length === 0) {

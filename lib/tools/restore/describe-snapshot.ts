@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 
+import { formatAge } from '../system/age';
 import { readOverlapping, readRange } from './read-snapshot';
 
 const GZIP_MAGIC = Buffer.from([0x1f, 0x8b]);
@@ -72,12 +73,4 @@ function findRecordedTime(file: string): number | undefined {
 function parseStamp(stamp: string): number | undefined {
   const iso = stamp.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/, '$1-$2-$3:$4:$5');
   return iso === stamp || Number.isNaN(Date.parse(iso)) ? undefined : Date.parse(iso);
-}
-
-function formatAge(milliseconds: number): string {
-  const minutes = Math.trunc(milliseconds / 60_000);
-  if (minutes < 0) return "which is ahead of this machine's clock";
-  if (minutes < 120) return `${minutes} ${minutes === 1 ? 'minute' : 'minutes'} ago`;
-  const hours = Math.trunc(minutes / 60);
-  return hours < 48 ? `${hours} hours ago` : `${Math.trunc(hours / 24)} days ago`;
 }

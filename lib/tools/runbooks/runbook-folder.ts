@@ -1,22 +1,25 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
-import { isOutdated } from '../../app/last-synth';
+import { runbookFiles } from '../../changes/journal';
+import { readOwner } from '../../changes/owner';
 import { runCommand } from '../apply/tasks/run-command';
 import { LocalFiles } from '../kubeconfig/local-files';
+import { findCurrentOutput } from '../project/current-output';
 import type { ClusterFiles, SynthesizedCluster } from '../project/deployed-clusters';
-import { clustersAt, withClusterPlaces } from '../project/output-places';
+import type { UsableOutput } from '../project/last-output';
+import { confirmCluster, rejectOtherOwner } from '../project/other-cluster';
 import { CommandError, suggestSimilar, UsageError } from '../system/errors';
 import { formatKvorum } from '../system/invocation';
 import type { TextSink } from '../system/text-sink';
 
-/** The runbooks that the last synth has written for a cluster. */
+/** The runbooks in the output of a cluster. */
 export class RunbookFolder {
   public readonly path: string;
 
   /** @param prefix The words with which the operator starts one of them. */
   public constructor(
-    public readonly cluster: SynthesizedCluster,
+    public readonly cluster: UsableOutput,
     public readonly prefix: string,
     private readonly err: TextSink,
   ) {
@@ -25,8 +28,9 @@ export class RunbookFolder {
 
   /** The names of the scripts, without `.sh`. */
   public get names(): readonly string[] {
-    const files = existsSync(this.path) ? readdirSync(this.path) : [];
-    return files.flatMap((file) => (file.endsWith('.sh') ? basename(file, '.sh') : [])).sort();
+    return runbookFiles(this.cluster.folder)
+      .flatMap((file) => (file.endsWith('.sh') ? basename(file, '.sh') : []))
+      .sort();
   }
 
   /** The first sentence of a script's help. */
@@ -38,10 +42,12 @@ export class RunbookFolder {
    * Runs a script on the operator's terminal.
    *
    * @returns Its exit code.
-   * @throws UsageError if there is no such script; CommandError if it could not be started, or was killed.
+   * @throws UsageError if there is no such script; CommandError if it is for another cluster, could not be started, or
+   * was killed.
    */
   public async start(name: string, args: readonly string[]): Promise<number> {
     const script = this.scriptOf(name);
+    if (!args.includes('--help') && !args.includes('-h')) this.checkCluster(name);
     if (this.err.isTTY === true) this.err.write(`Running ${name} for ${this.cluster.name}\n`);
     const env = { KVORUM_RUN: this.prefix, ...this.kubeconfigVariable() };
     const { status, output } = await runCommand(
@@ -50,6 +56,16 @@ export class RunbookFolder {
     );
     if (status === null) throw new CommandError(`${script} did not finish: ${output.trim() || 'it was killed'}`);
     return status;
+  }
+
+  private checkCluster(runbook: string): void {
+    const { folder, doubt } = this.cluster;
+    const owner = readOwner(folder);
+    if (doubt !== undefined) {
+      if (runbook === 'status') this.err.write(`warning: ${doubt}\n`);
+      else confirmCluster(doubt, owner, this.err);
+    }
+    rejectOtherOwner(folder, owner, runbook);
   }
 
   private scriptOf(name: string): string {
@@ -69,27 +85,20 @@ export class RunbookFolder {
 }
 
 /**
- * Finds the runbooks of the last synth. Neither the program nor the lock has to be valid.
+ * Finds the runbooks in the output of `findCurrentOutput`.
  *
  * @param names The requested clusters. Empty for all.
- * @throws CommandError if there is no output, or it lacks one of them.
  */
-export function withRunbookFolders(
+export async function findRunbookFolders(
   files: ClusterFiles,
   names: readonly string[],
   err: TextSink,
-  action: (folders: readonly RunbookFolder[]) => number | Promise<number>,
-): number | Promise<number> {
-  return withClusterPlaces(files, names, err, (places) => {
-    const clusters = clustersAt(places);
-    if (places.some(({ output }) => isOutdated(output))) {
-      err.write('The program has changed since its last successful synth. These are the runbooks of that synth.\n');
-    }
-    const needsName = names.length > 0 || clusters.length > 1;
-    const prefixOf = ({ name }: SynthesizedCluster): string =>
-      formatKvorum(['run'], { cluster: needsName && name, app: files.app, output: files.output });
-    return action(clusters.map((cluster) => new RunbookFolder(cluster, prefixOf(cluster), err)));
-  });
+): Promise<readonly RunbookFolder[]> {
+  const clusters = await findCurrentOutput(files, names, err);
+  const needsName = names.length > 0 || clusters.length > 1;
+  const prefixOf = ({ name }: SynthesizedCluster): string =>
+    formatKvorum(['run'], { cluster: needsName && name, app: files.app, output: files.output });
+  return clusters.map((cluster) => new RunbookFolder(cluster, prefixOf(cluster), err));
 }
 
 /**

@@ -1,8 +1,19 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 
 import { isRunning } from '../../app/writer/is-running';
 import { CommandError } from './errors';
 import { createFile } from './files';
+
+/** The file in a cluster's folder that `kvorum apply`, `restore` and `destroy` take. */
+export const APPLY_PID_FILE = 'apply.pid';
+
+/** The ID of another running process that has taken a file. */
+export function findHolder(file: string): number | undefined {
+  if (!existsSync(file)) return undefined;
+  const holder = Number(readFileSync(file, 'utf8'));
+  // In a container, each run may have the same ID.
+  return holder !== process.pid && isRunning(holder) ? holder : undefined;
+}
 
 /**
  * Excludes other processes on this machine with a file. The file of a process that has exited is taken over.
@@ -20,9 +31,8 @@ export function takePidFile(file: string, command: string): () => void {
     if ((e as NodeJS.ErrnoException).code !== 'EEXIST') {
       throw new CommandError(`${file} cannot be written: ${(e as Error).message}`);
     }
-    const owner = Number(readFileSync(file, 'utf8'));
-    // In a container, each run may have the same ID.
-    if (owner !== process.pid && isRunning(owner))
+    const owner = findHolder(file);
+    if (owner !== undefined)
       throw new CommandError(
         `another ${command} is running, process ${owner}. If that is another program, remove ${file}`,
       );

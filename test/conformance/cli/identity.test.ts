@@ -177,7 +177,7 @@ describeConformance("a cluster's identity", { judges: [...apiServerJudges, 'sops
     expect([files.length, first.read('home/.kvorum/toy.conf')]).toEqual([1, kubeconfig]);
     expect([second.read('backed-up'), second.read('kvorum.out/toy/runbooks/identity.txt')]).toEqual([
       staging.identity,
-      `identity ${staging.identity}\n`,
+      `identity ${staging.identity}\nmasters 192.0.2.1\n`,
     ]);
     expect((await second.kvorum(`kubeconfig --server ${staging.url}`, env)).out).toContain(files[0]);
 
