@@ -2,7 +2,7 @@ import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { synthesizeAgain, synthesizeCluster } from '../../tools/apply/cluster-output';
 import { destroyCluster } from '../../tools/destroy/destroy-cluster';
-import { findHost } from '../../tools/destroy/hosts';
+import { findHost, rejectOtherMasters } from '../../tools/destroy/hosts';
 import { describeManualTeardown, destructionOf } from '../../tools/destroy/teardowns';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
@@ -25,6 +25,7 @@ export async function destroy({ positionals, values }: Args<'destroy'>, out: Tex
   if (values.confirm !== undefined && values.confirm !== cluster.name) {
     throw new UsageError(`--confirm is ${JSON.stringify(values.confirm)}, but the cluster is ${cluster.name}`);
   }
+  rejectOtherMasters(cluster);
   const commands = describeManualTeardown(cluster);
   if (commands !== undefined) {
     printableSink(out).write(commands);

@@ -1,3 +1,4 @@
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { withValues } from '../../core/output/bash-source';
 import { bashArray, quoteBashWord } from '../../core/output/bash-word';
 import { defineFail, prelude } from '../../core/output/prelude';
@@ -62,19 +63,36 @@ export function parseHostFacts(output: string): HostFacts {
 /** The phases that remove a cluster from its hosts. Each runs on all hosts before the next begins. */
 export const RESET_PHASES = ['release_volumes', 'reset_host'] as const;
 
-/** The script of a phase, for a host with this role. */
-export function resetScript(teardown: HostsTeardown, phase: (typeof RESET_PHASES)[number], role: string): string {
+/**
+ * The script of a phase, for a host with this role.
+ *
+ * @param records They name the files of the machine configs, of which a host that boots from Ignition has no list.
+ */
+export function resetScript(
+  teardown: HostsTeardown,
+  phase: (typeof RESET_PHASES)[number],
+  role: string,
+  records: readonly ClusterRecord[],
+): string {
+  const entries = new Set(records.flatMap(({ machines = {} }) => Object.keys(machines)));
   const config = [
     `cri_socket=${quoteBashWord(teardown.criSocket)}`,
     bashArray('endpoint_units', teardown.endpointUnits[role] ?? []),
     bashArray('backup_folders', teardown.backupFolders),
+    bashArray('config_entries', [...entries]),
   ].join('\n');
   return renderScript(teardown, [defineFail(), prelude('take_lock'), withValues(resetHost, { config })], phase);
 }
 
-/** The warnings in the output of `resetScript`. */
-export function parseWarnings(output: string): readonly string[] {
-  return valuesOf(output, 'warning');
+/** What a host reports about something that stays. */
+export interface HostNotice {
+  readonly level: 'note' | 'warning';
+  readonly text: string;
+}
+
+/** Reads the output of `resetScript`. */
+export function parseNotices(output: string): readonly HostNotice[] {
+  return (['note', 'warning'] as const).flatMap((level) => valuesOf(output, level).map((text) => ({ level, text })));
 }
 
 /** The call is last, so nothing runs unless the whole script has arrived. */

@@ -1,6 +1,6 @@
 # Removes a cluster from a host. Packages, users, disks and network settings stay. Every step can be repeated.
 
-declare cri_socket endpoint_units backup_folders
+declare cri_socket endpoint_units backup_folders config_entries
 # @config@
 shopt -s nullglob dotglob
 
@@ -9,6 +9,8 @@ readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,changed-files,file-
 # It shows whose host this is, so it is deleted last.
 readonly CA_FILE=/etc/kvorum/pki/ca.crt
 readonly POD_GRACE_SECONDS=15
+# kubeadm prints this, and exits with 0.
+readonly KUBEADM_FAILURE='Failed to remove containers'
 
 # It runs on all hosts before any is reset, while the Pods that serve their network volumes are still running.
 release_volumes() {
@@ -30,6 +32,7 @@ reset_host() {
   remove_pod_network
   set_backups_aside
   delete_files
+  report_kept_files
   remove_units
   # A plain `sync` would wait for a volume whose server is gone.
   sync --file-system /etc /var/lib /var/lib/{etcd,kubelet}*
@@ -85,14 +88,16 @@ stop_pods() {
 # kubeadm is the only client of the container runtime that every host has. It would also delete files
 # across mounts, so it only sees empty folders.
 remove_pods() {
-  local folders=(/var/lib/kubelet /etc/kubernetes)
+  local output folders=(/var/lib/kubelet /etc/kubernetes)
   [ -d /var/lib/kubelet/pods ] || return 0
   mkdir -p "${folders[@]}"
   # shellcheck disable=SC2016 # the inner shell expands them
-  timeout 300 unshare --mount bash -ec '
+  output=$(timeout 300 unshare --mount bash -ec '
     for folder; do mount -t tmpfs empty "$folder"; done
-    kubeadm reset phase cleanup-node --cri-socket="$0"' "$cri_socket" "${folders[@]}" > /dev/null 2>&1 ||
-    echo 'warning the container runtime still lists the stopped Pods. The next kubelet removes them'
+    kubeadm reset phase cleanup-node --cri-socket="$0"' "$cri_socket" "${folders[@]}" 2>&1) || output=$KUBEADM_FAILURE
+  if [[ $output = *"$KUBEADM_FAILURE"* ]]; then
+    echo 'warning the container runtime may still list the stopped Pods. The next kubelet removes them'
+  fi
 }
 
 # A containerd that restarts can lose track of a Pod's shim, which then stays until a reboot. Shims ignore SIGTERM.
@@ -186,14 +191,62 @@ delete_tree() {
   fi
 }
 
+# list_written_files: the files of kubeadm, the runbooks and the program, in the folders that other tools use too.
+list_written_files() {
+  local component
+  printf '/etc/kubernetes/%s\n' {admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf pki/sa.{key,pub} \
+    pki/{ca,apiserver{,-kubelet-client,-etcd-client},front-proxy-{ca,client},etcd/{ca,server,peer,healthcheck-client}}.{crt,key} \
+    encryption/config.yaml authentication/{config,oidc}.yaml kept-manifests/.skipped
+  for component in etcd kube-{apiserver,controller-manager,scheduler}; do
+    printf '/etc/kubernetes/%s\n' "manifests/$component.yaml" "stopped/$component".{yaml,next} "$component.new"
+  done
+  # The join unit copies /etc/kvorum/pki.
+  printf '%s\n' "${config_entries[@]}" | cat - /var/lib/kvorum/{installed,changed}-files 2> /dev/null |
+    sed -nE 's#^/etc/kvorum/pki/#/etc/kubernetes/pki/#; \#^/(etc/kubernetes|var/lib/kubelet)/#p' || true
+}
+
+is_mount_point() {
+  local mount path
+  path=$(realpath "$1")
+  for mount in "${mounts[@]}"; do
+    if [ "$mount" = "$path" ]; then return 0; fi
+  done
+  return 1
+}
+
+# delete_empty_folders PARENT
+delete_empty_folders() {
+  local path
+  for path in "$1"/*; do
+    if [[ -L $path || ! -d $path ]]; then continue; fi
+    if is_mount_point "$path"; then echo "warning $path is a mount point, so other files in it stay" && continue; fi
+    delete_empty_folders "$path"
+    rmdir --ignore-fail-on-non-empty "$path"
+  done
+}
+
+report_kept_files() {
+  local path shown
+  while IFS= read -r -d '' path; do
+    printf -v shown %q "$path"
+    if [[ -f $path ]] && grep -qE 'PRIVATE KEY-----|client-key-data|kind: EncryptionConfiguration' "$path"; then
+      echo "warning $shown stays, and has a key. Delete it unless you need it"
+    elif [[ $path = /etc/kubernetes/manifests/*.yaml ]]; then
+      echo "warning $shown stays. Move it away before you create a new cluster"
+    else
+      echo "note $shown stays: neither kvorum nor kubeadm has written it"
+    fi
+  done < <(find -H /etc/kubernetes -xdev -name 'etcd-*T*Z' -prune -o ! -type d -print0 2> /dev/null | sort -z)
+}
+
 delete_files() {
-  local path mounts kept
+  local path copy mounts kept
   local cluster_files=(
     /var/lib/etcd/{member,part-*,restored-*,replaced-*}
     # Not its folder `plugins`, where a storage driver may keep volumes.
-    /var/lib/kubelet/{pods/*,pki,*.yaml,kubeadm-flags.env,*_state,device-plugins,plugins_registry,pod-resources}
+    /var/lib/kubelet/{pods/*,pki,{,instance-}config.yaml,kubeadm-flags.env,*_state,device-plugins,plugins_registry,pod-resources}
     /var/lib/cni/{flannel,networks/cbr0} /var/log/{pods,containers}/* /run/kvorum-{join,kubelet,addon}
-    /etc/kubernetes/* /var/lib/kvorum/* /etc/kvorum/*
+    /etc/kubernetes/tmp/kubeadm-* /var/lib/kvorum/* /etc/kvorum/*
   )
   read_mounts
   mapfile -d '' kept < <(
@@ -201,7 +254,15 @@ delete_files() {
     # The program may have put its scheduled backups into one of these folders.
     find -H /etc/kubernetes /etc/kvorum /var/lib/kvorum -xdev -type d -name 'etcd-*T*Z' -exec realpath -z {} + 2> /dev/null
   )
+  while IFS= read -r path; do
+    # Runbooks keep a copy while a master joins again, and an interrupted write leaves its temporary file.
+    for copy in {,/etc/kubernetes/kept-files}{"$path"{,.new,.part,.kvorum-new},"${path%/*}/.kvorum-part"}; do
+      # The program may have created a folder that others have filled.
+      if [[ -L $copy || ! -d $copy || $copy = */.kvorum-part ]]; then delete_tree "$copy"; fi
+    done
+  done < <(list_written_files)
   for path in "${cluster_files[@]}"; do delete_tree "$path"; done
+  delete_empty_folders /etc/kubernetes
   for path in /etc/hosts /etc/cloud/templates/hosts.debian.tmpl; do
     if grep -qs ' # kvorum$' "$path"; then sed -i --follow-symlinks '/ # kvorum$/d' "$path"; fi
   done

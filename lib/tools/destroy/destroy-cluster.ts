@@ -1,12 +1,15 @@
 import { existsSync, readdirSync, renameSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, parse } from 'node:path';
 
 import { Lock } from '../../changes/lock/lock';
+import { contradicts, readOwner } from '../../changes/owner';
 import { groupBy } from '../../core/group-by';
-import { parseWarnings, RESET_PHASES, resetScript } from '../../kubeadm/destroy/host-scripts';
+import type { HostNotice } from '../../kubeadm/destroy/host-scripts';
+import { parseNotices, RESET_PHASES, resetScript } from '../../kubeadm/destroy/host-scripts';
 import type { HostsTeardown } from '../../topology/cluster-step';
 import { changeLock } from '../accept/locked-file';
 import type { ApplyRun } from '../apply/apply-run';
+import { readCreationRecord } from '../apply/creation/creation-record';
 import type { CommandLine } from '../apply/tasks/command-line';
 import { lastLines, runCommand } from '../apply/tasks/run-command';
 import { runbookTask } from '../apply/tasks/tasks';
@@ -64,9 +67,11 @@ export async function destroyCluster(run: ApplyRun, destruction: Destruction, op
   if (!options.isConfirmed) confirm(run);
 
   steps.expect(planned);
+  run.checkOutput();
   if (inventory.needsBackup) await backUp(run, options);
   // The answer may have taken hours, and the operator may be on another network by now.
   rejectChanges(inventory, await takeInventory(run, destruction, skippedHosts));
+  run.checkOutput();
   if (!inventory.isEmpty) {
     await log.during(steps.begin(removal), [], () =>
       destruction.machines === undefined
@@ -77,7 +82,18 @@ export async function destroyCluster(run: ApplyRun, destruction: Destruction, op
   steps.begin(FORGET);
   forget(run);
   await run.synthesize();
-  log.write(`${cluster.name} is destroyed.\n${describeNextCluster(run, destruction)}`);
+  const untouched = [
+    ...skippedHosts.map(({ name, address = 'no address' }) => `${name} (${address}), which was skipped`),
+    ...inventory.keptMachines,
+  ];
+  log.write(
+    untouched.length === 0
+      ? `${cluster.name} is destroyed.\n${describeNextCluster(run, destruction)}`
+      : section(
+          `The lock no longer has ${cluster.name}. These were not changed, and may still run it, with its keys and data:`,
+          untouched,
+        ),
+  );
 }
 
 function confirm({ cluster: { name }, log, options }: ApplyRun): void {
@@ -113,21 +129,28 @@ function rejectChanges(shown: Inventory, current: Inventory): void {
 /** The workers go first, because only a running control plane can tell whose they are. */
 async function resetHosts(run: ApplyRun, teardown: HostsTeardown, hosts: readonly ClusterHost[]): Promise<void> {
   const groups = [hosts.filter(({ role }) => role !== 'master'), hosts.filter(({ role }) => role === 'master')];
-  const warnings: (ClusterHost & { readonly text: string })[] = [];
+  const { deployed, wanted, folder } = run.cluster;
+  const records = [deployed ?? readCreationRecord(folder) ?? wanted, wanted];
+  const notices: (ClusterHost & HostNotice)[] = [];
   try {
     for (const phase of RESET_PHASES) {
       for (const group of groups) {
-        const results = await runOnHosts(run, group, ({ role }) => resetScript(teardown, phase, role), RESET_SECONDS);
-        warnings.push(
-          ...results.flatMap(({ host, output }) => parseWarnings(output).map((text) => ({ ...host, text }))),
+        const results = await runOnHosts(
+          run,
+          group,
+          ({ role }) => resetScript(teardown, phase, role, records),
+          RESET_SECONDS,
+        );
+        notices.push(
+          ...results.flatMap(({ host, output }) => parseNotices(output).map((notice) => ({ ...host, ...notice }))),
         );
         const failures = results.flatMap(({ host, error }) => (error === undefined ? [] : `  ${host.name}: ${error}`));
         if (failures.length > 0) throw unfinishedError(run, failures.join('\n'));
       }
     }
   } finally {
-    for (const [text, where] of groupBy(warnings, (warning) => warning.text)) {
-      run.log.write(`warning: ${where.map(({ name }) => name).join(', ')}: ${text}\n`);
+    for (const [text, where] of groupBy(notices, (notice) => notice.text)) {
+      run.log.write(`${where[0]!.level}: ${where.map(({ name }) => name).join(', ')}: ${text}\n`);
     }
   }
 }
@@ -146,8 +169,9 @@ function unfinishedError({ cluster, options }: ApplyRun, cause: string): Command
 /** The journals go first: without a lock entry, `kvorum apply` would take them for those of a new cluster. */
 function forget(run: ApplyRun): void {
   const { name, folder, lockPath, deployed, wanted } = run.cluster;
+  const isOwn = (file: string): boolean => !contradicts(readOwner(folder), readOwner(folder, parse(file).name));
   for (const place of [folder, join(folder, 'runbooks')].filter((path) => existsSync(path))) {
-    const journals = readdirSync(place).filter((file) => /\.(?:journal|creation)$/.test(file));
+    const journals = readdirSync(place).filter((file) => /\.(?:journal|creation)$/.test(file) && isOwn(file));
     for (const file of journals) renameSync(join(place, file), join(place, `${file}.destroyed`));
   }
   if (deployed === undefined) return;

@@ -1,10 +1,13 @@
+import { join } from 'node:path';
+
 import { groupBy } from '../../core/group-by';
 import type { ApplyRun } from '../apply/apply-run';
 import type { ClusterOutput } from '../apply/cluster-output';
-import { readCreationRecord } from '../apply/creation/creation-record';
+import { CREATION_FILE, readCreationRecord } from '../apply/creation/creation-record';
 import { runCommand } from '../apply/tasks/run-command';
 import { sshTarget } from '../kubeconfig/api-addresses';
-import { suggestSimilar, UsageError } from '../system/errors';
+import { describeCopiedLock, describeOtherMasters } from '../project/other-cluster';
+import { CommandError, suggestSimilar, UsageError } from '../system/errors';
 import { rootScriptCommand, sshReason } from '../system/ssh';
 
 /** A host of the lock or of the program. */
@@ -36,6 +39,21 @@ export function hostsOf(
   );
   const keyOf = ({ name, address }: ClusterHost): string => address ?? name;
   return [...groupBy(all, keyOf)].flatMap(([key, [first]]) => (except.map(keyOf).includes(key) ? [] : first!));
+}
+
+/** @throws CommandError if the record whose hosts `hostsOf` includes has none of the program's masters. */
+export function rejectOtherMasters(cluster: ClusterOutput): void {
+  const problem = cluster.deployed === undefined ? describeOtherCreation(cluster) : describeCopiedLock(cluster);
+  if (problem === undefined) return;
+  throw new CommandError(
+    `nothing was changed: ${problem}\nTo destroy the recorded cluster, put its masters back into the program.`,
+  );
+}
+
+function describeOtherCreation({ folder, wanted }: ClusterOutput): string | undefined {
+  const began = readCreationRecord(folder);
+  const difference = began && describeOtherMasters(join(folder, CREATION_FILE), began, wanted);
+  return difference && `${difference}. If that unfinished creation is another cluster's, remove the file.`;
 }
 
 /**

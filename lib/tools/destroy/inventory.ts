@@ -3,6 +3,7 @@ import { STORED } from '../../changes/lock/stored-values';
 import { stringAt } from '../../core/schema/fields-at';
 import { formatTable } from '../../core/terminal/table';
 import type { ApplyRun } from '../apply/apply-run';
+import type { ClusterOutput } from '../apply/cluster-output';
 import { lastLines, runCommand } from '../apply/tasks/run-command';
 import type { CommandLine } from '../apply/tasks/command-line';
 import { CommandError } from '../system/errors';
@@ -13,12 +14,17 @@ import type { IdentifiedHost } from './identify-hosts';
 import { identifyHosts } from './identify-hosts';
 import type { Destruction } from './teardowns';
 
+/** How the list of machines marks one that stays. */
+const KEPT = 'keep  ';
+
 /** What is left of a cluster. */
 export interface Inventory {
   /** The hosts that have answered, and have a part of it. */
   readonly hosts: readonly IdentifiedHost[];
   /** A line for each machine. Undefined if the hosts stay. */
   readonly machines: readonly string[] | undefined;
+  /** A line for each machine that stays, although it may be the cluster's. */
+  readonly keptMachines: readonly string[];
   /** Whether there is no host or machine to change. */
   readonly isEmpty: boolean;
   /** False if no master has data, or if an earlier run has stopped the cluster after its last backup. */
@@ -37,7 +43,9 @@ export async function takeInventory(
   skipped: readonly ClusterHost[],
 ): Promise<Inventory> {
   const all = hostsOf(run.cluster);
-  const machines = destruction.machines && (await listMachines(run, destruction.machines.list));
+  const listed = destruction.machines && (await listMachines(run, destruction.machines.list));
+  const machines = listed?.filter((line) => !line.startsWith(KEPT));
+  const keptMachines = listed?.flatMap((line) => (line.startsWith(KEPT) ? line.slice(KEPT.length) : [])) ?? [];
   const answered = await identifyHosts(run, destruction, hostsOf(run.cluster, skipped));
   const hosts = answered.filter(({ isInCluster }) => isInCluster);
   if (machines?.length === 0 && hosts.length > 0) {
@@ -51,7 +59,7 @@ export async function takeInventory(
   const masters = hosts.filter(({ role, hasData }) => role === 'master' && hasData);
   const isStopped =
     masters.length > 0 && masters.every(({ isBeingDestroyed, api }) => isBeingDestroyed && api === undefined);
-  return { hosts, machines, isEmpty, needsBackup: mayHaveData && !isStopped };
+  return { hosts, machines, keptMachines, isEmpty, needsBackup: mayHaveData && !isStopped };
 }
 
 async function listMachines({ log }: ApplyRun, command: CommandLine): Promise<readonly string[]> {
@@ -61,10 +69,16 @@ async function listMachines({ log }: ApplyRun, command: CommandLine): Promise<re
   return outcome.stdout.split('\n').filter((line) => line !== '');
 }
 
+function describeEmpty(cluster: ClusterOutput, skipped: readonly ClusterHost[]): string {
+  const checked = hostsOf(cluster, skipped).map(({ name }) => name);
+  if (checked.length === 0) return `All hosts of ${cluster.name} are skipped, so none was checked.\n`;
+  return `Nothing of ${cluster.name} was found on ${skipped.length === 0 ? 'its hosts' : checked.join(', ')}.\n`;
+}
+
 /** Lists what goes and what stays. */
 export function describeInventory(
   { cluster, log }: ApplyRun,
-  { hosts, machines, isEmpty }: Inventory,
+  { hosts, machines, keptMachines, isEmpty }: Inventory,
   skipped: readonly ClusterHost[],
 ): string {
   const { name, deployed, wanted, lockPath } = cluster;
@@ -83,19 +97,20 @@ export function describeInventory(
   ];
   const staying = [
     "the backups in ~/.kvorum, and the program's secrets",
-    'off-cluster backups, until a new cluster with the same storage prunes them',
+    'off-cluster backups, until you delete them from their storage',
     ...(machines === undefined
       ? [
           'persistent volumes, packages and users on the hosts',
+          'files in /etc/kubernetes that neither kvorum nor kubeadm has written',
           'scheduled backups on the masters, which move to a subfolder destroyed-DATE',
           ...skipped.map((host) => `everything on ${host.name}: reinstall it before it runs again`),
         ]
-      : ['pools, networks, the disks of retired masters, and lost hypervisors']),
+      : ['pools, networks, the disks of retired masters, and lost hypervisors', ...keptMachines]),
     ...unknownNodes.map((node) => `the node ${node}, which is in neither the program nor the lock`),
     ...(hasExternalEtcd ? ['the data in the external etcd, which a new cluster would find'] : []),
   ];
   return [
-    isEmpty ? `Nothing of ${name} was found on its hosts.\n` : '',
+    isEmpty ? describeEmpty(cluster, skipped) : '',
     section(
       `Destroying ${name} (${describeShape(record)}) removes:`,
       formatTable(

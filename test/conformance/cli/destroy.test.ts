@@ -1,13 +1,13 @@
 /** The command's guards, with real mounts and the real kubeadm. It needs root. The journey "change" destroys a real cluster. */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { Lock } from '../../../lib/changes/lock/lock';
 import { packRecord } from '../../../lib/tools/apply/record/applied-record';
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { describeConformance, judge } from '../../judges/shared';
-import { newFolder, removeFolder } from '../../support/folders';
+import { newFolder, pathsBelow, removeFolder } from '../../support/folders';
 import { ToyProject } from './toy-project';
 
 const HOSTS = { m1: 1, m2: 2, m3: 3, w1: 9 };
@@ -25,6 +25,16 @@ const UNITS = [
   'haproxy.service',
 ];
 const LOCK = 'kvorum.lock.json';
+
+const KUBEADM_CONFIG = `apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+localAPIEndpoint: { advertiseAddress: 192.0.2.1 }
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: v1.34.3
+encryptionAlgorithm: ECDSA-P256
+`;
 
 // Both run in the host's folder.
 const SYSTEMCTL = `#!/bin/bash
@@ -115,6 +125,7 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
   test('removes the cluster, but no backup, no original of a system file, and nothing behind a mount or a link', async () => {
     const kept = [
       'volume/data',
+      'var/lib/kubelet/credential-provider.yaml',
       'var/lib/kubelet/plugins/driver/volume',
       'var/lib/kvorum/originals/etc/motd',
       'var/lib/etcd/backups/snapshot.db',
@@ -140,6 +151,8 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     const { code, out } = await destroy();
     expect([code, toy.ran(), members()]).toEqual([0, ['back-up'], []]);
     expect(out).toContain('m1: /etc/kubernetes/pki/disk 1 is a mount point');
+    // No runtime answers there, and kubeadm still exits with 0.
+    expect(out).toContain('warning: m1: the container runtime may still list');
     expect([...kept, ...gone, DB, 'etc/kvorum', 'var/lib/kubelet/pods/1'].filter((path) => has('m1', path))).toEqual(
       kept,
     );
@@ -147,6 +160,63 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     expect(toy.read(on('w1', 'stopped'))).toBe(`${UNITS.join('\n')}\n`);
     expect(JSON.parse(toy.read(LOCK)).clusters).toEqual({});
     expect(toy.read('kvorum.out/toy/runbooks/replace-master.journal.destroyed')).toBe('format 1\n');
+  });
+
+  test('deletes what kubeadm, the runbooks and the program have written, and names the files that it keeps', async () => {
+    const root = toy.at(on('m1', 'etc/kubernetes'));
+    rmSync(join(root, 'pki'), { recursive: true });
+    remove('m1', 'etc/kubernetes/admin.conf');
+    remove('m1', KUBELET_CONF);
+    cpSync(join(secrets, 'pki'), join(root, 'pki'), { recursive: true });
+    put('m1', 'kubeadm.yaml', KUBEADM_CONFIG);
+    const phases = `for phase in {certs,kubeconfig,control-plane}' all' 'etcd local'; do /usr/local/bin/kubeadm init phase $phase --config kubeadm.yaml || exit; done`;
+    execFileSync(env.KVORUM_SSH, ['192.0.2.1', phases], {
+      env: { ...process.env, MASTERS: toy.at('masters') },
+      stdio: 'pipe',
+    });
+    expect(pathsBelow(root)).toEqual(expect.arrayContaining(['super-admin.conf', 'pki/etcd/peer.key']));
+
+    const ours = [
+      'installed.csv',
+      'ignited/tokens.csv',
+      'encryption/config.yaml.part',
+      'kept-files/etc/kubernetes/super-admin.conf',
+      'tmp/kubeadm-backup-etcd-1/db',
+    ];
+    const theirs = ['cloud.conf', 'ignited/notes', 'manifests/own.yaml', 'pki/webhook.key'];
+    for (const path of [...ours, ...theirs]) put('m1', `etc/kubernetes/${path}`);
+    put('m1', 'etc/kubernetes/pki/webhook.key', secret('pki/sa.key'));
+    put('m1', 'var/lib/kvorum/installed-files', '/etc/kubernetes/installed.csv\n');
+    const machines =
+      '"machines":{"/etc/kubernetes/ignited":"0123456789ab","/etc/kubernetes/ignited/tokens.csv":"0123456789ab",';
+    toy.write(LOCK, toy.read(LOCK).replace('"machines":{', machines));
+
+    const { code, out } = await destroy();
+    expect([code, pathsBelow(root)]).toEqual([0, theirs]);
+    expect(out).toContain('note: m1: /etc/kubernetes/cloud.conf stays');
+    expect(out).toContain('warning: m1: /etc/kubernetes/manifests/own.yaml stays. Move it');
+    expect(out).toContain('warning: m1: /etc/kubernetes/pki/webhook.key stays, and has a key');
+    expect(out).toMatch(/These stay:[^]*off-cluster backups[^]*toy is destroyed/);
+  });
+
+  test('stops if the lock or an unfinished creation has none of the masters of the program', async () => {
+    toy.write('main.cjs', toy.read('main.cjs').replace('192.0.2.${i}', '192.0.2.5${i}'));
+    await expectRejected(destroy, 'has the masters 192.0.2.1, ', 'The lock may belong to another project');
+    toy.write('kvorum.out/toy/apply.creation', packRecord(Lock.read(toy.at(LOCK))!.cluster('toy')!));
+    rmSync(toy.at(LOCK));
+    await expectRejected(destroy, 'apply.creation has the masters 192.0.2.1, ');
+  });
+
+  test('stops if a synth for another cluster replaces its output meanwhile', async () => {
+    toy.on('back-up', 'echo masters 192.0.2.51 > kvorum.out/toy/runbooks/identity.txt');
+    await expectRejected(destroy, 'with the files for the masters 192.0.2.51');
+  });
+
+  test('does not call skipped hosts empty or destroyed', async () => {
+    const { code, out } = await destroy(NAMES.map((name) => `--skip-host ${name}`).join(' '));
+    expect([code, members()]).toEqual([0, NAMES]);
+    expect(out).toMatch(/none was checked[^]*may still run it[^]*m1 \(192.0.2.1\), which was skipped/);
+    expect(out).not.toMatch(/is destroyed|Nothing of/);
   });
 
   test("stops a master's Pod that has a network volume before the worker's Pod that may serve it", async () => {

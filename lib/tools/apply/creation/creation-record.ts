@@ -20,11 +20,11 @@ import { recordOfProgram } from '../record/record-changes';
 import type { Task } from '../tasks/tasks';
 import { tasksOf } from '../tasks/tasks';
 
-const FILE = 'apply.creation';
+export const CREATION_FILE = 'apply.creation';
 
 /** The record with which an unfinished creation began in this output folder. */
 export function readCreationRecord(folder: string): ClusterRecord | undefined {
-  const file = join(folder, FILE);
+  const file = join(folder, CREATION_FILE);
   return existsSync(file) ? unpackRecord(readFileSync(file, 'utf8')) : undefined;
 }
 
@@ -39,7 +39,7 @@ export class CreationRecord {
   private readonly file: string;
 
   public constructor(private readonly run: ApplyRun) {
-    this.file = join(run.cluster.folder, FILE);
+    this.file = join(run.cluster.folder, CREATION_FILE);
   }
 
   /** The edits of the program since the cluster was formed. */
