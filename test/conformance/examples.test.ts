@@ -53,12 +53,12 @@ beforeAll(() => {
   expect(repo.tsc('--project', 'tsconfig.json')).toMatchObject({ status: 0, stdout: '' });
   folder = newFolder();
   const { privateKey } = generateKeyPairSync('ed25519');
-  process.env.SSH_KEY = join(folder, 'id_ed25519');
-  writeFileSync(process.env.SSH_KEY, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
+  process.env.SSH_KEY_FILE = join(folder, 'id_ed25519');
+  writeFileSync(process.env.SSH_KEY_FILE, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
   process.env.ONCALL_PASSWORD_HASH = `$2y$10$${'a'.repeat(53)}`;
   process.env.ONCALL_NODE_PASSWORD_HASH = '$6$salt$hash';
-  process.env.YC_SERVICE_ACCOUNT_KEY = join(folder, 'key.json');
-  writeFileSync(process.env.YC_SERVICE_ACCOUNT_KEY, JSON.stringify({ id: 'test', private_key: 'none' }), {
+  process.env.YC_SERVICE_ACCOUNT_KEY_FILE = join(folder, 'key.json');
+  writeFileSync(process.env.YC_SERVICE_ACCOUNT_KEY_FILE, JSON.stringify({ id: 'test', private_key: 'none' }), {
     mode: 0o600,
   });
 });

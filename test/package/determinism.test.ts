@@ -28,7 +28,7 @@ function synth(
 ): Readonly<Record<string, string>> {
   const cwd = join(folder, place);
   mkdirSync(cwd, { recursive: true });
-  const keys = { SSH_KEY: join(folder, 'key'), YC_SERVICE_ACCOUNT_KEY: join(folder, 'key.json') };
+  const keys = { SSH_KEY_FILE: join(folder, 'key'), YC_SERVICE_ACCOUNT_KEY_FILE: join(folder, 'key.json') };
   const command = `umask ${umask} && exec "$@"`;
   const outcome = run('sh', ['-c', command, 'sh', process.execPath, ...program], cwd, { ...keys, ...env });
   expect(outcome).toMatchObject({ status: 0 });
