@@ -6,6 +6,7 @@ import type { TextSink } from '../tools/system/text-sink';
 import { printableSink } from '../tools/system/text-sink';
 import type { CommandName } from './args/command-table';
 import { ALL, firstWords, GLOBAL_OPTIONS, secondWords } from './args/command-table';
+import { findPossibleSecrets, hidingSink, rejectMisplacedSecrets } from './args/misplaced-secrets';
 import type { Args } from './args/parse';
 import { parse } from './args/parse';
 import type * as Accept from './commands/accept';
@@ -83,9 +84,10 @@ const OPTIONS = Object.keys(GLOBAL_OPTIONS).map((name) => `--${name}`);
  * @param args The arguments after the command's name.
  * @returns The exit code: one of `EXIT`, or butane's code for `kvorum butane`.
  */
-export function run(args: readonly string[], out: TextSink, errors: TextSink): Code {
-  if (args[0] === 'butane') return butane()(args.slice(1), out, errors);
-  const err = printableSink(errors);
+export function run(args: readonly string[], output: TextSink, errors: TextSink): Code {
+  const secrets = findPossibleSecrets(args);
+  const out = hidingSink(output, secrets);
+  const err = hidingSink(printableSink(errors), secrets);
   const failed = (e: unknown): number => {
     if (e instanceof UsageError) {
       err.write(`kvorum: ${e.message}\n${usageOf(args)}`);
@@ -98,6 +100,8 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
     return EXIT.failure;
   };
   try {
+    rejectMisplacedSecrets(args);
+    if (args[0] === 'butane') return butane()(args.slice(1), out, hidingSink(errors, secrets));
     const code = runCommand(args, out, err);
     return typeof code === 'number' ? code : code.catch(failed);
   } catch (e) {

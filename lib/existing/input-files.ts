@@ -3,6 +3,7 @@ import { join, sep } from 'node:path';
 
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { MAX_INPUT_BYTES, readBytes } from '../core/read-bytes';
+import { showPath } from '../core/secrets/misplaced-secret';
 import { EXISTING } from './codes';
 
 /** Why a file is listed, but its content is not used. */
@@ -83,7 +84,7 @@ export function readFiles(
       const { code } = e as NodeJS.ErrnoException;
       const failure = KvorumError.isKvorumError(e)
         ? { message: e._summary, fix: EXISTING.tooLarge.fix }
-        : { message: `${name} cannot be read: ${code}` };
+        : { message: `${isFound ? name : showPath(name)} cannot be read: ${code}` };
       if (!isFound) errors.push(new KvorumError(EXISTING.unreadable, undefined, failure));
       else if (code !== 'ENOENT' || READ.test(name)) {
         const skipped = skipReason({ name, isFolder: false, isWanted: true });

@@ -43,7 +43,7 @@ export function applyScript(
   return withValues(source, {
     prelude: [
       defineFail({ prefix: 'apply.sh: ' }),
-      prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress'),
+      prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress', 'show_path'),
     ].join('\n'),
     stacks: stacks.map(row).join('\n'),
     leaving: leaving.join(' '),

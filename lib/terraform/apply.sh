@@ -123,7 +123,7 @@ init_stack() { in_stack "$1" init -input=false -no-color > /dev/null; }
 # is_ready ADDRESS: whether the API server there is ready, and has a certificate from this cluster's CA.
 is_ready() {
   local one
-  [ -r "$ca" ] || fail "$ca is missing: name the certificate of the cluster's CA in KVORUM_CA"
+  [ -r "$ca" ] || fail "$(show_path "$ca") is missing: name the certificate of the cluster's CA in KVORUM_CA"
   for one in ${1//,/ }; do
     # The CA is piped, because KVORUM_REACH may run curl elsewhere. A persistent SSH connection must not inherit the lock.
     if "${reach[@]}" curl --silent --fail --output /dev/null --max-time 5 --cacert /dev/stdin "https://$one:6443/readyz" < "$ca" 9>&-; then

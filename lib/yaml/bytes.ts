@@ -1,3 +1,4 @@
+import { encodingOf } from '../core/values/saved-text';
 import { throwYamlError } from './error';
 
 const MARK = '\ufeff';
@@ -28,11 +29,6 @@ export function decodeAsItIs(content: string | Uint8Array): string {
 export function decodeLoosely(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
   return (encoding === 'utf-8' ? UTF_8 : new TextDecoder(encoding)).decode(bytes);
-}
-
-function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
-  return bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
 }
 
 /** The offset of the first replaced character. */

@@ -1,3 +1,4 @@
+import { HIDDEN, isKnownSecret } from '../secrets/misplaced-secret';
 import { SecretValue } from '../secrets/secret-value';
 import { toPrintable } from './printable';
 import { typeName } from './type-name';
@@ -8,6 +9,10 @@ const LONGEST = 80;
 
 /** Formats a given value for an error: short, on one line, and never a secret. */
 export function show(value: unknown): string {
+  return typeof value === 'string' && isKnownSecret(value) ? HIDDEN : abbreviate(value);
+}
+
+function abbreviate(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (SecretValue.isSecretValue(value)) return value.placeholder;
   if (typeof value === 'function') return 'a function';
@@ -23,7 +28,7 @@ export function show(value: unknown): string {
 
 /** The path of a property of an object: `spec.cri.type`, `metadata.labels."example.com/role"`. */
 export function propertyPath(at: string, key: string): string {
-  const step = /^[A-Za-z_][A-Za-z0-9_-]{0,62}$/.test(key) ? key : show(key);
+  const step = /^[A-Za-z_][A-Za-z0-9_-]{0,62}$/.test(key) ? key : abbreviate(key);
   return at === '' ? step : `${at}.${step}`;
 }
 

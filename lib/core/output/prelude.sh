@@ -81,3 +81,9 @@ print_progress() {
 runbook_command() {
   if [ -n "${KVORUM_RUN-}" ]; then echo "$KVORUM_RUN $1"; else echo "${2:-.}/$1.sh"; fi
 }
+
+# show_path TEXT: a path as a message may quote it. One that does not exist may be a secret that was given in its place.
+show_path() {
+  local LC_ALL=C form='@path_form@'
+  if [[ -e $1 || ($1 != *[[:cntrl:]]* && $1 =~ $form) ]]; then printf %s "$1"; else printf %s '@hidden@'; fi
+}

@@ -1,3 +1,4 @@
+import { HIDDEN, PATH_FORM } from '../secrets/misplaced-secret';
 import { BashSource } from './bash-source';
 import source from './prelude.sh';
 
@@ -11,12 +12,13 @@ const DEPENDENCIES = {
   with_progress: ['repeat_progress', 'end_progress'],
   print_progress: [],
   runbook_command: [],
+  show_path: [],
 } as const;
 
 /** Defines functions of `prelude.sh`. */
 export function prelude(...names: readonly (keyof typeof DEPENDENCIES)[]): string {
   const needed = new Set(names.flatMap((name) => [...DEPENDENCIES[name], name]));
-  return [...needed].map((name) => BASH.definition(name)).join('\n');
+  return [...needed].map((name) => BASH.definition(name, { hidden: HIDDEN, path_form: PATH_FORM.source })).join('\n');
 }
 
 /** One way in which a script fails. */

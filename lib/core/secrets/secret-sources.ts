@@ -1,27 +1,32 @@
-import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 
 import { CORE } from '../errors/codes';
 import { KvorumError, raise } from '../errors/error';
+import { encodingOf } from '../values/saved-text';
+import { HIDDEN, showPath } from './misplaced-secret';
 import { runNamedCommand } from './named-command';
 
 const LARGEST_FILE = 1024 * 1024;
+const PASS_A_PATH = "pass a path, not the secret itself. If a variable holds the secret, use fromEnv('NAME')";
 
 /**
  * Reads an environment variable.
  *
+ * @param shown Its name in errors.
  * @throws KV1101 if it is unset or empty.
  */
-export function fromEnvironment(name: string): string {
+export function fromEnvironment(name: string, shown: string): string {
   // `process.env` inherits toString and other names.
   const value = Object.hasOwn(process.env, name) ? process.env[name] : undefined;
   if (value === undefined || value.trim() === '') {
     raise(
       new KvorumError(CORE.secretMissing, undefined, {
-        message: `the environment variable ${name} is ${value === undefined ? 'not set' : 'empty'}`,
-        fix: `set ${name} in the environment of the synth`,
+        message: `the environment variable ${shown} is ${value === undefined ? 'not set' : 'empty'}`,
+        fix: shown.includes(HIDDEN)
+          ? "pass the variable's name, not its value"
+          : `set ${shown} in the environment of the synth`,
       }),
     );
   }
@@ -34,38 +39,39 @@ export function expandHome(path: string): string {
 }
 
 /**
- * Reads a text file.
+ * Reads a text file, without its byte order mark.
  *
  * @param path `~/` means the home folder; other paths are relative to the working folder.
+ * @param shown The path in errors.
  * @param fix What to do if the file does not exist.
  * @throws KV1101 if it does not exist or is empty, KV1102 if it cannot be read as text.
  */
-export function fromFile(path: string, fix = 'create the file, or name another one'): string {
+export function fromFile(path: string, shown: string, fix = 'create the file, or name another one'): string {
   const home = expandHome(path);
   const full = isAbsolute(home) ? home : join(process.cwd(), home);
   let value: string;
   try {
     const stat = statSync(full);
-    if (!stat.isFile()) raise(unreadableSecretError(path, 'it is not a regular file'));
-    if (stat.size > LARGEST_FILE) raise(unreadableSecretError(path, 'it is larger than 1 MiB'));
+    if (!stat.isFile()) raise(unreadableSecretError(shown, 'it is not a regular file'));
+    if (stat.size > LARGEST_FILE) raise(unreadableSecretError(shown, 'it is larger than 1 MiB'));
     const bytes = readFileSync(full);
-    if (!isUtf8(bytes)) raise(unreadableSecretError(path, 'it is not text in UTF-8'));
-    value = bytes.toString('utf8');
+    value = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch (e) {
     if (KvorumError.isKvorumError(e)) throw e;
     const code = (e as NodeJS.ErrnoException).code ?? 'unknown error';
+    if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA') raise(unreadableSecretError(shown, 'it is not text in UTF-8'));
     if (code === 'ENOENT') {
       raise(
         new KvorumError(CORE.secretMissing, undefined, {
-          message: `the secret file ${path} does not exist`,
-          fix,
+          message: `the secret file ${shown} does not exist`,
+          fix: shown.includes(HIDDEN) ? PASS_A_PATH : fix,
         }),
       );
     }
-    raise(unreadableSecretError(path, code));
+    raise(unreadableSecretError(shown, code));
   }
   if (value.trim() === '')
-    raise(new KvorumError(CORE.secretMissing, undefined, { message: `the secret file ${path} is empty` }));
+    raise(new KvorumError(CORE.secretMissing, undefined, { message: `the secret file ${shown} is empty` }));
   return value;
 }
 
@@ -77,7 +83,7 @@ export function fromFile(path: string, fix = 'create the file, or name another o
 export function fromCommand(command: readonly string[]): string {
   const result = runNamedCommand(command);
   if ('output' in result && result.output.trim() !== '') return result.output;
-  const message = `the command ${command[0]} gave no secret: ${'failure' in result ? result.failure : 'it printed nothing'}`;
+  const message = `the command ${showPath(command[0]!)} gave no secret: ${'failure' in result ? result.failure : 'it printed nothing'}`;
   return raise(
     new KvorumError(CORE.secretMissing, undefined, {
       message,
@@ -89,5 +95,6 @@ export function fromCommand(command: readonly string[]): string {
 function unreadableSecretError(path: string, why: string): KvorumError {
   return new KvorumError(CORE.secretUnreadable, undefined, {
     message: `the secret file ${path} cannot be read: ${why}`,
+    ...(path.includes(HIDDEN) && { fix: PASS_A_PATH }),
   });
 }

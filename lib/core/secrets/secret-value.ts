@@ -4,6 +4,7 @@ import { KvorumError, raise } from '../errors/error';
 import { typeName } from '../errors/type-name';
 import { hasMark } from '../mark';
 import { runConversion } from './converted-secret';
+import { showPath, showVariable } from './misplaced-secret';
 import { fromCommand, fromEnvironment, fromFile } from './secret-sources';
 
 /**
@@ -40,18 +41,19 @@ export class SecretValue {
         }),
       );
     }
-    return new SecretValue(`env:${name}`, () => fromEnvironment(name));
+    return SecretValue._fromVariable(name, showVariable(name));
   }
 
   /**
-   * The content of a file at synth time, unchanged. `~/` means the home folder; a relative path starts at the working
+   * The content of a text file at synth time, without a byte order mark.
+   * `~/` means the home folder; a relative path starts at the working
    * folder of the synth.
    */
   public static fromFile(path: string): SecretValue {
     if (typeof path !== 'string' || path === '' || path.includes('\0')) {
       raise(new KvorumError(CORE.secretName, undefined, { message: 'the path of the secret file is not usable' }));
     }
-    return new SecretValue(`file:${path}`, () => fromFile(path));
+    return SecretValue._fromPath(path, showPath(path));
   }
 
   /**
@@ -66,7 +68,7 @@ export class SecretValue {
       return raise(misuseError('the command is not a list of strings', 'command', 'the program and its arguments'));
     }
     // Arguments may hold a token, and the source is printed.
-    const name = words[0]
+    const name = showPath(words[0])
       .split('/')
       .at(-1)!
       .replace(/[^\w.-]/g, '');
@@ -74,13 +76,24 @@ export class SecretValue {
   }
 
   /**
-   * Like `fromFile`, for a file that a command generates.
+   * Like `fromEnv`, for a name that was checked.
    *
-   * @param fix The fix to show if the file does not exist: the command to run.
+   * @param shown The name in messages.
    * @internal
    */
-  public static _fromMadeFile(path: string, fix: string): SecretValue {
-    return new SecretValue(`file:${path}`, () => fromFile(path, fix));
+  public static _fromVariable(name: string, shown: string): SecretValue {
+    return new SecretValue(`env:${shown}`, () => fromEnvironment(name, shown));
+  }
+
+  /**
+   * Like `fromFile`, for a path that was checked.
+   *
+   * @param shown The path in messages.
+   * @param fix The fix to show if the file does not exist, such as the command that creates it.
+   * @internal
+   */
+  public static _fromPath(path: string, shown: string, fix?: string): SecretValue {
+    return new SecretValue(`file:${shown}`, () => fromFile(path, shown, fix));
   }
 
   /**

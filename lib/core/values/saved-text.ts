@@ -5,6 +5,12 @@ export function withoutByteOrderMark(text: string): string {
   return text.startsWith('\ufeff') ? text.slice(1) : text;
 }
 
+/** The encoding of a file: UTF-16 if its byte-order mark says so, as after `>` in Windows PowerShell. */
+export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
+  return bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
+}
+
 /** Removes invisible characters from PEM. Concatenated files can also have a byte-order mark in the middle. */
 export function tidyPem(pem: string): string {
   return pem

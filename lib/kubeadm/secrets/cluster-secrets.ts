@@ -5,6 +5,7 @@ import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { show, typeName } from '../../core/errors/format';
 import type { Schema } from '../../core/schema/schema';
 import { instance } from '../../core/schema/schema';
+import { HIDDEN, showPath, showVariable } from '../../core/secrets/misplaced-secret';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { normalizePem, tidyPem } from '../../core/values/saved-text';
 import type { AuthorityFiles } from './files';
@@ -59,8 +60,9 @@ export class ClusterSecrets {
       throwIfProblems('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
     const fix = (options = ''): string =>
       `run \`kvorum secrets init ${folder}${options}\`, which creates missing files and keeps the others, or name another folder`;
-    return new ClusterSecrets(`file:${folder}`, (file, options) =>
-      SecretValue._fromMadeFile(`${folder}/${file}`, fix(options)),
+    const shown = showPath(path) === HIDDEN ? HIDDEN : folder;
+    return new ClusterSecrets(`file:${shown}`, (file, options) =>
+      SecretValue._fromPath(`${folder}/${file}`, `${shown}/${file}`, fix(options)),
     );
   }
 
@@ -73,12 +75,18 @@ export class ClusterSecrets {
    */
   public static fromEnv(prefix: string): ClusterSecrets {
     if (typeof prefix !== 'string' || !/^[A-Za-z_]\w*$/.test(prefix)) {
-      const more = { given: show(prefix), allowed: 'letters, digits and underscore, for example LAB' };
+      const more = {
+        given: show(typeof prefix === 'string' ? showVariable(prefix) : prefix),
+        allowed: 'letters, digits and underscore, for example LAB',
+      };
       throwIfProblems('', [
         problem(CORE.secretName, 'prefix', 'the prefix of the environment variables is not usable', more),
       ]);
     }
-    return new ClusterSecrets(`env:${prefix}`, (file) => SecretValue.fromEnv(variableOf(prefix, file)));
+    const shown = showVariable(prefix, variableOf(prefix, BOOTSTRAP_TOKEN));
+    return new ClusterSecrets(`env:${shown}`, (file) =>
+      SecretValue._fromVariable(variableOf(prefix, file), variableOf(shown, file)),
+    );
   }
 
   /** Whether `x` is a `ClusterSecrets`, including one from another copy of the library. */

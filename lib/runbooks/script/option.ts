@@ -76,10 +76,10 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     masters: `for one in \${${variable}//,/ }; do case " ${masters}  " in *" $one "*) ;; *) refuse "--${name}: $one is not one of ${masters}" ;; esac; done`,
     address: `if [[ ! $${variable} =~ ^[a-z0-9][a-z0-9.-]*$ ]]; then refuse "--${name}: $${variable} is not an address"; fi`,
     file: [
-      `if [ ! -r "$${variable}" ]; then refuse "--${name}: $${variable} cannot be read"${advice}; fi`,
+      `if [ ! -r "$${variable}" ]; then refuse "--${name}: $(show_path "$${variable}") cannot be read"${advice}; fi`,
       `is_known "$(dirname "$${variable}")/format" || refuse "--${name}: $${variable} has a newer format than this script supports. Use the runbooks of the newer kvorum"`,
     ].join('\n'),
-    folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $${variable} is not a directory"; fi`,
+    folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $(show_path "$${variable}") is not a directory"; fi`,
     time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(parse_time "$${variable}") || refuse "--${name}: not a valid date or time"; fi`,
     word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,

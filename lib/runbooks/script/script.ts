@@ -91,7 +91,7 @@ export function renderScript(input: ScriptInput): string {
       afterApply,
     ]),
     part(run, {
-      prelude: prelude('ask_to_type', 'take_lock', 'with_progress', 'runbook_command'),
+      prelude: prelude('ask_to_type', 'take_lock', 'with_progress', 'runbook_command', 'show_path'),
       refuse: defineFail({ name: 'refuse', prefix: '$operation: ', code: 10 }),
     }),
     ...(hostKeys === '' ? [] : [hostKeys]),

@@ -13,6 +13,7 @@ import {
   publicKeyForm,
   tokenForm,
 } from '../../kubeadm/secrets/forms';
+import { decodeLoosely } from '../../yaml/bytes';
 
 /** A CA that expires in fewer days than this is a problem, because replacing one takes preparation. */
 const FEWEST_DAYS = 90;
@@ -122,7 +123,7 @@ function findPermissionProblems(path: string): readonly string[] {
 
 function readPemFile(path: string): string | undefined {
   try {
-    return statSync(path).isFile() ? tidyPem(readFileSync(path, 'utf8')) : undefined;
+    return statSync(path).isFile() ? tidyPem(decodeLoosely(readFileSync(path))) : undefined;
   } catch {
     return undefined;
   }

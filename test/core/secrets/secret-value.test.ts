@@ -214,9 +214,11 @@ test('white space alone is not a secret', () => {
   expect(errorOf(() => SecretValue.fromFile(join(folder, 'key'))._resolve()).code).toBe('KV1101');
 });
 
-test('a file that is not valid UTF-8 is rejected, and a byte order mark is kept', () => {
+test('a file that is not valid UTF-8 is rejected, and a byte order mark only tells the encoding', () => {
   writeFileSync(join(folder, 'key'), Buffer.from([0x61, 0xff, 0xfe]));
   expect(errorOf(() => SecretValue.fromFile(join(folder, 'key'))._resolve()).message).toMatch(/^KV1102: .*UTF-8/);
-  writeFileSync(join(folder, 'key'), '\ufeffключ');
-  expect(SecretValue.fromFile(join(folder, 'key'))._resolve()).toBe('\ufeffключ');
+  for (const encoding of ['utf8', 'utf16le'] as const) {
+    writeFileSync(join(folder, 'key'), '\ufeffключ', encoding);
+    expect(SecretValue.fromFile(join(folder, 'key'))._resolve()).toBe('ключ');
+  }
 });

@@ -1,0 +1,64 @@
+// A variable holds a key in one project, and its path in another. So a "path" or a "name" that leads nowhere may be the secret itself.
+import { existsSync } from 'node:fs';
+
+import { looksRandom } from './random-words';
+import { secretsInText } from './secrets-in-text';
+
+/** What messages and placeholders have in place of such a value. */
+export const HIDDEN = '[possible-secret]';
+
+/** A private key, a bootstrap token, 32 bytes in base64, and a password hash. */
+const SECRET_FORM = /PRIVATE KEY-----|^(?=.*\d)[a-z\d]{6}\.[a-z\d]{16}$|^[A-Za-z\d+/]{43}=$|^\$\w{1,2}\$\S{20}/;
+const SECRET_VARIABLE = /(?:pass(?:word|wd|phrase)?|_pwd?|token|secret|key|hash|license|credentials)(?:_\d+)?$/i;
+/** A leading folder, or an extension. Base64 may begin with a slash, too. Bash reads this pattern as well. */
+export const PATH_FORM = /^([~.]|[.][.]|[/][A-Z]?[a-z._-]+|[a-z._-]{3,})[/]|[.][a-z][a-z0-9]{0,5}$/;
+/** A UUID, or a name that ends with a commit. */
+const GENERATED_NAME = /^(?:[\da-f-]{24}[\da-f]{12}|[a-z][a-z-]*-[\da-f]+)$/;
+const SHORTEST_PASSWORD = 6;
+const LONGEST_SCANNED = 65_536;
+
+/** Whether a string is a key or a token by its form alone, or is a document that contains one. */
+export function hasSecretForm(given: string): boolean {
+  const text = given.slice(0, LONGEST_SCANNED).trim();
+  if (SECRET_FORM.test(text)) return true;
+  return secretsInText(text).some(({ start }) => start === 0 || isDocument(text));
+}
+
+/** Whether a string must not be quoted wherever it was given: it has a secret's form, or a variable such as `DB_PASSWORD` holds it. */
+export function isKnownSecret(text: string): boolean {
+  return (
+    hasSecretForm(text) || (!PATH_FORM.test(text) && variablesWith(text).some((name) => SECRET_VARIABLE.test(name)))
+  );
+}
+
+/** A path as a message may quote it: `HIDDEN` if it does not exist, and may be a secret. */
+export function showPath(path: string): string {
+  return mayBeSecret(path) && !existsSync(path) ? HIDDEN : path;
+}
+
+/**
+ * The name of an environment variable as a message may quote it: `HIDDEN` if it is not set, and may be a secret.
+ *
+ * @param variable The whole name, if `name` is a prefix.
+ */
+export function showVariable(name: string, variable = name): string {
+  if (Object.hasOwn(process.env, variable) || /^[A-Z][A-Z\d]{0,15}(?:_[A-Z\d]{1,15})*$/.test(name)) return name;
+  return mayBeSecret(name) || variablesWith(name).length > 0 ? HIDDEN : name;
+}
+
+function mayBeSecret(text: string): boolean {
+  if (isKnownSecret(text) || isDocument(text)) return true;
+  if (PATH_FORM.test(text) || GENERATED_NAME.test(text)) return false;
+  const isMixed = [/[a-z]/, /[A-Z]/, /\d/, /[!#$%&*+=?@^]/].filter((kind) => kind.test(text)).length >= 3;
+  return looksRandom(text) || (isMixed && text.length >= 8);
+}
+
+function isDocument(text: string): boolean {
+  return /\n|^\{\s*"/.test(text);
+}
+
+function variablesWith(text: string): readonly string[] {
+  const value = text.trim();
+  if (value.length < SHORTEST_PASSWORD) return [];
+  return Object.keys(process.env).filter((name) => process.env[name]?.trim() === value);
+}
