@@ -43,7 +43,7 @@ import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { clusterImages, upgradeImages } from './kubernetes/images';
-import { KEY_LIST_FILE } from './secrets/files';
+import { KEY_LIST_FILE } from './runbooks/encryption/snapshot-keys';
 import { listEncryptionKeys } from './secrets/key-list';
 import { keyDigests, requireKnownKeys } from './secrets/known-keys';
 import { withStandardSource } from './secrets/standard-source';

@@ -1,8 +1,6 @@
 // Values that are not secrets, although they are where a secret would be.
 import { isUtf8 } from 'node:buffer';
 
-import { isPlain } from '../schema/type-guards';
-
 // What a shell, envsubst, Flux, Helm, Jinja, Grafana or Kubernetes replaces. A default, as in ${A:-b}, may be a secret.
 // A second $ makes Flux and Kubernetes leave the variable to a shell.
 const PLACEHOLDERS = [
@@ -58,7 +56,9 @@ function isEmptyLogin(text: string): boolean {
   if (!text.includes('"auths"')) return false;
   const isEmpty = (value: unknown): boolean =>
     // `Og==` is an empty user name, a colon and an empty password.
-    isPlain(value) ? Object.values(value).every(isEmpty) : value === '' || value === 'Og==';
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.values(value).every(isEmpty)
+      : value === '' || value === 'Og==';
   try {
     return isEmpty(JSON.parse(text));
   } catch {

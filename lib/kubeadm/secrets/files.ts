@@ -25,9 +25,6 @@ export const BOOTSTRAP_TOKEN = 'bootstrap-token';
 /** The key that encrypts Secrets in etcd. */
 export const ENCRYPTION_KEY = 'encryption-key';
 
-/** The file in a cluster's output with all its encryption keys, for restores. */
-export const KEY_LIST_FILE = 'encryption-keys';
-
 /** The file of the first encryption key, or of a later one that replaces it. */
 export function encryptionKeyFile(number: number): string {
   return number === 1 ? ENCRYPTION_KEY : `${ENCRYPTION_KEY}-${number}`;

@@ -2,7 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { encryptionKeyFile, KEY_LIST_FILE } from '../../kubeadm/secrets/files';
+import { KEY_LIST_FILE } from '../../kubeadm/runbooks/encryption/snapshot-keys';
+import { encryptionKeyFile } from '../../kubeadm/secrets/files';
 import { parseCertificate } from '../../kubeadm/secrets/forms';
 import type { ClusterOutput } from '../apply/cluster-output';
 import { masterAddresses } from '../kubeconfig/api-addresses';

@@ -5,7 +5,6 @@ import type { ScriptOption } from '../../../runbooks/script/option';
 import type { Step } from '../../../runbooks/step';
 import { FIND_TOOLS } from '../../../runbooks/steps/backup';
 import { text } from '../../../runbooks/text';
-import { KEY_LIST_FILE } from '../../secrets/files';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { API_SERVER_FLAG, CONFIG, LIST_SECRETS, SHOW_KEYS } from './config';
 import { retireOtherKeys } from './rotate-encryption-key';
@@ -14,6 +13,9 @@ import source from './snapshot-keys.sh';
 
 const BASH = new BashFile(source);
 const SECRETBOX = new BashFile(secretbox);
+
+/** The file in a cluster's output with all its encryption keys, for restores. */
+export const KEY_LIST_FILE = 'encryption-keys';
 
 const KEYS: ScriptOption = {
   name: 'keys',
