@@ -10,7 +10,7 @@ const MODULES = {
   audit: ['yaml'],
   etcd: ['systemd'],
   machine: ['systemd', 'yaml'],
-  runbooks: ['i18n', 'etcd/version'],
+  runbooks: ['i18n', 'etcd/version', 'etcd/backup/copy-functions'],
   changes: ['yaml', 'runbooks'],
   picture: ['changes/lock'],
   'etcd/runbooks': ['etcd/version', 'runbooks'],

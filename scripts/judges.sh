@@ -31,6 +31,8 @@ judges=(
   "etcdctl-3.4     debian_file         etcd-client 3.4 usr/bin/etcdctl"
   "restic          debian_file         restic 0.14 usr/bin/restic"
   "rclone          debian_file         rclone 1.60 usr/bin/rclone"
+  "restic-0.18     conda_or_go         restic 0.18.1 bin/restic github.com/restic/restic github.com/restic/restic/cmd/restic"
+  "rclone-1.73     conda_or_go         rclone 1.73.3 bin/rclone github.com/rclone/rclone github.com/rclone/rclone"
   "promtool        debian_file         prometheus 2.42 usr/bin/promtool"
   "nmcli           debian_file         network-manager 1.42 usr/bin/nmcli libnm0"
   "busybox         debian_file         busybox-static 1:1.35 bin/busybox"

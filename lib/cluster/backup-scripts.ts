@@ -7,9 +7,10 @@ import { variableValue } from '../etcd/backup/storage-access';
 import type { ClusterContext } from '../roles/cluster-context';
 import { runbookName } from '../roles/runbook-hosts';
 import { renderFetchScript, renderRunScript } from '../runbooks/scheduled-backup/scripts';
+import type { Host } from '../topology/host';
 
 /** Writes the scripts that run a cluster's scheduled backups and fetch their copies, next to its runbooks. */
-export function writeBackupScripts({ chart, folder, name }: ClusterContext): void {
+export function writeBackupScripts({ chart, folder, name }: ClusterContext, hosts: () => readonly Host[]): void {
   const backups: ScheduledBackup[] = [];
   let storages = 0;
   const write = (file: string, produce: () => string | SecretValue, mode = 0o755): void => {
@@ -23,9 +24,14 @@ export function writeBackupScripts({ chart, folder, name }: ClusterContext): voi
     const { tool, destination = '', secretName: secret, environment } = access;
     const script = ++storages === 1 ? 'fetch-backup' : `fetch-backup-${storages}`;
     const source = { cluster: runbookName(name), tool, label: backup.cronJob.name, destination, secret };
-    write(`${script}.sh`, () => renderFetchScript(source));
+    write(`${script}.sh`, () => renderFetchScript({ ...source, addresses: masterAddresses(hosts()) }));
     if (environment !== undefined) write(`${script}.env`, () => renderExports(environment), 0o600);
   });
+}
+
+function masterAddresses(hosts: readonly Host[]): readonly string[] {
+  const addresses = hosts.filter(({ role }) => role === 'master').map(({ address }) => address.ifFixed);
+  return addresses.every((address) => address !== undefined) ? addresses : [];
 }
 
 function runScriptFor(cluster: string, backups: readonly ScheduledBackup[]): string {

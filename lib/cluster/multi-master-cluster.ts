@@ -110,7 +110,7 @@ export class MultiMasterCluster extends Chart {
       this.warnOfDefaults(given);
       watchPlainApp(this);
       this.context.deployed = deployedCluster(this, given.moved ?? {});
-      if (wantsRunbooks) writeBackupScripts(this.context);
+      if (wantsRunbooks) writeBackupScripts(this.context, () => this.hosts.hosts);
       const choice = { distribution, infrastructure, endpoint, audit, etcd, scheduler };
       const cluster = withSecretTracking(secrets, () =>
         bindStrategies(this.context, choice, given.firstMaster, errors),

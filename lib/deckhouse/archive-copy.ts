@@ -5,7 +5,6 @@ import { pathOf } from '../core/construct-path';
 import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
-import { Findings } from '../core/errors/findings';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkProps, readProps } from '../core/schema/props';
 import { flag, object, optional, required, text } from '../core/schema/schema';
@@ -16,11 +15,9 @@ import { AGE_ENCRYPTION } from '../etcd/backup/age-encryption';
 import { backupScript } from '../etcd/backup/backup-script';
 import { warnOfCopy } from '../etcd/backup/copy-rules';
 import type { IOffClusterCopy, Transport } from '../etcd/backup/off-cluster';
-import { OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
-import { RcloneRemote } from '../etcd/backup/rclone-remote';
+import { clusterNameOf, OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
 import { registerScheduledBackup } from '../etcd/backup/scheduled-backup';
 import { createStorageSecret } from '../etcd/backup/storage-access';
-import { ETCD } from '../etcd/codes';
 import { validateImage } from '../etcd/image';
 import {
   controlPlaneNode,
@@ -30,7 +27,7 @@ import {
   validateTimeZone,
 } from '../etcd/jobs/cron-job';
 import type { ContainerSpec, VolumeMount } from '../etcd/jobs/pod';
-import { container, WORK } from '../etcd/jobs/pod';
+import { container, scriptContainer, WORK } from '../etcd/jobs/pod';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';
 
 /** Props of `DeckhouseArchiveCopy`. */
@@ -160,8 +157,6 @@ const DEFAULTS = {
 
 type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name'>>;
 
-/** A Pod name keeps 58 characters of its Job's name, and the Job name adds eight digits between hyphens. */
-const LONGEST_NAME = 48;
 const ARCHIVE = 'etcd-backup.tar.gz';
 const KEYS: VolumeMount = { name: 'keys', mountPath: '/host/etc/kubernetes', readOnly: true };
 const SOURCE: VolumeMount = { name: 'archive', mountPath: `/archive/${ARCHIVE}`, readOnly: true };
@@ -184,19 +179,11 @@ export class DeckhouseArchiveCopy extends Construct {
     const named = checkProps(path, PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const filled: Filled = { ...DEFAULTS, name: id, ...named };
-    this.resource = createCronJob(this, 'Resource', filled, podSpec(filled));
+    this.resource = createCronJob(this, 'Resource', filled, podSpec(filled, clusterNameOf(this)));
     createStorageSecret(this, filled.offCluster._access, this.resource);
     // A new cluster has no archive to copy yet.
     registerScheduledBackup({ cronJob: this.resource, offCluster: filled.offCluster, runsAtCreation: false });
     warnOfCopy(this, filled.offCluster, filled.encryption);
-    if (filled.name.length > LONGEST_NAME && filled.offCluster instanceof RcloneRemote) {
-      const details = {
-        message: 'the name is too long, so old copies would never be removed',
-        property: 'name',
-        given: filled.name,
-      };
-      Findings.of(this).report(ETCD.longName, details);
-    }
   }
 }
 
@@ -229,7 +216,7 @@ function keySteps(image: string, encryption: AgeEncryption): readonly ContainerS
   ];
 }
 
-function podSpec(props: Filled): Readonly<Record<string, unknown>> {
+function podSpec(props: Filled, cluster: string | undefined): Readonly<Record<string, unknown>> {
   const {
     toolImage,
     offCluster,
@@ -242,24 +229,23 @@ function podSpec(props: Filled): Readonly<Record<string, unknown>> {
     name,
     withKeys = false,
   } = props;
-  const env = [
-    { name: 'WORK', value: WORK.mountPath },
-    { name: 'ARCHIVE', value: SOURCE.mountPath },
-    { name: 'MAX_AGE', value: String(Duration.parse(maxAge).seconds) },
-  ];
-  const check: ContainerSpec = {
-    name: 'check',
-    image: toolImage,
-    command: ['/bin/sh', '-c', backupScript('archive')],
-    volumeMounts: [WORK, SOURCE],
-    more: { env },
-  };
+  const check = scriptContainer(
+    { name: 'check', image: toolImage, volumeMounts: [WORK, SOURCE] },
+    backupScript('archive'),
+    {
+      WORK: WORK.mountPath,
+      ARCHIVE: SOURCE.mountPath,
+      MAX_AGE: Duration.parse(maxAge).seconds,
+      MASTER_ADDRESS: '$(HOST_IP)',
+    },
+  );
   const transport: Transport = {
     container: 'copy-off-cluster',
     folder: encryption === undefined ? '/archive' : `${WORK.mountPath}/out`,
     volumeMounts: encryption === undefined ? [WORK, SOURCE] : [WORK],
     temporary: `${WORK.mountPath}/tmp`,
     label: name,
+    cluster,
   };
   const steps = [
     check,

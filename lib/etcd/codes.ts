@@ -265,14 +265,4 @@ export const ETCD = {
     fix: 'use 3 or 5 members',
     source: 'etcd',
   }),
-  longName: defineFinding('etcd', {
-    code: 'KV4590',
-    level: 'warning',
-    title: 'the name of a CronJob is too long for the retention of its copies',
-    explanation:
-      'rclone copies are named after their Pods, whose names end with the time of the run. The API server ' +
-      'cuts that time off a long name, and such copies are never removed.',
-    fix: 'choose a name of at most 48 characters',
-    source: 'kube-apiserver, generated names',
-  }),
 } as const;

@@ -57,7 +57,7 @@ const REAL_PROGRAMS = [
   'conformance/(kubeadm/config-validate|kubeadm/approve-kubelets|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
-  'conformance/etcd/etcd-backup',
+  'conformance/etcd/(etcd-backup|backup-law)',
   'conformance/cli/(identity|node-counts|live-selectors|destroy)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',

@@ -5,7 +5,6 @@ import * as etcd from 'kvorum/etcd';
 import { RcloneRemote, ResticRepository } from 'kvorum/etcd';
 
 import { refusals } from '../support/errors';
-import { foundOf } from '../support/findings';
 import { stderrOf } from '../support/stderr';
 
 const PROPS: DeckhouseArchiveCopyProps = {
@@ -58,18 +57,4 @@ describe('DeckhouseArchiveCopy', () => {
     });
     expect(printed).toContain('warning KV4523 [etcd/copy encryption]');
   });
-});
-
-test.each([
-  [48, 0],
-  [49, 1],
-])('rclone copies with a name of %d characters: %d warnings', (length, count) => {
-  const chart = new Chart(new App(), 'etcd', { namespace: 'kube-system' });
-  const offCluster = new RcloneRemote({
-    image: 'docker.io/rclone/rclone:1.70.0',
-    secretName: 'rclone',
-    destination: 's3:etcd',
-  });
-  new DeckhouseArchiveCopy(chart, 'a'.repeat(length), { ...PROPS, offCluster });
-  expect(foundOf(chart.node.root, 'KV4590')).toHaveLength(count);
 });

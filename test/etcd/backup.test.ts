@@ -79,7 +79,7 @@ describe('EtcdBackup', () => {
       { offCluster: rclone, encryption: new AgeEncryption(age) },
       [
         ...['prepare', 'save', 'restore', 'serve', 'verify', 'encrypt', 'store'],
-        ...['copy-off-cluster', 'copy-off-cluster-latest', 'prune'],
+        ...['copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-complete', 'prune'],
       ],
     ],
     [
@@ -90,7 +90,7 @@ describe('EtcdBackup', () => {
       },
       [
         ...['prepare', 'save', 'restore', 'serve', 'verify', 'encrypt', 'collect', 'encrypt-control-plane', 'store'],
-        ...['copy-off-cluster', 'copy-off-cluster-latest', 'remove-old-copies', 'prune'],
+        ...['copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-complete', 'remove-old-copies', 'prune'],
       ],
     ],
   ])('its steps with %j', (props, steps) => {
@@ -100,12 +100,12 @@ describe('EtcdBackup', () => {
   it('has a restore drill on request', () => {
     const [, drill] = objectsOf({ drill: {} });
     expect(drill).toMatchObject({ metadata: { name: 'etcd-backup-drill' }, spec: { schedule: '0 3 * * 0' } });
-    expect(stepsOf(drill)).toEqual(['fetch', 'check', 'restore', 'serve', 'count']);
+    expect(stepsOf(drill)).toEqual(['identify', 'fetch', 'check', 'restore', 'serve', 'count']);
     const [, decrypting] = objectsOf({
       drill: { schedule: '5 4 * * *', maxAge: '12h' },
       encryption: new AgeEncryption({ ...age, identitySecretName: 'age' }),
     });
-    expect(stepsOf(decrypting)).toEqual(['fetch', 'check', 'decrypt', 'restore', 'serve', 'count']);
+    expect(stepsOf(decrypting)).toEqual(['identify', 'fetch', 'check', 'decrypt', 'restore', 'serve', 'count']);
     expect(podOf(decrypting).volumes).toContainEqual({
       name: 'identity',
       secret: { secretName: 'age', defaultMode: 256 },

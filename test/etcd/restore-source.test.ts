@@ -138,8 +138,8 @@ describe('the source of a restore Pod', () => {
       [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }],
     ]);
     expect(volumes).toEqual([{ name: 'store', emptyDir: { sizeLimit: '10Gi' } }]);
-    expect(initContainers[0].command).toEqual(
-      expect.arrayContaining(['copy', 'site:etcd/etcd-backup/latest', '/restore/fetched']),
+    expect(initContainers[2].command).toEqual(
+      expect.arrayContaining(['copy', 'site:etcd/etcd-backup', '/restore/fetched']),
     );
     expect(specOf({ ...source, nodeName: 'worker-1' }).nodeName).toBe('worker-1');
   });

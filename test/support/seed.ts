@@ -9,9 +9,9 @@ export function runs(count: number): { readonly seed: number; readonly numRuns: 
   return { seed: SEED, numRuns: Math.ceil(count) };
 }
 
-/** Random numbers from 0 to below a limit, the same for the same seed. */
-export function randomNumbers(): (limit: number) => number {
-  let state = SEED >>> 0;
+/** Random numbers from 0 to below a limit, the same for the same seed and series. */
+export function randomNumbers(series = 0): (limit: number) => number {
+  let state = (SEED + Math.imul(series, 0x9e3779b9)) >>> 0;
   return (limit) => {
     // The generator of Numerical Recipes; its high bits are the random ones.
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;

@@ -16,6 +16,11 @@ const RETIRED: readonly RetiredCode[] = [
       'Nodes run the content with bash whatever its first line says, so that none is missing. KV3826 warns of what is no script at ' +
       'all, a settings file for example.',
   },
+  {
+    code: 'KV4590',
+    title: 'the name of a CronJob is too long for the retention of its copies',
+    explanation: 'Each copy records its own time, so the retention works with any name.',
+  },
 ];
 
 /** A retired code; undefined for all others. */

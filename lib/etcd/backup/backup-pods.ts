@@ -4,7 +4,7 @@ import { controlPlaneNode } from '../jobs/cron-job';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 import { container, HOST_IP, hostPath, scriptContainer, WORK } from '../jobs/pod';
 import type { RestoredStore } from '../restore/restored-store';
-import { IN_POD, ON_HOST, PKI, restoredStore, SNAPSHOT } from '../restore/restored-store';
+import { DRILL_ON_HOST, IN_POD, ON_HOST, PKI, restoredStore, SNAPSHOT } from '../restore/restored-store';
 import type { FilledBackupProps } from './backup-props';
 import { DRILL_DEFAULTS } from './backup-props';
 import type { BackupStep } from './backup-script';
@@ -24,7 +24,7 @@ const ENCRYPTED = `${WORK.mountPath}/out/snapshot.db.age`;
 type Spec = Readonly<Record<string, unknown>>;
 
 /** The Pod that saves, verifies, stores and prunes. If a container fails, the later ones do not run. */
-export function backupPod(props: FilledBackupProps): Spec {
+export function backupPod(props: FilledBackupProps, cluster: string | undefined): Spec {
   const { endpoint, encryption, offCluster, image, hostNetwork } = props;
   const store = hostNetwork ? ON_HOST : IN_POD;
   const files = {
@@ -38,6 +38,7 @@ export function backupPod(props: FilledBackupProps): Spec {
     volumeMounts: [WORK],
     temporary: `${WORK.mountPath}/tmp`,
     label: props.name,
+    cluster,
   };
   const pod = podOf(
     props,
@@ -93,7 +94,7 @@ function controlPlaneVolumes({ controlPlaneFiles }: FilledBackupProps): readonly
  * The Pod that restores the newest backup and compares it with its manifest. It also runs on a control-plane node,
  * which already has access to the unpacked Secrets.
  */
-export function drillPod(props: FilledBackupProps): Spec {
+export function drillPod(props: FilledBackupProps, cluster: string | undefined): Spec {
   const { encryption, offCluster } = props;
   const transport: Transport = {
     container: 'fetch',
@@ -101,26 +102,34 @@ export function drillPod(props: FilledBackupProps): Spec {
     volumeMounts: [WORK],
     temporary: WORK.mountPath,
     label: props.name,
+    cluster,
+    toolImage: props.toolImage,
   };
   const local = offCluster === undefined;
+  // To find its cluster's copies, the drill must reach the member in the same way as the backup.
+  const hostNetwork = props.hostNetwork && !local;
+  const store = hostNetwork ? DRILL_ON_HOST : IN_POD;
   const identity = encryption?.identity;
   const decrypt = identity && encryption.decrypt(ENCRYPTED, SNAPSHOT, `/identity/${identity.key}`, [WORK, IDENTITY]);
-  return podOf(
+  const pod = podOf(
     props,
     [
-      ...(local ? [script(props, 'fetch', [WORK, { ...BACKUPS, readOnly: true }])] : offCluster.fetchNewest(transport)),
+      ...(local
+        ? [script(props, 'fetch', [WORK, { ...BACKUPS, readOnly: true }])]
+        : [script(props, 'identify', [WORK, PKI]), ...offCluster.fetchNewest(transport)]),
       script(props, 'check', [WORK]),
       ...(decrypt === undefined ? [] : [decrypt]),
-      ...restoredStore(props, IN_POD),
+      ...restoredStore(props, store),
     ],
-    script(props, 'count', [WORK]),
+    script(props, 'count', hostNetwork ? [WORK, PKI] : [WORK], store),
     [
-      ...(local ? [hostPath(BACKUPS, props.hostPath, 'Directory')] : []),
+      local ? hostPath(BACKUPS, props.hostPath, 'Directory') : hostPath(PKI, props.pkiPath, 'Directory'),
       ...(identity === undefined
         ? []
         : [{ name: IDENTITY.name, secret: { secretName: identity.secretName, defaultMode: 0o400 } }]),
     ],
   );
+  return hostNetwork ? { ...pod, hostNetwork } : pod;
 }
 
 function script(
@@ -135,6 +144,7 @@ function script(
     BACKUPS: BACKUPS.mountPath,
     PKI: PKI.mountPath,
     ENDPOINT: props.endpoint,
+    MASTER_ADDRESS: '$(HOST_IP)',
     RESTORED: `${serverFiles === undefined ? 'http' : 'https'}://127.0.0.1:${clientPort}`,
     KEEP: props.keep,
     KEEP_DAYS: props.keepDays,

@@ -123,8 +123,7 @@ export interface EtcdBackupProps extends EtcdCronJobProps {
    */
   readonly memoryLimit?: string;
   /**
-   * The name of the CronJob; the name of the drill ends in `-drill`. It is also the label of the off-cluster copies, so
-   * that two clusters can share a repository.
+   * The name of the CronJob; the name of the drill ends in `-drill`. It is also the label of the off-cluster copies.
    *
    * @default - the construct's id
    */

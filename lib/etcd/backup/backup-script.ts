@@ -1,9 +1,11 @@
 import { BashSource } from '../../core/output/bash-source';
 import { ASK, buildShellScript, NUMBER } from '../jobs/shell-functions';
 import source from './backup.sh';
+import { copyFunctions } from './copy-functions';
 
 /** The script that a container runs. */
-export type BackupStep = 'prepare' | 'verify' | 'collect' | 'store' | 'prune' | 'fetch' | 'check' | 'count' | 'archive';
+export type BackupStep =
+  'prepare' | 'verify' | 'collect' | 'store' | 'prune' | 'identify' | 'fetch' | 'check' | 'count' | 'archive';
 
 /** The format version of a backup. Backups without a version are older, and have the same format. */
 const VALUES = { version: 1 };
@@ -13,18 +15,20 @@ const SERVED = BASH.definition('served');
 const ROOM = BASH.definition('room');
 const KNOWN_FORM = BASH.definition('known_form', VALUES);
 const BACKUPS = BASH.definition('backups');
+const IDENTIFY = copyFunctions('find_identity', 'live_identity', 'write_owner_file');
 
 /** The functions that each step calls. */
 const FUNCTIONS: Readonly<Record<BackupStep, readonly string[]>> = {
   prepare: [NUMBER, ASK, ROOM],
-  verify: [NUMBER, ASK, SERVED, KNOWN_FORM, BACKUPS],
+  verify: [NUMBER, ASK, SERVED, KNOWN_FORM, BACKUPS, IDENTIFY],
   collect: [],
   store: [],
   prune: [NUMBER, KNOWN_FORM, BACKUPS],
+  identify: [NUMBER, ASK, IDENTIFY],
   fetch: [KNOWN_FORM, BACKUPS],
-  check: [NUMBER, KNOWN_FORM],
+  check: [NUMBER, KNOWN_FORM, copyFunctions('read_owner_file')],
   count: [NUMBER, SERVED],
-  archive: [],
+  archive: [copyFunctions('find_identity', 'write_owner_file')],
 };
 
 /** The script of a step. */

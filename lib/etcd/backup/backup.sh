@@ -81,11 +81,13 @@ verify() {
   fi
   version=$(sed -n 's/.*"version":"\([0-9.]*\)".*/\1/p' "$WORK/status.json")
   sum=$(sha256sum "$WORK/snapshot.db")
+  identity=$(live_identity)
   stamp=$(date -u +%Y%m%dT%H%M%SZ)
+  write_owner_file "$WORK/tmp" "$identity" "$stamp"
   echo "$stamp" > "$WORK/stamp"
   {
     printf '{"version":@version@,"time":"%s","seconds":%s,' "$stamp" "$(date -u +%s)"
-    printf '"clusterId":"%s","etcdVersion":"%s",' "$cluster" "$version"
+    printf '"identity":"%s","clusterId":"%s","etcdVersion":"%s",' "$identity" "$cluster" "$version"
     printf '"revision":"%s","keys":"%s","keysCompared":%s,' "$revision" "$keys" "$compared"
     if [ -f "$WORK/before" ]; then printf '"wentBackFrom":"%s",' "$(cat "$WORK/before")"; fi
     printf '"bytes":%s,"sha256":"%s"}\n' "$bytes" "${sum%% *}"
@@ -152,6 +154,11 @@ prune() {
   done
 }
 
+identify() {
+  identity=$(live_identity)
+  write_owner_file "$WORK" "$identity" "$(date -u +%Y%m%dT%H%M%SZ)"
+}
+
 fetch() {
   newest=$(backups | tail -n 1)
   [ -n "$newest" ] || fail "there is no backup in $BACKUPS"
@@ -160,13 +167,21 @@ fetch() {
 }
 
 check() {
-  sums=$(find "$WORK/in" -name SHA256SUMS -type f | head -n 1)
+  # A program's own storage class may fetch several copies.
+  sums=$(find "$WORK/in" -name SHA256SUMS -type f | while IFS= read -r file; do
+    echo "$(number seconds "${file%/*}/manifest.json") $file"
+  done | sort -n | tail -n 1 | cut -d ' ' -f 2-)
   [ -n "$sums" ] || fail "what was fetched is not a backup"
   mv "${sums%/*}" "$WORK/out"
   (cd "$WORK/out" && sha256sum -c SHA256SUMS > /dev/null) || fail "the backup is not what was stored"
   made=$(number seconds "$WORK/out/manifest.json")
   [ -n "$made" ] || fail "the backup has no manifest"
   known_form "$WORK/out/manifest.json" || fail "the backup is of a newer version of kvorum: check it with that"
+  read_owner_file "$WORK"
+  uid=$(sed -n 's/.*"identity":"\([0-9a-f-]*\)".*/\1/p' "$WORK/out/manifest.json")
+  if [ -n "$uid" ] && [ "$uid" != "${identity:-$uid}" ]; then
+    fail "the backup is of another cluster: its identity is $uid, not $identity. Give each cluster its own place in the storage"
+  fi
   age=$(($(date -u +%s) - made))
   [ "$age" -le "$MAX_AGE" ] || fail "the newest backup is $age seconds old, more than $MAX_AGE"
   if [ "$ENCRYPTED" = no ]; then mv "$WORK/out/snapshot.db" "$WORK/snapshot.db"; fi
@@ -192,6 +207,8 @@ archive() {
   hash=$(tail -c 32 "$WORK/snapshot.db" | od -An -v -tx1 | tr -d ' \n')
   sum=$(head -c $((bytes - 32)) "$WORK/snapshot.db" | sha256sum)
   [ "${sum%% *}" = "$hash" ] || fail "the snapshot in $ARCHIVE is not the one that etcd has saved"
+  identity=$(find_identity < "$WORK/snapshot.db")
+  write_owner_file "$WORK/tmp" "${identity:-unknown}" "$(date -u +%Y%m%dT%H%M%SZ)"
   rm "$WORK/snapshot.db"
   echo "etcd-backup: $ARCHIVE is sound, $bytes bytes, $age seconds old"
 }

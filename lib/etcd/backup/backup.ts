@@ -15,6 +15,7 @@ import { backupPod, drillPod } from './backup-pods';
 import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
 import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
 import { warnOfCopy } from './copy-rules';
+import { clusterNameOf } from './off-cluster';
 import { registerScheduledBackup } from './scheduled-backup';
 import { createStorageSecret } from './storage-access';
 
@@ -45,10 +46,11 @@ export class EtcdBackup extends Construct {
     const endpoint = endpointOfNode(named.ipFamily);
     const filled: FilledBackupProps = { ...BACKUP_DEFAULTS, name: id, restoreImage: named.image, endpoint, ...named };
     this._hostPath = filled.hostPath;
-    this.resource = createCronJob(this, 'Resource', filled, backupPod(filled));
+    const cluster = clusterNameOf(this);
+    this.resource = createCronJob(this, 'Resource', filled, backupPod(filled, cluster));
     const { schedule = DRILL_DEFAULTS.schedule } = filled.drill ?? {};
     const drill = { ...filled, name: `${filled.name}-drill`, schedule };
-    this.drill = filled.drill && createCronJob(this, 'Drill', drill, drillPod(filled));
+    this.drill = filled.drill && createCronJob(this, 'Drill', drill, drillPod(filled, cluster));
     if (filled.alerts !== undefined) {
       const cronJobs = [this.resource, ...(this.drill === undefined ? [] : [this.drill])] as const;
       createCronJobAlerts(this, cronJobs, { ...filled, ...filled.alerts, urgent: true });

@@ -1,6 +1,10 @@
+import type { IConstruct } from 'constructs';
+
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { Schema } from '../../core/schema/schema';
 import { instance, integer, object, optional, required } from '../../core/schema/schema';
+import { markedClusterOf } from '../../topology/cluster-mark';
+import { safeClusterName } from '../../topology/cluster-name';
 import { validateImage } from '../image';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 import type { StorageAccess } from './storage-access';
@@ -14,10 +18,31 @@ export interface Transport {
   readonly folder: string;
   /** The mount of the folder. */
   readonly volumeMounts: readonly VolumeMount[];
-  /** An existing folder for temporary files. */
+  /**
+   * An existing folder for temporary files. In a backup and a drill, its file `owner_*` contains the cluster's
+   * identity, by which clusters that share a storage can keep their copies apart.
+   */
   readonly temporary: string;
-  /** The name of this cluster's backups in the storage. */
+  /** The name of the backup in the storage. Other clusters may use the same one. */
   readonly label: string;
+  /**
+   * The cluster's name, safe for a path.
+   *
+   * @default - the construct is not part of a cluster
+   */
+  readonly cluster?: string;
+  /**
+   * The owner whose newest copy is fetched, as `fetch-backup --list` shows it.
+   *
+   * @default - the only one that fits
+   */
+  readonly owner?: string;
+  /**
+   * An image with `/bin/sh` and the BusyBox tools, for the scripts of a fetch.
+   *
+   * @default - the image of the storage's tool
+   */
+  readonly toolImage?: string;
 }
 
 /** Storage outside the cluster for backups: `ResticRepository`, `RcloneRemote`. */
@@ -40,7 +65,7 @@ export const OFF_CLUSTER_COPY: Schema<IOffClusterCopy> = instance('a ResticRepos
 
 /**
  * Which off-cluster copies to keep: those that match one of the two rules. After a successful run, the others are
- * removed.
+ * removed. Copies of other clusters stay, and so do those of kvorum 0.4.0 and earlier, whose owner is unknown.
  */
 export interface CopyRetention {
   /** The number of the newest copies to keep. */
@@ -66,6 +91,15 @@ export type Variables = Readonly<Record<string, string>>;
 export function retentionVariables({ keep, keepDays = 0 }: CopyRetention): Variables {
   return { KEEP: String(keep), KEEP_DAYS: String(keepDays) };
 }
+
+/** The `cluster` of a construct's transports. */
+export function clusterNameOf(scope: IConstruct): string | undefined {
+  const cluster = markedClusterOf(scope);
+  return cluster && safeClusterName(cluster.node.id);
+}
+
+/** The name in the owner of copies whose backup is not part of a cluster. */
+export const UNNAMED_CLUSTER = 'unnamed';
 
 /** Validates the image and the variables of a tool. */
 export function validateStorage({ image, environment }: Omit<StorageAccess, 'tool'>): readonly Diagnostic[] {

@@ -5,9 +5,11 @@ import { object, optional, required, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { ContainerSpec } from '../jobs/pod';
+import { scriptContainer } from '../jobs/pod';
 import { buildShellScript } from '../jobs/shell-functions';
-import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
-import { RETENTION, retentionVariables, toolContainer, validateStorage } from './off-cluster';
+import { CHOOSE_COPY, copyFunctions } from './copy-functions';
+import type { CopyRetention, IOffClusterCopy, Transport, Variables } from './off-cluster';
+import { RETENTION, retentionVariables, toolContainer, UNNAMED_CLUSTER, validateStorage } from './off-cluster';
 import source from './rclone.sh';
 import type { StorageAccess } from './storage-access';
 import { ENVIRONMENT } from './storage-access';
@@ -29,8 +31,7 @@ export interface RcloneRemoteProps {
    */
   readonly environment?: Readonly<Record<string, string | SecretValue>>;
   /**
-   * Remote and path, for example `backups:etcd/prod`. The newest backup is in `latest` below it, and each backup also
-   * in a separate folder.
+   * Remote and path, for example `backups:etcd/prod`. Each copy is a folder below it. Several clusters can share it.
    */
   readonly destination: string;
   /**
@@ -58,6 +59,9 @@ const PROPS = object<RcloneRemoteProps>({
 
 const BASH = new BashSource(source);
 
+// For a single file, rclone first tries to create the bucket, which the credentials may not allow.
+const BUCKET_EXISTS: Variables = { RCLONE_S3_NO_CHECK_BUCKET: 'true', RCLONE_AZUREBLOB_NO_CHECK_CONTAINER: 'true' };
+
 /** An rclone remote, such as a bucket or a server. It does not encrypt, unless the remote has the type crypt. */
 export class RcloneRemote implements IOffClusterCopy {
   /** Always false: rclone copies what it gets. Use `encryption` of the backup. */
@@ -73,30 +77,45 @@ export class RcloneRemote implements IOffClusterCopy {
   }
 
   /**
-   * `rclone copy` to a folder with the name of the Pod, and `rclone sync` to `latest`; then `rclone purge` for the
-   * copies that are not kept.
+   * Uploads the owner's file, the folder, and last a file `complete`, to a new folder with the name of the Pod. Then
+   * removes the copies that are not kept. No file is ever replaced, because on WebDAV rclone compares only sizes.
    */
   public copyTo(transport: Transport): readonly ContainerSpec[] {
-    const { container, folder } = transport;
-    const place = this.placeOf(transport);
+    const { folder, temporary, cluster = UNNAMED_CLUSTER } = transport;
+    // The image may have no shell. So each command is a container, and the identity cannot be part of the path.
+    const copy = `${this.placeOf(transport)}/clusters/${cluster}/$(POD_NAME)`;
     return [
-      // A plain argument cannot contain the time, but the name of a Job's Pod does.
-      this.container(transport, ['copy', '--immutable', folder, `${place}/$(POD_NAME)`]),
-      this.container({ ...transport, container: `${container}-latest` }, ['sync', folder, `${place}/latest`]),
-      ...this.removal({ ...transport, container: 'remove-old-copies' }),
+      this.rclone(transport, '-owner', ['copy', '--include=/owner_*', temporary, copy]),
+      this.rclone(transport, '', ['copy', '--immutable', folder, copy]),
+      this.rclone(transport, '-complete', ['touch', `${copy}/complete`], BUCKET_EXISTS),
+      ...this.removal({ ...transport, container: 'remove-old-copies' }, cluster),
     ];
   }
 
-  /** `rclone copy` from `latest`. */
+  /** Lists the copies, and downloads the cluster's newest complete one. A container fails if several clusters fit. */
   public fetchNewest(transport: Transport): readonly ContainerSpec[] {
-    return [this.container(transport, ['copy', `${this.placeOf(transport)}/latest`, transport.folder])];
+    const { container, folder, temporary, volumeMounts, toolImage = this.props.image } = transport;
+    const place = this.placeOf(transport);
+    const choose = scriptContainer(
+      { name: `${container}-choose`, image: toolImage, volumeMounts },
+      buildShellScript('etcd-backup', [copyFunctions('parse_rclone_files'), CHOOSE_COPY], BASH.body('choose')),
+      { TMPDIR: temporary, CLUSTER: transport.cluster ?? '', OWNER: transport.owner ?? '' },
+    );
+    // Unlike `lsf`, `tree` can write to a file without a shell.
+    const list = ['tree', '--full-path', '--noindent', '--noreport', `--output=${temporary}/files`, place];
+    return [
+      this.rclone(transport, '-list', list),
+      choose,
+      this.rclone(transport, '', ['copy', `--filter-from=${temporary}/filter`, place, folder]),
+    ];
   }
 
-  private removal(transport: Transport): readonly ContainerSpec[] {
+  private removal(transport: Transport, cluster: string): readonly ContainerSpec[] {
     const { retention } = this.props;
     if (retention === undefined) return [];
-    const variables = { PLACE: this.placeOf(transport), ...retentionVariables(retention) };
-    const command = ['/bin/sh', '-c', buildShellScript('etcd-backup', [], BASH.body('remove_old_copies'))];
+    const variables = { PLACE: this.placeOf(transport), CLUSTER: cluster, ...retentionVariables(retention) };
+    const functions = [copyFunctions('read_owner_file', 'parse_rclone_files')];
+    const command = ['/bin/sh', '-c', buildShellScript('etcd-backup', functions, BASH.body('remove_old_copies'))];
     return [toolContainer(transport, this.props, command, variables)];
   }
 
@@ -104,7 +123,8 @@ export class RcloneRemote implements IOffClusterCopy {
     return `${this.props.destination}/${label}`;
   }
 
-  private container(transport: Transport, args: readonly string[]): ContainerSpec {
-    return toolContainer(transport, this.props, ['rclone', '--log-level=NOTICE', ...args]);
+  private rclone(transport: Transport, suffix: string, args: readonly string[], variables?: Variables): ContainerSpec {
+    const named = { ...transport, container: transport.container + suffix };
+    return toolContainer(named, this.props, ['rclone', '--log-level=NOTICE', ...args], variables);
   }
 }

@@ -6,8 +6,9 @@ import type { SecretValue } from '../../core/secrets/secret-value';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { ContainerSpec } from '../jobs/pod';
 import { buildShellScript } from '../jobs/shell-functions';
+import { CHOOSE_COPY, copyFunctions } from './copy-functions';
 import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
-import { RETENTION, retentionVariables, toolContainer, validateStorage } from './off-cluster';
+import { RETENTION, retentionVariables, toolContainer, UNNAMED_CLUSTER, validateStorage } from './off-cluster';
 import source from './restic.sh';
 import type { StorageAccess } from './storage-access';
 import { ENVIRONMENT } from './storage-access';
@@ -64,26 +65,26 @@ export class ResticRepository implements IOffClusterCopy {
     this._access = { ...this.props, tool: 'restic' };
   }
 
-  /** `restic backup` of the folder, with tag and host; then `restic forget` if not all snapshots are kept. */
+  /** `restic backup` of the folder, with the owner in its host name; then `restic forget` if not all snapshots are kept. */
   public copyTo(transport: Transport): readonly ContainerSpec[] {
-    const { folder: FOLDER, label: LABEL } = transport;
+    const { folder: FOLDER, label: LABEL, cluster: CLUSTER = UNNAMED_CLUSTER } = transport;
     const { retention } = this.props;
     const [lines, kept] =
       retention === undefined
         ? [BASH.body('backup'), {}]
         : [`${BASH.body('backup')}\n${BASH.body('forget')}`, retentionVariables(retention)];
-    const command = ['/bin/sh', '-c', buildShellScript('etcd-backup', [BASH.definition('in_turn')], lines)];
-    return [toolContainer(transport, this.props, command, { FOLDER, LABEL, ...kept })];
+    const command = shellCommand([copyFunctions('read_owner_file')], lines);
+    return [toolContainer(transport, this.props, command, { FOLDER, LABEL, CLUSTER, ...kept })];
   }
 
-  /** `restic restore` of the newest snapshot of this tag and host. */
+  /** `restic restore` of the cluster's newest snapshot. The container fails if several clusters fit. */
   public fetchNewest(transport: Transport): readonly ContainerSpec[] {
-    const { folder: FOLDER, label: LABEL } = transport;
-    const command = [
-      '/bin/sh',
-      '-c',
-      buildShellScript('etcd-backup', [BASH.definition('in_turn')], BASH.body('restore')),
-    ];
-    return [toolContainer(transport, this.props, command, { FOLDER, LABEL })];
+    const { folder: FOLDER, label: LABEL, cluster: CLUSTER = '', owner: OWNER = '' } = transport;
+    const command = shellCommand([copyFunctions('parse_restic_snapshots'), CHOOSE_COPY], BASH.body('restore'));
+    return [toolContainer(transport, this.props, command, { FOLDER, LABEL, CLUSTER, OWNER })];
   }
+}
+
+function shellCommand(functions: readonly string[], body: string): readonly string[] {
+  return ['/bin/sh', '-c', buildShellScript('etcd-backup', [BASH.definition('in_turn'), ...functions], body)];
 }

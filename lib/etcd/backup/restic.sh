@@ -27,15 +27,22 @@ backup() {
       fail "the repository cannot be opened: $(cat "$TMPDIR/why" "$TMPDIR/init")"
     echo "etcd-backup: there was no repository, a new one was made"
   fi
-  in_turn backup --tag=etcd-backup --host="$LABEL" "$FOLDER"
+  read_owner_file "$TMPDIR"
+  # The owner is in the host name, because a neighbor with an earlier release prunes everything whose host is the label.
+  host=$LABEL/$CLUSTER/${identity:-unknown}
+  in_turn backup --tag=etcd-backup --tag="address=${address:--}" --host="$host" "$FOLDER"
 }
 
 forget() {
   set -- --keep-last="$KEEP"
   [ "$KEEP_DAYS" = 0 ] || set -- "$@" --keep-within="${KEEP_DAYS}d"
-  in_turn forget --prune --tag=etcd-backup --host="$LABEL" --group-by=host "$@"
+  in_turn forget --prune --tag=etcd-backup --host="$host" --group-by=host "$@"
 }
 
 restore() {
-  in_turn restore latest --tag=etcd-backup --host="$LABEL" --target="$FOLDER"
+  export TZ=UTC
+  in_turn snapshots --compact --tag=etcd-backup > "$TMPDIR/snapshots"
+  parse_restic_snapshots "$LABEL" < "$TMPDIR/snapshots" > "$TMPDIR/copies"
+  copy=$(choose_copy "$TMPDIR/copies")
+  in_turn restore "$copy" --target="$FOLDER"
 }

@@ -8,6 +8,7 @@ import { show } from '../../core/errors/format';
 import { checkProps, readProps } from '../../core/schema/props';
 import { Duration } from '../../core/values/duration';
 import { warnOfShell } from '../backup/copy-rules';
+import { clusterNameOf } from '../backup/off-cluster';
 import { ETCD } from '../codes';
 import type { RestoredMember } from '../commands';
 import { restoreCommand, serveCommand } from '../commands';
@@ -62,7 +63,7 @@ export class EtcdRestorePod extends Construct {
         ...(namespace !== undefined && { namespace }),
         labels: { 'app.kubernetes.io/name': 'etcd-restore' },
       },
-      spec: podSpec(checked),
+      spec: podSpec(checked, clusterNameOf(this)),
     });
     if (checked.offCluster !== undefined) warnOfShell(this, checked.offCluster);
     if (isDatabaseOfMember(checked)) {
@@ -91,9 +92,9 @@ function validateValue(props: EtcdRestorePodProps): readonly Diagnostic[] {
   ];
 }
 
-function podSpec(props: EtcdRestorePodProps): Readonly<Record<string, unknown>> {
+function podSpec(props: EtcdRestorePodProps, cluster: string | undefined): Readonly<Record<string, unknown>> {
   const { version, image, restoreImage = image, copiedDatabase: withoutHash } = props;
-  const { snapshot, steps, volumeMounts, volumes } = restoreSource(props);
+  const { snapshot, steps, volumeMounts, volumes } = restoreSource(props, cluster);
   const { storeSize = STORE_SIZE[steps.length === 0 ? 'plain' : 'prepared'] } = props;
   const { memoryLimit = MEMORY_LIMIT, lifetime = LIFETIME } = props;
   const resources = { cpu: '100m', memory: '256Mi', memoryLimit };

@@ -52,6 +52,13 @@ export interface EtcdRestorePodProps {
    */
   readonly backupName?: string;
   /**
+   * Whose copy is restored if several clusters have used the storage: an owner from the Pod's log or from
+   * `fetch-backup --list`.
+   *
+   * @default - the only one that fits; with several, the Pod lists them and fails
+   */
+  readonly backupOwner?: string;
+  /**
    * An image with `/bin/sh` and the BusyBox tools, pinned to a version tag or a digest. It checks and unpacks files
    * that are not plain snapshots.
    *
@@ -120,6 +127,9 @@ export const RESTORE_PROPS = object<EtcdRestorePodProps>(
     snapshotPath: optional(text(PLAIN_PATH_PATTERN)),
     offCluster: optional(OFF_CLUSTER_COPY),
     backupName: optional(text(CRON_JOB_NAME_PATTERN)),
+    backupOwner: optional(
+      text({ pattern: /^(?:unknown|[A-Za-z0-9][\w.-]*\/[a-z0-9-]+)$/, form: 'NAME/IDENTITY, or unknown' }),
+    ),
     toolImage: optional(text(IMAGE_PATTERN)),
     encryption: optional(AGE_ENCRYPTION),
     copiedDatabase: optional(flag()),
@@ -130,5 +140,9 @@ export const RESTORE_PROPS = object<EtcdRestorePodProps>(
     lifetime: optional(text(SPAN_PATTERN)),
     imagePullSecrets: optional(list(text(SUBDOMAIN_PATTERN), { unique: true })),
   },
-  [exactlyOneOf('snapshotPath', 'offCluster'), atMostOneOf('snapshotPath', 'backupName')],
+  [
+    exactlyOneOf('snapshotPath', 'offCluster'),
+    atMostOneOf('snapshotPath', 'backupName'),
+    atMostOneOf('snapshotPath', 'backupOwner'),
+  ],
 );

@@ -31,12 +31,12 @@ export interface RestoreSource {
 }
 
 /** The source of a restore Pod, for props that pass `validateSource`. */
-export function restoreSource(props: EtcdRestorePodProps): RestoreSource {
-  const { snapshotPath, offCluster } = props;
+export function restoreSource(props: EtcdRestorePodProps, cluster: string | undefined): RestoreSource {
+  const { snapshotPath, offCluster, backupName: label = '', backupOwner: owner, toolImage } = props;
   if (snapshotPath === undefined) {
     const fetched = `${STORE.mountPath}/fetched`;
     const transport = { container: 'fetch', folder: fetched, volumeMounts: [STORE], temporary: STORE.mountPath };
-    const fetch = offCluster?.fetchNewest({ ...transport, label: props.backupName ?? '' }) ?? [];
+    const fetch = offCluster?.fetchNewest({ ...transport, label, cluster, owner, toolImage }) ?? [];
     return prepareSource(props, { snapshot: fetched, steps: fetch, volumeMounts: [], volumes: [] }, true);
   }
   const { isFolder, isEncrypted, packing } = detectForm(snapshotPath);

@@ -41,6 +41,8 @@ export const ON_HOST = storeAt(12379, {
   certFile: `${PKI.mountPath}/server.crt`,
   keyFile: `${PKI.mountPath}/server.key`,
 });
+/** The same for a drill, which may run at the same time as a backup. */
+export const DRILL_ON_HOST = storeAt(12381, ON_HOST.serverFiles);
 
 /** Restores the snapshot, and serves it until the Pod ends. */
 export function restoredStore(

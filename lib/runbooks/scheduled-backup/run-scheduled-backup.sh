@@ -78,7 +78,7 @@ has_failed=''
 for cron_job in "${cron_jobs[@]}"; do
   namespace=${cron_job%/*} name=${cron_job#*/}
   printf -v now '%(%s)T' -1
-  # The name ends with the minute, like that of a scheduled Job: the retention of rclone copies reads it.
+  # The name ends with the minute, like that of a scheduled Job: the copies of a CronJob of kvorum 0.4.0 are sorted by it.
   prefix=${name:0:32}
   job=${prefix%.}-manual-$RANDOM-$((now / 60))
   in_namespace create job "$job" --from="cronjob/$name" && with_progress "the backup $job" wait_for_job || has_failed=yes

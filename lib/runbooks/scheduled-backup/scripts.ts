@@ -1,5 +1,6 @@
 import { quoteBashWord } from '../../core/output/bash-word';
 import { defineFail, prelude } from '../../core/output/prelude';
+import { copyFunctions } from '../../etcd/backup/copy-functions';
 import { HELP, KUBECTL, requirements } from '../script/beginning';
 import { ASK_KUBECTL, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
@@ -13,6 +14,8 @@ import runScheduledBackup from './run-scheduled-backup.sh';
 /** Where the off-cluster copies of a backup are. */
 export interface CopySource {
   readonly cluster: string;
+  /** The IP addresses of the masters. Empty if they are not all known. */
+  readonly addresses: readonly string[];
   readonly tool: 'rclone' | 'restic';
   /** The name of the backup in the storage. */
   readonly label: string;
@@ -27,12 +30,14 @@ export function renderFetchScript(source: CopySource): string {
   const header = [
     `Downloads the newest off-cluster copy of ${source.label} of the cluster ${source.cluster}, verifies it, and prints the snapshot's path.`,
     `It needs ${source.tool}, and age for an encrypted copy. It does not contact the cluster.`,
+    "A copy must have the lock's identity, or without one, the cluster's name and a master's address. If several clusters fit, it stops.",
     '',
-    '  fetch-backup.sh [--identity FILE] [--to FOLDER] [--list] [--copy NAME] [--own-environment]',
+    '  fetch-backup.sh [--identity FILE] [--to FOLDER] [--list] [--owner OWNER] [--copy NAME] [--own-environment]',
     '',
     '  --identity FILE    the private age key, for an encrypted copy',
     '  --to FOLDER        where to create the folder of the copy (default: below ~/.kvorum/fetched)',
-    '  --list             only list the copies',
+    '  --list             only list the copies of all clusters',
+    "  --owner OWNER      fetch this owner's newest copy, such as a destroyed cluster's",
     '  --copy NAME        fetch this copy from the list',
     "  --own-environment  ignore the program's `environment`, which is in the .env file next to this script",
     '  --lang ru          print messages in Russian (the default if LANG is Russian)',
@@ -40,11 +45,13 @@ export function renderFetchScript(source: CopySource): string {
     `Without that file, export the variables of the Secret ${source.secret} first.`,
     'Exit codes: 0 fetched, 1 failed, 2 invalid or missing options.',
   ];
-  const values = Object.entries<string>({ ...source }).map(([name, value]) => [name, quoteBashWord(value)] as const);
+  const words = { ...source, addresses: source.addresses.join(' ') };
+  const values = Object.entries<string>(words).map(([name, value]) => [name, quoteBashWord(value)] as const);
   return assemble(header, [
     defineFail(),
     defineFail({ name: 'reject', code: 2 }),
     loadIdentity(source.cluster),
+    copyFunctions('parse_rclone_files', 'parse_restic_snapshots', 'newest_copies', 'fitting_copies'),
     part(fetchBackup, Object.fromEntries(values)),
   ]);
 }

@@ -17,6 +17,8 @@ import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 
 const TOOLS = 'docker.io/library/busybox:1.37.0';
+const IDENTITY = '0b1c2d3e-0000-4000-8000-000000000001';
+const OWNER_FILE = expect.stringMatching(`^owner_${IDENTITY}_[0-9]{8}T[0-9]{6}Z_2001-db8--1$`);
 
 function manifestOf(props: Partial<DeckhouseArchiveCopyProps> = {}): object {
   const chart = new Chart(new App(), 'etcd', { namespace: 'kube-system' });
@@ -43,6 +45,7 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
   beforeAll(async () => {
     server = await EtcdServer.start('3.6');
     await server.put('/registry/', 10);
+    server.putIdentity(IDENTITY);
   });
   beforeEach(async () => {
     folder = newFolder();
@@ -77,7 +80,7 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
         program: (image, name) =>
           image === TOOLS ? join(path, name === 'tar' ? name : 'sh') : judge(name as 'rclone'),
         volumes: { archive, ...volumes },
-        fields: { 'metadata.name': 'archive-29377860-abcde' },
+        fields: { 'metadata.name': 'archive-29377860-abcde', 'status.hostIP': '2001:db8::1' },
         replace: [
           [/(?<=\s|^)\/archive(?=\s|$)/g, join(folder, 'only')],
           [/^\/host$/g, join(folder, 'host')],
@@ -101,17 +104,10 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
     const [, recipient = ''] = /Public key: (age1\w+)/.exec(stderr) ?? [];
     const encryption = new AgeEncryption({ image: 'registry.example.com/age:1.2.1', recipients: [recipient] });
     expect(await runJob(manifestOf({ encryption }))).toBeUndefined();
-    const latest = join(folder, 'site/etcd/archive/latest');
-    expect(readdirSync(latest)).toEqual(['etcd-backup.tar.gz.age']);
+    const copy = join(folder, 'site/etcd/archive/clusters/unnamed/archive-29377860-abcde');
+    expect(readdirSync(copy)).toEqual(['complete', 'etcd-backup.tar.gz.age', OWNER_FILE]);
     const plain = join(folder, 'plain.tar.gz');
-    await must(judge('age'), [
-      '--decrypt',
-      '--identity',
-      key,
-      '--output',
-      plain,
-      join(latest, 'etcd-backup.tar.gz.age'),
-    ]);
+    await must(judge('age'), ['--decrypt', '--identity', key, '--output', plain, join(copy, 'etcd-backup.tar.gz.age')]);
     expect(readFileSync(plain).equals(readFileSync(archive))).toBe(true);
   });
 
@@ -129,9 +125,9 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
     removeFolder(join(folder, 'only'));
     writeFileSync(join(keys, 'pki/ca.key'), 'the key');
     expect(await runJob(manifestOf({ encryption, withKeys: true }), { keys })).toBeUndefined();
-    const latest = join(folder, 'site/etcd/archive/latest');
-    expect(readdirSync(latest)).toEqual(['etcd-backup.tar.gz.age', 'kubernetes.tar.age']);
-    expect(await must(judge('age'), ['--decrypt', '--identity', key, join(latest, 'kubernetes.tar.age')])).toContain(
+    const copy = join(folder, 'site/etcd/archive/clusters/unnamed/archive-29377860-abcde');
+    expect(readdirSync(copy)).toEqual(['complete', 'etcd-backup.tar.gz.age', 'kubernetes.tar.age', OWNER_FILE]);
+    expect(await must(judge('age'), ['--decrypt', '--identity', key, join(copy, 'kubernetes.tar.age')])).toContain(
       'the key',
     );
     expect(() => manifestOf({ withKeys: true })).toThrow('the keys would be copied unencrypted');

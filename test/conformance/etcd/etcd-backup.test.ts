@@ -18,11 +18,11 @@ import { loadAll } from 'js-yaml';
 import { Findings, SecretValue } from 'kvorum';
 import { DeckhouseArchiveCopy } from 'kvorum/deckhouse';
 import { AgeEncryption, EtcdBackup, EtcdVersion, RcloneRemote, ResticRepository } from 'kvorum/etcd';
-import type { CopyRetention, EtcdBackupProps } from 'kvorum/etcd';
+import type { EtcdBackupProps } from 'kvorum/etcd';
 
 import { ETCD_VERSIONS, etcdJudges, EtcdServer, TRIED_VERSIONS } from '../../judges/etcd/etcd';
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
-import { type Ended, PodRun, type PodOptions, type PodSpec } from '../../judges/kubernetes/pod';
+import type { PodOptions, PodRun, PodSpec } from '../../judges/kubernetes/pod';
 import { podScriptFaults } from '../../judges/kubernetes/pod-script';
 import { freePorts } from '../../judges/loopback';
 import { smallImage } from '../../judges/machine/busybox';
@@ -31,7 +31,7 @@ import { describeConformance, judge } from '../../judges/shared';
 import { modeOf, newFolder, removeFolder } from '../../support/folders';
 import { AT_LENGTH } from '../../support/seed';
 import { FetchingProject } from './fetching-project';
-import { pathOfPrograms, programOf } from './restore-pods';
+import { pathOfPrograms, programOf, runJobPod } from './restore-pods';
 
 const TOOLS = 'docker.io/curlimages/curl:8.14.1';
 const AGE = 'registry.example.com/age:1.2.1';
@@ -87,31 +87,8 @@ describeConformance('the backup', { judges }, () => {
 
     const backups = () => readdirSync(join(folder, 'backups')).sort();
 
-    async function runPod(spec: PodSpec, options: Partial<PodOptions> = {}): Promise<Ended | undefined> {
-      const pod = await podRun(spec, options);
-      try {
-        return await pod.complete();
-      } finally {
-        await pod.stop();
-      }
-    }
-
-    async function podRun(spec: PodSpec, options: Partial<PodOptions> = {}): Promise<PodRun> {
-      const [client, peer] = (await freePorts(2)) as [number, number];
-      return new PodRun(spec, {
-        program: (_image, name) => programOf(version, name),
-        fields: { 'status.hostIP': '127.0.0.1', 'metadata.name': 'etcd-backup-29377860-abcde' },
-        ...options,
-        volumes: { backups: join(folder, 'backups'), pki: server.pki, ...options.volumes },
-        replace: [
-          [/https:\/\/127\.0\.0\.1:2379/g, server.endpoint],
-          [/http:\/\/127\.0\.0\.1:2379/g, `http://127.0.0.1:${client}`],
-          [/http:\/\/127\.0\.0\.1:2380/g, `http://127.0.0.1:${peer}`],
-          [/127\.0\.0\.1:12379/g, `127.0.0.1:${client}`],
-          [/127\.0\.0\.1:12380/g, `127.0.0.1:${peer}`],
-        ],
-      });
-    }
+    const runPod = (spec: PodSpec, options: Partial<PodOptions> = {}) =>
+      runJobPod(spec, server, { ...options, volumes: { backups: join(folder, 'backups'), ...options.volumes } });
 
     /** A new pair of keys: the public one, and the folder with the private one, as its Secret is mounted. */
     async function ageKey(): Promise<{ readonly recipient: string; readonly identity: string }> {
@@ -365,37 +342,6 @@ describeConformance('the backup', { judges }, () => {
       expect(backups()).toHaveLength(1);
     });
 
-    once('goes off the cluster by restic, and comes back', async () => {
-      const repository = { RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'secret' };
-      const offCluster = new ResticRepository({ ...RESTIC, retention: { keep: 2 } });
-      const [backup, drill] = manifestsOf(version, { offCluster });
-      const snapshots = async (): Promise<readonly { readonly id: string; readonly hostname: string }[]> =>
-        JSON.parse(await must(judge('restic'), ['snapshots', '--json'], { env: { ...repository, HOME: folder } }));
-
-      // The first run makes the repository.
-      expect(await runPod(withEnv(podOf(backup), repository))).toBeUndefined();
-      const [first] = await snapshots();
-      await must(judge('restic'), ['backup', '--host=other', '--tag=etcd-backup', join(folder, 'backups')], {
-        env: { ...repository, HOME: folder },
-      });
-      for (let i = 0; i < 2; i += 1) expect(await runPod(withEnv(podOf(backup), repository))).toBeUndefined();
-      const left = await snapshots();
-      expect(left.map(({ hostname }) => hostname).sort()).toEqual(['etcd-backup', 'etcd-backup', 'other']);
-      expect(left.map(({ id }) => id)).not.toContain(first!.id);
-
-      rmSync(join(folder, 'backups'), { recursive: true });
-      expect(await runPod(withEnv(podOf(drill), repository))).toBeUndefined();
-
-      // A password that is not that of the repository makes no new one.
-      mkdirSync(join(folder, 'backups'));
-      const ended = await runPod(withEnv(podOf(backup), { ...repository, RESTIC_PASSWORD: 'other' }));
-      expect([ended?.container, ended?.stderr]).toEqual([
-        'copy-off-cluster',
-        expect.stringMatching(/the repository cannot be opened: .*wrong password/),
-      ]);
-      expect(await snapshots()).toHaveLength(3);
-    });
-
     once('goes off the cluster by age and rclone, and comes back', async () => {
       const { recipient, identity } = await ageKey();
       const remote = { RCLONE_CONFIG_SITE_TYPE: 'alias', RCLONE_CONFIG_SITE_REMOTE: join(folder, 'site') };
@@ -403,11 +349,14 @@ describeConformance('the backup', { judges }, () => {
       const offCluster = new RcloneRemote(RCLONE);
       const [backup, drill] = manifestsOf(version, { encryption, offCluster });
       expect(await runPod(withEnv(podOf(backup), remote))).toBeUndefined();
-      const site = join(folder, 'site/etcd/prod/etcd-backup');
-      expect(readdirSync(site).sort()).toEqual(['etcd-backup-29377860-abcde', 'latest']);
-      for (const place of [join(site, 'latest'), join(folder, 'backups', backups()[0]!)]) {
-        expect(readdirSync(place).sort()).toEqual(['SHA256SUMS', 'manifest.json', 'members.json', 'snapshot.db.age']);
-      }
+      const site = join(folder, 'site/etcd/prod/etcd-backup/clusters/unnamed/etcd-backup-29377860-abcde');
+      const files = ['SHA256SUMS', 'manifest.json', 'members.json', 'snapshot.db.age'];
+      expect(readdirSync(join(folder, 'backups', backups()[0]!)).sort()).toEqual(files);
+      expect(
+        readdirSync(site)
+          .filter((name) => !/^(owner_|complete$)/.test(name))
+          .sort(),
+      ).toEqual(files);
       const options = { volumes: { identity } };
       expect(await runPod(withEnv(podOf(drill), remote), options)).toBeUndefined();
       // A key that is not the one of a recipient.
@@ -449,7 +398,9 @@ describeConformance('the backup', { judges }, () => {
         '0600',
       ]);
       await expectRestorable(project);
-      expect((await project.fetch('--list')).stdout).toContain('1 snapshots');
+      expect((await project.fetch('--list')).stdout).toMatch(
+        /^TIME .*\n\d{8}T\d{6}Z +prod\/etcd-\d+ +192\.0\.2\.1 +\w{8}\n$/,
+      );
       expect(await project.fetch('--own-environment')).toEqual(failure(1, 'Export the variables of the Secret restic'));
       expect(await project.fetch('--copy')).toEqual(failure(2, 'needs a value'));
       await must(judge('shellcheck'), [project.script]);
@@ -487,10 +438,10 @@ describeConformance('the backup', { judges }, () => {
         expect(readdirSync(join(folder, 'new home/.kvorum/fetched/prod'))).toEqual([]);
         await expectRestorable(project, ...key);
 
-        writeFileSync(join(site, 'prod/etcd-backup/latest/snapshot.db.age'), 'damage', { flag: 'r+' });
-        expect(await project.fetch(...key)).toEqual(failure(1, 'damaged'));
-        const [copy] = /etcd-backup-\S+/.exec((await project.fetch('--list')).stdout)!;
+        const [copy] = /clusters\S+/.exec((await project.fetch('--list')).stdout)!;
         await expectRestorable(project, ...key, '--copy', copy, '--to', folder);
+        writeFileSync(join(site, 'prod/etcd-backup', copy, 'snapshot.db.age'), 'damage', { flag: 'r+' });
+        expect(await project.fetch(...key)).toEqual(failure(1, 'damaged'));
       } finally {
         store.kill();
       }
@@ -512,32 +463,11 @@ describeConformance('the backup', { judges }, () => {
         await must('tar', ['-caf', name, 'backups'], { cwd: folder });
         await must(judge('age'), ['-r', recipient, '-o', `etcd/prod/copy/latest/${name}.age`, name], { cwd: folder });
       }
-      const archive = (await project.fetch('--identity', join(identity, 'identity'))).stdout.trimEnd();
+      const { stdout, stderr } = await project.fetch('--identity', join(identity, 'identity'));
+      expect(stderr).toContain('warning: some copies have no time');
+      const archive = stdout.trimEnd();
       expect(readFileSync(archive)).toEqual(readFileSync(join(folder, 'etcd-backup.tar.gz')));
       expect(readdirSync(join(archive, '..')).sort()).toEqual(names);
-    });
-
-    once('removes old copies from a remote of rclone, and nothing else there', async () => {
-      const site = join(folder, 'site/etcd/prod/etcd-backup');
-      const old = [29_000_001, 29_000_002, 29_000_003].map((minute) => `etcd-backup-${minute}-aaaaa`);
-      const remote = { RCLONE_CONFIG_SITE_TYPE: 'alias', RCLONE_CONFIG_SITE_REMOTE: join(folder, 'site') };
-      for (const name of [...old, 'etcd-backup-by-hand', 'other']) {
-        mkdirSync(join(site, name), { recursive: true });
-        writeFileSync(join(site, name, 'manifest.json'), '{}');
-      }
-      const copy = async (retention: CopyRetention) => {
-        const offCluster = new RcloneRemote({ ...RCLONE, retention });
-        const fields = {
-          'metadata.name': `etcd-backup-${30_000_000 + retention.keep}-abcde`,
-          'status.hostIP': '127.0.0.1',
-        };
-        const spec = podOf(manifestsOf(version, { offCluster })[0]);
-        expect(await runPod(withEnv(spec, remote), { fields })).toBeUndefined();
-        return readdirSync(site).filter((name) => !/^(?:latest|other|etcd-backup-by-hand)$/.test(name));
-      };
-      expect(await copy({ keep: 1, keepDays: 36_500 })).toEqual([...old, 'etcd-backup-30000001-abcde']);
-      expect(await copy({ keep: 3 })).toEqual([old[2], 'etcd-backup-30000001-abcde', 'etcd-backup-30000003-abcde']);
-      expect(readdirSync(site)).toEqual(expect.arrayContaining(['etcd-backup-by-hand', 'latest', 'other']));
     });
 
     once('keeps young backups beyond the number', async () => {
@@ -700,7 +630,7 @@ describeConformance('the backup CronJobs', { judges: [...apiServerJudges, 'shell
       return [...initContainers, ...main];
     });
     const scripts = [...new Set(containers.filter((c) => c.command[0] === '/bin/sh').map((c) => c.command[2]!))];
-    expect(scripts).toHaveLength(11);
+    expect(scripts).toHaveLength(13);
     for (const script of scripts) expect(await podScriptFaults(script)).toEqual([]);
   });
 });

@@ -8,12 +8,10 @@ import { AgeEncryption, EtcdBackup, EtcdVersion, RcloneRemote, ResticRepository 
 import type { EtcdBackupProps, EtcdRestorePodProps } from 'kvorum/etcd';
 
 import { TRIED_VERSIONS, etcdJudges, EtcdServer } from '../../judges/etcd/etcd';
-import { PodRun } from '../../judges/kubernetes/pod';
-import { freePorts } from '../../judges/loopback';
 import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
-import { pathOfPrograms, programOf, restoreManifest, restorePods } from './restore-pods';
+import { pathOfPrograms, restoreManifest, restorePods, runJobPod } from './restore-pods';
 
 const toolImage = 'docker.io/curlimages/curl:8.14.1';
 const restic = new ResticRepository({ image: 'docker.io/restic/restic:0.18.0', secretName: 'restic' });
@@ -70,26 +68,12 @@ describeConformance('the restore Pod reads what backups have written', { judges 
       const hostPath = '/var/backups/etcd';
       const options = { version: EtcdVersion.of(version), image, toolImage, hostPath, minimumFree: 0, ...props };
       Findings.of(new EtcdBackup(chart, name, options)).acknowledge('KV4523', 'the test reads the copy');
-      await runJob(chart, { backups: join(folder, name), pki: server.pki });
+      await runJob(chart, { backups: join(folder, name) });
     }
 
     async function runJob(chart: Chart, volumes: Readonly<Record<string, string>>): Promise<void> {
       const [job] = Testing.synth(chart);
-      const [client, peer] = (await freePorts(2)) as [number, number];
-      const pod = new PodRun(job.spec.jobTemplate.spec.template.spec, {
-        program: (_image, name) => programOf(version, name),
-        ...{ volumes, env, fields: { 'status.hostIP': '127.0.0.1', 'metadata.name': 'backup-29377860-abcde' } },
-        replace: [
-          [/https:\/\/127\.0\.0\.1:2379/g, server.endpoint],
-          [/http:\/\/127\.0\.0\.1:2379/g, `http://127.0.0.1:${client}`],
-          [/http:\/\/127\.0\.0\.1:2380/g, `http://127.0.0.1:${peer}`],
-        ],
-      });
-      try {
-        expect(await pod.complete()).toBeUndefined();
-      } finally {
-        await pod.stop();
-      }
+      expect(await runJobPod(job.spec.jobTemplate.spec.template.spec, server, { volumes, env })).toBeUndefined();
     }
 
     /** The keys in the Pod. @param snapshot what lies at `snapshotPath`, below the folder of this test. */

@@ -79,7 +79,10 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
     expect(locks()).toHaveLength(1);
     expect(await runs()).toEqual({ code: 0, stderr: '' });
     expect(locks()).toEqual([]);
-    expect(await runs('fetchNewest')).toEqual({ code: 0, stderr: '' });
+    expect(await runs('fetchNewest')).toEqual({
+      code: 0,
+      stderr: expect.stringMatching(/^etcd-backup: fetching .*\n$/),
+    });
   });
 
   it("makes a run wait for another cluster's run, without removing its lock", async () => {

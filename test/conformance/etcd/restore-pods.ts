@@ -1,4 +1,4 @@
-/** Restore Pods of the library, run by the real programs. */
+/** Backup and restore Pods of the library, run by the real programs. */
 import { dirname } from 'node:path';
 
 import { App, Chart, Testing, Yaml } from 'cdk8s';
@@ -6,8 +6,8 @@ import { loadAll } from 'js-yaml';
 import { EtcdRestorePod, EtcdVersion } from 'kvorum/etcd';
 import type { EtcdRestorePodProps } from 'kvorum/etcd';
 
-import { etcdProgram, type EtcdMinor } from '../../judges/etcd/etcd';
-import { PodRun, type PodOptions, type PodSpec } from '../../judges/kubernetes/pod';
+import { etcdProgram, type EtcdMinor, type EtcdServer } from '../../judges/etcd/etcd';
+import { type Ended, PodRun, type PodOptions, type PodSpec } from '../../judges/kubernetes/pod';
 import { freePorts } from '../../judges/loopback';
 import { type Outcome, run, until } from '../../judges/run';
 import { judge } from '../../judges/shared';
@@ -43,6 +43,31 @@ export function programOf(version: EtcdMinor, name: string): string | undefined 
 /** The PATH of images whose scripts call `restic` or `rclone`. */
 export function pathOfPrograms(): string {
   return `${dirname(judge('restic'))}:/usr/bin:/bin`;
+}
+
+/** Runs the Pod of a backup or drill on the node of an etcd member, and returns the container that failed. */
+export async function runJobPod(
+  spec: PodSpec,
+  server: EtcdServer,
+  options: Partial<PodOptions>,
+): Promise<Ended | undefined> {
+  const [client, peer] = (await freePorts(2)) as [number, number];
+  const pod = new PodRun(spec, {
+    program: (_image, name) => programOf(server.version, name),
+    fields: { 'status.hostIP': '192.0.2.1', 'metadata.name': 'etcd-backup-29377860-abcde' },
+    ...options,
+    volumes: { pki: server.pki, ...options.volumes },
+    replace: [
+      [/127\.0\.0\.1:(1?2379|12381)\b/g, `127.0.0.1:${client}`],
+      [/127\.0\.0\.1:(1?2380|12382)\b/g, `127.0.0.1:${peer}`],
+      [/https:\/\/192\.0\.2\.\d+:2379/g, server.endpoint],
+    ],
+  });
+  try {
+    return await pod.complete();
+  } finally {
+    await pod.stop();
+  }
 }
 
 /** Makes restore Pods, and ends those of a test after it. */

@@ -123,11 +123,17 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await expectRecovered();
   });
 
-  step('copies its scheduled backups off the cluster', async () => {
-    await journey.kubectl('create configmap only-in-the-scheduled-backup');
+  step('copies two scheduled backups off the cluster', async () => {
+    const copies = () => storedFiles(journey).filter((path) => path.endsWith('/complete'));
     await useBackupStore(journey);
     await journey.apply();
-    await until('a backup is uploaded', () => storedFiles(journey).some((path) => path.includes('latest')), 600_000);
+    await until('a backup is uploaded', () => copies().length > 0, 600_000);
+
+    await journey.kubectl('create configmap not-in-the-first-backup');
+    const jobs = await journey.kubectl("--namespace kube-system get jobs -o 'jsonpath={.items[*].metadata.name}'");
+    const isLater = (copy: string) => jobs.split(' ').every((job) => !copy.includes(job));
+    await until('the next backup is uploaded', () => copies().some(isLater), 600_000);
+    expect(storedFiles(journey)).toContainEqual(expect.stringContaining(`/owner_${await journey.identity()}_`));
     await journey.kubectl('--namespace kube-system wait jobs --all --for=condition=Complete --timeout=5m');
   });
 
@@ -145,7 +151,7 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await follow('No master is left', undefined, [lookAtStore]);
     expect(storedWhenVerified).toEqual(stored);
     expect(await journey.ofNodes('spec.podCIDR')).toEqual(subnets);
-    await journey.kubectl('get configmap only-in-the-scheduled-backup');
+    await journey.kubectl('get configmap not-in-the-first-backup');
     await expectRecovered();
   });
 });

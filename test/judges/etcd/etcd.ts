@@ -1,4 +1,5 @@
 /** The real etcd in its minor versions, and a single member with TLS on loopback. */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -96,6 +97,13 @@ export class EtcdServer {
     for (let i = 0; i < count; i += 1) {
       await must(etcdProgram(this.version, 'etcdctl')!, [...this.clientFlags(), 'put', `${prefix}${i}`, `value ${i}`]);
     }
+  }
+
+  /** Writes the namespace kube-system, as far as its UID, in the API server's encoding. */
+  public putIdentity(uid: string): void {
+    const input = `k8s\0\n\x0f\n\x02v1\x12\tNamespace\x12=\n;\n\vkube-system\x12\0\x1a\0"\0*$${uid}2\0`;
+    const args = [...this.clientFlags(), 'put', '/registry/namespaces/kube-system'];
+    execFileSync(etcdProgram(this.version, 'etcdctl')!, args, { input });
   }
 
   /** Saves a snapshot; its file. */

@@ -14,6 +14,20 @@ export const SCHEDULED_BACKUP: RunbookCatalogue = {
   'The copy is encrypted. Pass the file with the private age key: --identity FILE':
     'Копия зашифрована. Укажите файл с закрытым ключом age: --identity FILE',
   'The copy cannot be decrypted with the key in %s': 'Не удалось расшифровать копию ключом из %s',
+  'The copy %s has no owner, and is newer. It is used if it has the data of this cluster.':
+    'Копия %s новее, но у неё нет владельца. Она будет использована, если содержит данные этого кластера.',
+  'The storage has no complete copy of %s. If one of these owners is the right cluster, pass it with --owner':
+    'В хранилище нет полной копии %s. Если нужный кластер есть среди этих владельцев, укажите его в --owner',
+  'The copies of several clusters fit. Choose one with --owner':
+    'Подходят копии нескольких кластеров. Выберите один с помощью --owner',
+  'The copy %s is of another cluster. Find another one with --list, and fetch it with --copy':
+    'Копия %s принадлежит другому кластеру. Найдите нужную с помощью --list и скачайте её с помощью --copy',
+  'The copy has no owner, because kvorum 0.4.0 or earlier made it.':
+    'У копии нет владельца: её создал kvorum 0.4.0 или более ранний релиз.',
+  'warning: some copies have no time in their names, and may be newer. See --list':
+    'предупреждение: в именах некоторых копий нет времени, и они могут быть новее. См. --list',
+  'warning: the copy was made on %s, which is not a master in the program. If that is a clone of the cluster, see --list':
+    'предупреждение: копия создана на %s, но такого master-узла нет в программе. Если это клон кластера, см. --list',
   'The backup was made at %s.': 'Резервная копия создана %s.',
   'The snapshot contains all data of the cluster. Delete its folder after the restore.':
     'Снимок содержит все данные кластера. После восстановления удалите его каталог.',
