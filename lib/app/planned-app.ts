@@ -10,6 +10,9 @@ export const PLAN_FOLDER = 'KVORUM_PLAN_FOLDER';
 /** The environment variable with which `kvorum apply` requests the output in addition to the plan. */
 export const PLAN_OUTPUT = 'KVORUM_PLAN_OUTPUT';
 
+/** The environment variable with which `kvorum accept --from-cluster` requests a plan as if there were no lock. */
+export const PLAN_WITHOUT_LOCK = 'KVORUM_PLAN_WITHOUT_LOCK';
+
 /** The file that contains a `PlannedApp`. */
 export const PLANNED_APP = 'app.json';
 

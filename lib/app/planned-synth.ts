@@ -13,11 +13,13 @@ import type { RenderedChart } from './synth/manifests';
 import type { PendingFile } from './synth/pending-file';
 import { writeError } from './writer/writer';
 
+const PLANNED_FILE = /\/(?:shape\.json|plan\.json|login\.txt)$/;
+
 // A repeated synth replaces the plan of the first one.
 const places = new WeakMap<object, string>();
 
 /**
- * Writes what the command needs from a synth: the cluster records and their changes.
+ * Writes what the command needs from a synth: the cluster records, their changes and their logins.
  *
  * @param folder The command's folder. Each app gets its own subfolder, numbered in order.
  * @param files Every file of the synth.
@@ -40,7 +42,7 @@ export function reportPlan(
     steps,
     errors: [...new Set(errors.flatMap(({ all }) => all.map(({ code }) => code)))],
   };
-  const records = files.filter((file) => file.folder === 'files' && /\/(?:shape|plan)\.json$/.test(file.path));
+  const records = files.filter((file) => file.folder === 'files' && PLANNED_FILE.test(file.path));
   // If the synth has errors, a record may fail to render.
   const contents = records.flatMap((file): readonly (readonly [string, Uint8Array])[] => {
     try {

@@ -8,7 +8,7 @@ export const CHANGES = {
     title: 'the lock cannot be read',
     explanation:
       'kvorum.lock.json records how the clusters are deployed. Without it, the effect of a change to the program cannot be determined.',
-    fix: 'restore the file from the last commit that was deployed; only `kvorum accept` should write it',
+    fix: 'restore the file from the last commit that was deployed, or run `kvorum accept --from-cluster`; only `kvorum accept` should write it',
     source: 'kvorum',
   }),
   newerLock: defineFinding('operations', {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Construct } from 'constructs';
 import type { IConstruct } from 'constructs';
 
+import { PLAN_WITHOUT_LOCK } from '../app/planned-app';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Lock } from '../changes/lock/lock';
 import { serializeLock } from '../changes/lock/lock-text';
@@ -66,13 +67,13 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
 function watchUnguarded(cluster: RecordedCluster): void {
   const { chart, folder, masters } = cluster.context;
   const { root } = chart.node;
-  const { kvorumOutdir, lockFile } = root as { readonly kvorumOutdir?: unknown; readonly lockFile?: unknown };
+  const { kvorumOutdir } = root as { readonly kvorumOutdir?: unknown };
   const hosts = Object.fromEntries(
     cluster.hosts.hosts.map(({ name, role, address }) => [name, { role, address: address.ifFixed }]),
   );
   locks.get(root)?.unknown.set(folder, hosts);
   // Tests, and programs with `lock: false`, skip the comparison.
-  if (typeof kvorumOutdir !== 'string' || typeof lockFile !== 'string') return;
+  if (typeof kvorumOutdir !== 'string' || lockFileOf(root) === undefined) return;
   const before = mastersAt(join(kvorumOutdir, folder, 'shape.json'), folder);
   if (before <= masters) return;
   const details = { message: `${before} masters at the last synth, ${masters} now`, property: 'replicas' };
@@ -137,9 +138,9 @@ export function deployedCluster(
 function lockOf({ node: { root } }: IConstruct): KnownLock | undefined {
   const read = locks.get(root);
   if (read !== undefined) return read;
-  const { lockFile } = root as { readonly lockFile?: unknown };
+  const lockFile = lockFileOf(root);
   // Most programs have no lock, and do not need to load the module.
-  if (typeof lockFile !== 'string' || !existsSync(lockFile)) return undefined;
+  if (lockFile === undefined || !existsSync(lockFile)) return undefined;
   const lock = planModule().Lock.read(lockFile);
   if (lock === undefined) return undefined;
   const found = { lock, known: new Set<string>(), unknown: new Map<string, ClusterRecord['hosts']>() };
@@ -148,4 +149,9 @@ function lockOf({ node: { root } }: IConstruct): KnownLock | undefined {
     found.lock._renamed(found.known, found.unknown).map((finding): Finding => ({ ...finding, scope: root })),
   );
   return found;
+}
+
+function lockFileOf(root: IConstruct): string | undefined {
+  const { lockFile } = root as { readonly lockFile?: unknown };
+  return typeof lockFile === 'string' && !process.env[PLAN_WITHOUT_LOCK] ? lockFile : undefined;
 }

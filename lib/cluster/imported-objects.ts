@@ -30,7 +30,7 @@ export function importedObjects(
     // The Deckhouse objects of a new import are the cluster's own configuration.
     deployed === undefined
       ? !PlatformObject.isPlatformObject(object)
-      : Object.hasOwn(deployed.objects, recordedKey(chart, object)),
+      : Object.hasOwn(deployed.objects, recordedKey(object)),
   );
   return [...new Set(imported.map(({ key }) => key))].sort();
 }

@@ -1,12 +1,12 @@
 import { join, sep } from 'node:path';
 
-import type { ApiObject, Chart } from 'cdk8s';
+import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
 import { contentsOf, digestsIn } from '../changes/lock/contents';
-import { keyOfObject } from '../changes/lock/object-keys';
+import { formatKey, keyOfObject } from '../changes/lock/object-keys';
 import { FILE, LIBVIRT_SCRIPT, RESOURCE, SECURITY_RULES, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { digestOf } from '../core/digest';
 import { OutputFile } from '../core/output/output-file';
@@ -29,7 +29,7 @@ export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['
   const recorded: Recorded = { objects: {}, contents: {} };
   const known = new Set(Object.values(held).flatMap((values) => Object.keys(values)));
   for (const { object, manifest } of writtenObjects(chart)) {
-    const key = object === undefined ? keyOfObject(manifest) : recordedKey(chart, object);
+    const key = object === undefined ? keyOfObject(manifest) : recordedKey(object);
     const read = PlatformObject.isPlatformObject(object) ? contentsOf : digestsIn;
     add(recorded, key, manifest, known.has(key) ? undefined : read);
   }
@@ -37,11 +37,9 @@ export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['
 }
 
 /** The key of an object in the lock. A patch does not change it. */
-export function recordedKey(cluster: Chart, object: ApiObject): string {
-  // Locks have the cluster-scoped Deckhouse objects of the secrets chart without that chart's namespace.
-  const isInSecretsChart = membersOf(cluster).includes(object.chart) && object.chart.node.id.endsWith('-secrets');
-  const namespace = isInSecretsChart && PlatformObject.isPlatformObject(object) ? undefined : object.metadata.namespace;
-  return [object.kind, ...(namespace === undefined ? [] : [namespace]), object.name].join('/');
+export function recordedKey(object: ApiObject): string {
+  const namespace = PlatformObject.isPlatformObject(object) ? undefined : object.metadata.namespace;
+  return formatKey({ kind: object.kind, namespace, name: object.name });
 }
 
 /** The kinds of output whose digests are recorded, in addition to objects and machines. */

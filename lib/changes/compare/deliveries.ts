@@ -1,5 +1,6 @@
 import type { ClusterRecord } from '../lock/cluster-record';
-import { kindOf, nameOf } from '../lock/object-keys';
+import { formatKey, kindOf, liveKey, nameOf, parseKey } from '../lock/object-keys';
+import { isPreexisting } from '../lock/object-origins';
 import { FILE, isKubernetesObject, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
 import type { DraftRow, Row } from '../target';
 import { SCALE_MASTERS } from './changed-masters';
@@ -74,7 +75,7 @@ function deliveryOfObject(row: DraftRow, records: Records): RowDelivery {
   if (isMachineConfigRow(row)) return { delivery: deliveryOfMachineConfig(row, records) };
   if ([STACK, SETTINGS, RESOURCE].includes(kind)) return { delivery: 'stack' };
   if (isKubernetesObject(after, key)) return { delivery: 'manifest' };
-  if (isKubernetesObject(before, key)) return { delivery: 'deletion', command: deleteCommand(key) };
+  if (isKubernetesObject(before, key)) return deliveryOfRemoval(key, records);
   return { delivery: row.effect === 'new machines only' ? 'none' : 'person' };
 }
 
@@ -116,8 +117,15 @@ function hasStacks({ objects }: ClusterRecord): boolean {
   return Object.keys(objects).some((key) => kindOf(key) === STACK);
 }
 
-function deleteCommand(key: string): readonly string[] {
-  const [name = '', namespace] = nameOf(key).split('/').reverse();
+function deliveryOfRemoval(key: string, { before, after }: Records): RowDelivery {
+  const live = liveKey(key, before.namespaces);
+  const { kind, namespace, name } = parseKey(live);
+  const isSameObject = (other: string): boolean =>
+    isKubernetesObject(after, other) && liveKey(other, before.namespaces) === live;
+  if ([live, formatKey({ kind, name })].some(isSameObject)) {
+    return { delivery: 'none', note: `the program still has it in the namespace ${namespace}` };
+  }
+  if (isPreexisting(before, key)) return { delivery: 'none', note: 'it stays in the cluster: apply did not create it' };
   const options = namespace === undefined ? [] : ['--namespace', namespace];
-  return ['kubectl', 'delete', kindOf(key).toLowerCase(), name, ...options];
+  return { delivery: 'deletion', command: ['kubectl', 'delete', kind.toLowerCase(), name, ...options] };
 }

@@ -160,6 +160,19 @@ export interface ClusterRecord {
    */
   readonly imported?: readonly string[];
   /**
+   * The namespace of each object whose manifest names none: `ConfigMap/web` is in `shop`. Only `kvorum apply` adds to it.
+   *
+   * @default - there are no such objects, or they have not been looked up yet
+   */
+  readonly namespaces?: Readonly<Record<string, string>>;
+  /**
+   * The objects that existed before `kvorum apply` first sent them, with their namespaces. They stay in the cluster when
+   * they leave the program.
+   *
+   * @default - none are known
+   */
+  readonly preexisting?: readonly string[];
+  /**
    * Digests of the entries of all machine configs, by path or name: one for all hosts, or one for each.
    *
    * @default - the library that wrote the lock did not record them
@@ -251,6 +264,8 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   network: optional(map(map(json()))),
   unsent: optional(list(text())),
   imported: optional(list(text())),
+  namespaces: optional(map(text())),
+  preexisting: optional(list(text())),
   machines: optional(map(json() as Schema<string | Readonly<Record<string, string>>>)),
   exactMachines: optional(flag()),
   keys: optional(map(text(DIGEST))),

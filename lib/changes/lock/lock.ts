@@ -16,6 +16,7 @@ import type { ChangeFinding } from '../change';
 import { CHANGES } from '../codes';
 import type { ClusterRecord } from './cluster-record';
 import { CLUSTER_RECORD } from './cluster-record';
+import { migrateKeys } from './earlier-keys';
 import { linesOfJson } from './json-places';
 import { dropUnknownFields } from './later-fields';
 import { LOCK_VERSION, serializeLock } from './lock-text';
@@ -50,7 +51,8 @@ export class Lock {
     text = withoutByteOrderMark(text);
     const conflict = text.split('\n').findIndex((line) => /^(?:<{7}|={7}|>{7})/.test(line));
     if (conflict >= 0) {
-      const fix = `take the lock of the branch that is deployed, and run \`kvorum plan\``;
+      const fix =
+        'run `kvorum accept --from-cluster`, or take the lock of the branch that is deployed, and run `kvorum plan`';
       refuse(CHANGES.badLock, { message: `line ${conflict + 1} is a merge conflict marker`, fix });
     }
     const json = jsonOf(text, refuse);
@@ -69,7 +71,8 @@ export class Lock {
     if (errors.length > 0) raise(joinErrors(errors));
     const key = text.split('\n').findIndex((line) => line.includes('PRIVATE KEY-----'));
     if (key >= 0) refuse(CHANGES.secretInLock, { message: `line ${key + 1} holds a private key` });
-    return new Lock((value as LockFile).clusters, later);
+    const records = Object.entries((value as LockFile).clusters);
+    return new Lock(Object.fromEntries(records.map(([name, record]) => [name, migrateKeys(record)])), later);
   }
 
   /**

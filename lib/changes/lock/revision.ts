@@ -1,18 +1,21 @@
 import { digestOf } from '../../core/digest';
 import type { ClusterRecord, Revision } from './cluster-record';
 import { sortKeys } from './lock-text';
+import { withOrigins } from './object-origins';
 
 /** Enough to tell apart the locks of a team, and still one readable line. */
 const KEPT_REVISIONS = 50;
 
 /**
  * A digest of a cluster's state. It excludes the keys, which not every synth can read, and what only a lock has: the
- * identity, the revision, and the details of the last accept.
+ * identity, the revision, the origins of objects, and the details of the last accept.
  */
 export function digestOfCluster({
   accepted: _accepted,
   identity: _identity,
   keys: _keys,
+  namespaces: _namespaces,
+  preexisting: _preexisting,
   program: _program,
   revision: _revision,
   ...record
@@ -27,8 +30,9 @@ export function nextRevision(record: ClusterRecord, parent: Revision | undefined
   return { number: number + 1, ids: [id, ...ids].slice(0, KEPT_REVISIONS) };
 }
 
-/** Gives a record the identity of the one that it replaces, and the next revision if their states differ. */
-export function asSuccessor(record: ClusterRecord, previous: ClusterRecord | undefined): ClusterRecord {
+/** Gives a record the identity and origins of the one that it replaces, and the next revision if their states differ. */
+export function asSuccessor(next: ClusterRecord, previous: ClusterRecord | undefined): ClusterRecord {
+  const record = withOrigins(next, previous);
   if (previous?.identity === undefined) return record;
   const { identity, revision } = previous;
   const isUnchanged = digestOfCluster(record) === digestOfCluster(previous);

@@ -82,7 +82,7 @@ export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./
 export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
 
 /** Whether a record has a Kubernetes object with this key. */
-export function isKubernetesObject({ objects }: ClusterRecord, key: string): boolean {
+export function isKubernetesObject({ objects }: { readonly objects: object }, key: string): boolean {
   return Object.hasOwn(objects, key) && ![STACK, SETTINGS, RESOURCE, FILE, MACHINE].includes(kindOf(key));
 }
 

@@ -5,7 +5,10 @@ import type { WantedDrift } from '../../app/drift';
 import type { PlannedObjects } from '../../app/planned-app';
 import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
 import { describeChange, formatRows } from '../../changes/change-report';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { isWithin } from '../../changes/lock/contents';
+import { Lock } from '../../changes/lock/lock';
+import { normalizeKey } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
 import { toChange } from '../../changes/target';
 import { show } from '../../core/errors/format';
@@ -14,7 +17,8 @@ import type { TerminalStyle } from '../../core/terminal/style';
 import { styleOf } from '../../core/terminal/style';
 import type { Differences } from '../../tools/drift/cluster-differences';
 import { findDifferences } from '../../tools/drift/cluster-differences';
-import { recordedIdentity, rejectOtherIdentity, UNCHECKED_IDENTITY } from '../../tools/kubeconfig/identity';
+import { placeObjects } from '../../tools/drift/object-namespaces';
+import { rejectOtherIdentity, UNCHECKED_IDENTITY } from '../../tools/kubeconfig/identity';
 import { clustersBelow } from '../../tools/project/deployed-clusters';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
@@ -37,6 +41,11 @@ interface Report extends Differences {
   readonly unused: readonly WantedDrift[];
 }
 
+interface RecordedCluster {
+  readonly name: string;
+  readonly record: ClusterRecord;
+}
+
 /** Prints what an apply of the program's manifests would change in the running cluster. */
 export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: TextSink): Promise<number> {
   if (positionals.length > 1) throw new UsageError('only one cluster can be compared at a time');
@@ -48,14 +57,20 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
     const parts = selectPlannedObjects(apps.map(readPlannedObjects), positionals[0]);
     const manifests = parts.flatMap((part) => part.manifests);
     const progress = new Progress();
-    const options = { kubectl: new Kubectl(values.context, callSeconds), asksServer: values.server === true, progress };
-    for (const app of apps) checkIdentity(app, positionals[0], options.kubectl, err);
+    const kubectl = new Kubectl(values.context, callSeconds);
+    const [cluster] = apps.flatMap((app) => findRecordedCluster(app, positionals[0]) ?? []);
+    if (cluster !== undefined) checkIdentity(cluster, kubectl, err);
+    // `apply` does not send the objects outside the cluster, so they follow the context.
+    const own = parts.flatMap((part) => (part.cluster === undefined ? [] : part.manifests));
+    const { namespaces, warnings } = (cluster && placeObjects(own, cluster.record, kubectl)) ?? {};
+    if (warnings) printableSink(err).write(warnings);
+    const options = { kubectl, asksServer: values.server === true, progress, namespaces };
     const found = progress.during(() => findDifferences(manifests, options));
     const report = {
       objects: manifests.length,
       ...withoutWanted(
         found,
-        parts.flatMap((part) => part.drift),
+        parts.flatMap((part) => part.drift).map((drift) => ({ ...drift, object: normalizeKey(drift.object) })),
       ),
     };
     printableSink(out).write(
@@ -70,10 +85,15 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
 }
 
 /** @param name Undefined if the program has only one cluster. */
-function checkIdentity({ folder, lock }: AppPlan, name: string | undefined, kubectl: Kubectl, err: TextSink): void {
+function findRecordedCluster({ folder, lock }: AppPlan, name: string | undefined): RecordedCluster | undefined {
   const cluster = clustersBelow(folder).find((one) => name === undefined || one.name === name);
-  if (cluster === undefined || lock === null) return;
-  const expected = recordedIdentity(lock, cluster);
+  if (cluster === undefined || lock === null) return undefined;
+  const record = Lock.read(lock)?._moved(cluster.name, cluster.wanted.moved ?? {}).record;
+  return record && { name: cluster.name, record };
+}
+
+function checkIdentity(cluster: RecordedCluster, kubectl: Kubectl, err: TextSink): void {
+  const expected = cluster.record.identity;
   if (expected === undefined) return;
   const actual = stringAt(kubectl.get({ resource: 'namespace', names: ['kube-system'] }).objects[0], 'metadata', 'uid');
   if (actual === undefined) err.write(UNCHECKED_IDENTITY);

@@ -9,7 +9,8 @@ import { userEntries } from '../entries/users';
 /** Props of `LoginUser`. */
 export interface LoginUserProps extends MachineUser {
   /**
-   * Whether the user can become root with sudo, as a member of the machine's admin group.
+   * Whether the user can become root with sudo, as a member of the machine's admin group. On Debian and Ubuntu,
+   * turning it off revokes the membership, unless the user had it before the program listed it.
    *
    * @default false
    */

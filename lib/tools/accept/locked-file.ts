@@ -9,13 +9,18 @@ import { takePidFile } from '../system/pid-file';
  * Updates a lock file while excluding any other `kvorum accept`.
  *
  * @param change Returns the new lock. It gets undefined if there is none.
+ * @param read Reads the current lock.
  * @returns Whether the file has changed.
  * @throws CommandError if another command is running, or a newer version of the library wrote the lock.
  */
-export function changeLock(path: string, change: (lock: Lock | undefined) => Lock): boolean {
+export function changeLock(
+  path: string,
+  change: (lock: Lock | undefined) => Lock,
+  read = (): Lock | undefined => Lock.read(path),
+): boolean {
   const release = takePidFile(`${path}.accepting`, '`kvorum accept`');
   try {
-    const lock = Lock.read(path);
+    const lock = read();
     keepLaterFields(lock);
     const text = change(lock).toString();
     if (lock !== undefined && readFileSync(path, 'utf8') === text) return false;

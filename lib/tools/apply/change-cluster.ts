@@ -8,7 +8,13 @@ import type { ApplyRun } from './apply-run';
 import { withStatusTask } from './health';
 import { AppliedSecret } from './record/applied-record';
 import { isNewlyTracked } from './record/newly-tracked';
-import { recordFirstDeliveries, recordIdentity, recordRows, storeInCluster } from './record/record-changes';
+import {
+  recordFirstDeliveries,
+  recordIdentity,
+  recordOrigins,
+  recordRows,
+  storeInCluster,
+} from './record/record-changes';
 import { isWithheldIn } from './review/first-deliveries';
 import { keepLiveCounts } from './review/live-selectors';
 import { reviewChange } from './review/review-change';
@@ -26,7 +32,7 @@ import type { Task } from './tasks/tasks';
  */
 export async function changeCluster(run: ApplyRun): Promise<void> {
   const { options, journal } = run;
-  const { planned, repeated, isRecordBehind, keptGroups } = await reviewChange(run);
+  const { planned, repeated, isRecordBehind, keptGroups, survey } = await reviewChange(run);
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();
@@ -35,6 +41,8 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
     if (!options.yes) rejectStaleLock(run, AppliedSecret.read(run.kubectl)?.applied);
     await run.locks.mark('created');
   }
+  const taken = new Set([...keysOf(allTasks(planned)), ...run.firstDeliveries.matching]);
+  survey?.takeOver(taken, (origins) => recordOrigins(run, origins));
   // Once the cluster has the lock's record, only the journal knows that it has lost something.
   if (repeated.length > 0) journal.set('todo', ...repeated);
   else if (isRecordBehind) {

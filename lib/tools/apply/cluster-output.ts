@@ -5,6 +5,8 @@ import type { Phase } from '../../app/synth/phases';
 import type { StepPhase } from '../../app/synth/step-phases';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import type { ObjectOrigins } from '../../changes/lock/object-origins';
+import { withOrigins } from '../../changes/lock/object-origins';
 import type { Row } from '../../changes/target';
 import { compareClusters } from '../../plan/compare-clusters';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
@@ -64,14 +66,26 @@ export function synthesizeCluster(
   err: TextSink,
 ): Promise<ClusterOutput> {
   return planProgram(program, { folder: '.', seconds, writesOutput: true }, err, (apps) => {
-    const all = apps.flatMap((app) => clustersBelow(app.folder).map((cluster) => ({ ...cluster, app })));
-    const [cluster, another] = selectClusters(all, name === undefined ? [] : [name]);
-    if (cluster === undefined) throw new CommandError('the program has no MultiMasterCluster');
-    if (another !== undefined) {
-      throw new UsageError(`the program has several clusters; name one: ${all.map((one) => one.name).join(', ')}`);
-    }
+    const cluster = selectOneCluster(apps, name);
     return readOutput(cluster, cluster.app);
   });
+}
+
+/**
+ * @param name Undefined if the program has only one cluster.
+ * @throws CommandError if it has no such cluster.
+ */
+export function selectOneCluster(
+  apps: readonly AppPlan[],
+  name: string | undefined,
+): SynthesizedCluster & { readonly app: AppPlan } {
+  const all = apps.flatMap((app) => clustersBelow(app.folder).map((cluster) => ({ ...cluster, app })));
+  const [cluster, another] = selectClusters(all, name === undefined ? [] : [name]);
+  if (cluster === undefined) throw new CommandError('the program has no MultiMasterCluster');
+  if (another !== undefined) {
+    throw new UsageError(`the program has several clusters; name one: ${all.map((one) => one.name).join(', ')}`);
+  }
+  return cluster;
 }
 
 /** Runs the program again. Its warnings have been printed once, so its messages are shown only if it fails. */
@@ -135,6 +149,12 @@ export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): 
     pathOf,
     manifestsOf: (step) => [...new Set(filesOf(step))].map((file) => manifests.get(file)!),
   };
+}
+
+/** A recorded cluster and its plan, as if the lock had these origins. */
+export function assumeOrigins(cluster: ClusterOutput, origins: ObjectOrigins): ClusterOutput {
+  const deployed = withOrigins(cluster.deployed!, origins);
+  return { ...cluster, deployed, rows: compareClusters(deployed, cluster.wanted) };
 }
 
 /** The keys of the objects that wait for their first delivery. */

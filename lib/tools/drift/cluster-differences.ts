@@ -10,6 +10,8 @@ import { declaredPart, predictAppliedObject } from './applied-object';
 import { driftedFields } from './drifted-fields';
 import { fieldsEditedByHand, serverSideManager } from './field-owners';
 import { nameOf, namespaceOf, readLiveObjects } from './live-objects';
+import type { Namespaces } from './object-namespaces';
+import { inNamespace } from './object-namespaces';
 
 /** An object that was not compared, or not in full. */
 export interface Remark extends RowStart {
@@ -39,6 +41,7 @@ export interface CompareOptions {
   /** Whether to predict changes with a server-side dry run. */
   readonly asksServer: boolean;
   readonly progress: Progress;
+  readonly namespaces: Namespaces | undefined;
 }
 
 const UNKNOWN_KIND = {
@@ -53,19 +56,20 @@ const UNKNOWN_KIND = {
  * @throws CommandError if the cluster is unreachable.
  */
 export function findDifferences(
-  manifests: readonly ClusterObject[],
-  { kubectl, asksServer, progress }: CompareOptions,
+  written: readonly ClusterObject[],
+  { kubectl, asksServer, progress, namespaces }: CompareOptions,
 ): Differences {
   const changes: DraftRow[] = [];
   const addedByHand: AddedField[] = [];
   const unseen: Remark[] = [];
   const withSecrets: string[] = [];
+  const manifests = written.map((manifest) => inNamespace(manifest, namespaces));
   const liveObjects = readLiveObjects(manifests, kubectl, progress);
   const newNamespaces = new Set(
     manifests.filter((one) => one.kind === 'Namespace' && liveObjects.get(one)!.object === undefined).map(nameOf),
   );
   for (const [i, manifest] of manifests.entries()) {
-    const key = keyOfObject(manifest);
+    const key = keyOfObject(written[i]);
     const start = startObjectRow(key);
     const { object: live, refusal, reason = '' } = liveObjects.get(manifest)!;
     if (refusal !== undefined) {

@@ -13,6 +13,24 @@ export function serverSideManager(live: ClusterObject): string | undefined {
   return stringAt(lastServerSideApply(live), 'manager');
 }
 
+/** Whether a tool that delivers a program's objects has written this one. */
+export function wasDelivered(live: ClusterObject): boolean {
+  return ownedFieldsOf(live) !== undefined || managersOf(live).some(isDeliverer);
+}
+
+/** Whether the fields that date from an object's creation belong to another tool, such as kubeadm. False if none are left. */
+export function hasOtherCreator(live: ClusterObject): boolean {
+  const created = stringAt(live, 'metadata', 'creationTimestamp');
+  const first = managersOf(live).filter(
+    (entry) => stringAt(entry, 'time') === created && fieldAt(entry, 'subresource') === undefined,
+  );
+  return !first.some(isDeliverer) && first.some((entry) => !EDITORS.test(stringAt(entry, 'manager') ?? ''));
+}
+
+function isDeliverer(entry: unknown): boolean {
+  return [...APPLIERS, 'kubectl-client-side-apply', 'dhctl'].includes(stringAt(entry, 'manager') ?? '');
+}
+
 /** The fields that the last apply has set; undefined if the object was never applied. */
 export function ownedFieldsOf(live: ClusterObject): unknown {
   const applied = lastServerSideApply(live);

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
+import { fieldAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { waitBlocking } from './blocking-wait';
 import { CommandError } from './errors';
@@ -98,6 +99,30 @@ export class Kubectl {
     ];
     const what = [...(allNamespaces ? ['--all-namespaces'] : []), '--', resource, ...names];
     return this.ask([...words, ...what], `read the ${[resource, ...names.slice(0, 1)].join(' ')}`);
+  }
+
+  /**
+   * Whether the objects of a kind have a namespace. False if the cluster does not serve it.
+   *
+   * @throws CommandError as `get`.
+   */
+  public isNamespaced(apiVersion: string, kind: string): boolean {
+    const path = `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}`;
+    const [group] = this.ask(['get', '--raw', path], `read ${path}`).objects;
+    return itemsAt(group, 'resources').some(
+      (one) => fieldAt(one, 'kind') === kind && fieldAt(one, 'namespaced') === true,
+    );
+  }
+
+  /**
+   * The namespace that kubectl gives to objects without one. It may come from a context, a flag or a Pod.
+   *
+   * @throws CommandError as `get`.
+   */
+  public defaultNamespace(): string {
+    const words = ['create', '--dry-run=client', '--validate=false', '--filename', '-', '--output', 'json'];
+    const probe = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'probe' } });
+    return stringAt(this.ask(words, 'find the namespace', probe).objects[0], 'metadata', 'namespace') ?? 'default';
   }
 
   /**

@@ -76,6 +76,38 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
     expect(pipeline.read(LOCK)).toBe(toy.read(LOCK));
   });
 
+  it('replaces a lock with which the program fails, but not from another cluster', async () => {
+    const older = entryOf(toy);
+    await apply(toy, { maps: { one: 'b', two: 'a' } });
+    const current = entryOf(toy);
+    const lockOf = (record: object) => JSON.stringify({ version: 2, clusters: { toy: record, other: older } });
+    const conflict = (record: object) => `<<<<<<< HEAD\n${lockOf(record)}\n=======\n${lockOf(current)}\n>>>>>>> main\n`;
+    for (const text of [conflict(older), lockOf({ ...older, platform: 'cannot change' })]) {
+      toy.write(LOCK, text);
+      expect(await toy.kvorum('apply --dry-run')).toMatchObject({ code: 1 });
+      expect(await toy.kvorum('accept --from-cluster')).toMatchObject(SUCCESS);
+      expect(JSON.parse(toy.read(LOCK)).clusters).toEqual({ toy: current, other: older });
+    }
+    expect(toy.read(`${LOCK}.damaged`)).toBe(conflict(older));
+
+    const foreign = conflict({ ...older, identity: 'another' });
+    toy.write(LOCK, foreign);
+    expect(await toy.kvorum('accept --from-cluster', { KUBECONFIG: cluster.server.kubeconfig })).toMatchObject({
+      code: 1,
+      err: saying('is not the cluster'),
+    });
+    expect(toy.read(LOCK)).toBe(foreign);
+  });
+
+  it('names the objects that the installer of a new cluster had created', async () => {
+    expect(entryOf(toy).preexisting).toBeUndefined();
+    await cluster.reset();
+    await cluster.admin('create configmap coredns --field-manager=kubeadm');
+    toy = cluster.checkout();
+    expect(await apply(toy, { maps: { coredns: 'a', one: 'a' } })).toMatch(/default\/coredns: \S+\.json/);
+    expect(entryOf(toy).preexisting).toEqual(['ConfigMap/default/coredns']);
+  });
+
   it('follows a lock that is ahead after GitOps', async () => {
     toy.edit({ maps: { one: 'b', two: 'a' } });
     expect(await toy.kvorum('apply --yes --skip-manifests')).toMatchObject(SUCCESS);

@@ -1,11 +1,13 @@
 /** What `kvorum apply` sends to a real API server. It has no kubelet, so no Pod runs. */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { describeConformance, judge, shared } from '../../judges/shared';
+import { modeOf } from '../../support/folders';
 import { AT_LENGTH } from '../../support/seed';
 import { LOCK, ToyCluster } from './toy-cluster';
 import { ToyProject } from './toy-project';
@@ -41,7 +43,7 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
   const recorded = () => JSON.parse(toy.read(LOCK)).clusters.toy;
   const kvorum = async (line: string, code = 0): Promise<string> => {
     const ended = await toy.kvorum(line, {
-      KUBECONFIG: cluster.server.kubeconfig,
+      KUBECONFIG: toy.at('kubeconfig'),
       SOPS_AGE_KEY_FILE: toy.at('age.key'),
     });
     if (ended.code !== code) throw new Error(`${line} exited with ${ended.code}:\n${ended.out}${ended.err}`);
@@ -65,6 +67,7 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
   beforeEach(async () => {
     toy = new ToyProject(cluster.server.kubeconfig);
     copyFileSync(join(__dirname, 'objects-program.cjs'), toy.at('main.cjs'));
+    copyFileSync(cluster.server.kubeconfig, toy.at('kubeconfig'));
     initSecrets(toy.at('secrets'), 'ECDSA-P256');
     await admin('delete configmaps,secrets,daemonsets --all --all-namespaces --wait=false');
   });
@@ -109,6 +112,90 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     const values = ['rotated', 'hunter-2-hunter'];
     expect(await kvorum('apply --yes', 2)).not.toMatch(new RegExp([...values, ...values.map(btoa)].join('|')));
     expect(await get('secrets edited missing', '.items[*].data.word')).toBe(values.map(btoa).join(' '));
+  });
+
+  describe('without a namespace', () => {
+    const useNamespace = (name: string) =>
+      execFileSync(judge('kubectl'), [
+        '--kubeconfig',
+        toy.at('kubeconfig'),
+        'config',
+        'set-context',
+        '--current',
+        '--namespace',
+        name,
+      ]);
+    const mapsIn = (namespace: string) => get(`-n ${namespace} configmaps`, '.items[*].data.value');
+    const applyMap = (namespace: string, name: string, value: string) =>
+      admin('apply -f -', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data: { value } });
+    beforeAll(() => admin('create namespace team'));
+
+    it('stay where they were first delivered, whatever the context', async () => {
+      execFileSync(judge('age-keygen'), ['-o', toy.at('age.key')], { stdio: 'ignore' });
+      await create({ isBare: true, recipients: toy.read('age.key').match(/age1\w+/g) });
+      useNamespace('team');
+      toy.edit({ maps: { one: 'a', old: 'a' } });
+      expect(await kvorum('apply --yes')).toMatch(/name no namespace.*\n +ConfigMap team\/one/);
+
+      // A colleague has only the program, and another context.
+      useNamespace('default');
+      for (const path of [LOCK, 'kvorum.out']) rmSync(toy.at(path), { recursive: true });
+      await kvorum('accept --from-cluster');
+      await kvorum('diff --server');
+      toy.edit({ maps: { one: 'b' }, secrets: ['word'] });
+      expect(await kvorum('apply --yes', 2)).toContain('kubectl delete configmap old --namespace team');
+      expect([await mapsIn('team'), await mapsIn('default')]).toEqual(['a b', '']);
+      expect(await get('-n team secret/word', '.data.word')).toBe(btoa('hunter-2-hunter'));
+    }, 300_000);
+
+    it("are found if the lock does not say where they are, and are told from other people's", async () => {
+      await applyMap('default', 'one', 'theirs');
+      await create({ isBare: true, maps: { one: 'a', old: 'a' } });
+      await admin(`-n team apply -f ${toy.at('dist')}`);
+      await kvorum('diff');
+      toy.edit({ maps: { one: 'b' } });
+      expect(await kvorum('apply --yes', 2)).toMatch(/also exists in default[^]*configmap old --namespace team/);
+      expect([await mapsIn('team'), await mapsIn('default')]).toEqual(['a b', 'theirs']);
+    });
+
+    it('are not offered for deletion once the program names their namespace', async () => {
+      await create({ isBare: true, maps: { one: 'a' } });
+      await applyMap('default', 'one', 'a');
+      toy.edit({ isBare: false });
+      expect(await kvorum('apply --yes')).not.toMatch(/kubectl delete|did not create/);
+    });
+  });
+
+  describe('that somebody else has created', () => {
+    it('are saved before --yes overwrites them, and stay after a revert, also if a run has failed', async () => {
+      await create();
+      await admin('create configmap theirs --from-literal=value=original');
+      await admin('create secret generic word --from-literal=word=precious');
+      toy.edit({ maps: { theirs: 'a', ours: 'a', Invalid: 'a' }, secrets: ['word'] });
+      const report = await kvorum('apply --yes', 1);
+      const copies = report.match(/\S+overwritten\S+\.json/g)!;
+      expect(copies.map(modeOf)).toEqual(['0600', '0600']);
+      expect(report).not.toMatch(new RegExp(`precious|${btoa('precious')}`));
+      toy.edit({ maps: { theirs: 'a', ours: 'a' } });
+      await kvorum('apply --yes');
+      expect(await valueOf('theirs')).toBe('a');
+
+      toy.edit({ maps: {}, secrets: [] });
+      expect((await kvorum('apply --yes', 2)).match(/kubectl delete .*/g)).toEqual([
+        'kubectl delete configmap ours --namespace default',
+      ]);
+      for (const copy of copies) await admin(`replace --filename ${copy}`);
+      expect([await valueOf('theirs'), await get('secret/word', '.data.word')]).toEqual(['original', btoa('precious')]);
+    }, 300_000);
+
+    it('are recognized after an earlier release has overwritten them', async () => {
+      await admin('create configmap coredns --from-literal=value=original --field-manager=kubeadm');
+      // The API server records times in whole seconds.
+      await Promise.all([create({ maps: { coredns: 'a' } }), setTimeout(1000)]);
+      await admin(`apply -f ${toy.at('dist')}`);
+      toy.edit({ maps: {} });
+      expect(await kvorum('apply --yes')).toContain('it stays in the cluster');
+    });
   });
 
   describe('of an imported kubeadm cluster', () => {

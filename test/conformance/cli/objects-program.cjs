@@ -7,7 +7,7 @@ const k = require('kvorum/kubeadm');
 const { MachineOs } = require('kvorum/machine');
 
 const wish = JSON.parse(readFileSync('wish.json', 'utf8'));
-const { flannel, network, recipients, maps = {}, secrets = [], objects = [], includes = [] } = wish;
+const { flannel, network, recipients, maps = {}, secrets = [], objects = [], includes = [], isBare } = wish;
 
 const digestKey = SecretValue.unsafePlainText('k'.repeat(32));
 const app = new ClusterApp(recipients ? { encryption: new SopsEncryption({ recipients, digestKey }) } : {});
@@ -36,7 +36,7 @@ const cluster = new MultiMasterCluster(app, 'toy', {
 });
 const chart = new Chart(cluster, 'add-on');
 const add = (kind, name, more) =>
-  new ApiObject(chart, name, { apiVersion: 'v1', kind, metadata: { name, namespace: 'default' }, ...more });
+  new ApiObject(chart, name, { apiVersion: 'v1', kind, metadata: { name, namespace: isBare ? undefined : 'default' }, ...more });
 for (const [name, value] of Object.entries(maps)) add('ConfigMap', name, { data: { value } });
 for (const name of secrets) add('Secret', name, { stringData: { word: SecretValue.fromEnv('WORD') } });
 objects.forEach((object, i) => new ApiObject(chart, `object-${i}`, object));

@@ -1,10 +1,15 @@
+import type { ClusterRecord } from '../../../changes/lock/cluster-record';
+import { withOrigins } from '../../../changes/lock/object-origins';
 import { withoutManifests } from '../../../plan/delivered-changes';
 import { adoptedRecord } from '../../accept/adopted-record';
 import { assumedFacts } from '../../accept/cluster-facts';
 import { withRunningState } from '../../accept/running-state';
+import { placeObjects } from '../../drift/object-namespaces';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
+import { AppliedSecret } from '../record/applied-record';
 import { recordCluster, recordOfProgram } from '../record/record-changes';
+import { objectsOf } from '../tasks/manifest-objects';
 import { tasksOf } from '../tasks/tasks';
 
 /**
@@ -33,7 +38,7 @@ export async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
   }
   const described = recordOfProgram(cluster);
   const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
-  const record = withRunningState(name, withFacts, run.kubectl, log);
+  const record = withLiveOrigins(run, withRunningState(name, withFacts, run.kubectl, log));
   // Nothing shows that the manifests or the Pod network were ever applied.
   await recordCluster(run, { ...(withoutManifests(record) ?? record), network: undefined, unsent: undefined });
   run.journal.remove();
@@ -42,4 +47,13 @@ export async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
     run.journal.set('todo', ...tasksOf(cluster).flatMap(({ id, delivers }) => (delivers === 'stack' ? id : [])));
   }
   return 'adopted';
+}
+
+/** The adopted record has no objects, so the next apply would not look for those that the cluster has already. */
+function withLiveOrigins({ cluster, kubectl, log }: ApplyRun, record: ClusterRecord): ClusterRecord {
+  const remembered = withOrigins(record, AppliedSecret.read(kubectl)?.applied?.record);
+  const { namespaces, chosen, warnings } = placeObjects(objectsOf(tasksOf(cluster)), remembered, kubectl);
+  log.write(warnings);
+  const found = Object.entries(namespaces).filter(([key]) => !chosen.has(key));
+  return withOrigins(record, { ...remembered, namespaces: Object.fromEntries(found) });
 }

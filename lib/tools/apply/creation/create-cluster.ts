@@ -1,4 +1,6 @@
 import { describeShape, formatRows } from '../../../changes/change-report';
+import type { ObjectOrigins } from '../../../changes/lock/object-origins';
+import { withOrigins } from '../../../changes/lock/object-origins';
 import { compareClusters } from '../../../plan/compare-clusters';
 import { withoutManifests } from '../../../plan/delivered-changes';
 import { CommandError } from '../../system/errors';
@@ -8,11 +10,14 @@ import { describeUnreachable } from '../access/master-locks';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
 import { withStatusTask } from '../health';
+import { OriginSurvey } from '../origins/origin-survey';
 import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems } from '../preflight';
 import { AppliedSecret, describeApplied } from '../record/applied-record';
 import { recordCluster, storeInCluster } from '../record/record-changes';
 import { compareLiveObjects, unplannedChanges } from '../review/live-changes';
 import { validateNodeCounts } from '../review/node-counts';
+import { manifestCommands } from '../tasks/manifest-commands';
+import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import { pause } from '../tasks/run-command';
 import { formatTasks, runTasks } from '../tasks/run-tasks';
 import type { Task } from '../tasks/tasks';
@@ -102,6 +107,7 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
   run.steps.expect(withStatusTask(cluster, creationTasks(cluster, options.skipsManifests)));
   creation.save();
 
+  let origins: ObjectOrigins = {};
   await runTasks(run, tasks, {
     before: async ({ creates, isManual }) => {
       // Hosts that form the cluster when they boot cannot be asked before.
@@ -113,8 +119,16 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
       await creation.load(now);
       await locks.mark(`creating ${creation.save()}`);
     },
+    commandsOf: async (task) => {
+      if (task.manifests.length === 0) return task.commands;
+      await run.api.connect(true);
+      const survey = new OriginSurvey(run, withOrigins(cluster.wanted, origins), objectsOf([task]));
+      log.write(survey.describe(keysOf([task])));
+      survey.takeOver(keysOf([task]), (found) => (origins = found));
+      return manifestCommands(task.manifests, origins.namespaces);
+    },
   });
-  const created = creation.result(tasks);
+  const created = withOrigins(creation.result(tasks), origins);
   // No other tool owns the objects of a new cluster.
   const record = created.imported === undefined ? created : { ...created, imported: [] };
   await recordCluster(run, (options.skipsManifests ? withoutManifests(record) : undefined) ?? record);

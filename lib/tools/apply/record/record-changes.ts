@@ -1,6 +1,9 @@
 import { describeChange } from '../../../changes/change-report';
 import type { Acceptance, ClusterRecord } from '../../../changes/lock/cluster-record';
 import { Lock } from '../../../changes/lock/lock';
+import { isSame } from '../../../changes/lock/lock-text';
+import type { ObjectOrigins } from '../../../changes/lock/object-origins';
+import { withOrigins } from '../../../changes/lock/object-origins';
 import { descendsFrom, digestOfCluster, nextRevision } from '../../../changes/lock/revision';
 import type { Row } from '../../../changes/target';
 import { withStaticInstances } from '../../../deckhouse/changes/recorded-selectors';
@@ -46,6 +49,15 @@ export async function recordIdentity(run: ApplyRun): Promise<void> {
   });
   run.hasRecorded = true;
   run.log.write(`Recorded the identity of ${name}.\n`);
+}
+
+/** Records origins before their objects are sent, because afterwards nothing shows who has created those. */
+export function recordOrigins(run: ApplyRun, origins: ObjectOrigins): void {
+  const { lockPath } = run.cluster;
+  const { formerly, deployed } = entryIn(Lock.read(lockPath) ?? Lock.EMPTY, run.cluster);
+  if (isSame(deployed, withOrigins(deployed, origins))) return;
+  changeLock(lockPath, (lock = Lock.EMPTY) => lock.with(formerly, withOrigins(lock.cluster(formerly)!, origins)));
+  run.hasRecorded = true;
 }
 
 /** Adds the selectors of live node groups to the lock, so that the synth writes them. */

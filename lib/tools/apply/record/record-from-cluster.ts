@@ -1,8 +1,11 @@
+import { writeFileSync } from 'node:fs';
+
 import { describeChange, formatRows } from '../../../changes/change-report';
 import { Lock } from '../../../changes/lock/lock';
 import { descendsFrom } from '../../../changes/lock/revision';
 import { quoteBashWord } from '../../../core/output/bash-word';
 import { compareClusters } from '../../../plan/compare-clusters';
+import { salvageLock } from '../../accept/damaged-lock';
 import { changeLock } from '../../accept/locked-file';
 import { CommandError } from '../../system/errors';
 import { section } from '../../system/section';
@@ -20,7 +23,8 @@ export async function takeRecordFromCluster(run: ApplyRun): Promise<void> {
   const secret = AppliedSecret.read(run.kubectl);
   if (secret === undefined) throw new CommandError(`you may not read ${APPLIED_SECRET}: use another --context`);
   const { applied } = secret;
-  if (applied !== undefined && descendsFrom(deployed?.revision, applied.revision)) {
+  const { damaged } = salvageLock(lockPath);
+  if (damaged === undefined && applied !== undefined && descendsFrom(deployed?.revision, applied.revision)) {
     run.log.write(`${lockPath} already includes ${describeApplied(applied)}, and stays as it is.\n`);
     return;
   }
@@ -39,14 +43,22 @@ export async function takeRecordFromCluster(run: ApplyRun): Promise<void> {
       `the cluster differs from the program in what cannot change: ${refused.join('; ')}. Correct the program, or name another --context`,
     );
   }
-  changeLock(lockPath, (lock = Lock.EMPTY) =>
-    lock.without(lock._moved(name, wanted.moved ?? {}).name).with(name, record),
+  if (damaged !== undefined) {
+    writeFileSync(`${lockPath}.damaged`, damaged);
+    run.log.write(
+      `The damaged lock is kept as ${lockPath}.damaged. If it had other clusters, run this command for them too.\n`,
+    );
+  }
+  changeLock(
+    lockPath,
+    (lock = Lock.EMPTY) => lock.without(lock._moved(name, wanted.moved ?? {}).name).with(name, record),
+    () => salvageLock(lockPath).lock,
   );
   run.hasRecorded = true;
   run.log.write(`Took ${describeApplied(applied)} from ${name}.\n`);
   run.log.write(
     section('The next apply would make these changes. If they undo work, update the program first:', formatRows(rows)),
   );
-  // Without its lock, the program has written output in which nothing is held back.
+  // The lock decides what the output holds back.
   await run.synthesize();
 }

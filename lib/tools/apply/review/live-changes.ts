@@ -1,6 +1,6 @@
 import { formatRows } from '../../../changes/change-report';
 import { isSame } from '../../../changes/lock/lock-text';
-import { keyOfObject } from '../../../changes/lock/object-keys';
+import { keyOfObject, normalizeKey } from '../../../changes/lock/object-keys';
 import { entryDigest } from '../../../changes/rows/machine-configs';
 import type { DraftRow } from '../../../changes/target';
 import { targetId } from '../../../changes/target';
@@ -42,8 +42,11 @@ export function compareLiveObjects(
     objectsIn(file).some((object) => unsent.has(keyOfObject(object))) ? (decrypted(file) ?? file) : file,
   );
   const objects = files.filter((file) => !isEncrypted(file)).flatMap((file) => objectsIn(file));
+  const namespaces = cluster.deployed?.namespaces;
   const progress = new Progress();
-  const { changes, unseen } = progress.during(() => findDifferences(objects, { kubectl, asksServer: false, progress }));
+  const { changes, unseen } = progress.during(() =>
+    findDifferences(objects, { kubectl, asksServer: false, progress, namespaces }),
+  );
   const secrets = objects.filter(({ kind }) => kind === 'Secret').map(keyOfObject);
   return {
     changes,
@@ -57,7 +60,7 @@ export function compareLiveObjects(
 export function listSecretObjects(cluster: ClusterOutput, applied: AppliedRecord | undefined): readonly string[] {
   const files = objectTasks(cluster, false).flatMap(({ manifests }) => manifests);
   const objects = files.filter((file) => file.isSecret || isEncrypted(file)).flatMap((file) => objectsIn(file));
-  return [...new Set([...objects.map(keyOfObject), ...(applied?.secretObjects ?? [])])].sort();
+  return [...new Set([...objects.map(keyOfObject), ...(applied?.secretObjects ?? []).map(normalizeKey)])].sort();
 }
 
 /** The part of a comparison that is about some objects. */

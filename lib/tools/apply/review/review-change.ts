@@ -6,12 +6,13 @@ import { WrongClusterError } from '../../kubeconfig/identity';
 import { CommandError } from '../../system/errors';
 import { describeUnreachable } from '../access/master-locks';
 import type { ApplyRun } from '../apply-run';
-import { undeliveredKeys } from '../cluster-output';
+import { assumeOrigins, undeliveredKeys } from '../cluster-output';
 import { healthProblems, isRisky } from '../health';
+import { OriginSurvey } from '../origins/origin-survey';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from '../preflight';
 import { APPLIED_SECRET, AppliedSecret } from '../record/applied-record';
 import { recordSelectors } from '../record/record-changes';
-import { keysOf } from '../tasks/manifest-objects';
+import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
 import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
@@ -35,6 +36,8 @@ export interface ReviewedChange {
   readonly isRecordBehind: boolean;
   /** The node groups that are sent with their live selector and count. */
   readonly keptGroups: readonly LiveSelector[];
+  /** Undefined if the API does not answer. */
+  readonly survey?: OriginSurvey;
 }
 
 /**
@@ -88,11 +91,12 @@ async function reviewWithCluster(
   }
   const keptGroups = selectors.filter(({ group }) => recordedSelector(run.cluster.wanted, group) === undefined);
   log.write(keptGroups.map(describeLiveCount).join(''));
-  const cluster = (run.cluster = keepLiveCounts(run.cluster, keptGroups));
+  const senders = objectTasks(run.cluster, selection.skipsManifests);
+  const survey = new OriginSurvey(run, run.cluster.deployed!, objectsOf(senders));
+  const cluster = (run.cluster = keepLiveCounts(assumeOrigins(run.cluster, survey.origins), keptGroups));
 
   // A runbook changes objects even if GitOps applies the manifests.
   const live = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
-  const senders = objectTasks(cluster, selection.skipsManifests);
   const offered = keysOf(senders);
   const unsent = undeliveredKeys(cluster);
   const sentBefore = narrowChanges(live, (key) => offered.has(key) && !unsent.has(key));
@@ -121,10 +125,10 @@ async function reviewWithCluster(
     hosts,
     tasks,
   );
-  log.write(differences + describeSteps(cluster, planned));
+  const sent = keysOf(tasks);
+  log.write(differences + survey.describe(sent) + describeSteps(cluster, planned));
 
   if (tasks.length > 0) {
-    const sent = keysOf(tasks);
     const made = changes.filter(({ target }) => planned.runbook !== undefined || sent.has(target.name));
     stopOnProblems([
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
@@ -138,7 +142,7 @@ async function reviewWithCluster(
   const { identity, revision } = cluster.deployed!;
   const isRecordBehind =
     identity === undefined || revision === undefined || revision.number !== secret?.applied?.revision.number;
-  return { planned, repeated, isRecordBehind, keptGroups };
+  return { planned, repeated, isRecordBehind, keptGroups, survey };
 }
 
 async function accessProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {

@@ -1,10 +1,12 @@
 import { onceFor } from '../../../core/once-for';
 import { fieldAt } from '../../../core/schema/fields-at';
+import type { Namespaces } from '../../drift/object-namespaces';
+import { inNamespace } from '../../drift/object-namespaces';
 import type { ClusterObject } from '../../system/kubectl';
 import type { ManifestFile } from '../cluster-output';
 import type { CommandLine } from './command-line';
 import { commandLine, formatCommand } from './command-line';
-import { isEncrypted, objectsIn } from './manifest-objects';
+import { isEncrypted, objectsIn, requireDecrypted } from './manifest-objects';
 
 const CLIENT_SIDE = ['kubectl', 'apply'];
 /** The same field manager as on the first master, which applies the Pod network when it creates the cluster. */
@@ -17,15 +19,28 @@ const MAX_ANNOTATION_BYTES = 262_144 - 512;
  * The commands that send files: Namespaces and CRDs first, then a wait for the CRDs, then each file in order. Objects
  * that fit are applied on the client side, because the other side would change who owns their fields.
  */
-export function manifestCommands(files: readonly ManifestFile[]): readonly CommandLine[] {
+export function manifestCommands(
+  files: readonly ManifestFile[],
+  namespaces: Namespaces | undefined,
+): readonly CommandLine[] {
   const readable = files.filter((file) => !isEncrypted(file));
   const first = readable.flatMap((file) =>
     applyObjects(file, objectsIn(file).filter(goesFirst), 'Namespaces and CRDs'),
   );
   const crds = readable.flatMap((file) => objectsIn(file).filter(isCrd));
   const names = crds.map(({ apiVersion, kind, metadata }) => ({ apiVersion, kind, metadata }));
-  const wait = names.length === 0 ? [] : [withInput(ESTABLISHED, names, 'these CRDs')];
-  return [...first, ...wait, ...files.flatMap(applyRest)];
+  const wait = names.length === 0 ? [] : [withInput(ESTABLISHED, () => names, 'these CRDs')];
+  return [...first, ...wait, ...files.flatMap((file) => applyInNamespaces(file, namespaces))];
+}
+
+/** With `--namespace`, kubectl would reject the objects of other namespaces, so the objects themselves get theirs. */
+function applyInNamespaces(file: ManifestFile, namespaces: Namespaces | undefined): readonly CommandLine[] {
+  const place = (object: ClusterObject): ClusterObject => inNamespace(object, namespaces);
+  if (objectsIn(file).every((object) => place(object) === object)) return applyRest(file);
+  if (!isEncrypted(file)) return applyRest({ ...file, selected: objectsIn(file).map(place) });
+  // A run that does not send the file needs no key.
+  const decrypt = (): readonly ClusterObject[] => objectsIn(requireDecrypted(file)).map(place);
+  return [{ ...withInput(CLIENT_SIDE, decrypt, `the decrypted objects in ${file.path}`), appliesSecrets: true }];
 }
 
 function applyRest(file: ManifestFile): readonly CommandLine[] {
@@ -50,13 +65,16 @@ function applyObjects(file: ManifestFile, objects: readonly ClusterObject[], nou
     const command =
       file.selected === undefined && some.length === objectsIn(file).length
         ? commandLine([...words, '--filename', file.path])
-        : withInput(words, some, `${some.length} of the ${noun} in ${file.path}`);
+        : withInput(words, () => some, `${some.length} of the ${noun} in ${file.path}`);
     return [{ ...command, appliesSecrets: file.isSecret }];
   });
 }
 
-function withInput(words: readonly string[], objects: readonly ClusterObject[], title: string): CommandLine {
-  const text = (): string => objects.map((object) => `${JSON.stringify(object)}\n`).join('');
+function withInput(words: readonly string[], objects: () => readonly ClusterObject[], title: string): CommandLine {
+  const text = (): string =>
+    objects()
+      .map((object) => `${JSON.stringify(object)}\n`)
+      .join('');
   return { ...commandLine([...words, '--filename', '-']), input: { title, text } };
 }
 

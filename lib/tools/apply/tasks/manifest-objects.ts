@@ -11,7 +11,12 @@ import type { ManifestFile } from '../cluster-output';
 
 /** The keys of the objects that tasks send. */
 export function keysOf(tasks: readonly { readonly manifests: readonly ManifestFile[] }[]): ReadonlySet<string> {
-  return new Set(tasks.flatMap(({ manifests }) => manifests.flatMap((file) => objectsIn(file).map(keyOfObject))));
+  return new Set(objectsOf(tasks).map(keyOfObject));
+}
+
+/** The objects that tasks send. */
+export function objectsOf(tasks: readonly { readonly manifests: readonly ManifestFile[] }[]): readonly ClusterObject[] {
+  return tasks.flatMap(({ manifests }) => manifests.flatMap((file) => objectsIn(file)));
 }
 
 /**
@@ -49,7 +54,17 @@ export function selectObjects(file: ManifestFile, isSelected: (key: string) => b
   const keys = objectsIn(file).map(keyOfObject);
   if (!keys.some(isSelected)) return undefined;
   if (keys.every(isSelected)) return file;
+  const readable = requireDecrypted(file);
+  return { ...readable, selected: objectsIn(readable).filter((object) => isSelected(keyOfObject(object))) };
+}
+
+/**
+ * A file whose objects are readable.
+ *
+ * @throws CommandError if sops fails.
+ */
+export function requireDecrypted(file: ManifestFile): ManifestFile {
   const readable = decrypted(file);
   if (readable === undefined) throw new CommandError(`\`sops decrypt ${file.path}\` has failed: run it to see why`);
-  return { ...readable, selected: objectsIn(readable).filter((object) => isSelected(keyOfObject(object))) };
+  return readable;
 }

@@ -74,12 +74,13 @@ export async function runCommand(command: CommandLine, options: CommandOptions =
 function spawnCommand({ words, input }: CommandLine, options: CommandOptions): Promise<Outcome> {
   const { echo, asks, inheritsOutput, env, keepsOpen = [] } = options;
   const [program = '', ...args] = words;
+  const inputText = input?.text();
   return new Promise((resolve, reject) => {
     const stdin = input !== undefined ? 'pipe' : asks === true ? 'inherit' : 'ignore';
     const sink = inheritsOutput === true ? 'inherit' : 'pipe';
     const child = spawn(program, args, { env: { ...process.env, ...env }, stdio: [stdin, sink, sink, ...keepsOpen] });
     // A command that exits without reading its input reports the reason itself.
-    child.stdin?.on('error', () => undefined).end(input?.text());
+    child.stdin?.on('error', () => undefined).end(inputText);
     let output = '';
     let stdout = '';
     let signalled: NodeJS.Signals | undefined;

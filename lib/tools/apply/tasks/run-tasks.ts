@@ -32,6 +32,8 @@ export function formatTasks(tasks: readonly Task[]): string {
 export interface TaskHooks {
   /** Runs before a task, and may throw to prevent it. */
   readonly before?: (task: Task) => Promise<void>;
+  /** The commands of a task, if they depend on the results of earlier tasks. */
+  readonly commandsOf?: (task: Task) => Promise<readonly CommandLine[]>;
   readonly after?: (task: Task, remaining: readonly Task[]) => Promise<void> | void;
 }
 
@@ -51,7 +53,8 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
     journal.set('todo', task.id);
     if (task.isManual) instruct(run, task);
     await log.during(label, task.hosts, async () => {
-      for (const command of task.commands) await runStep(run, task, command);
+      const commands = (await hooks.commandsOf?.(task)) ?? task.commands;
+      for (const command of commands) await runStep(run, task, command);
     });
     await log.during(`${label}: waiting until ${task.until?.title}`, [], () => waitUntilDone(run, task));
     await hooks.after?.(task, tasks.slice(i + 1));

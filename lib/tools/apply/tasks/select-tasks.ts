@@ -76,11 +76,12 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
     deliveries.has('host update') ||
     tasks.some((task) => isNeeded(task) && !deliversObjects(task));
   const { approved, withheld } = selection.firstDeliveries ?? NO_FIRST_DELIVERIES;
+  const namespaces = cluster.deployed?.namespaces;
   const imported = new Set(cluster.wanted.imported);
   const maySend = (key: string): boolean => (imported.has(key) ? approved.has(key) : !withheld.has(key));
   return tasks.flatMap((task) => {
-    if (isNeeded(task)) return narrowTask(task, maySend) ?? [];
-    if (task.manifests.length > 0) return narrowTask(task, (key) => approved.has(key)) ?? [];
+    if (isNeeded(task)) return narrowTask(task, namespaces, maySend) ?? [];
+    if (task.manifests.length > 0) return narrowTask(task, namespaces, (key) => approved.has(key)) ?? [];
     return changesMachines && accompanies(task) ? task : [];
   });
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import type { StepPhase } from '../../../app/synth/step-phases';
 import type { StepDelivery, StepWord } from '../../../topology/cluster-step';
+import type { Namespaces } from '../../drift/object-namespaces';
 import type { ClusterOutput, ManifestFile } from '../cluster-output';
 import { idOf } from '../cluster-output';
 import type { CommandLine } from './command-line';
@@ -47,7 +48,7 @@ function taskOf(cluster: ClusterOutput, step: StepPhase): Task {
     ...(needs.includes('kubectl') && { usesApi: true }),
   });
   const own = run === undefined ? [] : [withApi(run)];
-  const commands = where === 'host' ? [] : [...own, ...manifestCommands(manifests)];
+  const commands = where === 'host' ? [] : [...own, ...manifestCommands(manifests, cluster.deployed?.namespaces)];
   return {
     id: idOf(step),
     title,
@@ -76,10 +77,14 @@ export function deliversObjects({ delivers }: Task): boolean {
 }
 
 /** Narrows a task to some of its objects. Undefined if none is left. A task that sends no files stays as it is. */
-export function narrowTask(task: Task, isSelected: (key: string) => boolean): Task | undefined {
+export function narrowTask(
+  task: Task,
+  namespaces: Namespaces | undefined,
+  isSelected: (key: string) => boolean,
+): Task | undefined {
   if (task.manifests.length === 0) return task;
   const manifests = task.manifests.flatMap((file) => selectObjects(file, isSelected) ?? []);
-  return manifests.length === 0 ? undefined : { ...task, manifests, commands: manifestCommands(manifests) };
+  return manifests.length === 0 ? undefined : { ...task, manifests, commands: manifestCommands(manifests, namespaces) };
 }
 
 /** Turns a task that applies manifests into one that waits until somebody else has. */
