@@ -97,14 +97,14 @@ describeConformance('encryption keys', { judges: [...apiServerJudges, 'etcdctl-3
     return hosts.operate(hosts.write(operation.name, script), args);
   }
   function restore(snapshot: string, number: number, keys: Keys, ...args: readonly string[]) {
-    const list = onDisk('operator', 'keys');
+    const list = onDisk('operator', '../encryption-keys');
     writeFileSync(
       list,
       Object.entries(keys)
         .map((pair) => `${pair.join(' ')}\n`)
         .join(''),
     );
-    return run(Operation.restoreCluster(), number, '--snapshot', snapshot, '--keys', list, ...args);
+    return run(Operation.restoreCluster(), number, '--snapshot', snapshot, ...args);
   }
   async function succeed(running: ReturnType<typeof run>): Promise<string> {
     const { code, stdout, stderr } = await running;
@@ -189,7 +189,7 @@ describeConformance('encryption keys', { judges: [...apiServerJudges, 'etcdctl-3
       code: 10,
       stderr: expect.stringContaining('manual additions'),
     });
-    await succeed(restore(snapshots.after, 2, {}, '--until', 'key'));
+    await succeed(restore(snapshots.after, 2, { key2 }, '--keys', '/dev/null', '--until', 'key'));
     await hosts.shell(FIRST, `mv ${CONFIG}.saved ${CONFIG}`);
   });
 
