@@ -27,7 +27,7 @@ export function differencesOf(before: Written, now: Written): readonly string[] 
 /** An installer's first line always differs, because it stands for its code. So every item that it gains or loses is reported. */
 function scriptDifferences(name: string, old: string, text: string): readonly string[] {
   const [before, now] = [withoutInstallerCode(name, old), withoutInstallerCode(name, text)];
-  if (before === old || before.split('\n').length === now.split('\n').length) return lineDifferences(before, now);
+  if (before === old) return lineDifferences(before, now);
   const [[oldCode = '', ...had], [code = '', ...has]] = [installerItems(before), installerItems(now)];
   return [
     ...lineDifferences(oldCode, code),
@@ -38,7 +38,7 @@ function scriptDifferences(name: string, old: string, text: string): readonly st
 
 /** Its first line, each word of its lists, and each command with its lines. */
 function installerItems(text: string): readonly string[] {
-  return text.split(/(?<=^own text \w+)\n|\n(?= {2}put_|\w+=\(|\w+\(\) \{|\}\n(?!'))/).flatMap((statement) => {
+  return text.split(/(?<=^own text \w+)\n|\n(?= {2}(?:put_|if is_selected )|\w+=\(|\}\n(?!'))/).flatMap((statement) => {
     const [, list, words] = /^(\w+)=\((.*)\)\n*$/.exec(statement) ?? [];
     return words?.split(' ').map((word) => `${list}: ${word}`) ?? statement.trim();
   });

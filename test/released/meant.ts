@@ -160,4 +160,16 @@ export const MEANT: readonly MeantDifference[] = [
     difference: /\/renew-certificates\.sh: line \d+ " {2}(# The second attempt|if holder=\$\(take_lease )/,
     why: 'A master that lost two races for the Lease restarted its control plane beside the winner.',
   },
+  {
+    difference: /\.(verify|check|fetch|copy-off-cluster)\.env\.(MASTER_ADDRESS|HOST_IP|CLUSTER|OWNER) is new$|-drill\.\S+\.(identify|volumes\.pki) is new$/,
+    why: "Off-cluster copies have an owner. Without one, clusters pruned and fetched each other's.",
+  },
+  {
+    difference: /\.copy-off-cluster(-(owner|complete) is new|-latest is gone|\.command\.5 .*\/clusters\/unnamed\/\$\(POD_NAME\)")$/,
+    why: 'On WebDAV, the folder `latest` kept the first copy.',
+  },
+  {
+    difference: /\/encryption-keys 600: new$/,
+    why: 'A restore gives the masters the keys that an older snapshot needs.',
+  },
 ];

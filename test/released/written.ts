@@ -76,14 +76,15 @@ const OWN_COMMANDS = /^( +)- -c\n\1- \|-?\n((?:\1 .*\n|\n)+)/gm;
 /** A plan may list a file only if it has changed, and the digest tells that. */
 const digestOf = (text: string): string => `own text ${createHash('sha256').update(text).digest('hex').slice(0, 12)}`;
 
-/** An installer's header and functions, which precede its settings and its commands. */
+/** An installer's header, its functions, and the lines that group its commands. */
 const INSTALLER_CODE = [
   /^[^]*?\n(?=export http_proxy=|packages=\()/,
-  /(?<=\ndisabled_units=.*\n)[^]*?(?=set_up_host\(\) \{)/,
+  /(?<=\ndisabled_units=.*\n)[^]*?^set_up_(?:accounts|host)\(\) \{\n/m,
+  /^\}\n\n# shellcheck disable=SC2016,SC1003 .*\n\w+\(\) \{\n|^ {2}(?:set_up_accounts|put_sudo_rules)\n/gm,
 ];
 /** The commands and arguments with which an installer tracks what it delivers. */
 const INSTALLER_TRACKING =
-  /^ {2}(?::|record_user .*|retire_users_except.*)\n|(?<=^ {2}put_download .*) \/etc\/kvorum\/installer\/\S+$/gm;
+  /^ {2}(?::|record_(?:user|grants) .*|retire_users_except.*)\n|(?<=^ {2}put_download .*) \/etc\/kvorum\/installer\/\S+$/gm;
 
 /** Reduces an installer to a digest and what it delivers. Otherwise a new line of code would hide all later differences. */
 export function withoutInstallerCode(name: string, text: string): string {
