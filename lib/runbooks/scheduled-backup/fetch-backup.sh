@@ -18,6 +18,7 @@ done
 require() { command -v "$1" > /dev/null || fail "$(tell '%s is not installed on this machine. Install it, and run this command again' "$1")"; }
 require "$tool"
 if [ -n "$identity" ]; then require age; fi
+if [[ -n $identity && $identity != - && ! -r $identity ]]; then reject "$(tell 'The key file %s cannot be read' "$(show_path "$identity")")"; fi
 
 # run_tool ARGUMENT...: runs rclone or restic with the variables of the backup's Secret.
 run_tool() (

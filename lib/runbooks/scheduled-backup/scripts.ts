@@ -50,6 +50,7 @@ export function renderFetchScript(source: CopySource): string {
   return assemble(header, [
     defineFail(),
     defineFail({ name: 'reject', code: 2 }),
+    prelude('show_path'),
     loadIdentity(source.cluster),
     copyFunctions('parse_rclone_files', 'parse_restic_snapshots', 'newest_copies', 'fitting_copies'),
     part(fetchBackup, Object.fromEntries(values)),

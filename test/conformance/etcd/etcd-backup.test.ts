@@ -435,6 +435,8 @@ describeConformance('the backup', { judges }, () => {
         expect(await project.fetch()).toEqual(failure(2, '--identity FILE'));
         await must(judge('age-keygen'), ['--output', join(folder, 'other')]);
         expect(await project.fetch('--identity', join(folder, 'other'))).toEqual(failure(1, 'cannot be decrypted'));
+        const [secret] = /AGE-SECRET\S+/.exec(readFileSync(join(folder, 'other'), 'utf8'))!;
+        expect(await project.fetch('--identity', secret)).toEqual(failure(2, 'file [possible-secret] cannot be read'));
         expect(readdirSync(join(folder, 'new home/.kvorum/fetched/prod'))).toEqual([]);
         await expectRestorable(project, ...key);
 

@@ -28,6 +28,7 @@ export const SCHEDULED_BACKUP: RunbookCatalogue = {
     'предупреждение: в именах некоторых копий нет времени, и они могут быть новее. См. --list',
   'warning: the copy was made on %s, which is not a master in the program. If that is a clone of the cluster, see --list':
     'предупреждение: копия создана на %s, но такого master-узла нет в программе. Если это клон кластера, см. --list',
+  'The key file %s cannot be read': 'Не удалось прочитать файл ключа %s',
   'The backup was made at %s.': 'Резервная копия создана %s.',
   'The snapshot contains all data of the cluster. Delete its folder after the restore.':
     'Снимок содержит все данные кластера. После восстановления удалите его каталог.',
