@@ -74,8 +74,8 @@ function indexByNamespace(objects: readonly ClusterObject[]): ReadonlyMap<string
 /** Includes the API version, so that the server converts the object to the form that the program writes. */
 export function resourceOf({ apiVersion, kind }: ClusterObject): string {
   // The lock has no API version for an object that has left the program.
-  if (apiVersion === undefined) return String(kind).toLowerCase();
-  const [version, group = ''] = String(apiVersion).split('/').reverse();
+  if (typeof apiVersion !== 'string') return String(kind).toLowerCase();
+  const [version, group = ''] = apiVersion.split('/').reverse();
   return `${String(kind)}.${version}.${group}`;
 }
 

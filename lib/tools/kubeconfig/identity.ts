@@ -1,7 +1,5 @@
-import { Lock } from '../../changes/lock/lock';
 import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
-import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError } from '../system/errors';
 
 /** The API or a master answers, but belongs to another cluster. */
@@ -9,11 +7,6 @@ export class WrongClusterError extends CommandError {}
 
 export const UNCHECKED_IDENTITY =
   "warning: you may not read the namespace kube-system, so the cluster's identity was not checked\n";
-
-/** A cluster's identity in a lock. Undefined if it has none. */
-export function recordedIdentity(lockPath: string, { name, wanted }: SynthesizedCluster): string | undefined {
-  return Lock.read(lockPath)?._moved(name, wanted.moved ?? {}).record?.identity;
-}
 
 /** The commands that give the lock another identity. */
 export function adoptionCommands(cluster: string): string {
