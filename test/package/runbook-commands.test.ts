@@ -1,5 +1,6 @@
 /** `kvorum status`, `backup` and `run`. The scripts that would contact hosts are replaced by one that prints what it gets. */
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { freshFolder } from '../support/folders';
@@ -75,7 +76,7 @@ describe('with one cluster', () => {
     expect(kvorum('status', { KUBECONFIG: 'mine' }).stdout).toBe('|npx kvorum run|mine\n');
     put('home/.kvorum/owners/prod', 'identity theirs\n');
     put('kvorum.out/prod/runbooks/identity.txt', 'identity ours\n');
-    expect(kvorum('status').stdout).toBe('|npx kvorum run|\n');
+    expect(kvorum('status --output kvorum.out').stdout).toBe('|npx kvorum run --output kvorum.out|\n');
   });
 
   test.each(['status', 'verify'])('%s never reports success if nothing was checked', (command) => {
@@ -83,6 +84,121 @@ describe('with one cluster', () => {
     expect(kvorum(command).status).toBe(5);
     rmSync(at('kvorum.out/prod/runbooks'), { recursive: true });
     expect(kvorum(command)).toMatchObject({ status: 5, stderr: expect.stringContaining('so it cannot be checked') });
+  });
+});
+
+describe('with one program, and a lock for each site', () => {
+  const RUNBOOKS = 'kvorum.out/prod/runbooks';
+  const BEGUN = 'format 1\n2026-01-01T00:00:00Z begins restart\n';
+  const PROGRAM = `const { ClusterApp, ExistingHosts, MultiMasterCluster, OutputFile, SecretValue } = require('kvorum');
+    const { SITE, LOCK = SITE, NAME = 'prod', EDITION = '' } = process.env;
+    const app = new ClusterApp({ lock: LOCK + '.lock.json' });
+    const script = (name) => ({ name: name + '.sh', text: () => 'echo ' + SITE + EDITION + '; cat /dev/null "$@"' });
+    const distribution = { name: 'toy', serves: [], bindDistribution: () => ({}), operations: () => ['status', 'back-up', 'repair'].map(script),
+      changePlans: () => [] };
+    new MultiMasterCluster(app, NAME, { replicas: 1, distribution, infrastructure: new ExistingHosts({ masters: [{ name: 'm', address: '192.0.2.' + SITE }] }) });
+    new OutputFile(app, 'word', { path: 'word', content: SecretValue.fromEnv('WORD') });
+    app.synth();`;
+  const NO_SECRETS = { WORD: undefined };
+
+  function onSite(site: number, line: string, env = {}, { input = '', subfolder = '' } = {}) {
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      [join(checkout, 'build/cli/main.js'), ...line.split(' ')],
+      {
+        cwd: at(subfolder),
+        input,
+        encoding: 'utf8',
+        env: { PATH: process.env.PATH, HOME: at('home'), SITE: `${site}`, WORD: 'hunter-2-hunter', ...env },
+      },
+    );
+    return { status, stdout, stderr };
+  }
+  const ran = (stdout: string, note = /^$/) => ({
+    status: 0,
+    stdout: `${stdout}\n`,
+    stderr: expect.stringMatching(note),
+  });
+  const stopped = (reason: RegExp) => ({ status: 1, stdout: '', stderr: expect.stringMatching(reason) });
+
+  function putLock(site: number, identity?: string): void {
+    const hosts = { m: { role: 'master', address: `192.0.2.${site}` } };
+    const prod = { platform: 'toy', masters: 1, hosts, fields: {}, held: {}, objects: {}, identity };
+    put(`${site}.lock.json`, JSON.stringify({ version: 2, clusters: { prod } }));
+  }
+
+  beforeEach(() => {
+    put('main.cjs', PROGRAM);
+    put('cdk8s.yaml', 'app: node main.cjs\n');
+    mkdirSync(at('node_modules'));
+    symlinkSync(checkout, at('node_modules/kvorum'));
+    putLock(1, 'first');
+    // This is a fresh clone.
+    expect(onSite(1, 'backup')).toEqual(ran('1'));
+  });
+
+  test('a command synthesizes for another site and after a pull, but needs no secrets while the output matches', () => {
+    expect(onSite(1, 'status', NO_SECRETS)).toEqual(ran('1'));
+    putLock(2);
+    expect(onSite(2, 'run repair', { KVORUM_OUTDIR: 'kvorum.out' })).toEqual(ran('2'));
+    putLock(2, 'pulled');
+    expect(onSite(2, 'status')).toEqual(ran('2'));
+    expect(readFileSync(at(`${RUNBOOKS}/identity.txt`), 'utf8')).toBe('identity pulled\nmasters 192.0.2.2\n');
+  });
+
+  test("without secrets, it uses the last output, unless that is another cluster's", () => {
+    put('main.cjs', `${PROGRAM} // edited`);
+    const then = new Date(Date.now() - 3.5 * 86_400_000);
+    utimesSync(at('kvorum.out/prod/shape.json'), then, then);
+    expect(onSite(1, 'backup', NO_SECRETS)).toEqual(ran('1', /written 3 days ago for the masters 192.0.2.1 /));
+    putLock(2);
+    expect(onSite(2, 'status', NO_SECRETS)).toEqual(stopped(/WORD[^]*but 2.lock.json has the masters 192.0.2.2/));
+    putLock(1, 'rebuilt');
+    expect(onSite(1, 'status', NO_SECRETS)).toEqual(stopped(/identity first.*identity rebuilt/));
+  });
+
+  test('without a working program, it asks if another lock may be meant, and stops if none fits', () => {
+    put('main.cjs', 'syntax error');
+    // Releases up to 0.4.0 do not write the masters there.
+    put(`${RUNBOOKS}/identity.txt`, 'identity first\n');
+    expect(onSite(1, 'backup')).toEqual(ran('1', /ago for the masters 192.0.2.1/));
+    putLock(2);
+    expect(onSite(2, 'backup', {}, { input: 'prod\n' })).toEqual(stopped(/2.lock.json has another prod/));
+    expect(onSite(1, 'backup', {}, { input: '192.0.2.1\n' })).toEqual(ran('1', /Type 192.0.2.1/));
+    expect(onSite(1, 'status')).toEqual(ran('1', /warning: the output is for 1.lock.json/));
+    rmSync(at('1.lock.json'));
+    expect(onSite(2, 'status')).toEqual(stopped(/was written for another cluster/));
+    expect(onSite(2, 'backup --output kvorum.out').stdout).toBe('1\n');
+  });
+
+  test('with a copied lock, it asks', () => {
+    expect(onSite(2, 'run repair', { LOCK: '1' })).toEqual(stopped(/The lock may belong to another project/));
+  });
+
+  test('a runbook that has begun keeps its script until it ends, and no other site starts that', () => {
+    const edited = { EDITION: 'b' };
+    put(`${RUNBOOKS}/repair.journal`, BEGUN);
+    expect(onSite(2, 'status', { NAME: 'staging' })).toEqual(stopped(/could remove the script/));
+    expect(onSite(2, 'run repair')).toEqual(stopped(/repair was started for the masters 192.0.2.1/));
+    expect(onSite(2, 'backup')).toEqual(ran('2'));
+    expect(onSite(1, 'run repair', edited)).toEqual(ran('1'));
+    put(`${RUNBOOKS}/repair.journal`, `${BEGUN}END abc\n`);
+    expect(onSite(1, 'run repair', edited)).toEqual(ran('1b'));
+  });
+
+  test('the output of a running apply is not replaced', () => {
+    put('kvorum.out/prod/apply.pid', `${process.pid}`);
+    expect(onSite(2, 'status')).toEqual(stopped(/another kvorum command is using it/));
+    expect(onSite(1, 'status')).toEqual(ran('1'));
+  });
+
+  test('in a subfolder, paths keep their meaning, but another package is not part of the project', () => {
+    const subfolder = 'docs/notes';
+    put('docs/notes/file', 'nearby\n');
+    expect(onSite(2, 'run repair file', {}, { subfolder })).toEqual(ran('2\nnearby'));
+    expect(existsSync(at('docs/notes/kvorum.out'))).toBe(false);
+    put('docs/package.json', '{}');
+    expect(onSite(2, 'status', {}, { subfolder })).toEqual(stopped(/holds no clusters/));
   });
 });
 
