@@ -13,7 +13,8 @@ import type { RenderedChart } from './synth/manifests';
 import type { PendingFile } from './synth/pending-file';
 import { writeError } from './writer/writer';
 
-const PLANNED_FILE = /\/(?:shape\.json|plan\.json|login\.txt)$/;
+/** The files that say what a cluster is, and where its scripts log in. */
+const PLANNED_FILE = /\/(?:shape\.json|plan\.json|login\.txt|runbooks\/(?:identity\.txt|[^/]+\.owner))$/;
 
 // A repeated synth replaces the plan of the first one.
 const places = new WeakMap<object, string>();

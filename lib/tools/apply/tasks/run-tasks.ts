@@ -46,6 +46,7 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
   const { log, journal } = run;
   for (const [i, task] of tasks.entries()) {
     const start = Date.now();
+    run.checkOutput(task.id);
     await run.holdMasters();
     await hooks.before?.(task);
     const label = run.steps.begin(task);
