@@ -117,6 +117,11 @@ with_progress() {
 print_progress() {
   echo "      waiting for $1 ($2 s)"
 }
+# show_path TEXT: a path as a message may quote it. One that does not exist may be a secret that was given in its place.
+show_path() {
+  local LC_ALL=C form='^([~.]|[.][.]|[/][A-Z]?[a-z._-]+|[a-z._-]{3,})[/]|[.][a-z][a-z0-9]{0,5}$'
+  if [[ -e $1 || ($1 != *[[:cntrl:]]* && $1 =~ $form) ]]; then printf %s "$1"; else printf %s '[possible-secret]'; fi
+}
 
 while [ $# -gt 0 ]; do
   case $1 in
@@ -189,7 +194,7 @@ init_stack() { in_stack "$1" init -input=false -no-color > /dev/null; }
 # is_ready ADDRESS: whether the API server there is ready, and has a certificate from this cluster's CA.
 is_ready() {
   local one
-  [ -r "$ca" ] || fail "$ca is missing: name the certificate of the cluster's CA in KVORUM_CA"
+  [ -r "$ca" ] || fail "$(show_path "$ca") is missing: name the certificate of the cluster's CA in KVORUM_CA"
   for one in ${1//,/ }; do
     # The CA is piped, because KVORUM_REACH may run curl elsewhere. A persistent SSH connection must not inherit the lock.
     if "${reach[@]}" curl --silent --fail --output /dev/null --max-time 5 --cacert /dev/stdin "https://$one:6443/readyz" < "$ca" 9>&-; then

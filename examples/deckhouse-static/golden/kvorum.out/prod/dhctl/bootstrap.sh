@@ -97,11 +97,11 @@ quote_words() {
   printf '%s\n' "${line# }"
 }
 
-# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, jump_host, and jump_words:
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, login_key, jump_host, and jump_words:
 # the command that logs in there, without its address. A caller sets login_name to the host's name if it knows it.
 find_login() {
   local name at user port jump key
-  ssh_words=("${ssh[@]}") jump_host='' jump_words=(ssh "${@:2}")
+  ssh_words=("${ssh[@]}") login_key='' jump_host='' jump_words=(ssh "${@:2}")
   [ -n "$logins" ] || return 0
   while read -r name at user port jump key; do
     [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
@@ -109,7 +109,7 @@ find_login() {
     if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
     if [ "$key" != - ]; then
       if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
-      ssh_words+=(-i "$key") jump_words+=(-i "$key")
+      ssh_words+=(-i "$key") jump_words+=(-i "$key") login_key=$key
     fi
     if [ "$jump" = - ]; then return; fi
     if [ "$jump" != none ]; then jump_host=$jump; fi
@@ -129,18 +129,40 @@ show_login() {
   if [ -n "$logins" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
 }
 
+# must_skip_agent DESTINATION SSH_COMMAND...: ssh offers the agent's keys before login_key, and sshd hangs up after six wrong ones, or
+# three if it is hardened. The login may depend on the agent, so its keys are left out only if a trial succeeds without them.
+must_skip_agent() {
+  local agent keys fingerprint answer
+  [ -f "$login_key" ] || return 1
+  agent=$("${@:2}" -G "$1" < /dev/null 2> /dev/null | sed -n 's/^identityagent //p')
+  if [[ ${agent:-SSH_AUTH_SOCK} =~ ^\$?([A-Z_][A-Z0-9_]*)$ ]]; then agent=$(printenv "${BASH_REMATCH[1]}"); fi
+  [ -S "$agent" ] && keys=$(SSH_AUTH_SOCK=$agent timeout "$connect_seconds" ssh-add -l < /dev/null 2> /dev/null) || return 1
+  fingerprint=$(ssh-keygen -lf "$login_key" < /dev/null 2> /dev/null | cut -d ' ' -f 2)
+  [[ $keys = *$'\n'*$'\n'* && $keys != *" $fingerprint "* ]] || return 1
+  # A jump host may accept the key, but run no command.
+  answer=$(timeout $((connect_seconds * 2)) "$2" -o IdentitiesOnly=yes -o BatchMode=yes -o ControlMaster=no -o LogLevel=VERBOSE \
+    "${@:3}" "$1" true < /dev/null 2>&1) || [[ $answer = *'Authenticated to '* ]]
+}
+
 # build_ssh ADDRESS [OPTION...]: sets ssh_words to the whole command, up to the address. ssh takes the first value of an option,
 # so those in KVORUM_SSH win.
 build_ssh() {
   local seconds=$connect_seconds shared_options=(-o "ServerAliveInterval=$connect_seconds" -o ServerAliveCountMax=4)
+  # The operator's configuration may be meant for interactive logins.
+  shared_options+=(-o RequestTTY=no -o RemoteCommand=none)
   if [ -n "$ssh_batch" ]; then shared_options+=(-o BatchMode=yes); fi
   if [ "${KVORUM_ACCEPT_HOST_KEYS-}" = 1 ]; then shared_options+=(-o StrictHostKeyChecking=accept-new); fi
   # A jump host's "No route to host" is logged at the level INFO.
-  find_login "$1" "${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO
+  local jump_options=("${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO)
+  find_login "$1" "${jump_options[@]}"
+  if [ -n "$jump_host" ] && must_skip_agent "ssh://$jump_host" "${jump_words[@]}"; then
+    find_login "$1" "${jump_options[@]}" -o IdentitiesOnly=yes
+  fi
   if [ -n "$is_openssh" ]; then
     # The limit includes the login at a jump host.
     if [[ -n $jump_host || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
     ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
+    if must_skip_agent "$1" "${ssh_words[@]}"; then ssh_words+=(-o IdentitiesOnly=yes); fi
   fi
   ssh_words+=("$1")
 }
@@ -202,8 +224,9 @@ ssh_reason() {
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
+      *'Too many authentication failures'*) reason="$line. Name the right key in login.keyFile, or load fewer keys into ssh-agent" ;;
       # These lines are consequences of an earlier error.
-      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
+      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out' | 'Disconnected from '*) reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
   done <<< "${2//$'\r'/}"
@@ -221,9 +244,11 @@ identity_in() (
   set +e +o pipefail
   export LC_ALL=C
   # In protobuf, the name is followed by three empty fields and the UID.
-  match=$("$@" | tr -d '\000' | grep -m 1 -aoE $'^\vkube-system\022\032"[*][$][0-9a-f-]{36}')
-  # Objects may mention the identities of other clusters, so this is only for data in another encoding.
-  if [ -z "$match" ] && "$@" | grep -aqF -- "$cluster_identity"; then match=$cluster_identity; fi
+  name=$'^\vkube-system\022\032"[*][$]'
+  match=$("$@" | tr -d '\000' | grep -m 1 -aoE "${name}[0-9a-f-]{36}")
+  # The first object of that name may not be the namespace. A bare UID counts only in data with another encoding, because
+  # objects may mention the identities of other clusters.
+  if [[ $match != *"$cluster_identity" ]] && "$@" | tr -d '\000' | grep -aqE -- "${match:+$name}$cluster_identity"; then match=$cluster_identity; fi
   printf '%s\n' "${match##*$}"
 ) 2> /dev/null
 is_other_identity() { [[ -n $1 && $1 != "$cluster_identity" ]]; }

@@ -13,8 +13,8 @@
 #
 # kvorum destroy calls these, and takes a backup in between:
 #
-#   apply.sh --list-machines    list the machines of the cluster, also those that have left the program
-#   apply.sh --destroy PREFIX   destroy them all with their disks. The prefix of their names is the confirmation
+#   apply.sh --list-machines    list the machines of the cluster, also those that have left the program. `keep` marks doubtful ones
+#   apply.sh --destroy PREFIX   destroy the others with their disks. The prefix of their names is the confirmation
 #
 # The runbook change-machines calls these, and checks the cluster in between:
 #
@@ -55,8 +55,8 @@ set -f
 
 # --- the cluster
 
-hypervisors=() hosts=()
-declare -A uri=() role=() address=() mac=() home=() memory=() cores=() disks=()
+hypervisors=() hosts=() master_addresses=()
+declare -A uri=() role=() address=() mac=() locked_mac=() home=() memory=() cores=() disks=()
 add_hypervisor() {
   hypervisors+=("$1")
   uri[$1]=$2
@@ -64,6 +64,7 @@ add_hypervisor() {
 # add_host NAME ROLE ADDRESS MAC HYPERVISOR MIB CORES SERIAL:GIB...
 add_host() {
   hosts+=("$1")
+  if [ "$2" = master ]; then master_addresses+=("$3"); fi
   role[$1]=$2 address[$1]=$3 mac[$1]=$4 home[$1]=$5 memory[$1]=$6 cores[$1]=$7 disks[$1]=${*:8}
 }
 prefix=lab
@@ -299,7 +300,7 @@ erase_config() {
 # --- domains
 #
 # A domain is defined before its volumes exist, and undefined after they are gone. So a volume is ours only if a domain of ours
-# refers to it. The metadata of the domain names its cluster, and the stage that it is in:
+# refers to it. The metadata of the domain has its cluster's CA and master addresses, and the stage that it is in:
 #
 #   creating   its volumes are incomplete, and it has never run
 #   copying    the same, and the originals are on another hypervisor
@@ -324,9 +325,33 @@ recorded() {
 files_of() {
   sed -nE "s/.*<(source|entry name='[^']*') (file|dev|pool|protocol)='([^']*)'.*/\3/p" <<< "${definition[$1/$2]-}"
 }
+# macs_of HOST HYPERVISOR
+macs_of() {
+  sed -n "s/.*<mac address='\([^']*\)'.*/\1/p" <<< "${definition[$1/$2]}"
+}
 # has_own_interface HOST HYPERVISOR: whether the domain has the network interface of the program, and no other.
 has_own_interface() {
-  [ "$(sed -n "s/.*<mac address='\([^']*\)'.*/\1/p" <<< "${definition[$1/$2]}")" = "${mac[$1]}" ]
+  [ "$(macs_of "$1" "$2")" = "${mac[$1]}" ]
+}
+# is_host_name NAME: the domain prod-new-master01 is master01 of prod-new, and not new-master01 of prod.
+is_host_name() {
+  [[ $1 =~ ^(master|worker)[0-9]+$ || -n ${mac[$1]-}${locked_mac[$1]-} ]]
+}
+# is_proved HOST HYPERVISOR: a copy of a project has the same prefix and CA, but other addresses. Domains of releases up to 0.4.0
+# show theirs only through the MAC address, which is derived from it.
+is_proved() {
+  local one
+  for one in $(recorded masters "$1" "$2"); do
+    if [[ " ${master_addresses[*]} " = *" $one "* ]]; then return 0; fi
+  done
+  for one in ${mac[$1]-} ${locked_mac[$1]-}; do
+    if has "$one" "$(macs_of "$1" "$2")"; then return 0; fi
+  done
+  return 1
+}
+# describe_unproved HOST HYPERVISOR
+describe_unproved() {
+  echo "$prefix-$1 on $2 may belong to another cluster with the same name and CA: neither the program nor the lock has its address"
 }
 # others_of HOST: the hypervisors that have a machine of the host, although the program does not put it there.
 others_of() {
@@ -349,6 +374,7 @@ survey() {
     while read -r name <&5; do
       if [[ ! $name =~ ^"$prefix"-([a-z0-9.-]+)$ ]]; then continue; fi
       host=${BASH_REMATCH[1]}
+      is_host_name "$host" || continue
       definition[$host/$at]=$(on "$at" dumpxml --inactive "$name")
       stage[$host/$at]=foreign power[$host/$at]=off
       if [ "$(recorded cluster "$host" "$at")" = "$identity" ]; then stage[$host/$at]=$(recorded stage "$host" "$at"); fi
@@ -378,7 +404,7 @@ differences() {
 
 # define HOST STAGE
 define() {
-  local at=${home[$1]} element="<kvorum:machine xmlns:kvorum=\"$namespace\" cluster=\"$identity\" stage=\"$2\" settings=\"$settings\"/>"
+  local at=${home[$1]} element="<kvorum:machine xmlns:kvorum=\"$namespace\" cluster=\"$identity\" stage=\"$2\" settings=\"$settings\" masters=\"${master_addresses[*]}\"/>"
   sed "s|<metadata/>|<metadata>$element</metadata>|" "$here/$1.xml" > "$work/domain.xml"
   on "$at" define "$work/domain.xml"
   definition[$1/$at]=$(cat "$work/domain.xml")
@@ -386,7 +412,7 @@ define() {
 # mark HOST HYPERVISOR STAGE
 mark() {
   on "$2" metadata "$prefix-$1" "$namespace" --config --key kvorum \
-    --set "<machine cluster='$identity' stage='$3' settings='$(recorded settings "$1" "$2")'/>"
+    --set "<machine cluster='$identity' stage='$3' settings='$(recorded settings "$1" "$2")' masters='$(recorded masters "$1" "$2")'/>"
 }
 # power_of HOST HYPERVISOR: "on" or "off", as of now.
 power_of() {
@@ -513,6 +539,10 @@ check_names() {
     fi
   done
 }
+# check_proved HOST HYPERVISOR: for what is done without a question.
+check_proved() {
+  is_proved "$1" "$2" || obstacle "$(describe_unproved "$1" "$2"). If so, set another prefix. Otherwise revert the address, or use --replace $1"
+}
 # check_spare HOST: the cluster can do without the data of this master.
 check_spare() {
   local host serving='' silent=''
@@ -551,6 +581,7 @@ plan_new() {
 }
 # plan_unfinished HOST HYPERVISOR
 plan_unfinished() {
+  check_proved "$1" "$2"
   if [ "${power[$1/$2]}" = on ] && [ "${stage[$1/$2]}" != removing ]; then
     obstacle "$1 was started on $2 before it was complete. To create it again: --replace $1"
   fi
@@ -558,6 +589,7 @@ plan_unfinished() {
 }
 # plan_destruction HOST HYPERVISOR [VOLUME_TO_KEEP]
 plan_destruction() {
+  is_proved "$1" "$2" || echo "note  $(describe_unproved "$1" "$2")"
   if [[ " ${to_destroy[*]} " != *" $1 "* ]]; then to_destroy+=("$1"); fi
   plan "destroy $1 on $2 with its disks${3:+, except $3}" remove "$@"
 }
@@ -574,6 +606,7 @@ plan_create() {
       plan_new "$1"
       ;;
     starting)
+      check_proved "$1" "$at"
       is_starting=yes
       plan "start $1" start "$1"
       ;;
@@ -619,16 +652,20 @@ plan_prune() {
   for at in $(others_of "$1"); do plan_destruction "$1" "$at"; done
 }
 
-# own_machines: prints HOST/HYPERVISOR for each domain of this cluster.
+# own_machines: prints HOST/HYPERVISOR for each domain with this cluster's prefix and CA.
 own_machines() {
   local key
   for key in "${!stage[@]}"; do
     if [ "${stage[$key]}" != foreign ]; then echo "$key"; fi
   done | sort
 }
-# plan_destroy HOST: another cluster's domain with its name means that this output has the wrong keys or hypervisors.
+# plan_destroy HOST: another cluster's domain with its name means that this output has the wrong keys, addresses or hypervisors.
 plan_destroy() {
-  if [ "${stage[$1/${home[$1]}]-}" = foreign ]; then obstacle "the domain $prefix-$1 on ${home[$1]} was not created for this cluster and its CA"; fi
+  case ${stage[$1/${home[$1]}]-absent} in
+    absent) ;;
+    foreign) obstacle "the domain $prefix-$1 on ${home[$1]} was not created for this cluster and its CA" ;;
+    *) check_proved "$1" "${home[$1]}" ;;
+  esac
 }
 
 plan_update() {
@@ -691,6 +728,7 @@ plan_erase() {
   fi
   found=$(config_of "$1")
   if [ "$found" = erased ]; then return; fi
+  check_proved "$1" "${home[$1]}"
   if [ -z "$force" ]; then plan "wait until $1 has joined" await_kubelet "$1"; fi
   plan "erase the Ignition config of $1 on ${home[$1]}" erase_config "$1"
 }
@@ -749,7 +787,9 @@ shutdown_seconds=${timeout:-$((given_wait > 300 ? given_wait : 300))} join_secon
 here=$(dirname "$0")
 read -ra virsh <<< "${KVORUM_VIRSH:-virsh}"
 for program in "${virsh[0]}" curl; do command -v "$program" > /dev/null || fail "$program is not installed"; done
-# Two clusters may have the same name, but not the same CA.
+if [ -e "$here/locked-macs.txt" ]; then
+  while read -r host value; do locked_mac[$host]=$value; done < "$here/locked-macs.txt"
+fi
 identity=$prefix
 if [ -e "$here/ca.crt" ]; then
   grep -q 'BEGIN CERTIFICATE' "$here/ca.crt" || fail 'this is a preview, with placeholders for secrets. Use the output of a real synth'
@@ -790,12 +830,19 @@ if [ "$task" = create ] && [ -z "$only" ]; then
 fi
 if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
 stop_on_obstacles
-if [ "$check" = list ]; then
-  for key in $(own_machines); do echo "$prefix-${key%/*} on ${key#*/}"; done
-  exit_code=0 && exit
-elif [ "$task" = destroy ]; then
-  for key in $(own_machines); do plan "destroy ${key%/*} on ${key#*/} with its disks" remove "${key%/*}" "${key#*/}"; done
+if [ "$task" = destroy ]; then
+  for key in $(own_machines); do
+    host=${key%/*} at=${key#*/}
+    if ! is_proved "$host" "$at"; then
+      echo "keep  $(describe_unproved "$host" "$at")"
+    elif [ "$check" = list ]; then
+      echo "$prefix-$host on $at"
+    else
+      plan "destroy $host on $at with its disks" remove "$host" "$at"
+    fi
+  done
 fi
+if [ "$check" = list ]; then exit_code=0 && exit; fi
 if [ -n "$needs_image" ]; then with_progress 'the image' provide_image; fi
 
 if [ ${#titles[@]} = 0 ]; then

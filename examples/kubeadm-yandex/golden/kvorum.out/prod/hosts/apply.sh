@@ -197,11 +197,11 @@ quote_words() {
   printf '%s\n' "${line# }"
 }
 
-# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, jump_host, and jump_words:
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, login_key, jump_host, and jump_words:
 # the command that logs in there, without its address. A caller sets login_name to the host's name if it knows it.
 find_login() {
   local name at user port jump key
-  ssh_words=("${ssh[@]}") jump_host='' jump_words=(ssh "${@:2}")
+  ssh_words=("${ssh[@]}") login_key='' jump_host='' jump_words=(ssh "${@:2}")
   [ -n "$logins" ] || return 0
   while read -r name at user port jump key; do
     [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
@@ -209,7 +209,7 @@ find_login() {
     if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
     if [ "$key" != - ]; then
       if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
-      ssh_words+=(-i "$key") jump_words+=(-i "$key")
+      ssh_words+=(-i "$key") jump_words+=(-i "$key") login_key=$key
     fi
     if [ "$jump" = - ]; then return; fi
     if [ "$jump" != none ]; then jump_host=$jump; fi
@@ -229,18 +229,40 @@ show_login() {
   if [ -n "$logins" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
 }
 
+# must_skip_agent DESTINATION SSH_COMMAND...: ssh offers the agent's keys before login_key, and sshd hangs up after six wrong ones, or
+# three if it is hardened. The login may depend on the agent, so its keys are left out only if a trial succeeds without them.
+must_skip_agent() {
+  local agent keys fingerprint answer
+  [ -f "$login_key" ] || return 1
+  agent=$("${@:2}" -G "$1" < /dev/null 2> /dev/null | sed -n 's/^identityagent //p')
+  if [[ ${agent:-SSH_AUTH_SOCK} =~ ^\$?([A-Z_][A-Z0-9_]*)$ ]]; then agent=$(printenv "${BASH_REMATCH[1]}"); fi
+  [ -S "$agent" ] && keys=$(SSH_AUTH_SOCK=$agent timeout "$connect_seconds" ssh-add -l < /dev/null 2> /dev/null) || return 1
+  fingerprint=$(ssh-keygen -lf "$login_key" < /dev/null 2> /dev/null | cut -d ' ' -f 2)
+  [[ $keys = *$'\n'*$'\n'* && $keys != *" $fingerprint "* ]] || return 1
+  # A jump host may accept the key, but run no command.
+  answer=$(timeout $((connect_seconds * 2)) "$2" -o IdentitiesOnly=yes -o BatchMode=yes -o ControlMaster=no -o LogLevel=VERBOSE \
+    "${@:3}" "$1" true < /dev/null 2>&1) || [[ $answer = *'Authenticated to '* ]]
+}
+
 # build_ssh ADDRESS [OPTION...]: sets ssh_words to the whole command, up to the address. ssh takes the first value of an option,
 # so those in KVORUM_SSH win.
 build_ssh() {
   local seconds=$connect_seconds shared_options=(-o "ServerAliveInterval=$connect_seconds" -o ServerAliveCountMax=4)
+  # The operator's configuration may be meant for interactive logins.
+  shared_options+=(-o RequestTTY=no -o RemoteCommand=none)
   if [ -n "$ssh_batch" ]; then shared_options+=(-o BatchMode=yes); fi
   if [ "${KVORUM_ACCEPT_HOST_KEYS-}" = 1 ]; then shared_options+=(-o StrictHostKeyChecking=accept-new); fi
   # A jump host's "No route to host" is logged at the level INFO.
-  find_login "$1" "${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO
+  local jump_options=("${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO)
+  find_login "$1" "${jump_options[@]}"
+  if [ -n "$jump_host" ] && must_skip_agent "ssh://$jump_host" "${jump_words[@]}"; then
+    find_login "$1" "${jump_options[@]}" -o IdentitiesOnly=yes
+  fi
   if [ -n "$is_openssh" ]; then
     # The limit includes the login at a jump host.
     if [[ -n $jump_host || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
     ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
+    if must_skip_agent "$1" "${ssh_words[@]}"; then ssh_words+=(-o IdentitiesOnly=yes); fi
   fi
   ssh_words+=("$1")
 }
@@ -302,8 +324,9 @@ ssh_reason() {
   while read -r line; do
     case $line in
       '' | debug[123]:*) ;;
+      *'Too many authentication failures'*) reason="$line. Name the right key in login.keyFile, or load fewer keys into ssh-agent" ;;
       # These lines are consequences of an earlier error.
-      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out') reason=${reason:-$line} ;;
+      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out' | 'Disconnected from '*) reason=${reason:-$line} ;;
       *) reason=$line ;;
     esac
   done <<< "${2//$'\r'/}"
@@ -1591,6 +1614,70 @@ choose_batch() {
     }' <<< "$pods")
 }
 
+# --- changes that would lock this script out
+
+# key_fingerprints FILE
+key_fingerprints() { { ssh-keygen -lf "$1" 2> /dev/null || true; } | cut -d ' ' -f 2; }
+
+# accepted_key HOST OPTION...: the fingerprint of the key with which a new connection logs in. With a jump host, that is the last one.
+accepted_key() {
+  local log in_time=(timeout "$(answer_limit 60)")
+  log=$(run_ssh "${address[$1]}" true -v -o StrictHostKeyChecking=yes -o ControlPath=none -o FingerprintHash=sha256 "${@:2}" 2>&1 < /dev/null) || return 0
+  sed -nE 's/.*Server accepts key: .* (SHA256:[A-Za-z0-9+/]+).*/\1/p' <<< "$log" | tail -n 1
+}
+
+# keeps_login_key HOST NOW AFTERWARDS: the lists have the fingerprints of the login's authorized keys.
+keeps_login_key() {
+  local option key is_known=false
+  # The agent may offer the old key first, although login.keyFile names the new one.
+  for option in '' IdentitiesOnly=yes IdentityAgent=none; do
+    key=$(accepted_key "$1" ${option:+-o "$option"})
+    [ -n "$key" ] || continue
+    if [[ $3 = *"$key"* || $2 != *"$key"* ]]; then return 0; fi
+    is_known=true
+  done
+  ! $is_known || return 1
+  # A command other than OpenSSH does not tell its key.
+  find_login "${address[$1]}"
+  key=$(key_fingerprints "$login_key")
+  if [[ -n $key && $2 = *"$key"* ]]; then [[ $3 = *"$key"* ]]; else grep -qxF "$2" <<< "$3"; fi
+}
+
+# diff_host HOST OPTION...: runs the installer's `diff`. Each lock-out is a line `problem: TEXT` on standard error.
+diff_host() {
+  local now afterwards code=0 notes=$work/$1.notes
+  run_installer "$1" diff "${@:2}" 2> "$notes" || code=$?
+  [ -s "$notes" ] || return "$code"
+  cat "$notes" >&2
+  [ "$code" = 0 ] && grep -q '^login key now: ' "$notes" || return "$code"
+  now=$(sed -n 's/^login key now: //p' "$notes" | key_fingerprints -)
+  afterwards=$(sed -n 's/^login key afterwards: //p' "$notes" | key_fingerprints -)
+  keeps_login_key "$1" "$now" "$afterwards" ||
+    echo 'problem: the login in use would lose its SSH key. Take two steps: 1. List both the old and the new key, and apply.' \
+      '2. Name the new key in login.keyFile or KVORUM_SSH, remove the old one from the program, and apply again' >&2
+}
+
+# lock_outs FUNCTION HOST: those that a call of diff_host has found.
+lock_outs() { sed -n 's/^problem: //p' "$work/$2.$1"; }
+
+# add_lock_outs FUNCTION HOST
+add_lock_outs() {
+  local line
+  while read -r line; do problems+=("$2: $line"); done < <(lock_outs "$@")
+}
+
+compare_access() { diff_host "$1" '--only=/etc/'{passwd,group,sudoers\*} '--only=/var/lib/kvorum/ssh-keys/*'; }
+
+# check_new_logins HOST...: on a new host, the program's rules may replace or override those that the login has.
+check_new_logins() {
+  local host
+  in_parallel compare_access "$@"
+  for host; do
+    succeeded compare_access "$host" || problems+=("$host: cannot compare its users: $(last_line compare_access "$host")")
+    add_lock_outs compare_access "$host"
+  done
+}
+
 # --- hosts that have joined
 
 key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
@@ -1600,7 +1687,7 @@ selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "
 # Only runbooks change these items on members.
 protected=("${key_files[@]}" '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
-compare() { run_installer "$1" diff "${selection[@]}" > "$work/$1.differences"; }
+compare() { diff_host "$1" "${selection[@]}" > "$work/$1.differences"; }
 
 # compare_hosts HOST...: writes the items that differ to $work/HOST.items, and sets `changed` to the hosts that have some.
 compare_hosts() {
@@ -1609,13 +1696,14 @@ compare_hosts() {
   in_parallel compare "$@"
   for host; do
     succeeded compare "$host" || problems+=("$host: cannot compare its files: $(last_line compare "$host")")
+    add_lock_outs compare "$host"
     grep -E '^(/|package |unit )' "$work/$host.differences" | sort -u > "$work/$host.items" || true
     if [ -s "$work/$host.items" ]; then changed+=("$host"); fi
   done
 }
 
 # Neither this script nor a runbook replaces keys.
-list_entries() { run_installer "$1" diff --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries"; }
+list_entries() { diff_host "$1" --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries"; }
 
 # Prints the lines of a step's `listChanges`, whatever the state of the cluster.
 list_changes() {
@@ -1632,6 +1720,7 @@ list_changes() {
   in_parallel list_entries "${members[@]}"
   for host in "${members[@]}"; do
     if succeeded list_entries "$host"; then
+      lock_outs list_entries "$host" | awk -v host="$host" '{ print "problem\t" host "\t" $0 }'
       LC_ALL=C sort -u "$work/$host.entries" | awk -v host="$host" '/^(\/|package |unit )/ { print "changed\t" host "\t" $0 }'
     else
       printf 'unseen\t%s\t%s\n' "$host" "$(last_line list_entries "$host")"
@@ -1845,6 +1934,7 @@ step_join() {
     [ "${state[$host]}" = member ] || { check_state "$host" && new+=("$host"); }
   done
   validate_once "${new[@]}"
+  [ ${#problems[@]} != 0 ] || check_new_logins "${new[@]}"
   [ -n "$control" ] || problems+=('no reachable master is a member of the cluster')
   check_version_for_join
   stop_on_problems
@@ -2012,7 +2102,10 @@ apply() {
   validate_once "${selected[@]}"
   check_cluster
   [ ${#new[@]} = 0 ] || check_version_for_join
-  if $has_installer; then plan_updates "${members[@]}"; fi
+  if $has_installer; then
+    check_new_logins "${new[@]}"
+    plan_updates "${members[@]}"
+  fi
   stop_on_problems
 
   [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"

@@ -13,6 +13,7 @@
 #
 # It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
 # run that the program no longer has. If such a file has replaced one of the system, the original is put back.
+# It does not install a config that would take sudo from the user who runs it.
 set -euo pipefail
 umask 022
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C DEBIAN_FRONTEND=noninteractive
@@ -143,11 +144,12 @@ retire_old_files() {
   done < <(printf '%s\n' "${!origins[@]}" | grep -vxFf <(printf '%s\n' "${paths[@]}") | sort)
 }
 
+has_own_user_data=true
 packages=(systemd-timesyncd haproxy containerd containernetworking-plugins ca-certificates curl openssl conntrack iptables)
 enabled_units=(systemd-timesyncd.service chrony.service haproxy.service containerd.service kubelet.service kvorum-join.service)
 disabled_units=()
 
-# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
+# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
 choose_alternatives() {
   if has_package chrony; then skip+=(/etc/systemd/timesyncd.conf.d/10-servers.conf 'package systemd-timesyncd' 'unit systemd-timesyncd.service'); else skip+=(/etc/chrony/conf.d/kvorum.conf 'unit chrony.service'); fi
 }
@@ -168,7 +170,7 @@ put_group() {
   if [ -z "$gid" ]; then groupadd ${2:+"--gid=$2"} "${@:3}" "$1"; else groupmod "--gid=$2" "$1"; fi
 }
 
-# put_user NAME OPTION...: the options are those of useradd. An existing user keeps the groups that are not among them.
+# put_user NAME OPTION...: the options are those of useradd. It only adds groups.
 put_user() {
   local name=$1 uid comment home shell option group changes=() entry="user $1"
   is_selected /etc/passwd || return 0
@@ -207,7 +209,7 @@ remove_account() {
 # put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.
 put_password() {
   local entry="user $1"
-  [ "$(getent shadow "$1" | cut -d : -f 2 || true)" != "$2" ] || return 0
+  [ "$(password_of "$1")" != "$2" ] || return 0
   begin_change /etc/shadow || return 0
   printf '%s:%s\n' "$1" "$2" | chpasswd --encrypted
 }
@@ -226,6 +228,7 @@ put_ssh_keys() {
   wanted=$(grep -vxF -f <(printf '%s\n' "$previous" "$keys") <<< "$present" || true)
   wanted=$(printf '%s\n' "$wanted" "$keys" | sed '/^$/d')
   [[ $(sed '/^$/d' <<< "$present" | sort) != "$(sort <<< "$wanted")" || $keys != "$previous" ]] || return 0
+  if [[ $mode = diff && $1 = "$login" ]] && is_selected "$record"; then report_login_keys "$present" "$wanted"; fi
   begin_change "$record" || return 0
   # shellcheck disable=SC2016 # the variables are for the inner shell
   [ "$present" = "$wanted" ] || runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
@@ -233,21 +236,116 @@ put_ssh_keys() {
   printf '%s\n' "$keys" > "$record"
 }
 
+# --- the groups and passwords that the program has granted
+
+# A file for each user of the program. After the line `grants`, it has:
+#   group NAME        the installer has put the user into this group
+#   found NAME        the program lists this group, but the user was in it already
+#   password DIGEST   the installer has set the password hash with this SHA-256 digest
+# A file of release 0.4.0 is empty, or has the line `sudo` if the program has ever listed that group.
+readonly USERS=/var/lib/kvorum/users
+# By user: what the program lists, and the lines of the user's file.
+declare -A wanted_groups=() wanted_passwords=() grants=()
+
+# The groups of a user in /etc/group, without the primary one.
+groups_of() { awk -F : -v user="$1" 'index("," $4 ",", "," user ",") { print $1 }' /etc/group; }
+is_in_group() { grep -qxF "$2" <<< "$(groups_of "$1")"; }
+password_of() { getent shadow "$1" | cut -d : -f 2 || true; }
+has_password() { [[ $(password_of "$1") = [^\!*]* ]]; }
+# Locking a password puts `!` before its hash.
+password_digest() { printf '%s' "${1#!}" | sha256sum | cut -d ' ' -f 1; }
+has_grant() { grep -qxF "$2" <<< "${grants[$1]}"; }
+has_older_record() { [[ -e $USERS/$1 || -e $SSH_KEYS/$1 ]] && ! grep -qsx grants "$USERS/$1"; }
+
+read_grants() { grants[$1]=$(sed '/^grants$/d; s/^sudo$/group sudo/' "$USERS/$1" 2> /dev/null || true); }
+
+write_grants() {
+  [ "$mode" = install ] || return 0
+  mkdir -p "$USERS"
+  (umask 077 && printf 'grants\n%s\n' "${grants[$1]}" | sed '/^$/d' > "$USERS.new")
+  sync "$USERS.new"
+  mv "$USERS.new" "$USERS/$1"
+}
+
+# has_unrecorded_grants USER: whether cloud-init or an earlier release has created the user from the program.
+has_unrecorded_grants() {
+  local created first_run
+  ! grep -qsx grants "$USERS/$1" || return 1
+  if ! has_older_record "$1"; then $has_own_user_data && [ ! -e "$INSTALLED" ]; return; fi
+  ! $has_own_user_data || return 0
+  created=$(stat -c %.3W "$(getent passwd "$1" | cut -d : -f 6)" 2> /dev/null) && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
+  [[ $created$first_run != *[^0-9.]* ]] && ((10#${first_run/./} > 0 && 10#${created/./} >= 10#${first_run/./}))
+}
+
+# Earlier releases recorded neither passwords nor other groups than sudo.
+warn_about_unknown_grants() {
+  local group start="the program does not give the user $1" why='It stays, because an earlier release has not recorded who'
+  has_older_record "$1" || return 0
+  for group in $(groups_of "$1"); do
+    has_grant "$1" "group $group" || has_grant "$1" "found $group" ||
+      warn "$start the group $group. $why granted it. To revoke it, run: gpasswd --delete $1 $group"
+  done
+  if [ -z "${wanted_passwords[$1]-}" ] && has_password "$1"; then
+    warn "$start its password. $why set it. To revoke it, run: usermod --password '*' $1"
+  fi
+}
+
+# record_grants USER HASH GROUP...: runs before the user gets them, so that an interrupted run forgets nothing. HASH may be empty.
+record_grants() {
+  local group line
+  is_selected /etc/passwd || return 0
+  wanted_groups[$1]=${*:3} wanted_passwords[$1]=${2:+$(password_digest "$2")}
+  read_grants "$1"
+  for group in "${@:3}"; do
+    if ! is_in_group "$1" "$group" || has_unrecorded_grants "$1"; then line="group $group"; else line="found $group"; fi
+    has_grant "$1" "group $group" || grants[$1]=$(grep -vxF "found $group" <<< "${grants[$1]}" || true)$'\n'$line
+  done
+  line="password ${wanted_passwords[$1]}"
+  [ -z "$2" ] || has_grant "$1" "$line" || grants[$1]+=$'\n'$line
+  warn_about_unknown_grants "$1"
+  write_grants "$1"
+}
+
+leave_group() {
+  record_change /etc/group || return 0
+  gpasswd --delete "$1" "$2" > /dev/null || fail "cannot remove $1 from the group $2"
+}
+
+# With `!` instead of `*`, an sshd without PAM would also reject the user's keys.
+remove_password() {
+  record_change /etc/shadow || return 0
+  usermod --password '*' "$1" || fail "cannot remove the password of $1"
+}
+
+# revoke_grants USER...: revokes what the program has granted and no longer lists. A password that somebody has changed stays.
+revoke_grants() {
+  local name type value kept entry
+  for name; do
+    kept='' entry="user $name"
+    while read -r type value; do
+      if [[ -z $type || " ${wanted_groups[$name]-} ${wanted_passwords[$name]-} " = *" $value "* ]]; then
+        kept+=${type:+$type $value$'\n'}
+      elif [ "$type" = group ] && is_in_group "$name" "$value"; then
+        leave_group "$name" "$value"
+      elif [[ $type = password && $value = "$(password_digest "$(password_of "$name")")" ]]; then
+        remove_password "$name"
+      else
+        if [ "$type" = found ] && is_in_group "$name" "$value"; then
+          warn "the user $name stays in the group $value, which it had before the program listed it. To revoke that, run: gpasswd --delete $name $value"
+        fi
+        # Somebody else may grant the same later.
+        record_change "$USERS/$name" || true
+      fi
+    done <<< "${grants[$name]}"
+    grants[$name]=$kept
+    write_grants "$name"
+  done
+}
+
 # --- users who leave the program
 
-# A file for each user of the program. It has the line `sudo` if the program has ever put the user into that group.
-readonly USERS=/var/lib/kvorum/users
 # With a user's name appended: the sudo rules of a login that has left the program while it was in use.
 readonly KEPT_RULES=/etc/sudoers.d/zz-kvorum-login-
-
-is_in_sudo_group() { [[ ,$(getent group sudo | cut -d : -f 4), = *,"$1",* ]]; }
-
-# record_user NAME [sudo]
-record_user() {
-  if [ "$mode" = diff ] || ! is_selected /etc/passwd; then return; fi
-  mkdir -p "$USERS"
-  if [ $# = 2 ]; then echo "$2" > "$USERS/$1"; else touch "$USERS/$1"; fi
-}
 
 # keep_sudo_rules USER: copies the delivered rules that apply to the user, because this run may edit or remove their files.
 keep_sudo_rules() {
@@ -267,21 +365,15 @@ keep_sudo_rules() {
 }
 
 # has_other_login USER: whether the user has a password, or SSH keys that are not the program's.
-has_other_login() {
-  [[ $(getent shadow "$1" | cut -d : -f 2) = [^\!*]* ]] ||
-    grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"
-}
+has_other_login() { has_password "$1" || grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"; }
 
 # retire_user NAME: the account and its home folder stay.
 retire_user() {
-  local entry="user $1"
-  if is_in_sudo_group "$1"; then
-    if [ ! -e "$USERS/$1" ] && has_other_login "$1"; then
-      warn "the user $1 has left the program, but stays in the group sudo, which may not come from it. To revoke that, run: gpasswd --delete $1 sudo"
-    elif [[ -s $USERS/$1 || ! -e $USERS/$1 ]] && record_change /etc/group; then
-      gpasswd --delete "$1" sudo > /dev/null || fail "cannot remove $1 from the group sudo"
-    fi
-  fi
+  read_grants "$1"
+  # Release 0.3.0 recorded only keys. An account that nobody else can use has its rights from the program.
+  if [ ! -e "$USERS/$1" ] && ! has_other_login "$1"; then grants[$1]='group sudo'; fi
+  warn_about_unknown_grants "$1"
+  revoke_grants "$1"
   put_ssh_keys "$1"
 }
 
@@ -292,7 +384,7 @@ retire_users_except() {
   is_selected /etc/passwd || return 0
   while read -r name; do
     if matches "$name" "$@" || ! is_selected "$SSH_KEYS/$name"; then continue; fi
-    if [ "$name" = "${SUDO_USER:-root}" ]; then
+    if [ "$name" = "$login" ]; then
       warn "the user $name has left the program, but is the login in use, and keeps its SSH keys and sudo rules." \
         "To revoke them, run \`kvorum apply --all-steps\` with another login"
       keep_sudo_rules "$name"
@@ -303,20 +395,156 @@ retire_users_except() {
   done < <(find "$SSH_KEYS" "$USERS" -type f -printf '%f\n' 2> /dev/null | sort -u)
 }
 
-# shellcheck disable=SC2016 # password hashes are quoted text
-set_up_host() {
-  record_user ops sudo
+# --- the login in use
+
+login=${SUDO_USER:-root}
+
+# report_login_keys PRESENT WANTED: only the caller can tell with which key it has logged in.
+report_login_keys() {
+  local key
+  grep -qvxF -e '' -f <(printf '%s\n' "$2") <<< "$1" || return 0
+  while read -r key; do echo "login key now: $key"; done <<< "$1" >&2
+  while read -r key; do echo "login key afterwards: $key"; done <<< "$2" >&2
+}
+
+# copy_access FOLDER: copies the sudo rules into FOLDER/etc, and lists the login's groups in FOLDER/groups.
+copy_access() {
+  mkdir -p "$1/etc/sudoers.d"
+  [ ! -e /etc/sudoers ] || cp -pL /etc/sudoers "$1/etc"
+  [ ! -e /etc/sudoers.d ] || cp -a /etc/sudoers.d/. "$1/etc/sudoers.d"
+  { id -Gn "$login" || true; } | tr ' ' '\n' > "$1/groups"
+}
+
+# stage_access FOLDER: makes the changes of this run in a copy. FOLDER/lost names what the account itself would lose.
+# shellcheck disable=SC2317 # these functions replace those that change the host, so it must run in a subshell
+stage_access() {
+  local copy=$1 mode=diff
+  drop_group() { sed -i "/^$1\$/d" "$copy/groups"; }
+  add_group() { grep -qxF "$1" "$copy/groups" || echo "$1" >> "$copy/groups"; }
+  leave_group() { [ "$1" != "$login" ] || drop_group "$2"; }
+  remove_account() {
+    is_selected "/etc/$1" || return 0
+    if [ "$1" = group ]; then drop_group "$2"; elif [ "$2" = "$login" ]; then echo 'its account' > "$copy/lost"; fi
+  }
+  put_user() {
+    local option group
+    [ "$1" = "$login" ] && is_selected /etc/passwd || return 0
+    for option in "${@:2}"; do
+      case $option in
+        --shell=*/nologin | --shell=*/false) echo 'its shell' > "$copy/lost" ;;
+        --gid=*) drop_group "$(id -gn "$1")" && add_group "${option#*=}" ;;
+      esac
+    done
+    for group in ${wanted_groups[$1]}; do add_group "$group"; done
+  }
+  put_bytes() {
+    claim "$1" || return 0
+    rm -f "$copy$1"
+    "${@:5}" > "$copy$1"
+    chmod "$2" "$copy$1"
+  }
+  retire_file() {
+    matches "$1" /etc/sudoers '/etc/sudoers.d/*' || return 0
+    infer_origin "$1"
+    if [ "${origins[$1]}" = created ]; then
+      rm -f "$copy$1"
+    elif is_present "$ORIGINALS$1"; then
+      cp -aT --remove-destination "$ORIGINALS$1" "$copy$1"
+    fi
+  }
+  warn() { :; }
+  report_login_keys() { :; }
+  set_up_accounts
+  put_sudo_rules
+  retire_old_files
+  revoke_grants "${!wanted_groups[@]}"
+}
+
+# can_sudo FOLDER: runs sudo itself with the rules and groups of a copy, in a mount namespace.
+can_sudo() {
+  local group gid unused=2000000000
+  while read -r group; do
+    gid=$(getent group "$group" | cut -d : -f 3) || gid=$((unused++))
+    echo "$group:x:$gid:$login"
+  done < "$1/groups" > "$1/etc/group"
+  # shellcheck disable=SC2016 # the variables are for the inner shell
+  unshare --mount sh -ec 'for path in group sudoers sudoers.d; do mount --no-mtab --bind "$1/etc/$path" "/etc/$path"; done
+    runuser -u "$2" -- sudo -kn bash -s' sh "$1" "$login" < /dev/null &> /dev/null
+}
+
+# has_sudo_rule FOLDER: whether the last rule that gives the login all commands needs no password. It does not know aliases.
+has_sudo_rule() {
+  local subjects
+  subjects="$login|%($(paste -sd '|' "$1/groups"))"
+  [[ $(grep -hsE "^($subjects)\s.*\bALL\s*$" "$1"/etc/sudoers{,.d/*} | tail -n 1) = *NOPASSWD* ]]
+}
+
+# is_allowed_by_sshd FOLDER: whether one of the login's groups is in AllowGroups.
+is_allowed_by_sshd() {
+  local group allowed
+  mapfile -t allowed < <(sshd -T 2> /dev/null | sed -n 's/^allowgroups //p')
+  while read -r group; do ! matches "$group" "${allowed[@]}" || return 0; done < "$1/groups"
+  return 1
+}
+
+# Prints what this run would take from the login, although the next command needs it.
+find_login_loss() (
+  set -e
+  folder=$(mktemp -d -p /run)
+  trap 'rm -rf "$folder"' EXIT
+  now=$folder/now later=$folder/later
+  copy_access "$now"
+  copy_access "$later"
+  stage_access "$later" > /dev/null
+  ! diff -r "$now" "$later" &> /dev/null || return 0
+  # A container may not allow the trial.
+  if can_sudo "$now"; then test=can_sudo; else test=has_sudo_rule; fi
+  if [ -e "$later/lost" ]; then
+    cat "$later/lost"
+  elif is_allowed_by_sshd "$now" && ! is_allowed_by_sshd "$later"; then
+    echo "the group that sshd's AllowGroups requires"
+  elif [ "$login" != root ] && "$test" "$now" && ! "$test" "$later"; then
+    echo 'sudo without a password'
+  fi
+)
+
+# `install` stops before its first change. `diff` only reports, so that the caller can check all hosts first.
+protect_login() {
+  local loss message
+  is_selected /etc/passwd || [[ ${only[*]:-sudoers} = *sudoers* ]] || return 0
+  loss=$(find_login_loss)
+  [ -n "$loss" ] || return 0
+  message="$login is the login in use, and would lose $loss. Take two steps: 1. Revert this change, give another user an SSH key"
+  message+=" and sudo without a password, and apply. 2. Name that user in \`login\` or KVORUM_SSH, make this change, and apply again"
+  if [ "$mode" = diff ]; then echo "problem: $message" >&2; else fail "$message"; fi
+}
+
+
+# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
+set_up_accounts() {
+  record_grants ops '' sudo
   put_user ops --groups=sudo --create-home
   put_ssh_keys ops 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'
   retire_users_except ops
 }
 
-# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
+# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
+set_up_host() {
+  set_up_accounts
+}
+
+# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
 put_certificates() {
   :
 }
 
-# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
+# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
+put_sudo_rules() {
+  put_text /etc/sudoers.d/ops 440 root root 'ops ALL=(root) NOPASSWD: ALL
+'
+}
+
+# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
 put_files() {
   put_directory /etc/kvorum/patches 755 root root
   put_download /usr/local/bin/kubeadm 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm published /etc/kvorum/installer/downloads/kubernetes.json
@@ -345,8 +573,6 @@ authselectmode ignore
     "unit systemd-timesyncd.service"
   ]
 }
-'
-  put_text /etc/sudoers.d/ops 440 root root 'ops ALL=(root) NOPASSWD: ALL
 '
   put_text /etc/haproxy/haproxy.cfg 644 root root 'global
     log stdout format raw daemon info
@@ -755,6 +981,7 @@ sync
 
 run_kubeadm join /etc/kvorum/kubeadm.yaml
 '
+  put_sudo_rules
   put_text /etc/systemd/system/haproxy.service.d/10-always.conf 644 root root '[Unit]
 Before=kubelet.service
 StartLimitIntervalSec=0
@@ -1101,6 +1328,7 @@ main() {
   fi
   read_origins
   choose_alternatives
+  protect_login
   # A mirror may need these certificates.
   put_certificates
   if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/ && has_package ca-certificates; then
@@ -1110,6 +1338,8 @@ main() {
   install_packages
   put_files
   retire_old_files
+  # The login may need a group until its new sudo rule is there.
+  revoke_grants "${!wanted_groups[@]}"
   [ "$mode" = install ] || { list_unfinished; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then
