@@ -16,6 +16,7 @@ put_group() {
 
 # put_user NAME OPTION...: the options are those of useradd. It only adds groups.
 put_user() {
+  if is_staging; then stage_put_user "$@"; return; fi
   local name=$1 uid comment home shell option group changes=() entry="user $1"
   is_selected /etc/passwd || return 0
   if ! getent passwd "$name" > /dev/null; then
@@ -44,6 +45,7 @@ put_user() {
 
 # remove_account passwd|group NAME: the files of the account stay.
 remove_account() {
+  if is_staging; then stage_remove_account "$@"; return; fi
   local entry="${1/passwd/user} $2"
   getent "$1" "$2" > /dev/null || return 0
   begin_change "/etc/$1" || return 0

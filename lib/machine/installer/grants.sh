@@ -69,6 +69,7 @@ record_grants() {
 }
 
 leave_group() {
+  if is_staging; then stage_leave_group "$@"; return; fi
   record_change /etc/group || return 0
   gpasswd --delete "$1" "$2" > /dev/null || fail "cannot remove $1 from the group $2"
 }

@@ -36,7 +36,7 @@ only=() skip=() loose=() paths=() shows_entries=false entry=
 # time_out SECONDS REASON
 time_out() { fail "timed out after $1 s, and --wait allows more: $2"; }
 
-warn() { echo "warning: $*" >&2; }
+warn() { is_staging || echo "warning: $*" >&2; }
 
 # matches ITEM PATTERN...
 matches() {
@@ -91,6 +91,7 @@ squeeze() { tr -d "[:space:]\"'"; }
 
 # put_bytes PATH MODE USER GROUP COMMAND...: the file gets what the command prints.
 put_bytes() {
+  if is_staging; then stage_put_bytes "$@"; return; fi
   claim "$1" "${@:5}" || return 0
   if [ -f "$1" ] && "${@:5}" | cmp -s - "$1" && has_attributes "$@"; then return; fi
   if [ -f "$1" ] && matches "$1" "${loose[@]}" && [ "$("${@:5}" | squeeze)" = "$(squeeze < "$1")" ]; then return; fi

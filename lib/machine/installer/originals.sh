@@ -87,6 +87,7 @@ retire_unit() {
 }
 
 retire_file() {
+  if is_staging; then stage_retire_file "$@"; return; fi
   if [ "${origins[$1]}" = replaced ] && ! is_present "$ORIGINALS$1"; then set_origin "$1" unknown; fi
   infer_origin "$1"
   if [ "${origins[$1]}" = replaced ]; then
