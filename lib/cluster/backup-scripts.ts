@@ -5,8 +5,8 @@ import type { ScheduledBackup } from '../etcd/backup/scheduled-backup';
 import { onScheduledBackup } from '../etcd/backup/scheduled-backup';
 import { variableValue } from '../etcd/backup/storage-access';
 import type { ClusterContext } from '../roles/cluster-context';
-import { runbookName } from '../roles/runbook-hosts';
 import { renderFetchScript, renderRunScript } from '../runbooks/scheduled-backup/scripts';
+import { safeClusterName } from '../topology/cluster-name';
 import type { Host } from '../topology/host';
 
 /** Writes the scripts that run a cluster's scheduled backups and fetch their copies, next to its runbooks. */
@@ -18,12 +18,12 @@ export function writeBackupScripts({ chart, folder, name }: ClusterContext, host
   };
   onScheduledBackup(chart, (backup) => {
     backups.push(backup);
-    if (backups.length === 1) write('run-scheduled-backup.sh', () => runScriptFor(runbookName(name), backups));
+    if (backups.length === 1) write('run-scheduled-backup.sh', () => runScriptFor(safeClusterName(name), backups));
     const access = backup.offCluster?._access;
     if (access === undefined) return;
     const { tool, destination = '', secretName: secret, environment } = access;
     const script = ++storages === 1 ? 'fetch-backup' : `fetch-backup-${storages}`;
-    const source = { cluster: runbookName(name), tool, label: backup.cronJob.name, destination, secret };
+    const source = { cluster: safeClusterName(name), tool, label: backup.cronJob.name, destination, secret };
     write(`${script}.sh`, () => renderFetchScript({ ...source, addresses: masterAddresses(hosts()) }));
     if (environment !== undefined) write(`${script}.env`, () => renderExports(environment), 0o600);
   });

@@ -4,13 +4,14 @@ import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { fieldAt, stringAt, withoutAbsent } from '../core/schema/fields-at';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
-import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
+import { plannedHosts, recordedHosts } from '../roles/runbook-hosts';
 import { OPERATIONS } from '../runbooks/codes';
 import type { RunbookFile } from '../runbooks/file';
 import type { RunbookHost } from '../runbooks/host';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
+import { safeClusterName } from '../topology/cluster-name';
 import type { Host } from '../topology/host';
 import { groupOf } from '../topology/host';
 import { isResized } from './changes/extra-field-effects';
@@ -250,7 +251,7 @@ function deployedRunbooks(
   if (arbiter !== undefined && !release.isAtLeast('1.75')) return undefined;
   const managed = deployed === undefined ? managedHosts(cluster) : managedInRecord(deployed);
   const props: DeckhouseRunbooksProps = {
-    name: runbookName(folder),
+    name: safeClusterName(folder),
     release: release.version,
     etcd: release.etcdVersion,
     masters,

@@ -6,13 +6,14 @@ import { toYaml } from '../core/output/yaml';
 import type { FieldChange } from '../core/schema/schema';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { MachineChanges } from '../roles/machine-changes';
-import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
+import { plannedHosts, recordedHosts } from '../roles/runbook-hosts';
 import { OPERATIONS } from '../runbooks/codes';
 import type { RunbookFile } from '../runbooks/file';
 import type { RunbookHost } from '../runbooks/host';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { createRejection, isRefusal } from '../runbooks/refusal';
+import { safeClusterName } from '../topology/cluster-name';
 import { balancersOfMasters } from './balancers';
 import { installedControlPlane } from './changes/accepted-control-plane';
 import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './changes/anonymous-requests';
@@ -320,7 +321,7 @@ function runbooksOf(
   const servers = deployed === undefined ? external?.endpoints : recordedServers(deployed);
   const own = 'secrets' in props ? { ...plan, props } : undefined;
   const runbooks = new KubeadmRunbooks({
-    name: runbookName(name),
+    name: safeClusterName(name),
     kubernetes: version.version,
     etcd: external?.version ?? version.etcd,
     ...(servers === undefined || servers.length === 0 ? {} : { externalEtcd: servers }),

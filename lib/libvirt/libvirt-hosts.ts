@@ -15,7 +15,7 @@ import { etcdDiskAdvice } from '../roles/etcd-disk';
 import type { MachineChanges } from '../roles/machine-changes';
 import type { HostPlan, MachineInput, MachinePlan, PlannedHost } from '../roles/plans';
 import type { ClusterChoice, IInfrastructure } from '../roles/roles';
-import { runbookName } from '../roles/runbook-hosts';
+import { safeClusterName } from '../topology/cluster-name';
 import type { ClusterStep } from '../topology/cluster-step';
 import { HostAddress } from '../topology/host-address';
 import { mergeNodeOptions } from '../topology/node-options';
@@ -155,7 +155,7 @@ export class LibvirtHosts implements IInfrastructure {
   }
 
   private planOf(context: ClusterContext): { readonly settings: Settings; readonly domains: readonly Domain[] } {
-    const settings = withDefaults(this.props, runbookName(context.folder));
+    const settings = withDefaults(this.props, safeClusterName(context.folder));
     return { settings, domains: planDomains(settings, context.deployed) };
   }
 }

@@ -118,5 +118,8 @@ it("an installer's new code does not hide a change of what it delivers", () => {
     differencesOf(new Map([[name, text]]), new Map([[name, now]])).filter((one) => !isMeant(one));
   const rewritten = text.replace('\n', '\n# A new line.\n');
   expect(unmeant(rewritten)).toEqual([]);
-  expect(unmeant(rewritten.replace('ca.key 600', 'ca.key 644'))).toEqual([expect.stringMatching(/ca\.key 600.* is gone$/), expect.stringMatching(/ca\.key 644.* is new$/)]);
+  expect(unmeant(rewritten.replace('ca.key 600', 'ca.key 644'))).toEqual([
+    expect.stringMatching(/ca\.key 600.* is gone$/),
+    expect.stringMatching(/ca\.key 644.* is new$/),
+  ]);
 });

@@ -38,10 +38,12 @@ function scriptDifferences(name: string, old: string, text: string): readonly st
 
 /** Its first line, each word of its lists, and each command with its lines. */
 function installerItems(text: string): readonly string[] {
-  return text.split(/(?<=^own text \w+)\n|\n(?= {2}(?:put_|if is_selected |\[ )|\w+=\(|\}\n(?!'))/).flatMap((statement) => {
-    const [, list, words] = /^(\w+)=\((.*)\)\n*$/.exec(statement) ?? [];
-    return words?.split(' ').map((word) => `${list}: ${word}`) ?? statement.trim();
-  });
+  return text
+    .split(/(?<=^own text \w+)\n|\n(?= {2}(?:put_|if is_selected |\[ )|\w+=\(|\}\n(?!'))/)
+    .flatMap((statement) => {
+      const [, list, words] = /^(\w+)=\((.*)\)\n*$/.exec(statement) ?? [];
+      return words?.split(' ').map((word) => `${list}: ${word}`) ?? statement.trim();
+    });
 }
 
 /** A report may get more fields. */

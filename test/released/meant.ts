@@ -161,11 +161,13 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'A master that lost two races for the Lease restarted its control plane beside the winner.',
   },
   {
-    difference: /\.(verify|check|fetch|copy-off-cluster)\.env\.(MASTER_ADDRESS|HOST_IP|CLUSTER|OWNER) is new$|-drill\.\S+\.(identify|volumes\.pki) is new$/,
+    difference:
+      /\.(verify|check|fetch|copy-off-cluster)\.env\.(MASTER_ADDRESS|HOST_IP|CLUSTER|OWNER) is new$|-drill\.\S+\.(identify|volumes\.pki) is new$/,
     why: "Off-cluster copies have an owner. Without one, clusters pruned and fetched each other's.",
   },
   {
-    difference: /\.copy-off-cluster(-(owner|complete) is new|-latest is gone|\.command\.5 .*\/clusters\/unnamed\/\$\(POD_NAME\)")$/,
+    difference:
+      /\.copy-off-cluster(-(owner|complete) is new|-latest is gone|\.command\.5 .*\/clusters\/unnamed\/\$\(POD_NAME\)")$/,
     why: 'On WebDAV, the folder `latest` kept the first copy.',
   },
   {

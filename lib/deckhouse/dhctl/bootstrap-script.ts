@@ -4,11 +4,11 @@ import { FileContent, OutputFile } from '../../core/output/output-file';
 import { defineFail, prelude } from '../../core/output/prelude';
 import { stringAt } from '../../core/schema/fields-at';
 import type { ClusterContext } from '../../roles/cluster-context';
-import { runbookName } from '../../roles/runbook-hosts';
 import { HELP, KUBECTL, requirements } from '../../runbooks/script/beginning';
 import { FORMAT } from '../../runbooks/script/format';
 import { loadIdentity } from '../../runbooks/script/identity';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
+import { safeClusterName } from '../../topology/cluster-name';
 import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import type { DeckhouseRelease } from '../release';
 import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
@@ -49,7 +49,7 @@ export function writeBootstrapScript({ folder }: ClusterContext, installation: I
     new OutputFile(dhctl, 'RegistryLogin', { path: `${folder}/dhctl/registry-login`, mode: 0o600, content });
   }
   const hosts = new CheckedHosts(dhctl, `${folder}/dhctl`, first === undefined ? [] : [first, ...others]);
-  const content = FileContent.lazy(() => renderScript(runbookName(folder), installation, hosts, hasLogin));
+  const content = FileContent.lazy(() => renderScript(safeClusterName(folder), installation, hosts, hasLogin));
   return new OutputFile(dhctl, 'Bootstrap', { path: `${folder}/dhctl/bootstrap.sh`, mode: 0o755, content });
 }
 

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { cloudPlace } from '../../changes/lock/cloud-place';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { readOwner } from '../../changes/owner';
-import { runbookName } from '../../roles/runbook-hosts';
 import { LOCAL_FILES } from '../../runbooks/script/identity';
+import { safeClusterName } from '../../topology/cluster-name';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError } from '../system/errors';
 import source from './local-files.sh';
@@ -20,7 +20,7 @@ type Owner = Pick<ClusterRecord, 'fields'> & { readonly identity?: string | unde
 export class LocalFiles {
   /** Finds the files, and writes nothing. */
   public static of(cluster: string, owner: Owner): LocalFiles {
-    return new LocalFiles(runbookName(cluster), owner).rename('find');
+    return new LocalFiles(safeClusterName(cluster), owner).rename('find');
   }
 
   /** Finds the files as the cluster's scripts do, without the lock. */

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-import { runbookName } from '../../roles/runbook-hosts';
+import { safeClusterName } from '../../topology/cluster-name';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
@@ -55,7 +55,7 @@ export function fetchKubeconfig(
   { server, host, proxy }: KubeconfigOptions,
   err: TextSink,
 ): FetchedKubeconfig {
-  const name = runbookName(cluster.name);
+  const name = safeClusterName(cluster.name);
   const masters = masterAddresses(cluster.wanted, cluster.name);
   if (host === undefined && masters.length === 0) {
     throw new CommandError(

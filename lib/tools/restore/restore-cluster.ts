@@ -1,4 +1,4 @@
-import { runbookName } from '../../roles/runbook-hosts';
+import { safeClusterName } from '../../topology/cluster-name';
 import type { MasterStates } from '../apply/access/master-locks';
 import { describeUnreachable } from '../apply/access/master-locks';
 import type { ApplyRun } from '../apply/apply-run';
@@ -142,7 +142,7 @@ function rejectEmptyCluster({ name, wanted }: ClusterOutput, states: MasterState
 
 /** Asks the runbook's question before the installation, so that the runbook does not wait for the operator after it. */
 function confirm({ cluster, log }: ApplyRun, { readLine }: RestoreOptions): void {
-  const phrase = runbookName(cluster.name);
+  const phrase = safeClusterName(cluster.name);
   log.write('Everything written after the snapshot is lost.\n');
   if (!confirmByTyping(phrase, log, readLine)) throw new CommandError('it was not confirmed, and nothing was changed');
   process.env.KVORUM_CONFIRMED = phrase;

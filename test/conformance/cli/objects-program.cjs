@@ -36,7 +36,12 @@ const cluster = new MultiMasterCluster(app, 'toy', {
 });
 const chart = new Chart(cluster, 'add-on');
 const add = (kind, name, more) =>
-  new ApiObject(chart, name, { apiVersion: 'v1', kind, metadata: { name, namespace: isBare ? undefined : 'default' }, ...more });
+  new ApiObject(chart, name, {
+    apiVersion: 'v1',
+    kind,
+    metadata: { name, namespace: isBare ? undefined : 'default' },
+    ...more,
+  });
 for (const [name, value] of Object.entries(maps)) add('ConfigMap', name, { data: { value } });
 for (const name of secrets) add('Secret', name, { stringData: { word: SecretValue.fromEnv('WORD') } });
 objects.forEach((object, i) => new ApiObject(chart, `object-${i}`, object));

@@ -6,7 +6,7 @@ import { keyOfObject } from '../../../changes/lock/object-keys';
 import { startObjectRow } from '../../../changes/target';
 import { quoteBashWord } from '../../../core/output/bash-word';
 import { fieldsAt } from '../../../core/schema/fields-at';
-import { runbookName } from '../../../roles/runbook-hosts';
+import { safeClusterName } from '../../../topology/cluster-name';
 import { CommandError } from '../../system/errors';
 import type { ClusterObject } from '../../system/kubectl';
 import { section, shortened } from '../../system/section';
@@ -20,7 +20,9 @@ import type { ApplyRun } from '../apply-run';
 export function saveObjects({ cluster, log }: ApplyRun, objects: readonly ClusterObject[]): void {
   if (objects.length === 0) return;
   try {
-    const folder = createFolder(`${runbookName(cluster.name)}-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}-`);
+    const folder = createFolder(
+      `${safeClusterName(cluster.name)}-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}-`,
+    );
     const lines = objects.map((object, i) => {
       const key = keyOfObject(object);
       const file = join(folder, `${i + 1}-${key.replace(/[^\w.-]/g, '-').slice(0, 200)}.json`);
