@@ -232,15 +232,15 @@ show_login() {
 # must_skip_agent DESTINATION SSH_COMMAND...: ssh offers the agent's keys before login_key, and sshd hangs up after six wrong ones, or
 # three if it is hardened. The login may depend on the agent, so its keys are left out only if a trial succeeds without them.
 must_skip_agent() {
-  local agent keys fingerprint answer
+  local agent keys fingerprint answer in_time=(timeout $((connect_seconds * 2)))
   [ -f "$login_key" ] || return 1
   agent=$("${@:2}" -G "$1" < /dev/null 2> /dev/null | sed -n 's/^identityagent //p')
   if [[ ${agent:-SSH_AUTH_SOCK} =~ ^\$?([A-Z_][A-Z0-9_]*)$ ]]; then agent=$(printenv "${BASH_REMATCH[1]}"); fi
-  [ -S "$agent" ] && keys=$(SSH_AUTH_SOCK=$agent timeout "$connect_seconds" ssh-add -l < /dev/null 2> /dev/null) || return 1
+  [ -S "$agent" ] && keys=$(SSH_AUTH_SOCK=$agent "${in_time[@]}" ssh-add -l < /dev/null 2> /dev/null) || return 1
   fingerprint=$(ssh-keygen -lf "$login_key" < /dev/null 2> /dev/null | cut -d ' ' -f 2)
   [[ $keys = *$'\n'*$'\n'* && $keys != *" $fingerprint "* ]] || return 1
   # A jump host may accept the key, but run no command.
-  answer=$(timeout $((connect_seconds * 2)) "$2" -o IdentitiesOnly=yes -o BatchMode=yes -o ControlMaster=no -o LogLevel=VERBOSE \
+  answer=$("${in_time[@]}" "$2" -o IdentitiesOnly=yes -o BatchMode=yes -o ControlMaster=no -o LogLevel=VERBOSE \
     "${@:3}" "$1" true < /dev/null 2>&1) || [[ $answer = *'Authenticated to '* ]]
 }
 

@@ -117,6 +117,7 @@ retire_unit() {
 }
 
 retire_file() {
+  if is_staging; then stage_retire_file "$@"; return; fi
   if [ "${origins[$1]}" = replaced ] && ! is_present "$ORIGINALS$1"; then set_origin "$1" unknown; fi
   infer_origin "$1"
   if [ "${origins[$1]}" = replaced ]; then
@@ -239,6 +240,7 @@ put_group() {
 
 # put_user NAME OPTION...: the options are those of useradd. It only adds groups.
 put_user() {
+  if is_staging; then stage_put_user "$@"; return; fi
   local name=$1 uid comment home shell option group changes=() entry="user $1"
   is_selected /etc/passwd || return 0
   if ! getent passwd "$name" > /dev/null; then
@@ -267,6 +269,7 @@ put_user() {
 
 # remove_account passwd|group NAME: the files of the account stay.
 remove_account() {
+  if is_staging; then stage_remove_account "$@"; return; fi
   local entry="${1/passwd/user} $2"
   getent "$1" "$2" > /dev/null || return 0
   begin_change "/etc/$1" || return 0
@@ -374,6 +377,7 @@ record_grants() {
 }
 
 leave_group() {
+  if is_staging; then stage_leave_group "$@"; return; fi
   record_change /etc/group || return 0
   gpasswd --delete "$1" "$2" > /dev/null || fail "cannot remove $1 from the group $2"
 }
@@ -465,10 +469,14 @@ retire_users_except() {
 # --- the login in use
 
 login=${SUDO_USER:-root}
+# The folder of stage_access, while that runs.
+staging=''
+is_staging() { [ -n "$staging" ]; }
 
 # report_login_keys PRESENT WANTED: only the caller can tell with which key it has logged in.
 report_login_keys() {
   local key
+  ! is_staging || return 0
   grep -qvxF -e '' -f <(printf '%s\n' "$2") <<< "$1" || return 0
   while read -r key; do echo "login key now: $key"; done <<< "$1" >&2
   while read -r key; do echo "login key afterwards: $key"; done <<< "$2" >&2
@@ -482,45 +490,45 @@ copy_access() {
   { id -Gn "$login" || true; } | tr ' ' '\n' > "$1/groups"
 }
 
+# The functions that change accounts and sudo rules call these instead while is_staging.
+drop_group() { sed -i "/^$1\$/d" "$staging/groups"; }
+add_group() { grep -qxF "$1" "$staging/groups" || echo "$1" >> "$staging/groups"; }
+stage_leave_group() { [ "$1" != "$login" ] || drop_group "$2"; }
+stage_remove_account() {
+  is_selected "/etc/$1" || return 0
+  if [ "$1" = group ]; then drop_group "$2"; elif [ "$2" = "$login" ]; then echo 'its account' > "$staging/lost"; fi
+}
+stage_put_user() {
+  local option group
+  [ "$1" = "$login" ] && is_selected /etc/passwd || return 0
+  for option in "${@:2}"; do
+    case $option in
+      --shell=*/nologin | --shell=*/false) echo 'its shell' > "$staging/lost" ;;
+      --gid=*) drop_group "$(id -gn "$1")" && add_group "${option#*=}" ;;
+    esac
+  done
+  for group in ${wanted_groups[$1]}; do add_group "$group"; done
+}
+stage_put_bytes() {
+  claim "$1" || return 0
+  rm -f "$staging$1"
+  "${@:5}" > "$staging$1"
+  chmod "$2" "$staging$1"
+}
+stage_retire_file() {
+  matches "$1" /etc/sudoers '/etc/sudoers.d/*' || return 0
+  infer_origin "$1"
+  if [ "${origins[$1]}" = created ]; then
+    rm -f "$staging$1"
+  elif is_present "$ORIGINALS$1"; then
+    cp -aT --remove-destination "$ORIGINALS$1" "$staging$1"
+  fi
+}
+
 # stage_access FOLDER: makes the changes of this run in a copy. FOLDER/lost names what the account itself would lose.
-# shellcheck disable=SC2317 # these functions replace those that change the host, so it must run in a subshell
+# It changes the run's variables, so it must run in a subshell.
 stage_access() {
-  local copy=$1 mode=diff
-  drop_group() { sed -i "/^$1\$/d" "$copy/groups"; }
-  add_group() { grep -qxF "$1" "$copy/groups" || echo "$1" >> "$copy/groups"; }
-  leave_group() { [ "$1" != "$login" ] || drop_group "$2"; }
-  remove_account() {
-    is_selected "/etc/$1" || return 0
-    if [ "$1" = group ]; then drop_group "$2"; elif [ "$2" = "$login" ]; then echo 'its account' > "$copy/lost"; fi
-  }
-  put_user() {
-    local option group
-    [ "$1" = "$login" ] && is_selected /etc/passwd || return 0
-    for option in "${@:2}"; do
-      case $option in
-        --shell=*/nologin | --shell=*/false) echo 'its shell' > "$copy/lost" ;;
-        --gid=*) drop_group "$(id -gn "$1")" && add_group "${option#*=}" ;;
-      esac
-    done
-    for group in ${wanted_groups[$1]}; do add_group "$group"; done
-  }
-  put_bytes() {
-    claim "$1" || return 0
-    rm -f "$copy$1"
-    "${@:5}" > "$copy$1"
-    chmod "$2" "$copy$1"
-  }
-  retire_file() {
-    matches "$1" /etc/sudoers '/etc/sudoers.d/*' || return 0
-    infer_origin "$1"
-    if [ "${origins[$1]}" = created ]; then
-      rm -f "$copy$1"
-    elif is_present "$ORIGINALS$1"; then
-      cp -aT --remove-destination "$ORIGINALS$1" "$copy$1"
-    fi
-  }
-  warn() { :; }
-  report_login_keys() { :; }
+  local staging=$1 mode=diff
   set_up_accounts
   put_sudo_rules
   retire_old_files
@@ -1234,7 +1242,7 @@ take_lock() {
 # time_out SECONDS REASON
 time_out() { fail "timed out after $1 s, and --wait allows more: $2"; }
 
-warn() { echo "warning: $*" >&2; }
+warn() { is_staging || echo "warning: $*" >&2; }
 
 # matches ITEM PATTERN...
 matches() {
@@ -1289,6 +1297,7 @@ squeeze() { tr -d "[:space:]\"'"; }
 
 # put_bytes PATH MODE USER GROUP COMMAND...: the file gets what the command prints.
 put_bytes() {
+  if is_staging; then stage_put_bytes "$@"; return; fi
   claim "$1" "${@:5}" || return 0
   if [ -f "$1" ] && "${@:5}" | cmp -s - "$1" && has_attributes "$@"; then return; fi
   if [ -f "$1" ] && matches "$1" "${loose[@]}" && [ "$("${@:5}" | squeeze)" = "$(squeeze < "$1")" ]; then return; fi
