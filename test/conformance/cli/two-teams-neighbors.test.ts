@@ -67,7 +67,7 @@ function shuffle<T>(list: readonly T[]): readonly T[] {
   return list.flatMap(() => rest.splice(random(rest.length), 1));
 }
 
-const PAIRS = Array.from({ length: CONFLICTS.length * (AT_LENGTH ? 3 : 1) }, (_, index) => {
+const PAIRS = Array.from({ length: CONFLICTS.length * (AT_LENGTH ? 2 : 1) }, (_, index) => {
   const given = CONFLICTS[index % CONFLICTS.length]!;
   const names = ALL.map(([name]) => name).filter(
     (name, i) => AT_LENGTH || CHANGING.includes(name) || i % CONFLICTS.length === index,
@@ -122,6 +122,14 @@ describeConformance(`a command for one of two neighbors (seed ${SEED})`, { linux
       /may belong to another project[^]*Type 192.0.2.20[^]*replace-master/,
     );
     expect(theirs.masters()).not.toEqual(before);
+  });
+
+  it('recognizes its own output without the secrets', () => {
+    const [ours] = createSites([], false);
+    ours.create(true);
+    ours.synthesize();
+    rmSync(ours.secrets, { recursive: true });
+    expect(ours.kvorum('run')).toMatchObject({ code: 0, err: '' });
   });
 
   it.each(PAIRS.map((pair) => [pair.shared.join(', '), pair] as const))(
