@@ -314,6 +314,8 @@ describe('the other commands find the output as the plan does', () => {
       stderr: '',
     });
     expect(kvorum('plan').status).toBe(0);
+    // The lock has changed, so listing the runbooks synthesizes. Later, that would replace the stub.
+    expect(kvorum('run').stdout).toContain('out/prod/kvorum.out/prod/runbooks');
     writeFileSync(at('out/prod/kvorum.out/prod/runbooks/status.sh'), 'echo the new folder');
     expect(kvorum('verify')).toMatchObject({ status: 0, stdout: 'prod\nthe new folder\n' });
   });
