@@ -71,6 +71,8 @@ describe('the cluster prod at 10.0.0.1', () => {
     ['a destroyed predecessor', [FORMER, OWN], [1], [0, 1]],
     ['a copy of a replaced master', [OWN, `prod/${A} 10.0.0.9`], [1], [1]],
     ['a former name', [`old/${A} 10.0.0.1`], [0], []],
+    ['a later name', [OWN, `main/${A} 10.0.0.1`], [0, 1], [0, 1]],
+    ['a copy from another address, and a newer one without an owner', [NEIGHBOR, UNKNOWN], [1], []],
     ['a clone with another name', [OWN, `test/${A} 10.0.0.2`], [0], [0]],
     ['an etcd without the namespace', ['prod/etcd-1 10.0.0.1', 'prod/etcd-2 10.0.0.2'], [0], [0]],
     ['only copies without an owner', [UNKNOWN, UNKNOWN], [1], [1]],

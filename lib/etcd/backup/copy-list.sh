@@ -69,26 +69,32 @@ newest_copies() {
 # argument may be empty. OWNER is the user's choice, and overrides the others.
 fitting_copies() {
   awk -v chosen="$1" -v name="$2" -v identity="$3" -v addresses="$4" '
-    function rank(owner,    parts, has_name, is_uid) {
+    function identity_of(owner) { return substr(owner, index(owner, "/") + 1) }
+    function has_uid(owner) { return length(identity_of(owner)) == 36 }
+    function has_name(owner) { return name == "" || index(owner, name "/") == 1 }
+    function rank(owner) {
       if (chosen != "") return owner == chosen
       if (owner == "unknown") return 0
-      split(owner, parts, "/")
-      has_name = name == "" || parts[1] "" == name
-      is_uid = length(parts[2]) == 36
       # A renamed cluster still finds its copies.
-      if (parts[2] == identity) return has_name ? 3 : is_uid * 2
-      return has_name && (owner in has_address) && (identity == "" || !is_uid)
+      if (identity_of(owner) == identity) return has_name(owner) ? 3 : has_uid(owner) * 2
+      return has_name(owner) && (owner in has_address) && (identity == "" || !has_uid(owner))
+    }
+    function may_be_newer(owner) {
+      if (chosen != "" || last[owner] < newest) return 0
+      # The cluster may have been renamed since this output was written.
+      if (owner != "unknown") return has_uid(owner) && identity_of(owner) == identity_of(owners[newest]) && (owner in has_address)
+      # A cluster makes copies without an owner until it is updated, and again after a revert. But if nothing fits and the identity
+      # is not known, the copies of another owner may be ours as well, after a change of name or addresses.
+      return newest || identity != "" || (last[owner] == NR && !has_namesake)
     }
     { lines[NR] = $0; owners[NR] = $2; last[$2] = NR }
+    $2 != "unknown" && has_name($2) { has_namesake = 1 }
     addresses == "" || $3 == "-" || index(" " addresses " ", " " $3 " ") { has_address[$2] = 1 }
     END {
       best = 1
       for (owner in last) if (rank(owner) > best) best = rank(owner)
-      for (i = 1; i <= NR; i++) if (rank(owners[i]) == best) { print lines[i]; newest = i }
-      # Without an identity, a newer copy that does not fit may still be ours, after a change of name or addresses.
-      if (!newest && identity == "") newest = NR
-      # A cluster makes copies without an owner until it is updated, and again after a revert.
-      if (chosen == "" && last["unknown"] >= newest) for (i = 1; i <= NR; i++) if (owners[i] == "unknown") print lines[i]
+      for (i = 1; i <= NR; i++) if (rank(owners[i]) == best) newest = i
+      for (i = 1; i <= NR; i++) if (rank(owners[i]) == best || may_be_newer(owners[i])) print lines[i]
     }' | newest_copies
 }
 
@@ -97,10 +103,11 @@ choose_copy() {
   read_owner_file "$TMPDIR"
   fitting=$(fitting_copies "$OWNER" "$CLUSTER" "$identity" '' < "$1")
   if [ -n "$identity" ]; then
-    fitting=$(echo "$fitting" | grep -v ' unknown ' || echo "$fitting")
-  elif [ -z "$fitting" ]; then
+    # The drill is delivered with its backup, so that has neither another name nor an earlier release.
+    fitting=$(echo "$fitting" | grep -F " $CLUSTER/$identity " || echo "$fitting" | grep -v ' unknown ' || echo "$fitting")
+  elif [ -z "$fitting$OWNER" ]; then
     # A restore Pod may run in another cluster than the backup.
-    fitting=$(fitting_copies "$OWNER" '' '' '' < "$1")
+    fitting=$(newest_copies < "$1")
   fi
   if [ -z "$fitting" ] || [ "$(echo "$fitting" | wc -l)" -gt 1 ]; then
     echo 'The newest copy of each owner (time, owner, master, copy):' >&2
@@ -108,6 +115,9 @@ choose_copy() {
     if [ -n "$identity" ]; then fail "the storage has no complete copy with this cluster's identity, $identity. Run a backup"; fi
     [ -n "$fitting" ] || fail "no complete copy fits. Check backupName and backupOwner"
     fail "the copies of several clusters fit. Set backupOwner to one of these owners"
+  fi
+  if [ -z "$identity$OWNER" ] && echo "$fitting" | grep -q 'Z unknown ' && grep '^- unknown ' "$1" >&2; then
+    fail "these copies have no time in their names, and may be newer than ${fitting##* }. Run a backup, or set backupOwner to unknown"
   fi
   echo "etcd-backup: fetching $fitting" >&2
   echo "${fitting##* }"

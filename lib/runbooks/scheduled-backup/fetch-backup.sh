@@ -26,10 +26,20 @@ run_tool() (
   if [ -e "$environment" ]; then source "$(dirname "$environment")/${environment##*/}"; fi
   TZ=UTC exec "$tool" "$@"
 )
+# A copy of an earlier release has its time only in its manifest, if somebody has named its Job.
+add_missing_times() {
+  local time rest
+  while read -r time rest; do
+    if [ "$time" = - ]; then
+      time=$(run_tool cat -- "$destination/$label/${rest##* }/manifest.json" 2> /dev/null < /dev/null | sed -n 's/.*"time":"\([0-9TZ]*\)".*/\1/p') || true
+    fi
+    echo "${time:--} $rest"
+  done | sort
+}
 # read_storage list|fetch: lists the copies, or downloads $copy to $work. A lost cluster may have left a lock, and the credentials may be read-only.
 read_storage() {
   case $tool/$1 in
-    rclone/list) run_tool lsf --recursive --files-only -- "$destination/$label" | parse_rclone_files complete ;;
+    rclone/list) run_tool lsf --recursive --files-only -- "$destination/$label" | parse_rclone_files complete | add_missing_times ;;
     rclone/fetch) run_tool copy --exclude='/owner_*' --exclude=/complete -- "$destination/$label/$copy" "$work" ;;
     restic/list) run_tool --no-cache --no-lock snapshots --compact --tag=etcd-backup | parse_restic_snapshots "$label" ;;
     restic/fetch) run_tool --no-cache --no-lock restore --target="$work" -- "$copy" ;;
@@ -41,16 +51,19 @@ print_table() { { echo TIME OWNER MASTER COPY && cat; } | awk 'NF { printf "%-16
 sha256() { if command -v sha256sum > /dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi; }
 reject_copy() { fail "$(tell 'The copy %s is missing, incomplete or damaged. Find another one with --list, and fetch it with --copy' "$copy")"; }
 
-# download: fetches, verifies and decrypts $copy. The snapshot is then $folder/$name.
+# download: fetches $copy. After `unpack`, the snapshot is $folder/$name.
 download() {
-  local snapshot file
   rm -rf "${work:?}"/*
   with_progress 'the download' read_storage fetch >&2
-  snapshot=$(find "$work" -type f \( -name 'snapshot.db*' -o -name 'etcd-backup.tar.gz*' \))
-  [ -f "$snapshot" ] || reject_copy
-  folder=${snapshot%/*} name=${snapshot##*/}
+  stored=$(find "$work" -type f \( -name 'snapshot.db*' -o -name 'etcd-backup.tar.gz*' \))
+  folder=${stored%/*} name=$(basename "$stored" .age)
+}
+
+# unpack: verifies and decrypts the download.
+unpack() (
+  [ -f "$stored" ] || reject_copy
   if [[ $name = snapshot.db* ]]; then
-    (cd "$folder" && grep -q " $name\$" SHA256SUMS && sha256 -c SHA256SUMS > /dev/null) || reject_copy
+    (cd "$folder" && grep -q " ${stored##*/}\$" SHA256SUMS && sha256 -c SHA256SUMS > /dev/null) || reject_copy
   fi
   for file in "$folder"/*.age; do
     if [ ! -e "$file" ]; then continue; fi
@@ -58,40 +71,58 @@ download() {
     age --decrypt --identity "$identity" --output "${file%.age}" "$file" || fail "$(tell 'The copy cannot be decrypted with the key in %s' "$identity")"
     rm -f "$file" "$folder/SHA256SUMS"
   done
-  name=${name%.age}
   # Deckhouse's archive has no list of checksums.
   if [ "$name" != snapshot.db ]; then gzip -t "$folder/$name" || reject_copy; fi
-}
-downloaded_identity() { identity_in gzip -cdf -- "$folder/$name"; }
+)
 
-# choose: sets copy, copy_owner and master.
-choose() {
-  local fitting unowned owned
+# stop_with_list MESSAGE: shows the copies on stdin, and fails.
+stop_with_list() {
+  print_table >&2
+  fail "$1"
+}
+
+# fetch_without_owner TIME: fetches this cluster's newest copy among those after TIME that have no owner. Only the data shows whose they are.
+fetch_without_owner() {
+  local candidates found tries=0 most=10
+  candidates=$(awk -v after="$1" '$2 == "unknown" && $1 > after && ($1 != "-" || $4 == "latest") { list = $4 " " list } END { print list }' <<< "$copies")
+  for copy in $candidates; do
+    if [ $((++tries)) -gt "$most" ]; then
+      stop_with_list "$(tell 'None of the newest %s copies without an owner is usable. Choose with --owner, or with --list and --copy' "$most")" <<< "$fitting"
+    fi
+    download
+    # A copy that needs a key may be a neighbor's. But if there are no others, the operator has forgotten --identity.
+    unpack || case $?/$1 in 2/) exit 2 ;; *) continue ;; esac
+    found=$(identity_in gzip -cdf -- "$folder/$name")
+    if [[ $found = "$cluster_identity" || -z $found$1 ]]; then return 0; fi
+    tell 'The copy %s is of another cluster.' "$copy"
+  done
+  return 1
+}
+
+describe_missing_owner() {
+  tell 'The copy has no owner, because kvorum 0.4.0 or earlier made it.'
+  if grep -q '^- ' <<< "$copies"; then tell 'warning: some copies have no time in their names, and may be newer. See --list'; fi
+}
+
+fetch_newest() {
+  local fitting owned copy_owner master
   fitting=$(fitting_copies "$owner" "$cluster" "$cluster_identity" "$addresses" <<< "$copies")
-  if [ -n "$cluster_identity" ] && unowned=$(grep ' unknown ' <<< "$fitting") && owned=$(grep -v ' unknown ' <<< "$fitting"); then
-    # Only its data shows whether this cluster made the newer copy, after a revert, or a neighbor that is not updated yet.
-    copy=${unowned##* } fitting=$owned
-    tell 'The copy %s has no owner, and is newer. It is used if it has the data of this cluster.' "$copy" >&2
-    if [ "$(download && downloaded_identity)" = "$cluster_identity" ]; then fitting=$unowned; fi
+  if [[ -z $owner && -n $cluster_identity ]]; then
+    owned=$(grep -v ' unknown ' <<< "$fitting") || true
+    if fetch_without_owner "$(tail -n 1 <<< "$owned" | cut -d ' ' -f 1)"; then describe_missing_owner && return; fi
+    fitting=$owned
   fi
   if [ -z "$fitting" ]; then
-    newest_copies <<< "$copies" | print_table >&2
-    fail "$(tell 'The storage has no complete copy of %s. If one of these owners is the right cluster, pass it with --owner' "${owner:-$cluster${cluster_identity:+/$cluster_identity}}")"
+    stop_with_list "$(tell 'The storage has no complete copy of %s. If one of these owners is the right cluster, pass it with --owner' \
+      "${owner:-$cluster${cluster_identity:+/$cluster_identity}}")" <<< "$(newest_copies <<< "$copies")"
   elif [[ $fitting = *$'\n'* ]]; then
-    print_table <<< "$fitting" >&2
-    fail "$(tell 'The copies of several clusters fit. Choose one with --owner')"
+    stop_with_list "$(tell 'The copies of several clusters fit. Choose one with --owner')" <<< "$fitting"
   fi
   read -r _ copy_owner master copy <<< "$fitting"
-}
-
-# Reports what the list could not settle about the chosen copy.
-check_choice() {
+  download
+  unpack
   if [ "$copy_owner" = unknown ]; then
-    if [[ -z $owner && -n $cluster_identity ]] && is_other_identity "$(downloaded_identity)"; then
-      fail "$(tell 'The copy %s is of another cluster. Find another one with --list, and fetch it with --copy' "$copy")"
-    fi
-    tell 'The copy has no owner, because kvorum 0.4.0 or earlier made it.'
-    if grep -q '^- ' <<< "$copies"; then tell 'warning: some copies have no time in their names, and may be newer. See --list'; fi
+    describe_missing_owner
   elif [[ -z $owner && -n $addresses && " - $addresses " != *" $master "* ]]; then
     tell 'warning: the copy was made on %s, which is not a master in the program. If that is a clone of the cluster, see --list' "$master"
   fi
@@ -113,11 +144,10 @@ work=$(mktemp -d "$parent/.incomplete-XXXXXX")
 trap 'rm -rf "$work"' EXIT
 
 if [ "$copy" = latest ]; then
-  choose
-  download
-  check_choice >&2
+  fetch_newest >&2
 else
   download
+  unpack
 fi
 if [ "$name" = snapshot.db ]; then
   tell 'The backup was made at %s.' "$(sed -E 's/.*"time":"(....)(..)(..)T(..)(..)(..)Z".*/\1-\2-\3 \4:\5:\6 UTC/' "$folder/manifest.json")" >&2

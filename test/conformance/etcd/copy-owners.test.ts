@@ -1,6 +1,6 @@
 /** What the backup law leaves out: copies of earlier releases, restore Pods, and a program's own storage class. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { IOffClusterCopy, Transport } from 'kvorum/etcd';
@@ -74,6 +74,7 @@ describeConformance(
         expect(await cluster.fetchInPod('drill')).toMatchObject({ snapshot });
 
         const reverted = await cluster.backUpWithoutOwner(-2);
+        await neighbor.backUpWithoutOwner(-3);
         expect((await cluster.fetch('with the lock')).snapshot).toBe(reverted.snapshot);
         expect(await cluster.fetch('without a lock')).toMatchObject(failure('several clusters fit'));
         expect(await cluster.fetchInPod('restore')).toEqual(failure('several clusters fit'));
@@ -131,6 +132,33 @@ describeConformance(
         const { snapshot } = await one.backUp();
         expect((await other.backUp()).failed).toBeUndefined();
         expect(await one.fetchInPod('drill')).toMatchObject({ snapshot });
+      });
+
+      it('of an earlier release may be the newest although their Job had its own name', async () => {
+        const cluster = await create();
+        const scheduled = await cluster.backUpWithoutOwner(2);
+        const { name, snapshot } = await cluster.backUpWithoutOwner(1);
+        const place = join(storage.root, 'bucket/etcd/etcd-backup');
+        renameSync(join(place, name), join(place, 'now-abcde'));
+        expect(await cluster.fetch('without a lock')).toMatchObject({ snapshot });
+        expect(await cluster.fetchInPod('restore')).toEqual(failure('now-abcde'));
+        cluster.edit({ restorePod: { backupOwner: 'unknown' } });
+        expect((await cluster.fetchInPod('restore')).snapshot).toBe(scheduled.snapshot);
+      });
+
+      it('of an updated neighbor do not replace those of an earlier release', async () => {
+        const cluster = await create();
+        const { snapshot } = await cluster.backUpWithoutOwner(1);
+        await (await create({ name: 'staging' })).backUp();
+        expect(await cluster.fetch('with the lock')).toMatchObject({ snapshot });
+        expect(await cluster.fetchInPod('restore')).toEqual(failure('several clusters fit'));
+      });
+
+      it('without an owner are not downloaded without end', async () => {
+        const [cluster, neighbor] = [await create(), await create()];
+        await cluster.backUp();
+        for (let hours = 1; hours <= 11; hours += 1) await neighbor.backUpWithoutOwner(-hours);
+        expect(await cluster.fetch('with the lock')).toMatchObject(failure('None of the newest 10'));
       });
 
       it('of a clone come with a warning', async () => {

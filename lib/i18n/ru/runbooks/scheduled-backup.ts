@@ -14,14 +14,13 @@ export const SCHEDULED_BACKUP: RunbookCatalogue = {
   'The copy is encrypted. Pass the file with the private age key: --identity FILE':
     'Копия зашифрована. Укажите файл с закрытым ключом age: --identity FILE',
   'The copy cannot be decrypted with the key in %s': 'Не удалось расшифровать копию ключом из %s',
-  'The copy %s has no owner, and is newer. It is used if it has the data of this cluster.':
-    'Копия %s новее, но у неё нет владельца. Она будет использована, если содержит данные этого кластера.',
+  'None of the newest %s copies without an owner is usable. Choose with --owner, or with --list and --copy':
+    'Ни одна из %s последних копий без владельца не подходит. Выберите копию с помощью --owner или --list и --copy',
   'The storage has no complete copy of %s. If one of these owners is the right cluster, pass it with --owner':
     'В хранилище нет полной копии %s. Если нужный кластер есть среди этих владельцев, укажите его в --owner',
   'The copies of several clusters fit. Choose one with --owner':
     'Подходят копии нескольких кластеров. Выберите один с помощью --owner',
-  'The copy %s is of another cluster. Find another one with --list, and fetch it with --copy':
-    'Копия %s принадлежит другому кластеру. Найдите нужную с помощью --list и скачайте её с помощью --copy',
+  'The copy %s is of another cluster.': 'Копия %s принадлежит другому кластеру.',
   'The copy has no owner, because kvorum 0.4.0 or earlier made it.':
     'У копии нет владельца: её создал kvorum 0.4.0 или более ранний релиз.',
   'warning: some copies have no time in their names, and may be newer. See --list':
