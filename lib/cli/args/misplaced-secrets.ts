@@ -11,6 +11,8 @@ import { ALL } from './command-table';
 
 /** How the command table names a path. */
 const PATH_ARGUMENT = /\b(?:FILE|DIR|SNAPSHOT|PARENT)\b/;
+/** A kubeconfig in base64 is longer. */
+const LONGEST_PATH = 255;
 const PATH_VARIABLES = ['KUBECONFIG', 'KVORUM_CA', 'KVORUM_OUTDIR'];
 /** These hold a command line or an ID, which may look as random as a password. */
 const OTHER_VARIABLES = ['DHCTL', 'DOCKER', 'IDENTITY', 'KUBECTL', 'REACH', 'SSH', 'VIRSH'].map(
@@ -44,7 +46,10 @@ export function rejectMisplacedSecrets(args: readonly string[]): void {
       `argument ${position + 1} looks like a secret, so it is not shown. Save it in a file, and pass the path`,
     );
   }
-  const [variable] = RUN_SCRIPTS.includes(args[0] ?? '') ? findSuspectVariables() : [];
+  // An unusual path that does not exist yet is only hidden.
+  const isSecret = (value = ''): boolean => isKnownSecret(value) || value.length > LONGEST_PATH;
+  const suspects = RUN_SCRIPTS.includes(args[0] ?? '') ? findSuspectVariables() : [];
+  const variable = suspects.find((name) => isSecret(process.env[name]));
   if (variable !== undefined) {
     const fix = PATH_VARIABLES.includes(variable) ? 'Set it to a path' : 'Correct or unset it';
     throw new CommandError(`the value of ${variable} looks like a secret, so it is not shown. ${fix}`);

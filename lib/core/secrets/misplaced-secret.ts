@@ -7,13 +7,17 @@ import { secretsInText } from './secrets-in-text';
 /** What messages and placeholders have in place of such a value. */
 export const HIDDEN = '[possible-secret]';
 
-/** A private key, a bootstrap token, 32 bytes in base64, and a password hash. */
-const SECRET_FORM = /PRIVATE KEY-----|^(?=.*\d)[a-z\d]{6}\.[a-z\d]{16}$|^[A-Za-z\d+/]{43}=$|^\$\w{1,2}\$\S{20}/;
+/** A private key, 32 bytes in base64, and a password hash. */
+const SECRET_FORM = /PRIVATE KEY-----|^[A-Za-z\d+/]{43}=$|^\$\w{1,2}\$\S{20}/;
+/** The name of an Event may have this form too. */
+const BOOTSTRAP_TOKEN = /^(?=.*\d)[a-z\d]{6}\.[a-z\d]{16}$/;
+const SYMBOL = /[!#$%&*+=?@^]/;
 const SECRET_VARIABLE = /(?:pass(?:word|wd|phrase)?|_pwd?|token|secret|key|hash|license|credentials)(?:_\d+)?$/i;
 /** A leading folder, or an extension. Base64 may begin with a slash, too. Bash reads this pattern as well. */
 export const PATH_FORM = /^([~.]|[.][.]|[/][A-Z]?[a-z._-]+|[a-z._-]{3,})[/]|[.][a-z][a-z0-9]{0,5}$/;
 /** A UUID, or a name that ends with a commit. */
 const GENERATED_NAME = /^(?:[\da-f-]{24}[\da-f]{12}|[a-z][a-z-]*-[\da-f]+)$/;
+const DESCRIPTIVE_NAME = /^(?=.*[_/-])[\w./-]*(?:key|secret|token|password|config)s?$/i;
 const SHORTEST_PASSWORD = 6;
 const LONGEST_SCANNED = 65_536;
 
@@ -26,9 +30,8 @@ export function hasSecretForm(given: string): boolean {
 
 /** Whether a string must not be quoted wherever it was given: it has a secret's form, or a variable such as `DB_PASSWORD` holds it. */
 export function isKnownSecret(text: string): boolean {
-  return (
-    hasSecretForm(text) || (!PATH_FORM.test(text) && variablesWith(text).some((name) => SECRET_VARIABLE.test(name)))
-  );
+  if (hasSecretForm(text) || BOOTSTRAP_TOKEN.test(text.trim())) return true;
+  return !looksLikePath(text) && variablesWith(text).some((name) => SECRET_VARIABLE.test(name));
 }
 
 /** A path as a message may quote it: `HIDDEN` if it does not exist, and may be a secret. */
@@ -42,14 +45,37 @@ export function showPath(path: string): string {
  * @param variable The whole name, if `name` is a prefix.
  */
 export function showVariable(name: string, variable = name): string {
-  if (Object.hasOwn(process.env, variable) || /^[A-Z][A-Z\d]{0,15}(?:_[A-Z\d]{1,15})*$/.test(name)) return name;
+  if (Object.hasOwn(process.env, variable)) return name;
+  if (!isKnownSecret(name) && /^[A-Z][A-Z\d]{0,15}(?:_[A-Z\d]{1,15})*$/.test(name)) return name;
   return mayBeSecret(name) || variablesWith(name).length > 0 ? HIDDEN : name;
+}
+
+/** How the path or the variable of a secret is written. */
+export interface SourceLabel {
+  readonly inErrors: string;
+  readonly inPlaceholder: string;
+}
+
+/**
+ * Locks have digests of placeholders, which must be the same on a machine without the secrets. So a mere suspicion
+ * does not change a placeholder.
+ *
+ * @param shown The result of `showPath` or `showVariable`.
+ * @param extend Makes a path from a folder, or a name from a prefix.
+ */
+export function labelOf(given: string, shown: string, extend = (text: string): string => text): SourceLabel {
+  const isCertain = shown === HIDDEN && (isKnownSecret(given) || isDocument(given));
+  return { inErrors: extend(shown), inPlaceholder: extend(isCertain ? HIDDEN : given) };
+}
+
+function looksLikePath(text: string): boolean {
+  return PATH_FORM.test(text) && (text.includes('/') || !SYMBOL.test(text));
 }
 
 function mayBeSecret(text: string): boolean {
   if (isKnownSecret(text) || isDocument(text)) return true;
-  if (PATH_FORM.test(text) || GENERATED_NAME.test(text)) return false;
-  const isMixed = [/[a-z]/, /[A-Z]/, /\d/, /[!#$%&*+=?@^]/].filter((kind) => kind.test(text)).length >= 3;
+  if (looksLikePath(text) || GENERATED_NAME.test(text) || DESCRIPTIVE_NAME.test(text)) return false;
+  const isMixed = [/[a-z]/, /[A-Z]/, /\d/, SYMBOL].filter((kind) => kind.test(text)).length >= 3;
   return looksRandom(text) || (isMixed && text.length >= 8);
 }
 

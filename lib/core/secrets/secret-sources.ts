@@ -25,7 +25,7 @@ export function fromEnvironment(name: string, shown: string): string {
       new KvorumError(CORE.secretMissing, undefined, {
         message: `the environment variable ${shown} is ${value === undefined ? 'not set' : 'empty'}`,
         fix: shown.includes(HIDDEN)
-          ? "pass the variable's name, not its value"
+          ? "pass the variable's name, not its value. If it is the name, set that variable"
           : `set ${shown} in the environment of the synth`,
       }),
     );

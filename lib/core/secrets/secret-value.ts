@@ -4,7 +4,8 @@ import { KvorumError, raise } from '../errors/error';
 import { typeName } from '../errors/type-name';
 import { hasMark } from '../mark';
 import { runConversion } from './converted-secret';
-import { showPath, showVariable } from './misplaced-secret';
+import type { SourceLabel } from './misplaced-secret';
+import { labelOf, showPath, showVariable } from './misplaced-secret';
 import { fromCommand, fromEnvironment, fromFile } from './secret-sources';
 
 /**
@@ -41,7 +42,7 @@ export class SecretValue {
         }),
       );
     }
-    return SecretValue._fromVariable(name, showVariable(name));
+    return SecretValue._fromVariable(name, labelOf(name, showVariable(name)));
   }
 
   /**
@@ -53,7 +54,7 @@ export class SecretValue {
     if (typeof path !== 'string' || path === '' || path.includes('\0')) {
       raise(new KvorumError(CORE.secretName, undefined, { message: 'the path of the secret file is not usable' }));
     }
-    return SecretValue._fromPath(path, showPath(path));
+    return SecretValue._fromPath(path, labelOf(path, showPath(path)));
   }
 
   /**
@@ -68,8 +69,8 @@ export class SecretValue {
       return raise(misuseError('the command is not a list of strings', 'command', 'the program and its arguments'));
     }
     // Arguments may hold a token, and the source is printed.
-    const name = showPath(words[0])
-      .split('/')
+    const name = labelOf(words[0], showPath(words[0]))
+      .inPlaceholder.split('/')
       .at(-1)!
       .replace(/[^\w.-]/g, '');
     return new SecretValue(`command:${name}-${digestOf(JSON.stringify(words), 8)}`, () => fromCommand(words));
@@ -78,22 +79,20 @@ export class SecretValue {
   /**
    * Like `fromEnv`, for a name that was checked.
    *
-   * @param shown The name in messages.
    * @internal
    */
-  public static _fromVariable(name: string, shown: string): SecretValue {
-    return new SecretValue(`env:${shown}`, () => fromEnvironment(name, shown));
+  public static _fromVariable(name: string, label: SourceLabel): SecretValue {
+    return new SecretValue(`env:${label.inPlaceholder}`, () => fromEnvironment(name, label.inErrors));
   }
 
   /**
    * Like `fromFile`, for a path that was checked.
    *
-   * @param shown The path in messages.
    * @param fix The fix to show if the file does not exist, such as the command that creates it.
    * @internal
    */
-  public static _fromPath(path: string, shown: string, fix?: string): SecretValue {
-    return new SecretValue(`file:${shown}`, () => fromFile(path, shown, fix));
+  public static _fromPath(path: string, label: SourceLabel, fix?: string): SecretValue {
+    return new SecretValue(`file:${label.inPlaceholder}`, () => fromFile(path, label.inErrors, fix));
   }
 
   /**

@@ -5,7 +5,8 @@ import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { show, typeName } from '../../core/errors/format';
 import type { Schema } from '../../core/schema/schema';
 import { instance } from '../../core/schema/schema';
-import { HIDDEN, showPath, showVariable } from '../../core/secrets/misplaced-secret';
+import type { SourceLabel } from '../../core/secrets/misplaced-secret';
+import { HIDDEN, labelOf, showPath, showVariable } from '../../core/secrets/misplaced-secret';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { normalizePem, tidyPem } from '../../core/values/saved-text';
 import type { AuthorityFiles } from './files';
@@ -60,9 +61,10 @@ export class ClusterSecrets {
       throwIfProblems('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
     const fix = (options = ''): string =>
       `run \`kvorum secrets init ${folder}${options}\`, which creates missing files and keeps the others, or name another folder`;
-    const shown = showPath(path) === HIDDEN ? HIDDEN : folder;
-    return new ClusterSecrets(`file:${shown}`, (file, options) =>
-      SecretValue._fromPath(`${folder}/${file}`, `${shown}/${file}`, fix(options)),
+    const label = (rest: string): SourceLabel =>
+      labelOf(path, showPath(path), (text) => (text === HIDDEN ? text : folder) + rest);
+    return new ClusterSecrets(`file:${label('').inPlaceholder}`, (file, options) =>
+      SecretValue._fromPath(`${folder}/${file}`, label(`/${file}`), fix(options)),
     );
   }
 
@@ -84,8 +86,11 @@ export class ClusterSecrets {
       ]);
     }
     const shown = showVariable(prefix, variableOf(prefix, BOOTSTRAP_TOKEN));
-    return new ClusterSecrets(`env:${shown}`, (file) =>
-      SecretValue._fromVariable(variableOf(prefix, file), variableOf(shown, file)),
+    return new ClusterSecrets(`env:${labelOf(prefix, shown).inPlaceholder}`, (file) =>
+      SecretValue._fromVariable(
+        variableOf(prefix, file),
+        labelOf(prefix, shown, (text) => variableOf(text, file)),
+      ),
     );
   }
 

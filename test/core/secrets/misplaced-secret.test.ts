@@ -120,6 +120,24 @@ it('names a folder that a command has created, unless a secret variable holds it
   expect(await printedBy('secrets', 'init', 'swordfish')).not.toContain('swordfish');
 });
 
+it.each(['s3SecretKey1', 'TF_VAR_s3_secret_key'])('keeps the placeholder of %s on a machine without it', (name) => {
+  expect([SecretValue.fromEnv(name).placeholder, SecretValue.fromFile(name).placeholder]).toEqual([
+    `<secret:env:${name}>`,
+    `<secret:file:${name}>`,
+  ]);
+  expect(ClusterSecrets.fromDirectory(name).encryptionKey.placeholder).toContain(name);
+});
+
+it('runs a command with an unusual path or name', async () => {
+  process.env.KUBECONFIG = 'k8s/Prod/admin';
+  expect(await printedBy('run', 'restore-objects', '--name', 'web123.17a3b4c5d6e7f890')).toContain('run the program');
+});
+
+it('hides a password that looks like a file or a variable', () => {
+  process.env.DB_PASSWORD = 'HUNTER22';
+  expect([showPath('Sup3r$ecret.pw'), showVariable('HUNTER22')]).toEqual([HIDDEN, HIDDEN]);
+});
+
 it('suggests fromEnv for a key that is given as a path', () => {
   expect(shownBy(() => SecretValue.fromFile(PEM))).toContain('use fromEnv');
 });
@@ -142,6 +160,7 @@ it('quotes ordinary names, and anything that exists', () => {
     'id_ed25519',
     'K8S_PROD2_ETCD_CA_KEY',
     'sudo_password',
+    'TF_VAR_s3_secret_key',
     'out-1cc8e5d5fb34d403fc6b7',
     RANDOM,
   ];
