@@ -140,6 +140,7 @@ describe('with one program, and a lock for each site', () => {
   test('a command synthesizes for another site and after a pull, but needs no secrets while the output matches', () => {
     expect(onSite(1, 'status', NO_SECRETS)).toEqual(ran('1'));
     putLock(2);
+    put('kvorum.lock.json', readFileSync(at('1.lock.json'), 'utf8'));
     expect(onSite(2, 'run repair', { KVORUM_OUTDIR: 'kvorum.out' })).toEqual(ran('2'));
     putLock(2, 'pulled');
     expect(onSite(2, 'status')).toEqual(ran('2'));
@@ -195,8 +196,10 @@ describe('with one program, and a lock for each site', () => {
   test('in a subfolder, paths keep their meaning, but another package is not part of the project', () => {
     const subfolder = 'docs/notes';
     put('docs/notes/file', 'nearby\n');
-    expect(onSite(2, 'run repair file', {}, { subfolder })).toEqual(ran('2\nnearby'));
+    expect(onSite(2, 'run repair file', {}, { subfolder })).toEqual(ran('2\nnearby', /^Using the project in /));
     expect(existsSync(at('docs/notes/kvorum.out'))).toBe(false);
+    put('staging/own.lock.json', '{}');
+    expect(onSite(2, 'status', {}, { subfolder: 'staging' })).toEqual(stopped(/holds no clusters/));
     put('docs/package.json', '{}');
     expect(onSite(2, 'status', {}, { subfolder })).toEqual(stopped(/holds no clusters/));
   });

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 
-import { hasSameSources, isOutdated } from '../../app/last-synth';
+import { isOutdated } from '../../app/last-synth';
 import { openRuns } from '../../changes/journal';
 import { digestOfCluster } from '../../changes/lock/revision';
 import { readOwner } from '../../changes/owner';
@@ -43,6 +43,7 @@ export async function findCurrentOutput(
   const start = resolve('.');
   const project = files.app === undefined && files.output === undefined ? findProjectFolder() : start;
   if (project === start) return new OutputSearch(files, names, err).find();
+  err.write(`Using the project in ${project}.\n`);
   process.chdir(project);
   try {
     const outputs = await new OutputSearch(files, names, err).find();
@@ -85,7 +86,7 @@ class OutputSearch {
   /** Undefined if there is no program to run. */
   private async plan(): Promise<ProgramPlan | undefined> {
     const program = programOf(this.files);
-    if (program === undefined || ((process.env.KVORUM_OUTDIR ?? '') !== '' && this.isKnownToMatch())) return undefined;
+    if (program === undefined) return undefined;
     return this.run(program, { allowsErrors: true }, (apps) => ({
       program,
       apps,
@@ -159,13 +160,6 @@ class OutputSearch {
     return this.run({ ...program, compiler: undefined }, { writesOutput: true }, () => undefined).catch((e: unknown) =>
       this.noteFailure(e, 'The output is outdated, and the synth fails, for example because secrets are missing.'),
     );
-  }
-
-  /** Whether the sources and the default lock are those of the last synth. */
-  private isKnownToMatch(): boolean {
-    const output = outputPath(this.files);
-    const clusters = hasSameSources(output) === true ? clustersBelow(output) : [];
-    return clusters.length > 0 && clusters.every(isForDefaultLock);
   }
 
   private run<T>(

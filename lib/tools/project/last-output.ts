@@ -78,8 +78,9 @@ export function readEntry(file: string, { name, wanted }: SynthesizedCluster): C
   return readLock(file)?._moved(name, wanted.moved ?? {}).record;
 }
 
-function lockFiles(): readonly string[] {
-  return readdirSync('.')
+/** The names of the locks in a folder. */
+export function lockFiles(folder = '.'): readonly string[] {
+  return readdirSync(folder)
     .filter((name) => name.endsWith('.lock.json'))
     .sort();
 }

@@ -1,7 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
-import { lockPath, outputPath } from './deployed-clusters';
+import { outputPath } from './deployed-clusters';
+import { lockFiles } from './last-output';
 
 const WRITABLE_BY_ALL = 0o002;
 
@@ -13,9 +14,18 @@ export function findProjectFolder(): string {
   const start = resolve('.');
   for (let folder = start; ; folder = dirname(folder)) {
     const has = (name: string): boolean => existsSync(join(folder, name));
-    if (['cdk8s.yaml', outputPath({}), lockPath({})].some(has)) return folder;
+    if (['cdk8s.yaml', outputPath({})].some(has) || hasLock(folder)) return folder;
     const parent = dirname(folder);
     const isLast = parent === folder || has('package.json') || has('.git');
     if (isLast || (statSync(parent).mode & WRITABLE_BY_ALL) !== 0) return start;
+  }
+}
+
+function hasLock(folder: string): boolean {
+  try {
+    return lockFiles(folder).length > 0;
+  } catch {
+    // A parent folder may not allow a listing.
+    return false;
   }
 }
