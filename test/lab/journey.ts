@@ -26,8 +26,6 @@ export const NODES = [...MASTERS, 'worker-0'];
 export const NUMBERS = { 'master-0': 10, 'master-1': 11, 'master-2': 12, 'worker-0': 20, 'worker-1': 21 };
 export const VIRTUAL_IP = '10.0.0.100';
 export const RUNBOOKS = 'kvorum.out/prod/runbooks';
-/** With this, `status` and `run` do not compile the program to find its output, which takes seconds each time. */
-export const KNOWN_OUTPUT = 'KVORUM_OUTDIR=kvorum.out';
 /** The limit of a command that upgrades a cluster, in ms. */
 export const UPGRADE_LIMIT = 4_200_000;
 /** All hosts share the cores of one machine, so requests also fail because of its load. */
@@ -189,7 +187,7 @@ export class Journey {
     args: string,
     { killAt, answer = 'prod' }: { killAt?: string; answer?: string } = {},
   ): Promise<string> {
-    const command = `${KNOWN_OUTPUT} npx kvorum run ${args}`;
+    const command = `npx kvorum run ${args}`;
     const name = args.split(' ')[0]!;
     if (killAt !== undefined) await this.killAt(name, killAt, `${command} <<< ${answer}`);
     const shown = await this.reacting([confirming(answer)], () => this.reader.type(command));

@@ -1,11 +1,10 @@
 import { until } from '../judges/run';
-import { KNOWN_OUTPUT } from './journey';
 import type { Journey } from './journey';
 
 /** An operator who waits for a finding of `kvorum status`, types the command in it, and expects a healthy cluster. */
 export function onCall(journey: Journey) {
   async function status(prefix = ''): Promise<{ code: number | null; lines: readonly string[] }> {
-    const { code, stdout, stderr } = await journey.run(`${prefix}${KNOWN_OUTPUT} npx kvorum status`);
+    const { code, stdout, stderr } = await journey.run(`${prefix}npx kvorum status`);
     expect(stderr).toBe('');
     return { code, lines: stdout.match(/^! .*/gm) ?? [] };
   }
