@@ -14,7 +14,7 @@ import { selectOneCluster } from '../cluster-output';
  * Runs the program without its lock, for just enough to reach a cluster. It writes no output, in which nothing would be
  * held back. What is left of the lock still tells the cluster from others.
  *
- * @param folder An empty folder, which stands in for the cluster's output.
+ * @param folder An empty folder, which replaces the cluster's output.
  * @throws CommandError if the program fails, or has no such cluster.
  */
 export function planWithoutLock(

@@ -318,7 +318,7 @@ readonly USERS=/var/lib/kvorum/users
 declare -A wanted_groups=() wanted_passwords=() grants=()
 
 # The groups of a user in /etc/group, without the primary one.
-groups_of() { awk -F : -v user="$1" 'index("," $4 ",", "," user ",") { print $1 }' /etc/group; }
+groups_of() { getent -s files group | awk -F : -v user="$1" 'index("," $4 ",", "," user ",") { print $1 }'; }
 is_in_group() { grep -qxF "$2" <<< "$(groups_of "$1")"; }
 password_of() { getent shadow "$1" | cut -d : -f 2 || true; }
 has_password() { [[ $(password_of "$1") = [^\!*]* ]]; }
