@@ -36,7 +36,14 @@ it.each([...new Set([...found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g), ...elsewh
 const scripts = [
   ...[...Object.values(SHAPES), kubeadmShape(5)].flatMap(scriptsOf),
   renderRunScript('prod', [], []),
-  renderFetchScript({ cluster: 'prod', tool: 'restic', label: 'etcd-backup', destination: '', secret: 'restic' }),
+  renderFetchScript({
+    cluster: 'prod',
+    addresses: [],
+    tool: 'restic',
+    label: 'etcd-backup',
+    destination: '',
+    secret: 'restic',
+  }),
 ];
 
 const usages = scripts.map((script) => script.match(/^# {3}(?:[a-z-]+\.sh.*|--[a-z-]+)/gm)?.join(' ') ?? '');

@@ -29,7 +29,7 @@ export const ACCESS = {
     explanation:
       'Anyone who has a key of the user is root. Where machines share keys, one compromised machine ' +
       'compromises all of them.',
-    fix: 'the user that scripts log in as needs this rule: acknowledge it with a reason. For other users, name the commands, or ask for a password',
+    fix: 'acknowledge it with a reason for the user that scripts log in as, who needs this rule. For other users, name the commands, or ask for a password',
     source: 'sudoers(5)',
   }),
   noWayIn: defineFinding('machine', {
