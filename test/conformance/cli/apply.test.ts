@@ -266,11 +266,14 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       expect(await toy.kvorum('apply --yes', env)).toMatchObject({ code: 1, err: saying('its CA differs') });
       toy.write('masters/192.0.2.1/etc/kubernetes/pki/ca.crt', 'OUR-CA\n');
       const lock = toy.read(LOCK);
-      toy.write(LOCK, lock.replace('192.0.2.1', '192.0.2.9'));
+      const program = toy.read('main.cjs');
+      toy.write(LOCK, lock.replaceAll('192.0.2.', '198.51.100.'));
+      toy.write('main.cjs', program.replaceAll('192.0.2.', '198.51.100.'));
       expect(await toy.kvorum('apply --yes --all-steps', env)).toMatchObject({
         code: 1,
         err: saying('none of the masters'),
       });
+      toy.write('main.cjs', program);
       expect(await valueOf('one')).toBe('a');
       toy.write(LOCK, lock);
       expect(await toy.kvorum('apply --yes', env)).toMatchObject(SUCCESS);
