@@ -5,7 +5,8 @@ import type { Journey } from './journey';
 export function onCall(journey: Journey) {
   async function status(prefix = ''): Promise<{ code: number | null; lines: readonly string[] }> {
     const { code, stdout, stderr } = await journey.run(`${prefix}npx kvorum status`);
-    expect(stderr).toBe('');
+    // It compiles and runs the program, and says so if that takes long.
+    expect(stderr).toMatch(/^(Waiting for `.+`, for at most \d+ s\n)*$/);
     return { code, lines: stdout.match(/^! .*/gm) ?? [] };
   }
 
