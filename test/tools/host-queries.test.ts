@@ -14,8 +14,8 @@ const FAILING = ['sh', '-c', 'echo no access >&2; exit 1'];
 
 function clusterWith(commands: Partial<ClusterStep>): ClusterOutput {
   const step = { path: 'prod:step', where: 'workstation', hosts: [], files: [], run: ['true'], ...commands };
-  const wanted = { hosts: { m1: { address: '10.0.0.1' } }, machines: { '/own.conf': '0' } };
-  return { steps: [step], wanted } as unknown as ClusterOutput;
+  const wanted = { hosts: { m1: { address: '10.0.0.1' } }, machines: { '/own.conf': '0' }, fields: {} };
+  return { steps: [step], wanted, folder: folder(), lockPath: 'kvorum.lock.json' } as unknown as ClusterOutput;
 }
 
 describe('the changes of hosts', () => {
@@ -44,7 +44,8 @@ describe('the changes of hosts', () => {
 
 describe('a master that the infrastructure has', () => {
   function find(listMasters: readonly string[], state: object = { type: 'unreachable' }) {
-    const run = { cluster: clusterWith({ listMasters }), journal: new Journal(folder()) };
+    const cluster = clusterWith({ listMasters });
+    const run = { cluster, journal: new Journal(cluster) };
     return findUnexplainedMasters(run, new Map([['10.0.0.1', state]]) as unknown as MasterStates);
   }
 
@@ -52,7 +53,7 @@ describe('a master that the infrastructure has', () => {
     expect(await find(['true'])).toEqual([]);
     expect(await find(['echo', 'm1'])).toEqual(['m1']);
     expect(await find(['echo', 'm1'], { type: 'held', hasData: false })).toEqual([]);
-    new Journal(folder()).set('todo', 'step');
+    new Journal(clusterWith({})).set('todo', 'step');
     expect(await find(['echo', 'm1'])).toEqual([]);
   });
 

@@ -95,7 +95,7 @@ async function applyCluster(run: ApplyRun): Promise<number> {
 
 function describeRun(cluster: ClusterOutput, options: ApplyOptions, style: TerminalStyle): string {
   if (cluster.deployed === undefined) return describeCreation(cluster, options.skipsManifests);
-  const { unfinished } = new Journal(cluster.folder);
+  const { unfinished } = new Journal(cluster);
   const manual = cluster.rows.filter(({ delivery }) => delivery === 'deletion' || delivery === 'person');
   const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
   return (

@@ -91,7 +91,7 @@ export class ApplyRun {
   ) {
     const { folder, wanted } = cluster;
     this.owner = readOwner(folder);
-    this.journal = new Journal(folder, command);
+    this.journal = new Journal(cluster, command);
     this.releasePidFile = takePidFile(join(folder, APPLY_PID_FILE), '`kvorum apply`');
     this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
     this.steps = new StepCounter(this.log);

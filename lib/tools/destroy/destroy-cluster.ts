@@ -10,6 +10,7 @@ import type { HostsTeardown } from '../../topology/cluster-step';
 import { changeLock } from '../accept/locked-file';
 import type { ApplyRun } from '../apply/apply-run';
 import { readCreationRecord } from '../apply/creation/creation-record';
+import { findOtherJournalOwner } from '../apply/journal';
 import type { CommandLine } from '../apply/tasks/command-line';
 import { lastLines, runCommand } from '../apply/tasks/run-command';
 import { runbookTask } from '../apply/tasks/tasks';
@@ -169,9 +170,13 @@ function unfinishedError({ cluster, options }: ApplyRun, cause: string): Command
 /** The journals go first: without a lock entry, `kvorum apply` would take them for those of a new cluster. */
 function forget(run: ApplyRun): void {
   const { name, folder, lockPath, deployed, wanted } = run.cluster;
-  const isOwn = (file: string): boolean => !contradicts(readOwner(folder), readOwner(folder, parse(file).name));
+  const isOwn = (command: string): boolean =>
+    !contradicts(readOwner(folder), readOwner(folder, command)) &&
+    findOtherJournalOwner(run.cluster, command) === undefined;
   for (const place of [folder, join(folder, 'runbooks')].filter((path) => existsSync(path))) {
-    const journals = readdirSync(place).filter((file) => /\.(?:journal|creation)$/.test(file) && isOwn(file));
+    const journals = readdirSync(place).filter(
+      (file) => /\.(?:journal|creation)$/.test(file) && isOwn(parse(file).name),
+    );
     for (const file of journals) renameSync(join(place, file), join(place, `${file}.destroyed`));
   }
   if (deployed === undefined) return;

@@ -35,7 +35,7 @@ export function describeOtherMasters(file: string, recorded: ClusterRecord, want
 }
 
 /** The machines that dhctl creates have names, but no planned addresses. */
-function mastersOf(record: ClusterRecord): Owner {
+export function mastersOf(record: ClusterRecord): Owner {
   const prefix = cloudPrefix(record);
   return { identity: undefined, masters: prefix === undefined ? ownerOf(record).masters : [`${prefix}-master-N`] };
 }

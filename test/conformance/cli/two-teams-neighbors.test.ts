@@ -132,6 +132,17 @@ describeConformance(`a command for one of two neighbors (seed ${SEED})`, { linux
     expect(ours.kvorum('run')).toMatchObject({ code: 0, err: '' });
   });
 
+  it("neither continues nor retires the other's unfinished apply", () => {
+    const [ours, theirs] = createSites(['name', 'output'], false);
+    for (const site of [ours, theirs]) site.create(true);
+    const journal = join(theirs.output, 'apply.journal');
+    write(journal, 'format 1\nowner ../../theirs.lock.json 192.0.2.20\ntodo hosts\n');
+    expect(ours.kvorum('apply --yes').err).toContain('of another cluster, with the masters 192.0.2.20');
+    const destroy = (site: Site) => [site.kvorum(`destroy ${ARGUMENTS.destroy}`).code, existsSync(journal)];
+    expect(destroy(ours)).toEqual([0, true]);
+    expect(destroy(theirs)).toEqual([0, false]);
+  });
+
   it.each(PAIRS.map((pair) => [pair.shared.join(', '), pair] as const))(
     'leaves the other alone if they share: %s',
     (_, pair) => {
