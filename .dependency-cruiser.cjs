@@ -15,7 +15,7 @@ const MODULES = {
   picture: ['changes/lock'],
   'etcd/runbooks': ['etcd/version', 'runbooks'],
   'kubeadm/runbooks': ['etcd/version', 'etcd/of-kubernetes', 'runbooks'],
-  'deckhouse/runbooks': ['etcd/version', 'runbooks'],
+  'deckhouse/runbooks': ['deckhouse/known-releases', 'deckhouse/release-features', 'etcd/version', 'runbooks'],
   // Hosts are described by groups, whose options are those of the distribution that has groups.
   roles: ['audit', 'etcd', 'machine', 'runbooks', 'changes', 'deckhouse/kinds'],
   balancer: ['systemd', 'machine', 'changes/lock', 'roles'],

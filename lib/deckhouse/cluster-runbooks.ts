@@ -248,7 +248,7 @@ function deployedRunbooks(
   const isKnown = masters.length > 0 && members.every(({ address }) => !address.includes(':'));
   if (!isKnown || members.length % 2 === 0 || members.length > 7) return undefined;
   const release = deployed?.version === undefined ? cluster.release : DeckhouseRelease.of(deployed.version);
-  if (arbiter !== undefined && !release.isAtLeast('1.75')) return undefined;
+  if (arbiter !== undefined && !release.has('etcdArbiter')) return undefined;
   const managed = deployed === undefined ? managedHosts(cluster) : managedInRecord(deployed);
   const props: DeckhouseRunbooksProps = {
     name: safeClusterName(folder),

@@ -1,4 +1,5 @@
 import { defineFinding } from '../core/errors/finding-type';
+import { NEWEST_MINOR, OLDEST_MINOR } from './known-releases';
 
 /**
  * Codes of this module that do not belong to a rule for Deckhouse objects. The codes of rules are defined next to their
@@ -11,7 +12,7 @@ export const DECKHOUSE = {
     title: 'the library does not know this Deckhouse release',
     explanation:
       'Fields, versions of settings and defaults differ between releases, and the library knows those of ' +
-      '1.66 to 1.78. Later releases are treated like the newest of these.',
+      `1.${OLDEST_MINOR} to 1.${NEWEST_MINOR}. Later releases are treated like the newest of these.`,
     fix: 'name a minor release from 1.66 on, for example DeckhouseRelease.of("1.76")',
     source: 'kvorum',
   }),

@@ -286,7 +286,7 @@ function sshConfigOf(ssh: SshAccess | undefined, release: DeckhouseRelease): SSH
   if (ssh === undefined) return undefined;
   const { user, privateKey, port, extraArgs } = ssh;
   // dhctl prompts for the password in releases whose file has no field for it.
-  const sudoPassword = release.isAtLeast('1.76') ? ssh.sudoPassword : undefined;
+  const sudoPassword = release.has('sudoPasswordInSshConfig') ? ssh.sudoPassword : undefined;
   if (privateKey === undefined && sudoPassword === undefined) return undefined;
   return withoutAbsent({
     sshUser: user,

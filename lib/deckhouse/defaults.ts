@@ -44,7 +44,7 @@ export function withDefaults(
   const { schedule: cronSchedule, hostPath } = ofCluster?.backup ?? {};
   const wanted = withoutAbsent({ cronSchedule, hostPath });
   // The backup cannot be configured before 1.70. Options that are set anyway are passed on for the schema to reject.
-  const isSet = release.isAtLeast('1.70') || Object.keys(wanted).length > 0;
+  const isSet = release.has('etcdBackupSettings') || Object.keys(wanted).length > 0;
   const withEtcd = { ...etcd, ...(isSet ? { backup: { enabled: true, ...wanted, ...etcd?.backup } } : {}) };
   return {
     global: { highAvailability: context.masters > 1, ...props.global },
@@ -93,7 +93,7 @@ export function initConfiguration(
 ): InitConfigurationProps | undefined {
   if (init !== undefined) return init;
   if (deckhouse?.registry === undefined) return { deckhouse: { imagesRepo: 'registry.deckhouse.io/deckhouse/ce' } };
-  return release.isAtLeast('1.75') ? undefined : { deckhouse: {} };
+  return release.has('installFromRegistrySettings') ? undefined : { deckhouse: {} };
 }
 
 const TWO_POLICIES = defineFinding('deckhouse', {

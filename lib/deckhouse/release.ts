@@ -9,85 +9,19 @@ import { hasMark } from '../core/mark';
 import { EtcdVersion } from '../etcd/version';
 import { clusterOfMember } from '../topology/cluster-mark';
 import { DECKHOUSE } from './codes';
+import type { TypedModule } from './known-releases';
+import { factsOf, KNOWN_MINORS, NEWEST_MINOR, OLDEST_MINOR } from './known-releases';
+import type { ReleaseFeature } from './release-features';
+import { releaseHas } from './release-features';
 
-/** Modules for which the library has typed settings. */
-export type TypedModule =
-  | 'cert-manager'
-  | 'cni-cilium'
-  | 'cni-flannel'
-  | 'cni-simple-bridge'
-  | 'control-plane-manager'
-  | 'deckhouse'
-  | 'global'
-  | 'node-manager'
-  | 'user-authn';
+export type { TypedModule };
 
-/** Settings versions that are the same in every release. */
-const SETTLED = {
-  'cert-manager': 1,
-  'cni-cilium': 1,
-  'cni-flannel': 1,
-  'cni-simple-bridge': 1,
-  deckhouse: 1,
-};
-
-interface ReleaseFacts {
-  readonly settings: Readonly<Record<TypedModule, number>>;
-  /** First and last Kubernetes minor of the release's enum. */
-  readonly kubernetes: readonly [first: number, last: number];
-  readonly defaultKubernetes: number;
-}
-
-function facts(
-  cpm: number,
-  global: number,
-  nodeManager: number,
-  userAuthn: number,
-  first: number,
-  last: number,
-  usual: number,
-): ReleaseFacts {
-  return {
-    settings: {
-      ...SETTLED,
-      'control-plane-manager': cpm,
-      global,
-      'node-manager': nodeManager,
-      'user-authn': userAuthn,
-    },
-    kubernetes: [first, last],
-    defaultKubernetes: usual,
-  };
-}
-
-// Settings versions and Kubernetes minors by Deckhouse minor. The enums of 1.67 to 1.73 come from the
-// changelogs, as does 1.78, and the others from the schemas of the release branches.
-const RELEASES: Readonly<Record<number, ReleaseFacts>> = {
-  66: facts(1, 1, 1, 2, 27, 31, 29),
-  67: facts(1, 2, 2, 2, 27, 31, 29),
-  68: facts(1, 2, 2, 2, 27, 31, 29),
-  69: facts(2, 2, 2, 2, 28, 32, 30),
-  70: facts(2, 2, 2, 2, 28, 32, 30),
-  71: facts(2, 2, 2, 2, 29, 33, 30),
-  72: facts(2, 2, 2, 2, 29, 33, 30),
-  73: facts(2, 2, 2, 2, 29, 33, 30),
-  74: facts(2, 2, 2, 2, 30, 34, 32),
-  75: facts(2, 2, 2, 2, 31, 35, 33),
-  76: facts(2, 2, 2, 2, 31, 35, 33),
-  77: facts(3, 2, 3, 2, 32, 36, 34),
-  78: facts(3, 3, 3, 3, 33, 37, 35),
-};
-/** The release that switched from etcd 3.5 to 3.6. */
-const ETCD_3_6 = '1.71';
-const MINORS = Object.keys(RELEASES).map(Number);
-const OLDEST = Math.min(...MINORS);
-const NEWEST = Math.max(...MINORS);
 const RELEASE = Symbol.for('kvorum/DeckhouseRelease');
 const RELEASE_OF = Symbol.for('kvorum/DeckhouseReleaseOf');
-const VERSION = /^v?1\.([1-9]\d{0,2})(\.\d+)?$/;
+const VERSION = /^v?1\.([1-9]\d{0,2})(?:\.(\d+))?$/;
 
 /**
- * A minor release of the Deckhouse Kubernetes Platform, for which objects are written. Fields, API versions and the
+ * A release of the Deckhouse Kubernetes Platform, for which objects are written. Fields, API versions and the
  * versions of module settings differ between releases. Set the release once, on the cluster or with `setFor`; the
  * constructs below it write the format of this release.
  */
@@ -123,7 +57,7 @@ export class DeckhouseRelease {
   public static readonly DEFAULT = DeckhouseRelease.V1_76;
 
   /**
-   * Parses a release number. The patch version is ignored, because schemas only change with minor releases.
+   * Parses a release number. A patch selects the installer of a new cluster. It does not upgrade a running one.
    *
    * A release that is newer than the library is checked like the newest known one, but unknown fields and values are warnings.
    *
@@ -132,13 +66,14 @@ export class DeckhouseRelease {
    */
   public static of(version: string): DeckhouseRelease {
     const minor = deckhouseMinor(version);
-    if (minor === undefined || minor < OLDEST) raise(unknown(version));
-    return new DeckhouseRelease(minor);
+    if (minor === undefined || minor < OLDEST_MINOR) raise(unknown(version));
+    const patch = VERSION.exec(version)?.[2];
+    return new DeckhouseRelease(minor, patch === undefined ? undefined : Number(patch));
   }
 
   /** All known releases, the oldest first. */
   public static all(): readonly DeckhouseRelease[] {
-    return MINORS.map((minor) => new DeckhouseRelease(minor));
+    return KNOWN_MINORS.map((minor) => new DeckhouseRelease(minor));
   }
 
   /** Whether `x` is a release, also one from another copy of the library. */
@@ -167,13 +102,27 @@ export class DeckhouseRelease {
     return undefined;
   }
 
-  private constructor(private readonly minor: number) {
+  private constructor(
+    private readonly minor: number,
+    /** The patch that was named: 3 for `1.76.3`, and undefined for `1.76`. */
+    public readonly patch?: number,
+  ) {
     Object.defineProperty(this, RELEASE, { value: true });
   }
 
   /** The number of the release, for example `1.76`. */
   public get version(): string {
     return `1.${this.minor}`;
+  }
+
+  /** The newest patch of this minor release that the library knows; 0 if it knows none. */
+  public get newestKnownPatch(): number {
+    return factsOf(this.minor).newestPatch;
+  }
+
+  /** The number with the named patch, or else with the newest known one, for example `1.76.18`. */
+  public get patchVersion(): string {
+    return `${this.version}.${this.patch ?? this.newestKnownPatch}`;
   }
 
   /** The name of the release, for example `Deckhouse 1.76`. */
@@ -183,12 +132,12 @@ export class DeckhouseRelease {
 
   /** Whether the release is newer than this version of the library, in which case the data of `knownVersion` applies. */
   public get isNewerThanKnown(): boolean {
-    return this.minor > NEWEST;
+    return this.minor > NEWEST_MINOR;
   }
 
   /** The release whose data applies: this one, or the newest that the library supports. */
   public get knownVersion(): string {
-    return `1.${Math.min(this.minor, NEWEST)}`;
+    return `1.${Math.min(this.minor, NEWEST_MINOR)}`;
   }
 
   /** Sets the release for everything below a scope. The nearest scope wins. */
@@ -197,7 +146,7 @@ export class DeckhouseRelease {
   }
 
   /**
-   * Negative when this release is older than the other, positive when newer, 0 when they are the same.
+   * Negative when this release is older than the other, positive when newer, 0 when they are the same. Patches are ignored.
    *
    * @throws KV3001 when the other is not a release.
    */
@@ -207,7 +156,7 @@ export class DeckhouseRelease {
   }
 
   /**
-   * Whether this release is the given one or a later one.
+   * Whether this release is the given one or a later one. Patches are ignored.
    *
    * @param release For example `1.71`. It may be unknown to the library.
    * @throws KV3001 if it is not a release number.
@@ -216,34 +165,39 @@ export class DeckhouseRelease {
     return this.minor >= (deckhouseMinor(release) ?? raise(unknown(release)));
   }
 
+  /**
+   * Whether the release has a feature, at its `patchVersion`.
+   *
+   * @internal
+   */
+  public has(feature: ReleaseFeature): boolean {
+    return releaseHas(this.patchVersion, feature);
+  }
+
   /** The newest version of a module's settings that this release supports. */
   public settingsVersion(module: TypedModule): number {
-    return this.factsOf().settings[module];
+    return factsOf(this.minor).settings[module];
   }
 
   /** Kubernetes versions that this release supports, the oldest first, for example `1.31`. */
   public get kubernetesVersions(): readonly string[] {
-    const [first, last] = this.factsOf().kubernetes;
+    const [first, last] = factsOf(this.minor).kubernetes;
     return Array.from({ length: last - first + 1 }, (_, i) => `1.${first + i}`);
   }
 
   /** The Kubernetes version that `Automatic` means in this release. */
   public get defaultKubernetesVersion(): string {
-    return `1.${this.factsOf().defaultKubernetes}`;
+    return `1.${factsOf(this.minor).defaultKubernetes}`;
   }
 
   /** The etcd version of this release: 3.6 from 1.71. It determines how to restore a snapshot. */
   public get etcdVersion(): EtcdVersion {
-    return this.isAtLeast(ETCD_3_6) ? EtcdVersion.V3_6 : EtcdVersion.V3_5;
+    return this.has('etcd3_6') ? EtcdVersion.V3_6 : EtcdVersion.V3_5;
   }
 
   /** The number of the release, for example `1.76`. */
   public toString(): string {
     return this.version;
-  }
-
-  private factsOf(): ReleaseFacts {
-    return RELEASES[Math.min(this.minor, NEWEST)]!;
   }
 }
 
@@ -270,7 +224,7 @@ function unknown(version: unknown): KvorumError {
   return new KvorumError(DECKHOUSE.unknownRelease, undefined, {
     message: 'the library does not know this Deckhouse release',
     given: show(version),
-    allowed: `1.${OLDEST} and later`,
+    allowed: `1.${OLDEST_MINOR} and later`,
   });
 }
 

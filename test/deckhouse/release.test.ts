@@ -11,7 +11,6 @@ import { acknowledged, found } from '../support/findings';
 const STATIC = { nodeType: 'Static' } as const;
 
 const VERSIONS = DeckhouseRelease.all().map(({ version }) => version);
-/** The minor number after the newest release. */
 
 describe('of', () => {
   it.each([
@@ -49,6 +48,20 @@ describe('of', () => {
   });
 });
 
+describe('patches', () => {
+  it.each([
+    ['1.77.0', 0, '1.77.0', false],
+    ['v1.77.3', 3, '1.77.3', true],
+    ['1.77.40', 40, '1.77.40', true],
+    ['1.77', undefined, '1.77.9', true],
+    ['1.76', undefined, '1.76.18', false],
+    ['1.200', undefined, '1.200.0', true],
+  ])('%s names %p, and stands for %s', (text, ...expected) => {
+    const release = DeckhouseRelease.of(text);
+    expect([release.patch, release.patchVersion, release.has('reliableAbort')]).toEqual(expected);
+  });
+});
+
 describe('order', () => {
   it('is numeric, not alphabetical', () => {
     expect(VERSIONS).toEqual(VERSIONS.map((_, i) => `1.${66 + i}`));
@@ -70,8 +83,10 @@ describe('order', () => {
   });
 
   it('every constant matches the release in its name', () => {
-    for (const release of DeckhouseRelease.all()) {
-      expect(DeckhouseRelease[`V${release.version.replace('.', '_')}` as 'V1_76'].compare(release)).toBe(0);
+    const constants = Object.entries(DeckhouseRelease).filter(([name]) => name.startsWith('V1_'));
+    expect(constants).not.toEqual([]);
+    for (const [name, release] of constants) {
+      expect(`V${release.version.replace('.', '_')}`).toBe(name);
       expect([String(release), release.name]).toEqual([release.version, `Deckhouse ${release.version}`]);
     }
   });

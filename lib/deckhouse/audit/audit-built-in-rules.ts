@@ -1,5 +1,6 @@
 import type { AuditResources } from '../../audit/model';
 import { AuditRule } from '../../audit/rule';
+import { isKnownTo } from '../../core/schema/availability';
 import type { DeckhouseRelease } from '../release';
 
 /** A built-in Deckhouse audit rule. Built-in rules come before the user's rules. */
@@ -95,5 +96,5 @@ const builtInRules = (): readonly BuiltInAuditRule[] => [
 /** The known built-in rules of a release, in order. */
 export function builtInAuditRules(release: DeckhouseRelease): readonly BuiltInAuditRule[] {
   known ??= builtInRules();
-  return known.filter(({ since }) => release.isAtLeast(since));
+  return known.filter(({ since }) => isKnownTo(release, { since }));
 }

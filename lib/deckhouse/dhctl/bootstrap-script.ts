@@ -71,9 +71,9 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
     public_key: base64OfKey(publicKey),
     has_connection: flag(dhctl.connectionFile !== undefined),
     has_installer_login: flag(hasInstallerSsh || hasSudoPassword),
-    asks_password: flag(hasSudoPassword && !release.isAtLeast('1.76')),
+    asks_password: flag(hasSudoPassword && !release.has('sudoPasswordInSshConfig')),
     // From 1.77, dhctl without a terminal may write only to its log file.
-    needs_verbose: flag(release.isAtLeast('1.77')),
+    needs_verbose: flag(release.has('dhctlVerboseFlag')),
   };
   return withValues(source, {
     beginning: [HELP, requirements(1), KUBECTL, SSH_FUNCTIONS, loadIdentity(cluster, '../runbooks/')].join('\n'),

@@ -26,7 +26,9 @@ export function writeCheckNodesScript(scope: Construct, folder: string, planned:
   const lines = hosts.map(
     ({ name, address }) => `${name} ${address.ifFixed ?? name}${instances.has(name) ? ' instance' : ''}`,
   );
-  const check = new BashFile(checks).lines(release.isAtLeast('1.77') ? 'control_plane_is_done' : 'manager_is_ready');
+  const check = new BashFile(checks).lines(
+    release.has('controlPlaneNodes') ? 'control_plane_is_done' : 'manager_is_ready',
+  );
   const content = withValues(source, {
     beginning: [HELP, requirements(1), KUBECTL].join('\n'),
     cluster: [bashArray('masters', masters), bashArray('hosts', lines)].join('\n'),

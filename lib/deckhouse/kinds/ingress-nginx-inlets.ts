@@ -183,7 +183,8 @@ export function validateInlet(spec: ByInlet, release: DeckhouseRelease): readonl
     refuse('enableIstioSidecar', "Istio's sidecar does not work with the inlet HostWithFailover", 'remove it');
   }
   // From 1.70 on, every controller version supports HTTP/3.
-  const needsVersion = (enableHTTP3 === true && !release.isAtLeast('1.70')) || nginxProfilingEnabled === true;
+  const needsVersion =
+    (enableHTTP3 === true && !release.has('http3InEveryController')) || nginxProfilingEnabled === true;
   if (needsVersion && controllerVersion !== '1.10') {
     const message = `${enableHTTP3 === true ? 'HTTP/3' : 'profiling'} needs the controller version to be set explicitly to 1.10`;
     const details = { message, property: 'spec.controllerVersion', fix: "write controllerVersion: '1.10'" };

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { onceFor } from '../../core/once-for';
+import { isKnownTo } from '../../core/schema/availability';
 import { checkSchema, isError } from '../../core/schema/check-schema';
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import type { AnyField, FieldChange, ObjectSchema, StringSchema } from '../../core/schema/schema';
@@ -60,7 +61,7 @@ export const OBJECT_NAME: StringSchema = {
 
 /** The API version that a release stores. */
 export function apiVersionOf(table: KindTable, release: DeckhouseRelease): string {
-  const known = table.apiVersions.findLast((v) => release.isAtLeast(v.since)) ?? table.apiVersions[0];
+  const known = table.apiVersions.findLast(({ since }) => isKnownTo(release, { since })) ?? table.apiVersions[0];
   return known?.apiVersion ?? '';
 }
 

@@ -48,6 +48,6 @@ export const NODE_GROUP_CONFIGURATION: PlatformKind = {
 };
 
 function unknownBundles(body: FieldValues, _name: string, release: DeckhouseRelease): readonly Diagnostic[] {
-  if (!release.isAtLeast('1.67') || isUnresolved(body.spec)) return [];
+  if (!release.has('bundleNameCheck') || isUnresolved(body.spec)) return [];
   return checkSchema(BUNDLES, (body.spec as NodeGroupConfigurationSpec).bundles, 'spec.bundles', release);
 }

@@ -95,7 +95,7 @@ function validateLogin(body: FieldValues, _name: string, release: DeckhouseRelea
         details: { message, property, allowed: 'for example ssh-ed25519 AAAA... name' },
       };
     });
-  if (!release.isAtLeast('1.71') && (passwordHash === undefined || passwordHash === null)) {
+  if (!release.has('optionalPasswordHash') && (passwordHash === undefined || passwordHash === null)) {
     const message = 'the field passwordHash is missing, but releases before 1.71 require it';
     problems.push({
       type: CORE.requiredField,

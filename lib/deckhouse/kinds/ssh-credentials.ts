@@ -85,8 +85,8 @@ function missingCredential(body: FieldValues, _name: string, release: DeckhouseR
   if (isUnresolved(body.spec)) return [];
   const { privateSSHKey, sudoPasswordEncoded } = body.spec as SSHCredentialsSpec;
   const given = (value: unknown): boolean => value !== undefined && value !== null;
-  if (given(privateSSHKey) || (release.isAtLeast('1.72') && given(sudoPasswordEncoded))) return [];
-  const allowed = release.isAtLeast('1.72')
+  if (given(privateSSHKey) || (release.has('passwordOnlyCredentials') && given(sudoPasswordEncoded))) return [];
+  const allowed = release.has('passwordOnlyCredentials')
     ? 'privateSSHKey or sudoPasswordEncoded'
     : 'privateSSHKey (a password alone is enough from 1.72)';
   const details = {

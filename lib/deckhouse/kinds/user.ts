@@ -63,7 +63,7 @@ export const USER: PlatformKind = {
 
 function validateCapital(body: FieldValues, _name: string, release: DeckhouseRelease): readonly Diagnostic[] {
   const { email } = (isUnresolved(body.spec) ? {} : body.spec) as Partial<UserSpec>;
-  if (typeof email !== 'string' || email === email.toLowerCase() || !release.isAtLeast('1.73')) return [];
+  if (typeof email !== 'string' || email === email.toLowerCase() || !release.has('lowercaseEmailCheck')) return [];
   const details = {
     message: 'the email address has capital letters',
     property: 'spec.email',

@@ -12,6 +12,7 @@ import { completeExtender, validateExtender } from '../../roles/scheduler-extend
 import type { SchedulerWebhook } from '../kinds/kube-scheduler-webhook-configuration';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
+import { firstReleaseWith } from '../release-features';
 import { KubeSchedulerWebhookConfiguration } from '../resources/cluster-objects';
 
 /** Props of `SchedulerExtenders`. */
@@ -33,9 +34,6 @@ export interface SchedulerExtendersProps {
 }
 
 const PROPS = object<Partial<SchedulerExtendersProps>>({ extenders: LIST, name: TEXT, release: ANYTHING });
-
-/** The first release in which extender verbs can be renamed or disabled. */
-const VERBS = '1.75';
 
 /**
  * The recommended way to add extenders to the scheduler: a KubeSchedulerWebhookConfiguration with checked and encoded
@@ -80,7 +78,7 @@ function validateList(extenders: unknown, release: DeckhouseRelease): readonly D
 
 /** Before 1.75 an extender is always called to filter and to score, with fixed verb names. */
 function validateVerb(extender: SchedulerExtender, at: string, release: DeckhouseRelease): readonly Diagnostic[] {
-  if (release.isAtLeast(VERBS)) return [];
+  if (release.has('extenderVerbs')) return [];
   const { filterVerb, prioritizeVerb, preemptVerb } = completeExtender(extender);
   const asked = {
     filterVerb: [filterVerb, 'filter'],
@@ -92,7 +90,7 @@ function validateVerb(extender: SchedulerExtender, at: string, release: Deckhous
     .map(([key, [, fixed]]) => ({
       type: CORE.notYetKnown,
       details: {
-        message: `extender verbs can be set only in release ${VERBS} or later`,
+        message: `extender verbs can be set only in release ${firstReleaseWith('extenderVerbs')} or later`,
         property: `${at}.${key}`,
         given: release.name,
         allowed: fixed === '' ? 'no such call' : `${fixed}, which it must answer`,
@@ -104,6 +102,6 @@ function webhookOf(extender: CompleteExtender, release: DeckhouseRelease): Sched
   const { service, ca, weight, failurePolicy, timeoutSeconds, filterVerb, prioritizeVerb, preemptVerb } = extender;
   const clientConfig = { service, caBundle: Buffer.from(ca, 'utf8').toString('base64') };
   const webhook = { weight, failurePolicy, timeoutSeconds, clientConfig };
-  if (!release.isAtLeast(VERBS)) return webhook;
+  if (!release.has('extenderVerbs')) return webhook;
   return { ...webhook, filterVerb, prioritizeVerb, ...(preemptVerb === '' ? {} : { preemptVerb }) };
 }

@@ -1,4 +1,6 @@
 import type { DeckhouseRelease } from '../release';
+import type { ReleaseFeature } from '../release-features';
+import { firstReleaseWith } from '../release-features';
 
 /**
  * A scheduler profile of Deckhouse. A Pod selects it with `schedulerName`.
@@ -13,19 +15,26 @@ export class SchedulerProfile {
    * Packs Pods onto few nodes, so that other nodes can be removed. It uses resource requests: a Pod without requests
    * counts as zero. Since 1.67.
    */
-  public static readonly HIGH_NODE_UTILIZATION = new SchedulerProfile('high-node-utilization', '1.67');
+  public static readonly HIGH_NODE_UTILIZATION = new SchedulerProfile(
+    'high-node-utilization',
+    'highNodeUtilizationProfile',
+  );
 
   /** All profiles. */
   public static all(): readonly SchedulerProfile[] {
     return [SchedulerProfile.DEFAULT, SchedulerProfile.HIGH_NODE_UTILIZATION];
   }
 
+  /** The first release that has the profile; undefined if all releases have it. */
+  public readonly since: string | undefined;
+
   private constructor(
     /** The value for `spec.schedulerName` of a Pod. */
     public readonly schedulerName: string,
-    /** The first release that has the profile; undefined if all releases have it. */
-    public readonly since: string | undefined,
-  ) {}
+    private readonly feature: ReleaseFeature | undefined,
+  ) {
+    this.since = feature && firstReleaseWith(feature);
+  }
 
   /**
    * cdk8s calls it when the profile itself is in a manifest.
@@ -39,6 +48,6 @@ export class SchedulerProfile {
 
   /** Whether a release has the profile. */
   public isKnownIn(release: DeckhouseRelease): boolean {
-    return this.since === undefined || release.isAtLeast(this.since);
+    return this.feature === undefined || release.has(this.feature);
   }
 }

@@ -142,7 +142,7 @@ function specOf(props: Omit<NodeSshAccessProps, 'release'>, release: DeckhouseRe
     user,
     ...(privateKey !== undefined && { privateSSHKey: encodeKey(secretOf(privateKey)) }),
     ...(password !== undefined &&
-      (release.isAtLeast('1.71') ? { sudoPasswordEncoded: password.base64() } : { sudoPassword: password })),
+      (release.has('encodedSudoPassword') ? { sudoPasswordEncoded: password.base64() } : { sudoPassword: password })),
     ...(port !== undefined && { sshPort: port }),
     ...(extraArgs !== undefined && { sshExtraArgs: extraArgs }),
   };

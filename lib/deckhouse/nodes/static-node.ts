@@ -10,6 +10,7 @@ import { ANYTHING, copyProps, FLAG, OBJECT, TEXT } from '../../core/schema/props
 import { object } from '../../core/schema/schema';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
+import { firstReleaseWith } from '../release-features';
 import { StaticInstance } from '../resources/cluster-objects';
 import { SKIP_BOOTSTRAP } from '../rules/nodes/static-instances';
 import type { ISshAccess } from './node-ssh-access';
@@ -71,8 +72,6 @@ const PROPS = object<Partial<StaticNodeProps>>({
   release: ANYTHING,
 });
 
-const ADOPTION = '1.74';
-
 /** A machine that the cluster sets up over SSH, or adopts: a StaticInstance with the labels of its group. */
 export class StaticNode extends Construct {
   /** The StaticInstance, for patches. */
@@ -86,7 +85,7 @@ export class StaticNode extends Construct {
     const given = copyProps(path, props, PROPS);
     const release = targetOf(scope, given.release);
     const { address, credentials, group, adopt = false, name = id } = given;
-    if (adopt && !release.isAtLeast(ADOPTION)) raise(adoptionTooEarly(path, release));
+    if (adopt && !release.has('documentedAdoption')) raise(adoptionTooEarly(path, release));
     if (!isReference(credentials)) raise(noCredentials(path, credentials));
     super(scope, id);
     const labels = { ...given.labels, ...(group !== undefined && { [GROUP_LABEL]: group }) };
@@ -120,9 +119,9 @@ function noCredentials(path: string, given: unknown): KvorumError {
 
 function adoptionTooEarly(path: string, release: DeckhouseRelease): KvorumError {
   return new KvorumError(CORE.notYetKnown, path, {
-    message: `adopting a node needs release ${ADOPTION} or later`,
+    message: `adopting a node needs release ${firstReleaseWith('documentedAdoption')} or later`,
     property: 'adopt',
     given: release.name,
-    allowed: `${ADOPTION} and later`,
+    allowed: `${firstReleaseWith('documentedAdoption')} and later`,
   });
 }

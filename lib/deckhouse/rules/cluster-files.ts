@@ -23,7 +23,7 @@ const CLUSTER = ['ClusterConfiguration'];
 function isConfigured(tree: RenderedTree, provider: string): boolean {
   const module = tree.moduleConfig(`cloud-provider-${provider.toLowerCase()}`);
   const isMigrated =
-    module !== undefined && tree.releaseOf(module).isAtLeast('1.78') && (module.fields.spec?.version ?? 1) > 1;
+    module !== undefined && tree.releaseOf(module).has('providerMigration') && (module.fields.spec?.version ?? 1) > 1;
   const isFaulty = CLOUD_KINDS.some((kind) => tree.exists(kind) || tree.exists(`${kind}/`));
   return isMigrated || isFaulty || cloudConfiguration(tree) !== undefined;
 }
@@ -125,7 +125,7 @@ export const NETWORKS_ARE_DISJOINT = treeRule(
     explanation: OVERLAP,
     fix: 'choose networks that do not overlap',
     source: "dhctl's preflight checks",
-    enforced: { since: '1.69', before: 'KV3713' },
+    enforced: { by: 'networkOverlapCheck', before: 'KV3713' },
   },
   (tree, report) => {
     reportOverlaps(tree, (names) => !names.includes(NODES), report);

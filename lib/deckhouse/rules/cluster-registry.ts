@@ -22,7 +22,7 @@ export const HTTP_HAS_NO_CA = objectRule<InitConfigurationFields>(
     explanation: 'dhctl rejects it: choose HTTPS, or remove registryCA.',
     fix: 'choose HTTPS, or remove registryCA',
     source: 'dhctl',
-    enforced: { since: '1.71', before: 'KV3715' },
+    enforced: { by: 'httpRegistryCaCheck', before: 'KV3715' },
   },
   ['InitConfiguration'],
   ({ fields: { deckhouse } }, report) => {
@@ -44,7 +44,7 @@ function secondRegistry(tree: RenderedTree): RenderedObject<InitConfigurationFie
 }
 
 const rejectsTwoRegistries = (release: DeckhouseRelease): boolean =>
-  release.isAtLeast('1.75') && !release.isAtLeast('1.77');
+  release.has('installFromRegistrySettings') && !release.has('registryInBothPlaces');
 const SET_TWICE = { message: 'the ModuleConfig deckhouse also sets the registry' };
 
 export const ONE_PLACE_FOR_THE_REGISTRY = treeRule(
@@ -153,7 +153,12 @@ export const REGISTRY_FITS_THE_CLUSTER = treeRule(
     const cluster = clusterConfiguration(tree);
     const module = tree.moduleConfig('deckhouse');
     const { registry } = tree.settings('deckhouse');
-    if (cluster === undefined || module === undefined || registry === undefined || !cluster.release.isAtLeast('1.75'))
+    if (
+      cluster === undefined ||
+      module === undefined ||
+      registry === undefined ||
+      !cluster.release.has('installFromRegistrySettings')
+    )
       return;
     const mode = stringAt(registry, 'mode');
     const { clusterType, defaultCRI } = cluster.fields;
@@ -186,13 +191,10 @@ export const DECKHOUSE_HAS_SETTINGS = objectRule<ModuleConfigFields>(
   },
   ['ModuleConfig'],
   ({ name, fields, release }, report) => {
-    if (name === 'deckhouse' && fields.spec?.settings === undefined && release.isAtLeast('1.76'))
+    if (name === 'deckhouse' && fields.spec?.settings === undefined && release.has('requiredDeckhouseSettings'))
       report('spec', { message: 'the ModuleConfig deckhouse has no settings' });
   },
 );
-
-// The earliest release whose available schema allows a proxy in more editions.
-const PROXY_FOR_MORE_EDITIONS = '1.76';
 
 export const PROXY_IS_OF_THE_EDITION = treeRule(
   {
@@ -212,7 +214,7 @@ export const PROXY_IS_OF_THE_EDITION = treeRule(
       init === undefined ? undefined : (init.fields.deckhouse.imagesRepo ?? 'registry.deckhouse.io/deckhouse/ce');
     const edition = /\/(ce|be|se|se-plus)$/i.exec(repo ?? '')?.[1]?.toLowerCase();
     if (cluster?.fields.proxy === undefined || edition === undefined) return;
-    if (edition !== 'ce' && cluster.release.isAtLeast(PROXY_FOR_MORE_EDITIONS)) return;
+    if (edition !== 'ce' && cluster.release.has('proxyInAllPaidEditions')) return;
     report(cluster.scope, 'proxy', {
       message: `proxy is set, but the edition ${edition.toUpperCase()} of ${cluster.release.name} may not support it`,
       given: repo ?? '',

@@ -37,7 +37,7 @@ export const STATIC_CLUSTER_HAS_A_CNI = treeRule(
   },
   (tree, at) => {
     const cluster = clusterWithoutCni(tree);
-    if (cluster?.release.isAtLeast('1.77') === true) report(cluster, at);
+    if (cluster?.release.has('explicitStaticCni') === true) report(cluster, at);
   },
 );
 
@@ -54,6 +54,6 @@ export const STATIC_CLUSTER_NAMES_ITS_CNI = treeRule(
   },
   (tree, at) => {
     const cluster = clusterWithoutCni(tree);
-    if (cluster?.release.isAtLeast('1.77') === false) report(cluster, at);
+    if (cluster?.release.has('explicitStaticCni') === false) report(cluster, at);
   },
 );

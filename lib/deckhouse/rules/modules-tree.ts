@@ -190,7 +190,7 @@ export const BACKUP_AND_DEFRAG_DIFFER = treeRule(
   (tree, report) => {
     const module = controlPlane(tree);
     const { backup, defrag } = module?.settings.etcd ?? {};
-    if (module?.object.release.isAtLeast('1.77') !== true || backup?.enabled === false) return;
+    if (module?.object.release.has('etcdDefragmentation') !== true || backup?.enabled === false) return;
     // By default, Deckhouse defragments clusters with several etcd members.
     if (!(defrag?.enabled ?? mastersOf(tree)?.count !== 1)) return;
     const copied = backup?.cronSchedule ?? USUAL_BACKUP;

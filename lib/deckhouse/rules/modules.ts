@@ -54,11 +54,13 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
     if (module === undefined || typeof spec.version !== 'number' || hasNoSettings(spec)) return;
     const newest = release.settingsVersion(module);
     if (spec.version >= newest) return;
+    const needsOption =
+      ['global', 'user-authn'].includes(name) && newest > 2 && !release.has('newestSettingsByDefault');
     report('spec.version', {
       message: `settings version ${spec.version} is outdated: ${release.name} reads version ${newest}`,
       given: String(spec.version),
       allowed: String(newest),
-      ...(release.version === '1.78' && ['global', 'user-authn'].includes(name) ? { fix: MIGRATE } : {}),
+      ...(needsOption ? { fix: MIGRATE } : {}),
     });
   },
 );

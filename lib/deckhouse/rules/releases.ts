@@ -44,7 +44,7 @@ export const NETWORKS_HAVE_MOVED = objectRule<ClusterConfigurationFields>(
   ['ClusterConfiguration'],
   ({ fields, release }, report) => {
     const old = [...NETWORK_FIELDS, 'kubernetesVersion' as const].filter((key) => fields[key] !== undefined);
-    if (release.isAtLeast('1.78') && old.length > 0)
+    if (release.has('networksInControlPlaneManager') && old.length > 0)
       report(old[0]!, {
         message: `${release.name} deprecates ${old.join(', ')} in ClusterConfiguration`,
         given: old.join(', '),
@@ -130,7 +130,8 @@ export const YANDEX_HAS_MOVED = objectRule(
   },
   ['YandexClusterConfiguration'],
   ({ release }, report) => {
-    if (release.isAtLeast('1.78')) report('', { message: `${release.name} requires a migration of this document` });
+    if (release.has('providerMigration'))
+      report('', { message: `${release.name} requires a migration of this document` });
   },
 );
 
@@ -146,7 +147,7 @@ export const TOKENS_ARE_SHORT_LIVED = objectRule(
   ['ModuleConfig'],
   ({ name, fields, release }, report) => {
     const given = stringAt(fields, 'spec', 'settings', 'idTokenTTL');
-    if (name !== 'user-authn' || given === undefined || !release.isAtLeast('1.78')) return;
+    if (name !== 'user-authn' || given === undefined || !release.has('idTokenLifetimeLimit')) return;
     if (toSeconds(given) < 6 * 3600) return;
     report('spec.settings.idTokenTTL', { message: 'tokens will expire after 5h59m', given, allowed: 'less than 6h' });
   },
@@ -165,7 +166,7 @@ export const APPLICATION_DOMAIN_HAS_TWO_PLACEHOLDERS = objectRule<unknown>(
   ({ name, fields, release }, report) => {
     const property = 'spec.settings.applications.publicDomainTemplate';
     const template = name === 'global' ? stringAt(fields, ...property.split('.')) : undefined;
-    if (template?.match(/%s/g)?.length !== 3 || !release.isAtLeast('1.78')) return;
+    if (template?.match(/%s/g)?.length !== 3 || !release.has('twoPartApplicationDomains')) return;
     report(property, { message: 'the template has three placeholders', given: template, allowed: 'two' });
   },
 );

@@ -13,6 +13,8 @@ import type { RunbookHost } from '../../runbooks/host';
 import { HOST, HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/status/nodes';
 import type { RunbookText } from '../../runbooks/text';
+import { NEWEST_MINOR } from '../known-releases';
+import { releaseHas } from '../release-features';
 import source from './status.sh';
 
 /** Props of `StaticDeckhouseRunbooks` and `CloudDeckhouseRunbooks`. */
@@ -78,17 +80,7 @@ const PROPS = object<DeckhouseRunbooksProps>({
 
 /** The notice for a release that is newer than the runbooks were written for. */
 export function noticeFor(release: string): RunbookText | undefined {
-  return newerReleaseNotice('Deckhouse', release, 78);
-}
-
-/** Whether a release such as `1.77` has at least a minor version. */
-export function isAtLeast(release: string, minor: number): boolean {
-  return Number(release.split('.')[1]) >= minor;
-}
-
-/** Whether a Deckhouse release supports an etcd arbiter. */
-export function knowsArbiter(release: string): boolean {
-  return isAtLeast(release, 75);
+  return newerReleaseNotice('Deckhouse', release, NEWEST_MINOR);
 }
 
 /** A Deckhouse cluster. Each master has an etcd member, as a static Pod, and so has the arbiter. */
@@ -149,7 +141,7 @@ function validateArbiter({ release, masters }: DeckhouseRunbooksProps): readonly
             allowed: '2',
           }),
         ]),
-    ...(knowsArbiter(release)
+    ...(releaseHas(release, 'etcdArbiter')
       ? []
       : [problem(OPERATIONS.noArbiter, 'arbiter', `Deckhouse ${release} has no arbiter`, { given: release })]),
   ];
@@ -197,7 +189,9 @@ function buildScriptParts(
         ...(isStatic ? [BASH.lines('check_reserve')] : []),
       ].join('\n'),
       renewal: BASH.lines('renewal', {
-        restore_manifest: BASH.lines(isAtLeast(release, 77) ? 'copy_manifest_back' : 'write_manifest_again'),
+        restore_manifest: BASH.lines(
+          releaseHas(release, 'controlPlaneNodes') ? 'copy_manifest_back' : 'write_manifest_again',
+        ),
       }),
     },
   };

@@ -2,8 +2,8 @@ import { BashFile } from '../../runbooks/bash-file';
 import type { Procedure } from '../../runbooks/procedure';
 import type { Step } from '../../runbooks/step';
 import { text } from '../../runbooks/text';
+import { releaseHas } from '../release-features';
 import type { DeckhouseRunbookCluster } from './cluster';
-import { isAtLeast } from './cluster';
 import source from './repair-api-server.sh';
 
 const BASH = new BashFile(source);
@@ -48,7 +48,7 @@ function checkFlagRejected(): Step {
 
 /** Starts the API server without the flag. The operator then corrects the objects with kubectl. */
 function takeOutFlag(release: string): Step {
-  const restoreManifest = isAtLeast(release, 77)
+  const restoreManifest = releaseHas(release, 'controlPlaneNodes')
     ? 'Restore the newest copy from /etc/kubernetes/deckhouse/backup on $host'
     : 'Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host: it recreates the missing manifest';
   return {

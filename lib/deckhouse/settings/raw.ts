@@ -80,7 +80,7 @@ export function validateRawSettings(
     return [{ type: version > newest ? CORE.notYetKnown : CORE.notInSet, details }];
   }
   const { name, isNewerThanKnown } = release;
-  const target = { name, isNewerThanKnown, settings: version, isAtLeast: (r: string) => release.isAtLeast(r) };
+  const target = { name, isNewerThanKnown, settings: version, isAtLeast: release.isAtLeast.bind(release) };
   const problems = checkSchema(RAW_SETTINGS[module], settings, 'spec.settings', target);
   return [...problems, ...validateGateway(module, settings, target)];
 }

@@ -33,7 +33,7 @@ export function toRelease(
   release: DeckhouseRelease,
   isNewest = false,
 ): VersionedSettings {
-  const most = isNewest || release.isAtLeast('1.79') ? Infinity : neededVersion(module, settings);
+  const most = isNewest || release.has('newestSettingsByDefault') ? Infinity : neededVersion(module, settings);
   const version = Math.min(release.settingsVersion(module), most);
   // The ModuleConfig reports the warnings.
   const problems = checkSchema(MODULES[module], settings, 'settings', release).filter(isError);

@@ -1,6 +1,7 @@
 import { USUAL_KUBERNETES } from '../../audit/kubernetes-version';
 import type { Fields } from '../../core/schema/fields-at';
 import { itemsAt, stringAt } from '../../core/schema/fields-at';
+import { nearestSupported } from '../../deckhouse/known-releases';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { AUDIT_IDENTITY } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
@@ -25,8 +26,7 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
   for (const object of objects) {
     const minor = Number(/^v?1\.([1-9]\d{0,2})\b/.exec(namedRelease(object) ?? '')?.[1]);
     if (Number.isNaN(minor)) continue;
-    const oldest = all[0]!;
-    const version = oldest.isAtLeast(`1.${minor}`) ? oldest.version : `1.${minor}`;
+    const version = nearestSupported(minor);
     return {
       version,
       origin: `${version === `1.${minor}` ? 'from' : `the nearest known one to 1.${minor} of`} ${object.identity}`,

@@ -34,7 +34,7 @@ function distribution({ release, infrastructure: machines }: Choices): Part {
   release: DeckhouseRelease.of('${release}'),
   // Patches are installed automatically. A minor release waits until you change \`release\`, and apply that.
   deckhouse: { releaseChannel: 'Stable', update: { mode: 'AutoPatch' } },
-  ${DeckhouseRelease.of(release).isAtLeast('1.78') ? `controlPlaneManager: { network: ${NETWORKS} }` : `install: ${NETWORKS}`},
+  ${DeckhouseRelease.of(release).has('networksInControlPlaneManager') ? `controlPlaneManager: { network: ${NETWORKS} }` : `install: ${NETWORKS}`},
 ${network}}),
 `,
   };

@@ -155,7 +155,7 @@ function missingKey(
   release: DeckhouseRelease,
 ): readonly Diagnostic[] {
   const given = (value: unknown): boolean => value !== undefined && value !== null;
-  if (given(sshAgentPrivateKeys) || (release.isAtLeast('1.76') && given(sudoPassword))) return [];
+  if (given(sshAgentPrivateKeys) || (release.has('sudoPasswordInSshConfig') && given(sudoPassword))) return [];
   const details = {
     message: 'a private key is missing',
     property: 'sshAgentPrivateKeys',

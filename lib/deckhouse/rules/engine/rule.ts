@@ -4,6 +4,8 @@ import type { FindingDetails } from '../../../core/errors/error';
 import type { FindingType, FindingLevel } from '../../../core/errors/finding-type';
 import { defineFinding } from '../../../core/errors/finding-type';
 import type { DeckhouseRelease } from '../../release';
+import type { ReleaseFeature } from '../../release-features';
+import { firstReleaseWith } from '../../release-features';
 import type { ObjectView } from './object-view';
 import type { RenderedTree } from './rendered-tree';
 
@@ -23,7 +25,7 @@ export interface RuleText {
   /** The origin: a schema, a webhook, dhctl, a measured behaviour, or our own advice. */
   readonly source: string;
   /**
-   * The first release that rejects the input. For earlier releases the rule is advice, with a separate code that can be
+   * Deckhouse's check that rejects the input. For releases without it the rule is advice, with a separate code that can be
    * acknowledged.
    *
    * @default - all releases reject it
@@ -31,9 +33,9 @@ export interface RuleText {
   readonly enforced?: Enforcement;
 }
 
-/** The first release that rejects an input that is also harmful in earlier releases. */
+/** A check of newer releases, which rejects an input that is also harmful in earlier releases. */
 export interface Enforcement {
-  readonly since: string;
+  readonly by: ReleaseFeature;
   /** The code of the advice for earlier releases. */
   readonly before: string;
 }
@@ -64,12 +66,12 @@ export type ReportAt = (
 export interface Rule {
   readonly finding: FindingType;
   /** The finding for releases that do not reject the input yet. */
-  readonly earlier?: { readonly since: string; readonly finding: FindingType };
+  readonly earlier?: { readonly without: ReleaseFeature; readonly finding: FindingType };
 }
 
 /** The finding of a rule for a release. */
 export function findingFor({ finding, earlier }: Rule, release: DeckhouseRelease): FindingType {
-  return earlier === undefined || release.isAtLeast(earlier.since) ? finding : earlier.finding;
+  return earlier === undefined || release.has(earlier.without) ? finding : earlier.finding;
 }
 
 /** A rule about a single object. */
@@ -113,12 +115,13 @@ export function treeRule(text: RuleText, check: TreeRule['check']): TreeRule {
 function findings({ enforced, ...text }: RuleText): Rule {
   const finding = defineFinding('deckhouse', { ...text, rule: true });
   if (enforced === undefined) return { finding };
-  const { since, before: code } = enforced;
+  const { by, before: code } = enforced;
+  const since = firstReleaseWith(by);
   const title = `${text.title}, before ${since}`;
   const source = `our own before ${since}, when the platform accepts it; then ${text.code}`;
   return {
     finding,
-    earlier: { since, finding: defineFinding('deckhouse', { ...finding, code, title, source, advice: true }) },
+    earlier: { without: by, finding: defineFinding('deckhouse', { ...finding, code, title, source, advice: true }) },
   };
 }
 

@@ -155,7 +155,7 @@ export function customTaintKeys(
   const keys = groups.flatMap(({ fields }) =>
     (fields.spec.nodeTemplate?.taints ?? [])
       .map(({ key }) => key)
-      .filter((key) => !TOLERATED.has(key) && !(key === ARBITER && release.isAtLeast('1.75'))),
+      .filter((key) => !TOLERATED.has(key) && !(key === ARBITER && release.has('etcdArbiter'))),
   );
   return [...new Set(keys)].sort();
 }

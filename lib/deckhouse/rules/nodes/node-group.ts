@@ -53,7 +53,8 @@ export const PERMANENT_MACHINES_ARE_DHCTLS = objectRule<NodeGroupFields>(
   },
   KINDS,
   ({ fields: { spec }, release }, report) => {
-    if (spec.nodeType !== 'CloudPermanent' || spec.cloudInstances === undefined || release.isAtLeast('1.78')) return;
+    if (spec.nodeType !== 'CloudPermanent' || spec.cloudInstances === undefined || release.has('providerMigration'))
+      return;
     report('spec.cloudInstances', {
       message: 'a group of type CloudPermanent has cloudInstances',
       fix: NO_CLOUD_INSTANCES,
@@ -131,7 +132,7 @@ export const CRI_BLOCK_MATCHES_TYPE = objectRule<NodeGroupFields>(
     fix: 'keep the block that belongs to `type`',
     source: WEBHOOK,
     // Seen in the webhook of this release; the release that introduced it is not known.
-    enforced: { since: '1.76', before: 'KV3315' },
+    enforced: { by: 'runtimeOptionsCheck', before: 'KV3315' },
   },
   KINDS,
   ({ fields: { spec } }, report) => {
@@ -304,7 +305,7 @@ export const DRAIN_TIMEOUT_IS_IN_RANGE = objectRule<NodeGroupFields>(
   KINDS,
   ({ fields: { spec }, release }, report) => {
     const seconds = spec.nodeDrainTimeoutSecond;
-    if (seconds === undefined || !release.isAtLeast('1.78') || (seconds >= 30 && seconds <= 7200)) return;
+    if (seconds === undefined || !release.has('drainTimeoutRange') || (seconds >= 30 && seconds <= 7200)) return;
     report('spec.nodeDrainTimeoutSecond', {
       message: `the drain timeout of ${seconds} s is out of range`,
       given: `${seconds} s`,

@@ -51,7 +51,7 @@ export function mastersOf(tree: RenderedTree): Masters | undefined {
 /** The size of a group whose provider has migrated to a ModuleConfig. Despite its name, `minPerZone` is the total there. */
 function migratedSize(tree: RenderedTree, group: RenderedObject<NodeGroupFields>): number | undefined {
   const { nodeType, cloudInstances } = group.fields.spec;
-  return nodeType === 'CloudPermanent' && tree.releaseOf(group).isAtLeast('1.78')
+  return nodeType === 'CloudPermanent' && tree.releaseOf(group).has('providerMigration')
     ? cloudInstances?.minPerZone
     : undefined;
 }
@@ -229,7 +229,7 @@ export const ARBITER_IS_KNOWN = treeRule(
   (tree, report) => {
     for (const group of arbiterGroups(tree)) {
       const release = tree.releaseOf(group);
-      if (release.isAtLeast('1.75')) continue;
+      if (release.has('etcdArbiter')) continue;
       const details = {
         message: 'an etcd arbiter needs release 1.75',
         given: release.name,

@@ -246,7 +246,7 @@ export const EXISTING_NODES_ARE_ADOPTED = treeRule(
       'is then skipped. Before, do not create a StaticInstance for such a node.',
     fix: 'adopt the node (StaticNode with `adopt: true`, from 1.74), or do not create a StaticInstance for it',
     source: "Deckhouse's StaticInstance webhook",
-    enforced: { since: '1.74', before: 'KV3509' },
+    enforced: { by: 'nodeAddressCheck', before: 'KV3509' },
   },
   (tree, report) => {
     for (const instance of staticInstances(tree)) {
@@ -255,7 +255,7 @@ export const EXISTING_NODES_ARE_ADOPTED = treeRule(
       report(instance.scope, 'spec.address', {
         message: `a node of the cluster already has the address ${address}`,
         given: address,
-        fix: tree.releaseOf(instance).isAtLeast('1.74')
+        fix: tree.releaseOf(instance).has('documentedAdoption')
           ? `annotate the instance with ${SKIP_BOOTSTRAP}: ""`
           : 'remove the instance',
       });
@@ -301,7 +301,7 @@ export const ADOPTION_IS_SAFE = treeRule(
   },
   (tree, report) => {
     for (const instance of staticInstances(tree)) {
-      if (instance.annotations[SKIP_BOOTSTRAP] === undefined || tree.releaseOf(instance).isAtLeast('1.70')) continue;
+      if (instance.annotations[SKIP_BOOTSTRAP] === undefined || tree.releaseOf(instance).has('safeAdoption')) continue;
       const message = 'Deckhouse would adopt the node, and wipe it after a while';
       report(instance.scope, 'metadata.annotations', { message, given: SKIP_BOOTSTRAP });
     }

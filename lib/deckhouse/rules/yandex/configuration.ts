@@ -161,7 +161,7 @@ export const NAT_INSTANCE_HAS_A_NETWORK = objectRule<YandexClusterConfigurationF
     if (withNATInstance.internalSubnetCIDR !== undefined || withNATInstance.internalSubnetID !== undefined) return;
     report('withNATInstance', {
       message: 'the NAT instance has no internal subnet',
-      allowed: release.isAtLeast('1.69') ? 'internalSubnetCIDR or internalSubnetID' : 'internalSubnetID',
+      allowed: release.has('natSubnetCidr') ? 'internalSubnetCIDR or internalSubnetID' : 'internalSubnetID',
     });
   },
 );
@@ -236,7 +236,7 @@ export const PUBLIC_KEY_IS_ONE = objectRule<YandexClusterConfigurationFields>(
       'parses it; before, a bad key would make login impossible.',
     fix: 'give the line from the .pub file: the type, the key in base64, and an optional comment',
     source: 'dhctl 1.76',
-    enforced: { since: '1.76', before: 'KV3631' },
+    enforced: { by: 'sshPublicKeyCheck', before: 'KV3631' },
   },
   DOCUMENT,
   ({ fields: { sshPublicKey } }, report) => {
@@ -298,7 +298,7 @@ export const PREFIX_FITS_THE_CLOUD = objectRule<ClusterConfigurationFields>(
         given: isLong ? `${prefix.length} characters` : prefix,
         allowed: isLong ? `at most ${LONGEST_PREFIX}` : 'a prefix that starts with a letter',
       });
-    } else if (prefix.length > LONGEST_PREFIX && (yandex || release.isAtLeast('1.77'))) {
+    } else if (prefix.length > LONGEST_PREFIX && (yandex || release.has('prefixLengthCheck'))) {
       report('cloud.prefix', {
         message: 'names of disks would be too long',
         given: `${prefix.length} characters`,

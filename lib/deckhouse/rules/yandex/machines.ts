@@ -180,7 +180,7 @@ export const MASTERS_ARE_LARGE_ENOUGH = treeRule(
   },
   (tree, report) => {
     for (const { scope, fields, release } of tree.own<YandexClusterConfigurationFields>('YandexClusterConfiguration')) {
-      const minimal = release.isAtLeast('1.77') && tree.settings('deckhouse').bundle === 'Minimal';
+      const minimal = release.has('smallMinimalMasters') && tree.settings('deckhouse').bundle === 'Minimal';
       const least = minimal ? MINIMAL : USUAL;
       const { cores, memory, diskSizeGB = 50 } = fields.masterNodeGroup.instanceClass;
       const units = { cores: 'cores', memory: 'MB', diskSizeGB: 'GB' } as const;

@@ -3,7 +3,7 @@ import type { DeckhouseRelease } from '../../release';
 
 /** A cluster's default zones, in the order in which dhctl fills them. */
 export function allZones(release: DeckhouseRelease): readonly string[] {
-  const listedOnly = release.isAtLeast('1.77') ? ['ru-central1-f'] : ['ru-central1-e', 'ru-central1-f'];
+  const listedOnly = release.has('yandexZoneE') ? ['ru-central1-f'] : ['ru-central1-e', 'ru-central1-f'];
   return YANDEX_ZONES.filter((zone) => !listedOnly.includes(zone));
 }
 

@@ -10,8 +10,8 @@ import { IS_MASTER } from '../../../runbooks/steps/members';
 import { UNLESS_OLD, whileOld } from '../../../runbooks/steps/rebuild';
 import type { RunbookText } from '../../../runbooks/text';
 import { joinNames, text } from '../../../runbooks/text';
+import { releaseHas } from '../../release-features';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { isAtLeast } from '../cluster';
 import source from './converge.sh';
 import type { ConvergeTask } from './converge-answers';
 import { withAnswers } from './converge-answers';
@@ -29,7 +29,9 @@ export function printSettingCommand(path: string, kubectl: 'kubectl' | 'kube' = 
 
 /** Script lines that check a provider that has migrated to a ModuleConfig; empty before 1.78. */
 export function ifMigrated({ release }: DeckhouseRunbookCluster, name: string, values: BashValues = {}): string {
-  return isAtLeast(release, 78) ? BASH.lines(name, { ...values, find_class: BASH.lines('find_class') }) : '';
+  return releaseHas(release, 'providerMigration')
+    ? BASH.lines(name, { ...values, find_class: BASH.lines('find_class') })
+    : '';
 }
 
 /** A task for the old provider configuration format and, from 1.78 on, also for the new one. */
@@ -38,7 +40,7 @@ export function inBothForms(
   old: RunbookText,
   migrated: RunbookText,
 ): RunbookText {
-  if (!isAtLeast(release, 78)) return old;
+  if (!releaseHas(release, 'providerMigration')) return old;
   return text('{old} If the NodeGroup `master` has `cloudInstances`, the provider has been migrated. Then {migrated}', {
     old,
     migrated,

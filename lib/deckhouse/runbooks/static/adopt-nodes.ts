@@ -8,15 +8,13 @@ import { stepId } from '../../../runbooks/step';
 import { checkMembers } from '../../../runbooks/steps/members';
 import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
+import { firstReleaseWith, releaseHas } from '../../release-features';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { waitForEmptyQueue } from '../steps/checks';
 import { freeReserve, keepReserve } from '../steps/reserve';
 import source from './adopt-nodes.sh';
 
 const BASH = new BashFile(source);
-
-/** Releases before this minor version lose track of an adopted machine's node, and eventually clean the machine up. */
-const FIRST_SAFE = 70;
 
 /**
  * Hands existing static nodes over to Deckhouse unchanged, one at a time.
@@ -81,9 +79,13 @@ function checkAdoption(
   nodes: readonly string[] | undefined,
   known: readonly string[],
 ): Refusal | undefined {
-  if (Number(release.split('.')[1]) < FIRST_SAFE) {
+  if (!releaseHas(release, 'safeAdoption')) {
     const reason = `Deckhouse ${release} wipes a machine some time after adopting it`;
-    return createRejection(OPERATIONS.notServed, reason, `upgrade to 1.${FIRST_SAFE} or later first`);
+    return createRejection(
+      OPERATIONS.notServed,
+      reason,
+      `upgrade to ${firstReleaseWith('safeAdoption')} or later first`,
+    );
   }
   const other = nodes?.find((name) => !known.includes(name));
   if (known.length > 0 && other === undefined) return undefined;

@@ -18,8 +18,8 @@ import {
   swapData,
 } from '../../../runbooks/steps/restore';
 import { text } from '../../../runbooks/text';
+import { releaseHas } from '../../release-features';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { isAtLeast } from '../cluster';
 import { checkHostHealth, waitForEmptyQueue } from '../steps/checks';
 import { letGoOfOthers } from '../steps/lost-machines';
 import { resumeFencing, SET_MAINTENANCE, withFencingPaused } from '../steps/node-fencing';
@@ -86,7 +86,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
       ...(isSingle ? [] : [checkStillUnreachable(cluster)]),
       ...(dhctl === undefined ? [] : [dhctl.keep]),
       {
-        ...withFencingPaused(stopApi, ...(isAtLeast(cluster.release, 77) ? [SET_MAINTENANCE] : [])),
+        ...withFencingPaused(stopApi, ...(releaseHas(cluster.release, 'controlPlaneNodes') ? [SET_MAINTENANCE] : [])),
         confirm: '$cluster',
       },
       ...(isSingle ? [] : [fenceMasters(cluster)]),

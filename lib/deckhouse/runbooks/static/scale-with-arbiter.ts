@@ -11,8 +11,8 @@ import { checkMembers, checkMembersBeforeJoin, checkPresentMembers } from '../..
 import { checkKubectlTarget, drain } from '../../../runbooks/steps/nodes';
 import type { RunbookText } from '../../../runbooks/text';
 import { text } from '../../../runbooks/text';
+import { releaseHas } from '../../release-features';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { knowsArbiter } from '../cluster';
 import { becomeNode, dismissArbiter, forgetArbiter, labelArbiter } from '../steps/arbiter';
 import {
   checkArbiterHealth,
@@ -183,7 +183,7 @@ function checkArbiterScaling(
   { coming, leaving, newArbiter, oldArbiter }: Moves,
 ): Refusal | undefined {
   const { masters, workers, release, bootstrapped } = cluster;
-  if (!knowsArbiter(release)) return noArbiterHere('no runbook can add an arbiter to this cluster');
+  if (!releaseHas(release, 'etcdArbiter')) return noArbiterHere('no runbook can add an arbiter to this cluster');
   if (arbiter !== undefined && to.length !== 2) {
     const instead = 'use two masters with the arbiter, or 1, 3, 5 or 7 without it';
     return createRejection(

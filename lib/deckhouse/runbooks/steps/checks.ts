@@ -5,8 +5,8 @@ import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
+import { releaseHas } from '../../release-features';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { isAtLeast } from '../cluster';
 import source from './checks.sh';
 
 const BASH = new BashFile(source);
@@ -42,7 +42,11 @@ export function checkHostHealth(cluster: DeckhouseRunbookCluster, machine: Machi
 }
 
 function managerCheck(release: string): BashValues {
-  return { manager_is_done: BASH.lines(isAtLeast(release, 77) ? 'control_plane_is_done' : 'manager_is_ready') };
+  return {
+    manager_is_done: BASH.lines(
+      releaseHas(release, 'controlPlaneNodes') ? 'control_plane_is_done' : 'manager_is_ready',
+    ),
+  };
 }
 
 /** Checks that the arbiter is healthy. It has no API server, so its node is queried through a master. */

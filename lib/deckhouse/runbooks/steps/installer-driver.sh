@@ -35,10 +35,12 @@ prepare_login() {
   pass_variables "${!DHCTL_CLI_SSH_@}"
 }
 
+# @release_has@
+
 prepare_image() {
   # @find_image@
-  if [[ ! $version =~ ^v1\.([0-9]+)\. ]]; then problems+=('the running Deckhouse version is unknown') && return; fi
-  if [ "${BASH_REMATCH[1]}" -ge 77 ]; then flags+=(--verbose); fi
+  if [[ ! $version =~ ^v1\.[0-9]+\.[0-9] ]]; then problems+=('the running Deckhouse version is unknown') && return; fi
+  if release_has "$version" @dhctl_verbose_flag@; then flags+=(--verbose); fi
   pull_image "$image" "${repository%%/*}" "$(dirname "$0")/../dhctl/registry-login"
 }
 

@@ -9,6 +9,7 @@ import { DHCTL_LOGIN } from './dhctl-login';
 import source from './installer.sh';
 import { base64OfKey, INSTALLER_CONTAINER } from './installer-container';
 import driver from './installer-driver.sh';
+import { featureArguments, RELEASE_HAS } from './release-has';
 
 const BASH = new BashFile(source);
 
@@ -35,6 +36,8 @@ export class Installer {
     if (planned === undefined) return '';
     const values = {
       ...this.lookups(),
+      release_has: RELEASE_HAS,
+      dhctl_verbose_flag: featureArguments('dhctlVerboseFlag'),
       installer_container: INSTALLER_CONTAINER,
       planned: quoteBashWord(planned.map(({ name }) => name).join(' ')),
       public_key: quoteBashWord(base64OfKey(this.cluster.sshPublicKey)),
