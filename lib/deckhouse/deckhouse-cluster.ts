@@ -15,6 +15,7 @@ import { DhctlConfiguration } from './dhctl/dhctl-configuration';
 import type { DhctlProviderPlan } from './dhctl/dhctl-infrastructure';
 import { isDhctlInfrastructure } from './dhctl/dhctl-infrastructure';
 import type { InstalledHost } from './dhctl/host-checks';
+import { migratedInstances } from './dhctl/yandex-migration';
 import { ExistingObjects } from './existing-objects';
 import type { ModuleSettings } from './modules/module-settings';
 import { ControlPlaneManager, GlobalSettings, NodeManager } from './modules/module-settings';
@@ -170,6 +171,7 @@ export class DeckhouseCluster {
     }
     rejectHostSettings(context, hosts, errors);
     errors.throwAll();
+    if (provider !== undefined) this.keepMigratedMachines(provider);
   }
 
   /** The node groups, masters first. */
@@ -202,6 +204,16 @@ export class DeckhouseCluster {
     describeHosts(group, options);
     this.undescribed.delete(group);
     return group;
+  }
+
+  /** Runs last, because it needs a valid provider configuration. */
+  private keepMigratedMachines({ yandex, migratedClasses }: DhctlProviderPlan): void {
+    if (yandex === undefined || migratedClasses === undefined) return;
+    for (const [name, cloudInstances] of migratedInstances(yandex, migratedClasses)) {
+      const { kind, name: className } = cloudInstances.classReference;
+      ExistingObjects.of(this.context.chart).addInstanceClass(kind, className);
+      this.groups.get(name)?.resource._addToSpec({ cloudInstances });
+    }
   }
 
   private addArbiter(known: ManagedHosts): void {

@@ -42,7 +42,11 @@ export function listHeldValues(
   return [...held.values()];
 }
 
-/** A host that changes its role belongs to one runbook before the change and to another after it. */
-function allHeldValues({ held }: ClusterRecord): Readonly<Record<string, unknown>> {
-  return Object.assign({}, ...Object.values(held)) as Record<string, unknown>;
+/**
+ * A host that changes its role belongs to one runbook before the change and to another after it. A value that the
+ * record's release did not hold back may still be among its fields.
+ */
+function allHeldValues({ held, fields }: ClusterRecord): Readonly<Record<string, unknown>> {
+  const tracked = Object.fromEntries(Object.entries(fields).map(([key, { value }]) => [key, value]));
+  return Object.assign(tracked, ...Object.values(held)) as Record<string, unknown>;
 }

@@ -36,6 +36,10 @@ const HELD: readonly HeldField[] = [
   // Deckhouse automatically cleans up nodes above the count, without checking that the others are healthy.
   { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.staticInstances' },
   { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.nodeTemplate.labels' },
+  // In a migrated cloud, the hourly converge acts on these.
+  { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.cloudInstances.minPerZone' },
+  { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.cloudInstances.maxPerZone' },
+  { runbook: 'rebuild-masters', object: 'NodeGroup/master', property: 'spec.cloudInstances.zones' },
   // High availability must stay on while masters are removed.
   { runbook: 'scale-masters', object: 'ModuleConfig/global', property: 'spec.settings.highAvailability' },
   {

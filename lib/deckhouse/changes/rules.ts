@@ -4,6 +4,7 @@ import { isWithin } from '../../changes/lock/contents';
 import { delivery } from './delivery';
 import { DECKHOUSE_EFFECTS } from './extra-field-effects';
 import { ADOPT_NODES, diffHosts, REMOVE_NODES } from './host-rows';
+import { reviseMigrationRow } from './migrated-groups';
 import { objectVerdict } from './object-effects';
 import { presenceEffect } from './presence-effects';
 import { listRegroupedNodes } from './regrouped-nodes';
@@ -20,7 +21,7 @@ export const DECKHOUSE_RULES = {
   applyOrder: ['ModuleConfig', 'StaticInstance', 'NodeGroup'],
   diffHosts,
   diffObjects: listRegroupedNodes,
-  reviseFields,
+  reviseFields: (rows, records) => reviseFields(rows, records).map((row) => reviseMigrationRow(row, records)),
   // dhctl's file duplicates objects that already have their own rows.
   hidesFile: (key, hasOtherRows) => hasOtherRows && key.endsWith('/dhctl/config.yml'),
   editEffect: (key, property, { after }) =>

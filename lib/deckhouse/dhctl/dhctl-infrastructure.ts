@@ -34,6 +34,12 @@ export interface DhctlProviderPlan {
    * @default - none: without either, dhctl reads it from a separate file
    */
   readonly cloud?: CloudConfigurationProps;
+  /**
+   * Set once `yandex` has been migrated to cluster objects: the instance classes that do not have the default name, by group.
+   *
+   * @default - not migrated
+   */
+  readonly migratedClasses?: Readonly<Record<string, string>>;
   /** Groups of machines, other than the masters, that the provider configuration names. */
   readonly nodeGroups: readonly DhctlNodeGroup[];
 }

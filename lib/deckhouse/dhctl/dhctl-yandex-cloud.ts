@@ -3,10 +3,11 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { propertyPath, show } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-schema';
+import { ANY_TARGET, checkSchema, isPlain } from '../../core/schema/check-schema';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { copyProps } from '../../core/schema/props';
-import type { ObjectSchema } from '../../core/schema/schema';
+import type { ObjectSchema, Schema } from '../../core/schema/schema';
+import { flag, object, optional, text } from '../../core/schema/schema';
 import { placeSecrets } from '../../core/schema/snapshot';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
@@ -127,6 +128,19 @@ export interface DhctlYandexCloudProps {
    * @default - the cloud's
    */
   readonly dhcpOptions?: YandexDhcpOptions;
+  /**
+   * Whether the running cluster has had the migration that Deckhouse 1.78 requires. The NodeGroups of the masters and
+   * of `nodeGroups` then keep the number, zones and class of their machines. Without it, applying them erases these.
+   *
+   * @default false
+   */
+  readonly migrated?: boolean;
+  /**
+   * With `migrated`: the names of the groups' YandexInstanceClasses, such as `{ master: 'large' }`.
+   *
+   * @default - the names that the migration gives them
+   */
+  readonly instanceClassNames?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -169,10 +183,16 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
       arbiter,
       nodeGroups = [],
       prefix = context.name,
+      migrated,
+      instanceClassNames = {},
       ...rest
     } = this.props;
     const { path } = context.chart.node;
-    throwIfProblems(path, [...checkUnknownFields(masters, 'masters'), ...checkUnknownFields(arbiter, 'arbiter')]);
+    throwIfProblems(path, [
+      ...checkUnknownFields(masters, 'masters'),
+      ...checkUnknownFields(arbiter, 'arbiter'),
+      ...checkMigration(this.props),
+    ]);
     checkArbiter(context, arbiter);
     const ownGroups = arbiter === undefined ? [] : [arbiterGroup(arbiter)];
     // In plain JavaScript the groups can be any value. The YandexClusterConfiguration schema rejects invalid ones.
@@ -189,6 +209,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
       provider: 'Yandex',
       prefix,
       nodeGroups: nodeGroupsOfProvider(permanent),
+      ...(migrated === true && { migratedClasses: instanceClassNames }),
       yandex: withoutAbsent({
         ...rest,
         provider: { cloudID, folderID, serviceAccountJSON },
@@ -220,6 +241,25 @@ function checkUnknownFields(given: unknown, name: string): readonly Diagnostic[]
       ...(Object.hasOwn(MACHINE, key) ? { fix: 'move it into instanceClass' } : {}),
     }),
   );
+}
+
+function checkMigration({
+  migrated,
+  instanceClassNames,
+  arbiter,
+  nodeGroups,
+}: DhctlYandexCloudProps): readonly Diagnostic[] {
+  const groups = [
+    'master',
+    ...(arbiter === undefined ? [] : [ARBITER]),
+    ...nodeGroupsOfProvider(nodeGroups).map(({ name }) => name),
+  ];
+  const names = Object.fromEntries(groups.map((name) => [name, optional(text({ minLength: 1 }))]));
+  const schema = object<Pick<DhctlYandexCloudProps, 'migrated' | 'instanceClassNames'>>({
+    migrated: optional(flag()),
+    instanceClassNames: optional(object<Partial<Record<string, string>>>(names) as Schema<Record<string, string>>),
+  });
+  return checkSchema(schema, { migrated, instanceClassNames }, 'infrastructure', ANY_TARGET);
 }
 
 function checkArbiter(context: ClusterContext, arbiter: YandexArbiter | undefined): void {

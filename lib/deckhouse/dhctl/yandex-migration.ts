@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 
+import { show } from '../../core/errors/format';
 import type { Fields } from '../../core/schema/fields-at';
-import { withoutAbsent } from '../../core/schema/fields-at';
+import { fieldAt, withoutAbsent } from '../../core/schema/fields-at';
 import type { YandexClusterConfigurationFields } from '../kinds/dhctl/yandex-cluster-configuration';
 import type { NodeGroupCloudInstances } from '../kinds/node-group-instances';
 
@@ -26,6 +27,11 @@ const CLASS_FIELDS = Object.entries({
 const MACHINE_DEFAULTS = { platform: 'standard-v2', diskType: 'network-ssd', diskSizeGB: 50 };
 const CLASS_DEFAULTS = { platformID: 'standard-v3', diskType: 'network-hdd', diskSizeGB: 50 };
 
+/** Whether the ModuleConfig of Yandex Cloud has the settings that the migration writes. */
+export function isMigratedModule(moduleConfig: unknown): boolean {
+  return fieldAt(moduleConfig, 'spec', 'settings', 'nodes', 'parameters') !== undefined;
+}
+
 /** The name that the migration gives to a group's class. Deckhouse considers the migration done only if it exists. */
 export function defaultClassName(group: string): string {
   return `${group}-${createHash('sha256').update(group).digest('hex').slice(0, 12)}`;
@@ -44,6 +50,15 @@ export function fromInstanceClassSpec(spec: Fields): Fields {
   const networkType = spec.networkType === 'Standard' ? undefined : spec.networkType;
   const whole: Fields = { ...CLASS_DEFAULTS, ...spec, coreFraction, networkType };
   return withoutAbsent(Object.fromEntries(CLASS_FIELDS.map(([to, from]) => [to, whole[from]])));
+}
+
+/** The values of a YandexInstanceClass that would stop or replace the machines of an `instanceClass`. */
+export function diffMachine(machine: Fields, spec: Fields): readonly string[] {
+  const shared = { coreFraction: 100, networkType: 'Standard', etcdDiskSizeGB: 10 };
+  const actual: Fields = { ...shared, ...CLASS_DEFAULTS, ...spec };
+  return Object.entries({ ...shared, ...toInstanceClassSpec(machine) })
+    .filter(([field, value]) => field !== 'additionalLabels' && actual[field] !== value)
+    .map(([field, value]) => `${field} ${show(actual[field])} instead of ${show(value)}`);
 }
 
 /**

@@ -25,6 +25,7 @@ import * as scheduling from './scheduling';
 import * as wholeInstall from './whole-install';
 import * as yandex from './yandex/configuration';
 import * as yandexMachines from './yandex/machines';
+import * as yandexMigration from './yandex/migration';
 import * as yandexOffers from './yandex/offers';
 
 // Every rule exported from these files is included: a new rule needs no change here, and a new file needs one line.
@@ -53,6 +54,7 @@ const FILES = [
   wholeInstall,
   yandex,
   yandexMachines,
+  yandexMigration,
   yandexOffers,
 ];
 const RULES: readonly (ObjectRule | TreeRule)[] = FILES.flatMap((file) => Object.values<unknown>(file)).filter(isRule);

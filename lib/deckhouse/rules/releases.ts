@@ -116,25 +116,6 @@ export const NETWORKS_ARE_SET = treeRule(
   },
 );
 
-export const YANDEX_HAS_MOVED = objectRule(
-  {
-    code: 'KV3736',
-    level: 'warning',
-    title: '1.78 replaces YandexClusterConfiguration by a ModuleConfig',
-    explanation:
-      'After the update to 1.78, Deckhouse prepares the new objects in the Secret d8-migration-resources of the namespace ' +
-      'd8-cloud-provider-yandex, and raises an alert until you apply them. No machine is recreated. The runbooks work before ' +
-      'and after that. It is not known whether dhctl 1.78 still installs from the old document.',
-    fix: 'install 1.77 and update; in a cluster on 1.78, apply the prepared objects and acknowledge this',
-    source: SOURCE,
-  },
-  ['YandexClusterConfiguration'],
-  ({ release }, report) => {
-    if (release.has('providerMigration'))
-      report('', { message: `${release.name} requires a migration of this document` });
-  },
-);
-
 export const TOKENS_ARE_SHORT_LIVED = objectRule(
   {
     code: 'KV3737',

@@ -44,6 +44,10 @@ const ADDED: readonly (readonly [RegExp, string])[] = [
     /^ModuleConfig\/global spec\.settings\.modules\.placement\.customTolerationKeys$/,
     'Deckhouse rejects node group taints whose keys are not listed here',
   ],
+  [
+    /^NodeGroup\/\S+ spec\.cloudInstances(?:$|\.)/,
+    'the migration writes it: `kvorum apply` compares it with the machines',
+  ],
   [/^ClusterConfiguration (?:podSubnetNodeCIDRPrefix|clusterDomain)$/, DEFAULT],
   [
     /^YandexClusterConfiguration masterNodeGroup\.instanceClass\.(?:diskType|diskSizeGB|etcdDiskSizeGb)$/,

@@ -8,10 +8,12 @@ import { MODULES } from '../../deckhouse/settings/modules';
 import { toRelease } from '../../deckhouse/settings/to-release';
 import type { SourceObject } from '../../existing/source-object';
 import { takePolicy } from './audit-policy';
+import type { Machines } from './deckhouse-hosts';
 import { cloudMachines, importStaticMachines, traitsOf, withoutDefaultTraits } from './deckhouse-hosts';
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
+import { isMigratedYandex, migratedYandexMachines } from './migrated-yandex';
 
 // The cluster always writes these objects, so they cannot also be written as layer 1 objects.
 const OF_EVERY_CLUSTER = ['ModuleConfig/global', 'ModuleConfig/control-plane-manager', 'NodeGroup/master'];
@@ -47,14 +49,11 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
     throw new IncompleteClusterError(`${unfit.identity} does not fit ${release.name}: see \`kvorum check\``);
 
   const { clusterType, cloud, ...install } = take('ClusterConfiguration') ?? {};
-  const [provider] = CLOUD_KINDS.flatMap((kind) => find(kind) ?? []);
-  const masterType = fieldAt(find('NodeGroup/master')?.value, 'spec', 'nodeType') ?? 'Static';
-  if (provider === undefined && (clusterType === 'Cloud' || masterType !== 'Static'))
-    throw new IncompleteClusterError(
-      'the masters are in a cloud, and there is no configuration of the provider, such as YandexClusterConfiguration',
-    );
-  const { replicas, infrastructure, existingCredentials } =
-    provider === undefined ? importStaticMachines(draft) : cloudMachines(draft, provider, fieldAt(cloud, 'prefix'));
+  const { replicas, infrastructure, existingCredentials } = importMachines(
+    draft,
+    clusterType === 'Cloud',
+    fieldAt(cloud, 'prefix'),
+  );
   if (draft.input.verdict.deckhouse?.isGuess === true)
     draft.notes.push(
       `The release ${release.version} is assumed. Correct it in the program, or import again with --deckhouse.`,
@@ -99,6 +98,18 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
     masters: masterOptions(take('NodeGroup/master')?.spec, find('NodeGroup/master')?.isFromServer === true),
   });
   return { replicas, audit: auditPolicyEnabled === true ? takePolicy(draft) : undefined, distribution, infrastructure };
+}
+
+function importMachines(draft: Draft, isInCloud: boolean, prefix: unknown): Machines {
+  if (isMigratedYandex(draft)) return migratedYandexMachines(draft, prefix);
+  const { inventory } = draft.input;
+  const [provider] = CLOUD_KINDS.flatMap((kind) => inventory.find('deckhouse.io', kind) ?? []);
+  if (provider !== undefined) return cloudMachines(draft, provider, prefix);
+  const masterType = fieldAt(inventory.find('deckhouse.io', 'NodeGroup/master')?.value, 'spec', 'nodeType') ?? 'Static';
+  if (!isInCloud && masterType === 'Static') return importStaticMachines(draft);
+  throw new IncompleteClusterError(
+    'the masters are in a cloud, and there is no configuration of the provider, such as YandexClusterConfiguration',
+  );
 }
 
 function masterOptions(spec: unknown, isFromServer: boolean): Fields | undefined {
