@@ -14,7 +14,7 @@ import { APP } from './codes';
 import { sortErrors } from './error-order';
 import { rememberSynth } from './last-synth';
 import { PLAN_FOLDER, PLAN_OBJECTS, PLAN_OUTPUT } from './planned-app';
-import { plannedObjects, reportPlan } from './planned-synth';
+import { listObjectConstructs, plannedObjects, reportPlan } from './planned-synth';
 import type { SopsEncryption } from './sops-encryption';
 import { ConstructIndex } from './synth/construct-index';
 import { Dependencies } from './synth/dependencies';
@@ -125,7 +125,7 @@ export class ClusterApp extends App {
       placeErrors.length > 0 ? [] : settleKilledRuns(outputsOf(places, caller, OutputLock.hasRuns(places.terraform)));
     for (const note of cut) printWarning(`warning ${APP.cutOff.code}: ${note}`);
     const earlier = cut.map((message): Finding => ({ type: APP.cutOff, scope: this, details: { message } }));
-    const { files, errors, findings } = this.synthesize(earlier);
+    const { files, charts, errors, findings } = this.synthesize(earlier);
     const secrets = this.#isTesting ? placeholders : resolveSecrets(files);
     const hasStacks = files.some(({ folder }) => folder === 'terraform');
     const outputs = outputsOf(places, caller, hasStacks);
@@ -146,7 +146,8 @@ export class ClusterApp extends App {
           ),
         ),
     });
-    if (asked !== undefined && !this.#isTesting) reportPlan(asked, this, files, []);
+    if (asked !== undefined && !this.#isTesting)
+      reportPlan(asked, this, files, [], { constructs: listObjectConstructs(charts) });
     if (this.#isSilent) return;
     printSynthSummary(this, written, warnings.length);
     if (!this.#isTesting && asked === undefined) printAdoptionHint(this, written);

@@ -26,8 +26,19 @@ export interface PlannedApp {
   readonly folders?: { readonly manifests: string; readonly terraform: string };
   /** The steps of its clusters. Left out by earlier releases, and if a report has them. */
   readonly steps?: readonly StepPhase[];
+  /** The constructs that write its objects. Left out by earlier releases, and if no output is written. */
+  readonly constructs?: readonly ObjectConstruct[];
   /** The codes of its errors. */
   readonly errors: readonly string[];
+}
+
+/** An object, and the path of the construct that writes it. */
+export interface ObjectConstruct {
+  readonly cluster: string | undefined;
+  readonly kind: string;
+  readonly namespace: string | undefined;
+  readonly name: string;
+  readonly path: string;
 }
 
 /** The environment variable with which `kvorum diff` also requests the objects. */

@@ -4,10 +4,11 @@ import { dirname, join, resolve } from 'node:path';
 import type { IConstruct } from 'constructs';
 
 import type { KvorumError } from '../core';
+import { stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
 import { markedClusterOf } from '../topology/cluster-mark';
 import { wantedDriftAt } from './drift';
-import type { PlannedApp, PlannedObjects } from './planned-app';
+import type { ObjectConstruct, PlannedApp, PlannedObjects } from './planned-app';
 import { PLANNED_APP, PLANNED_OBJECTS } from './planned-app';
 import type { RenderedChart } from './synth/manifests';
 import type { PendingFile } from './synth/pending-file';
@@ -34,13 +35,18 @@ export function reportPlan(
   },
   files: readonly PendingFile[],
   errors: readonly KvorumError[],
-  { steps, objects }: Pick<PlannedApp, 'steps'> & { readonly objects?: readonly PlannedObjects[] } = {},
+  {
+    steps,
+    constructs,
+    objects,
+  }: Pick<PlannedApp, 'steps' | 'constructs'> & { readonly objects?: readonly PlannedObjects[] },
 ): void {
   const about: PlannedApp = {
     lock: app.lockFile === undefined ? null : resolve(app.lockFile),
     output: app.kvorumOutdir,
     folders: { manifests: app.outdir, terraform: app.terraformOutdir },
     steps,
+    constructs,
     errors: [...new Set(errors.flatMap(({ all }) => all.map(({ code }) => code)))],
   };
   const records = files.filter((file) => file.folder === 'files' && PLANNED_FILE.test(file.path));
@@ -83,6 +89,19 @@ export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]
       if (isPlain(manifest)) partOf(object).manifests.push(manifest);
   }
   return [...parts.values()];
+}
+
+/** The construct of each object, so that the command can say where an object comes from. */
+export function listObjectConstructs(charts: readonly RenderedChart[]): readonly ObjectConstruct[] {
+  return charts.flatMap(({ chart, documents }) =>
+    documents.map(({ object = chart, manifest }) => ({
+      cluster: markedClusterOf(object)?.node.path,
+      kind: stringAt(manifest, 'kind') ?? '',
+      namespace: stringAt(manifest, 'metadata', 'namespace'),
+      name: stringAt(manifest, 'metadata', 'name') ?? '',
+      path: object.node.path,
+    })),
+  );
 }
 
 /** A program may start other programs, which number their apps concurrently. */

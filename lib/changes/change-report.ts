@@ -60,9 +60,13 @@ export function formatChanges(clusters: readonly ChangedCluster[], style = PLAIN
 }
 
 /** Formats changes in columns. A log gets one line for each, and a terminal gets equal changes in one row. */
-export function formatRows(changes: readonly Change[], style = PLAIN): readonly string[] {
+export function formatRows(
+  changes: readonly Change[],
+  style = PLAIN,
+  describe: (change: Change) => string = describeEffect,
+): readonly string[] {
   const rows = (style.width === undefined ? changes : foldEqualChanges(changes)).map((change) => ({
-    cells: [`${markOf(change)} ${whatOf(change)}`, formatValues(change), describeEffect(change)],
+    cells: [`${markOf(change)} ${whatOf(change)}`, formatValues(change), describe(change)],
     color: COLORS[markOf(change)],
   }));
   return formatTable(rows, style);

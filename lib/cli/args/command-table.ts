@@ -281,6 +281,10 @@ export const COMMANDS = {
       },
       'dry-run': { type: 'boolean', description: 'print the plan and the commands, and contact nothing' },
       'skip-manifests': { type: 'boolean', description: 'leave the manifests to GitOps; their rows stay in the plan' },
+      'skip-server-check': {
+        type: 'boolean',
+        description: 'do not try the changed objects in a server-side dry run first',
+      },
       'overwrite-edits': {
         type: 'boolean',
         description: 'without asking, overwrite objects that apply has never sent, and create imported ones',

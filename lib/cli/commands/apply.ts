@@ -9,7 +9,8 @@ import { createOrAdopt, describeCreation } from '../../tools/apply/creation/crea
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
-import { validateAssumedRelease } from '../../tools/apply/review/assumed-release';
+import { validateAssumedRelease } from '../../tools/deckhouse/assumed-release';
+import { reviewDeckhouse } from '../../tools/deckhouse/review';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
 import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
@@ -50,6 +51,7 @@ export async function apply(
     adopts: values.adopt === true,
     overwritesEdits: values['overwrite-edits'] === true,
     skipsManifests: values['skip-manifests'] === true,
+    skipsServerCheck: values['skip-server-check'] === true,
     runsAll: values['all-steps'] === true,
     done: knownSteps(cluster, values.done ?? []),
     context: values.context,
@@ -75,7 +77,7 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const { name, deployed } = run.cluster;
   const outcome = deployed === undefined ? await createOrAdopt(run) : 'known';
   if (outcome === 'adopted' || outcome === 'edited') await run.synthesize();
-  if (outcome !== 'created') await changeCluster(run);
+  if (outcome !== 'created') await changeCluster(run, reviewDeckhouse);
   run.journal.remove();
   if (run.hasRecorded) await run.synthesize();
   if (await recordWorkOfPeople(run)) await run.synthesize();

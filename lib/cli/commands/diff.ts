@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { WantedDrift } from '../../app/drift';
 import type { PlannedObjects } from '../../app/planned-app';
 import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
-import { describeChange, formatRows } from '../../changes/change-report';
+import { describeChange, describeEffect, formatRows } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { isWithin } from '../../changes/lock/contents';
 import { Lock } from '../../changes/lock/lock';
@@ -15,6 +15,7 @@ import { show } from '../../core/errors/format';
 import { stringAt } from '../../core/schema/fields-at';
 import type { TerminalStyle } from '../../core/terminal/style';
 import { styleOf } from '../../core/terminal/style';
+import { comparePermanentGroups } from '../../tools/deckhouse/permanent-groups';
 import type { Differences } from '../../tools/drift/cluster-differences';
 import { findDifferences } from '../../tools/drift/cluster-differences';
 import { placeObjects } from '../../tools/drift/object-namespaces';
@@ -44,6 +45,7 @@ interface Report extends Differences {
 interface RecordedCluster {
   readonly name: string;
   readonly record: ClusterRecord;
+  readonly wanted: ClusterRecord;
 }
 
 /** Prints what an apply of the program's manifests would change in the running cluster. */
@@ -66,10 +68,12 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
     if (warnings) printableSink(err).write(warnings);
     const options = { kubectl, asksServer: values.server === true, progress, namespaces };
     const found = progress.during(() => findDifferences(manifests, options));
+    const groups = cluster && comparePermanentGroups(own, { before: cluster.record, after: cluster.wanted }, kubectl);
+    if (groups?.warnings) printableSink(err).write(groups.warnings);
     const report = {
       objects: manifests.length,
       ...withoutWanted(
-        found,
+        { ...found, changes: [...(groups?.rejected ?? []), ...found.changes] },
         parts.flatMap((part) => part.drift).map((drift) => ({ ...drift, object: normalizeKey(drift.object) })),
       ),
     };
@@ -89,7 +93,7 @@ function findRecordedCluster({ folder, lock }: AppPlan, name: string | undefined
   const cluster = clustersBelow(folder).find((one) => name === undefined || one.name === name);
   if (cluster === undefined || lock === null) return undefined;
   const record = Lock.read(lock)?._moved(cluster.name, cluster.wanted.moved ?? {}).record;
-  return record && { name: cluster.name, record };
+  return record && { name: cluster.name, record, wanted: cluster.wanted };
 }
 
 function checkIdentity(cluster: RecordedCluster, kubectl: Kubectl, err: TextSink): void {
@@ -146,15 +150,23 @@ function withoutTargets(report: Report): object {
     changes: report.changes.map(toChange),
     acknowledged: report.acknowledged.map(toChange),
     addedByHand: report.addedByHand.map(({ subject, property, value }) => ({ subject, property, value })),
+    untried: report.untried.map(({ subject, reason }) => ({ subject, reason })),
     unseen: report.unseen.map(({ subject, reason }) => ({ subject, reason })),
   };
 }
 
 function renderReport(report: Report, style: TerminalStyle): string {
-  const { objects, changes, addedByHand, acknowledged, unused, unseen, withSecrets } = report;
+  const { objects, changes, addedByHand, acknowledged, unused, unseen, untried, withSecrets } = report;
   const differing = new Set(changes.map(({ target }) => target.name)).size;
   return [
-    section('An apply would change (cluster -> program):', formatRows(changes, style)),
+    section(
+      'An apply would change (cluster -> program):',
+      formatRows(changes, style, (change) =>
+        change.effect === 'refused' && change.property === undefined
+          ? `rejected: ${change.note}`
+          : describeEffect(change),
+      ),
+    ),
     section(
       'Acknowledged; an apply would change these, too:',
       acknowledged.map((change) => `${describeChange(change)}: ${change.reason}`),
@@ -172,6 +184,10 @@ function renderReport(report: Report, style: TerminalStyle): string {
     section(
       'Not compared:',
       unseen.map(({ subject, reason }) => `${subject}: ${reason}`),
+    ),
+    section(
+      'The dry run on the server could not check:',
+      untried.map(({ subject, reason }) => `${subject}: ${reason}`),
     ),
     section('Compared without the values of their secrets:', withSecrets),
     `Objects: ${objects - unseen.length} of ${objects} compared, ${differing} to change. For hosts and installer files, see \`kvorum plan\` and \`kvorum verify\`.\n`,

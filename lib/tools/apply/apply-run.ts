@@ -33,6 +33,8 @@ export interface ApplyOptions {
   /** Whether a first delivery may overwrite an object that differs, without asking. */
   readonly overwritesEdits: boolean;
   readonly skipsManifests: boolean;
+  /** Whether to send changed objects without a server-side dry run. */
+  readonly skipsServerCheck: boolean;
   /** Whether to run steps for which the plan has no row, too. */
   readonly runsAll: boolean;
   /** The IDs of steps that a person has done. */
@@ -55,6 +57,7 @@ export const NO_CHOICES: Omit<ApplyOptions, 'invocation' | 'synthesize'> = {
   adopts: false,
   overwritesEdits: false,
   skipsManifests: false,
+  skipsServerCheck: false,
   runsAll: false,
   done: [],
   context: undefined,

@@ -16,7 +16,7 @@ import {
   storeInCluster,
 } from './record/record-changes';
 import { isWithheldIn } from './review/first-deliveries';
-import { keepLiveCounts } from './review/live-selectors';
+import type { ReviewPlatform } from './review/platform-review';
 import { reviewChange } from './review/review-change';
 import { rejectStaleLock } from './review/stale-lock';
 import { keysOf } from './tasks/manifest-objects';
@@ -30,9 +30,9 @@ import type { Task } from './tasks/tasks';
  *
  * @throws CommandError if a check or a step fails, or the operator declines.
  */
-export async function changeCluster(run: ApplyRun): Promise<void> {
+export async function changeCluster(run: ApplyRun, reviewPlatform: ReviewPlatform): Promise<void> {
   const { options, journal } = run;
-  const { planned, repeated, isRecordBehind, keptGroups, survey } = await reviewChange(run);
+  const { planned, repeated, isRecordBehind, platform, survey } = await reviewChange(run, reviewPlatform);
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();
@@ -61,7 +61,7 @@ export async function changeCluster(run: ApplyRun): Promise<void> {
     }
     archiveJournal(join(run.cluster.folder, 'runbooks', `${runbook.task.id}.journal`));
     await run.synthesize();
-    run.cluster = keepLiveCounts(run.cluster, keptGroups);
+    if (platform !== undefined) run.cluster = platform.reviseManifests(run.cluster);
   }
   await deliver(run, runbook === undefined ? planned.last : selectTasks(run.cluster, run.selection));
   if (repeated.length > 0) await storeInCluster(run);

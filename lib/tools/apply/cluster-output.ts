@@ -5,6 +5,7 @@ import type { Phase } from '../../app/synth/phases';
 import type { StepPhase } from '../../app/synth/step-phases';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { formatKey } from '../../changes/lock/object-keys';
 import type { ObjectOrigins } from '../../changes/lock/object-origins';
 import { withOrigins } from '../../changes/lock/object-origins';
 import type { Row } from '../../changes/target';
@@ -43,6 +44,8 @@ export interface ClusterOutput extends SynthesizedCluster {
   readonly sharedFiles: readonly string[];
   /** The path of a file that a step names. */
   pathOf(file: string): string;
+  /** The path of the construct that writes an object. Undefined if the object comes from a file. */
+  constructOf(key: string): string | undefined;
   /** The files that a step applies, in order. */
   manifestsOf(step: StepPhase): readonly ManifestFile[];
 }
@@ -147,6 +150,7 @@ export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): 
     steps: ownSteps,
     sharedFiles: [...new Set(ownSteps.flatMap(filesOf))].filter((file) => ofOthers.has(file)).map(pathOf),
     pathOf,
+    constructOf: (key) => app.constructs?.find((one) => one.cluster === name && formatKey(one) === key)?.path,
     manifestsOf: (step) => [...new Set(filesOf(step))].map((file) => manifests.get(file)!),
   };
 }

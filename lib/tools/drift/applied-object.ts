@@ -1,3 +1,4 @@
+import { onceFor } from '../../core/once-for';
 import { fieldAt, itemsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
@@ -121,3 +122,13 @@ function asStored(manifest: ClusterObject): ClusterObject {
   const entries = Object.entries(stringData).map(([key, text]) => [key, encoded(String(text))] as const);
   return { ...others, data: { ...(others.data as object | undefined), ...Object.fromEntries(entries) } };
 }
+
+/** The API server's limit for all annotations of an object, less room for those that kubectl and controllers add. */
+const MAX_ANNOTATION_BYTES = 262_144 - 512;
+
+/** Whether an object is too large for a client-side apply, which stores it in an annotation, as JSON in which Go escapes the characters of HTML. */
+export const isLarge = onceFor((object: ClusterObject): boolean => {
+  const stored = JSON.stringify(object).replace(/[<>&\u2028\u2029]/g, '\\u0000');
+  const others = JSON.stringify(fieldAt(object, 'metadata', 'annotations') ?? {});
+  return Buffer.byteLength(stored + others) > MAX_ANNOTATION_BYTES;
+});

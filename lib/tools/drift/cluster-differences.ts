@@ -6,10 +6,13 @@ import { startObjectRow } from '../../changes/target';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
 import type { Progress } from '../system/progress';
-import { declaredPart, predictAppliedObject } from './applied-object';
+import { declaredPart, isLarge, predictAppliedObject } from './applied-object';
 import { driftedFields } from './drifted-fields';
 import { fieldsEditedByHand, serverSideManager } from './field-owners';
-import { nameOf, namespaceOf, readLiveObjects } from './live-objects';
+import type { TrialResult } from './server-trial';
+import { findDependency, tryObjects } from './server-trial';
+import type { LiveObject } from './live-objects';
+import { readLiveObjects } from './live-objects';
 import type { Namespaces } from './object-namespaces';
 import { inNamespace } from './object-namespaces';
 
@@ -31,6 +34,8 @@ export interface Differences {
   readonly addedByHand: readonly AddedField[];
   /** Objects that the user is not allowed to read or dry-run. */
   readonly unseen: readonly Remark[];
+  /** Objects whose dry run gave no verdict, as when a webhook is down. They were compared without it. */
+  readonly untried: readonly Remark[];
   /** Objects whose secret values were not compared, because the program is run without them. */
   readonly withSecrets: readonly string[];
 }
@@ -62,12 +67,11 @@ export function findDifferences(
   const changes: DraftRow[] = [];
   const addedByHand: AddedField[] = [];
   const unseen: Remark[] = [];
+  const untried: Remark[] = [];
   const withSecrets: string[] = [];
   const manifests = written.map((manifest) => inNamespace(manifest, namespaces));
   const liveObjects = readLiveObjects(manifests, kubectl, progress);
-  const newNamespaces = new Set(
-    manifests.filter((one) => one.kind === 'Namespace' && liveObjects.get(one)!.object === undefined).map(nameOf),
-  );
+  const trials = asksServer ? tryManifests(liveObjects, kubectl, progress) : undefined;
   for (const [i, manifest] of manifests.entries()) {
     const key = keyOfObject(written[i]);
     const start = startObjectRow(key);
@@ -77,24 +81,47 @@ export function findDifferences(
       else unseen.push({ ...start, reason: withoutName(reason) });
       continue;
     }
-    // The server would validate a placeholder as if it were the value.
-    const hasSecrets = hasPlaceholder(JSON.stringify(manifest));
-    // The dry run of a Namespace does not create it, so the server would reject everything in it.
-    const isInNewNamespace = live === undefined && newNamespaces.has(namespaceOf(manifest) ?? '');
-    const isTried = asksServer && !hasSecrets && !isInNewNamespace;
-    if (isTried) progress.show(`Trying object ${i + 1} of ${manifests.length}: ${start.subject}`);
-    const tried = isTried ? kubectl.dryRun(manifest, live && serverSideManager(live)) : undefined;
-    if (tried?.refusal === 'forbidden') unseen.push({ ...start, reason: withoutName(tried.reason ?? '') });
-    else if (tried?.refusal !== undefined) changes.push({ ...start, effect: 'refused', note: tried.reason ?? '' });
+    const { failure, applied: tried } = trials?.get(manifest) ?? {};
+    if (failure?.cause === 'no verdict') untried.push({ ...start, reason: failure.reason });
+    if (failure?.cause === 'invalid' || failure?.cause === 'denied')
+      changes.push({ ...start, effect: 'refused', note: failure.reason });
+    else if (failure?.cause === 'forbidden') unseen.push({ ...start, reason: withoutName(failure.reason) });
     else if (live === undefined) changes.push({ ...start, after: 'new', effect: 'in place' });
     else {
-      const applied = tried?.objects[0] ?? predictAppliedObject(live, manifest);
+      const applied = tried ?? predictAppliedObject(live, manifest);
       changes.push(...driftedFields(key, manifest, live, applied));
       addedByHand.push(...findAddedFields(key, manifest, live, applied));
-      if (hasSecrets) withSecrets.push(start.subject);
+      if (hasSecrets(manifest)) withSecrets.push(start.subject);
     }
   }
-  return { changes: sortByUrgency(changes), addedByHand, unseen, withSecrets };
+  return { changes: sortByUrgency(changes), addedByHand, unseen, untried, withSecrets };
+}
+
+/** The results of a dry run. An object that may depend on the change of another has none. */
+function tryManifests(
+  live: ReadonlyMap<ClusterObject, LiveObject>,
+  kubectl: Kubectl,
+  progress: Progress,
+): ReadonlyMap<ClusterObject, TrialResult> {
+  // The server would validate a placeholder as if it were the value.
+  const triable = [...live].flatMap(([manifest, { refusal }]) =>
+    refusal !== undefined || hasSecrets(manifest) ? [] : [manifest],
+  );
+  const changed = [...live].flatMap(([manifest, { object }]) => {
+    const fields =
+      object && driftedFields(keyOfObject(manifest), manifest, object, predictAppliedObject(object, manifest));
+    return fields?.length === 0 ? [] : [manifest];
+  });
+  const managerOf = (manifest: ClusterObject): string | undefined => {
+    const { object } = live.get(manifest)!;
+    return (object && serverSideManager(object)) ?? (isLarge(manifest) ? 'kubectl' : undefined);
+  };
+  const results = [...tryObjects(triable, managerOf, kubectl, progress)];
+  return new Map(results.filter(([manifest, { failure }]) => !(failure && findDependency(manifest, failure, changed))));
+}
+
+function hasSecrets(manifest: ClusterObject): boolean {
+  return hasPlaceholder(JSON.stringify(manifest));
 }
 
 function findAddedFields(

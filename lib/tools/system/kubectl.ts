@@ -23,6 +23,13 @@ export interface KubectlAnswer {
   readonly forbiddenNames?: readonly string[];
 }
 
+/** The result of a dry run. */
+export interface DryRunAnswer {
+  readonly objects: readonly ClusterObject[];
+  /** All that kubectl has printed about a failure. */
+  readonly error?: string;
+}
+
 /** The body of a response, or the reason why there is none. */
 export type RawAnswer =
   { readonly text: string; readonly reason?: undefined } | { readonly text?: undefined; readonly reason: string };
@@ -136,15 +143,16 @@ export class Kubectl {
   }
 
   /**
-   * The object that `kubectl apply` would produce, from a server-side dry run. It requires write permission.
+   * The objects that `kubectl apply` would produce, from a server-side dry run. It requires write permission, and never throws.
    *
    * @param manager Applies on the server side under this name. Only then are the fields removed that it has set before.
-   * @throws CommandError as `get`.
    */
-  public dryRun(object: ClusterObject, manager?: string): KubectlAnswer {
+  public dryRun(objects: readonly ClusterObject[], manager?: string): DryRunAnswer {
     const mode = manager === undefined ? [] : ['--server-side', '--force-conflicts', `--field-manager=${manager}`];
     const words = ['apply', '--dry-run=server', ...mode, '--filename', '-', '--output', 'json'];
-    return this.ask(words, `try a ${String(object.kind)}`, JSON.stringify(object));
+    const input = objects.map((object) => JSON.stringify(object)).join('\n');
+    const { status, stdout, stderr, reason } = this.call(words, input, this.seconds);
+    return status === 0 ? { objects: objectsIn(stdout) ?? [] } : { objects: [], error: stderr || reason };
   }
 
   /**

@@ -172,7 +172,7 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
       await admin('create configmap theirs --from-literal=value=original');
       await admin('create secret generic word --from-literal=word=precious');
       toy.edit({ maps: { theirs: 'a', ours: 'a', Invalid: 'a' }, secrets: ['word'] });
-      const report = await kvorum('apply --yes', 1);
+      const report = await kvorum('apply --yes --skip-server-check', 1);
       const copies = report.match(/\S+overwritten\S+\.json/g)!;
       expect(copies.map(modeOf)).toEqual(['0600', '0600']);
       expect(report).not.toMatch(new RegExp(`precious|${btoa('precious')}`));
@@ -315,7 +315,7 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     expect(await ended).toMatchObject({ code: 0, out: expect.stringContaining('for at most 900 s') });
 
     toy.edit({ maps: { Invalid: 'a' } });
-    expect(await kvorum('apply --yes', 1)).not.toContain('Trying again');
+    expect(await kvorum('apply --yes --skip-server-check', 1)).not.toContain('Trying again');
   });
 
   if (AT_LENGTH) {

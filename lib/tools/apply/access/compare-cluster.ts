@@ -1,6 +1,4 @@
 import type { ClusterRecord, RecordedHost } from '../../../changes/lock/cluster-record';
-import { stringAt } from '../../../core/schema/fields-at';
-import { Cidr, Ipv4 } from '../../../core/values/ip';
 import type { ClusterFact } from '../../accept/cluster-facts';
 import { hasAddress } from '../../accept/running-state';
 import { cloudPrefix } from '../../kubeconfig/api-addresses';
@@ -31,16 +29,4 @@ export function compareFacts({ fields }: ClusterRecord, facts: readonly ClusterF
     return actual === recorded ? [] : `its ${name} is ${actual} instead of ${recorded}`;
   });
   return differences.length === 0 ? undefined : differences.join(', ');
-}
-
-/** Why the nodes are not in the subnets that dhctl has created in Yandex Cloud. Undefined if they are, or it has created none. */
-export function compareNodeNetwork({ fields }: ClusterRecord, nodes: readonly ClusterNode[]): string | undefined {
-  const network = stringAt(fields, 'YandexClusterConfiguration nodeNetworkCIDR', 'value');
-  if (network === undefined || 'YandexClusterConfiguration existingZoneToSubnetIDMap' in fields) return undefined;
-  const addresses = nodes
-    .flatMap(({ status }) => status?.addresses ?? [])
-    .flatMap(({ address }) => (Ipv4.isValid(address) ? Ipv4.parse(address) : []));
-  if (addresses.length === 0 || addresses.some((address) => Cidr.lenient(network)?.contains(address) !== false))
-    return undefined;
-  return `it has no node in the nodeNetworkCIDR ${network}`;
 }

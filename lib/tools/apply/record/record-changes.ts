@@ -6,7 +6,6 @@ import type { ObjectOrigins } from '../../../changes/lock/object-origins';
 import { withOrigins } from '../../../changes/lock/object-origins';
 import { descendsFrom, digestOfCluster, nextRevision } from '../../../changes/lock/revision';
 import type { Row } from '../../../changes/target';
-import { withStaticInstances } from '../../../deckhouse/changes/recorded-selectors';
 import { takeChanges } from '../../../plan/delivered-changes';
 import { keysIn } from '../../accept/accept-changes';
 import { changeLock } from '../../accept/locked-file';
@@ -17,7 +16,6 @@ import type { ClusterOutput } from '../cluster-output';
 import { undeliveredKeys } from '../cluster-output';
 import { problemOf } from '../preflight';
 import { listSecretObjects } from '../review/live-changes';
-import type { LiveSelector } from '../review/live-selectors';
 import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
@@ -60,20 +58,13 @@ export function recordOrigins(run: ApplyRun, origins: ObjectOrigins): void {
   run.hasRecorded = true;
 }
 
-/** Adds the selectors of live node groups to the lock, so that the synth writes them. */
-export function recordSelectors(run: ApplyRun, selectors: readonly LiveSelector[]): void {
+/** Corrects the cluster's entry in the lock, as a new revision. */
+export function reviseRecord(run: ApplyRun, revise: (record: ClusterRecord) => ClusterRecord): void {
   changeLock(run.cluster.lockPath, (lock = Lock.EMPTY) => {
     const { formerly } = entryIn(lock, run.cluster);
-    const record = selectors.reduce(
-      (revised, { group, staticInstances }) => withStaticInstances(revised, group, staticInstances),
-      lock.cluster(formerly)!,
-    );
-    return lock._revised(formerly, record);
+    return lock._revised(formerly, revise(lock.cluster(formerly)!));
   });
   run.hasRecorded = true;
-  for (const { group } of selectors) {
-    run.log.write(`Recorded the selector that the node group ${group} has in the cluster: it cannot be removed.\n`);
-  }
 }
 
 /**
@@ -82,7 +73,7 @@ export function recordSelectors(run: ApplyRun, selectors: readonly LiveSelector[
  * @param delivered The keys of the objects that the cluster now has as the program describes them.
  */
 export async function recordFirstDeliveries(run: ApplyRun, delivered: ReadonlySet<string>): Promise<void> {
-  const { lockPath, wanted } = run.cluster;
+  const { wanted } = run.cluster;
   const isWaiting = (key: string): boolean => !delivered.has(key);
   const waiting = {
     unsent: (wanted.unsent ?? []).filter(isWaiting),
@@ -90,11 +81,7 @@ export async function recordFirstDeliveries(run: ApplyRun, delivered: ReadonlySe
   };
   const count = [...undeliveredKeys(run.cluster)].filter((key) => delivered.has(key)).length;
   if (count === 0) return;
-  changeLock(lockPath, (lock = Lock.EMPTY) => {
-    const { formerly } = entryIn(lock, run.cluster);
-    return lock._revised(formerly, { network: wanted.network, ...lock.cluster(formerly)!, ...waiting });
-  });
-  run.hasRecorded = true;
+  reviseRecord(run, (record) => ({ network: wanted.network, ...record, ...waiting }));
   run.log.write(`Recorded the first delivery of ${count} ${count === 1 ? 'object' : 'objects'}.\n`);
   await storeInCluster(run);
 }

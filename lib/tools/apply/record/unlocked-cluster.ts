@@ -33,7 +33,14 @@ export function planWithoutLock(
     if (existsSync(ca)) copyFileSync(ca, join(folder, 'ca.crt'));
     const lockPath = relative('.', app.lock);
     const deployed = salvageLock(lockPath).lock?._moved(name, wanted.moved ?? {}).record;
-    const noSteps = { rows: [], steps: [], sharedFiles: [], pathOf: String, manifestsOf: () => [] };
+    const noSteps = {
+      rows: [],
+      steps: [],
+      sharedFiles: [],
+      pathOf: String,
+      constructOf: () => undefined,
+      manifestsOf: () => [],
+    };
     return { name, wanted, folder, output: app.output, lockPath, deployed, ...noSteps };
   });
 }

@@ -1,5 +1,4 @@
 import type { DraftRow, Row } from '../../../changes/target';
-import { recordedSelector } from '../../../deckhouse/changes/recorded-selectors';
 import { quorumOf } from '../../../topology/quorum';
 import { masterAddresses } from '../../kubeconfig/api-addresses';
 import { WrongClusterError } from '../../kubeconfig/identity';
@@ -11,20 +10,18 @@ import { healthProblems, isRisky } from '../health';
 import { OriginSurvey } from '../origins/origin-survey';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from '../preflight';
 import { APPLIED_SECRET, AppliedSecret } from '../record/applied-record';
-import { recordSelectors } from '../record/record-changes';
 import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
 import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
-import { validateAssumedRelease } from './assumed-release';
 import { reviewFirstDeliveries } from './first-deliveries';
 import { findHostChanges } from './host-changes';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
-import type { LiveSelector } from './live-selectors';
-import { describeLiveCount, findLiveSelectors, keepLiveCounts } from './live-selectors';
 import { findLostChanges, NOTHING_LOST } from './lost-changes';
-import { groupsAheadOfLock, validateMasterCount, validateNodeCounts } from './node-counts';
+import { validateMasterCount } from './master-count';
+import type { PlatformReview, ReviewPlatform } from './platform-review';
+import { findRejectedObjects } from './rejected-objects';
 import { rejectStaleLock } from './stale-lock';
 
 /** A change that has passed the checks, and has been shown. */
@@ -34,30 +31,30 @@ export interface ReviewedChange {
   readonly repeated: readonly string[];
   /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
   readonly isRecordBehind: boolean;
-  /** The node groups that are sent with their live selector and count. */
-  readonly keptGroups: readonly LiveSelector[];
+  /** Undefined if the API does not answer. */
+  readonly platform?: PlatformReview;
   /** Undefined if the API does not answer. */
   readonly survey?: OriginSurvey;
 }
 
 /**
  * Compares the lock and the program with the running cluster, and prints what the run would change. It changes nothing
- * in the cluster. The lock gets the selectors of live node groups that it lacks.
+ * in the cluster.
  *
  * @throws CommandError if the lock is stale or belongs to another cluster, or a check fails.
  */
-export async function reviewChange(run: ApplyRun): Promise<ReviewedChange> {
+export async function reviewChange(run: ApplyRun, reviewPlatform: ReviewPlatform): Promise<ReviewedChange> {
   const { cluster, log } = run;
   const planned = schedule(cluster, run.selection);
   const isIdle = allTasks(planned).length === 0;
   const problems = isIdle ? [] : await accessProblems(run, planned);
   const silence = await connect(run);
-  if (silence === undefined) return reviewWithCluster(run, planned, problems);
+  if (silence === undefined) return reviewWithCluster(run, reviewPlatform, planned, problems);
   log.write(describePlan(cluster, !isIdle, log.style) + describeSteps(cluster, planned));
   if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
   // With nothing to deliver, status.sh explains an API that is down.
   log.write(`warning: the cluster's record, objects and secret values were not compared: ${silence}\n`);
-  return { planned, repeated: [], isRecordBehind: false, keptGroups: [] };
+  return { planned, repeated: [], isRecordBehind: false };
 }
 
 /** Returns why the API does not answer, or undefined if it does. */
@@ -74,6 +71,7 @@ async function connect({ api, log }: ApplyRun): Promise<string | undefined> {
 /** @param ofPlan The schedule that follows from the plan alone. */
 async function reviewWithCluster(
   run: ApplyRun,
+  reviewPlatform: ReviewPlatform,
   ofPlan: Schedule,
   problems: readonly string[],
 ): Promise<ReviewedChange> {
@@ -82,18 +80,14 @@ async function reviewWithCluster(
   if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
   rejectStaleLock(run, secret?.applied);
 
-  const selectors = findLiveSelectors(run);
-  const unused = selectors.filter(({ remaining }) => remaining.length === 0);
-  if (unused.length > 0) {
-    recordSelectors(run, unused);
+  const platform = reviewPlatform(run);
+  if (platform === 'lock revised') {
     await run.synthesize();
-    return reviewChange(run);
+    return reviewChange(run, reviewPlatform);
   }
-  const keptGroups = selectors.filter(({ group }) => recordedSelector(run.cluster.wanted, group) === undefined);
-  log.write(keptGroups.map(describeLiveCount).join(''));
   const senders = objectTasks(run.cluster, selection.skipsManifests);
   const survey = new OriginSurvey(run, run.cluster.deployed!, objectsOf(senders));
-  const cluster = (run.cluster = keepLiveCounts(assumeOrigins(run.cluster, survey.origins), keptGroups));
+  const cluster = (run.cluster = platform.reviseManifests(assumeOrigins(run.cluster, survey.origins)));
 
   // A runbook changes objects even if GitOps applies the manifests.
   const live = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
@@ -102,7 +96,7 @@ async function reviewWithCluster(
   const sentBefore = narrowChanges(live, (key) => offered.has(key) && !unsent.has(key));
   const lost = secret ? await findLostChanges(run, secret, sentBefore) : NOTHING_LOST;
   const repeated = senders.flatMap((task) =>
-    [...keysOf([task])].some((key) => lost.objects.includes(key)) ? task.id : [],
+    [...keysOf([task])].some((key) => lost.objects.includes(key) || platform.damaged.includes(key)) ? task.id : [],
   );
   const hasFirstDeliveries = live.changes.some(({ target }) => unsent.has(target.name));
   const hasWork = allTasks(ofPlan).length > 0 || repeated.length > 0 || hasFirstDeliveries;
@@ -110,12 +104,10 @@ async function reviewWithCluster(
   run.firstDeliveries = reviewFirstDeliveries(run, live);
   const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
   const { changes } = allowed;
-  // The held-back manifests would remove the nodes that an interrupted runbook has added.
-  const defersManifests = groupsAheadOfLock(cluster, changes).length > 0;
   const planned = schedule(
     cluster,
     { ...run.selection, unfinished: [...selection.unfinished, ...repeated] },
-    defersManifests,
+    platform.defersManifests(changes),
   );
   const tasks = allTasks(planned);
   const hosts = await log.during('comparing the files on the hosts', [], () => findHostChanges(run, tasks));
@@ -134,15 +126,16 @@ async function reviewWithCluster(
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
       ...hosts.problems,
       ...validateMasterCount(cluster, (await run.api.connect()).masters),
-      ...validateAssumedRelease(cluster, run.kubectl),
-      ...validateNodeCounts(cluster, made),
+      ...platform.validate(made),
+      // What a runbook releases may be valid only after it.
+      ...findRejectedObjects(run, planned.runbook === undefined ? planned.last : planned.first, allowed),
       ...(await riskProblems(run, planned, made)),
     ]);
   }
   const { identity, revision } = cluster.deployed!;
   const isRecordBehind =
     identity === undefined || revision === undefined || revision.number !== secret?.applied?.revision.number;
-  return { planned, repeated, isRecordBehind, keptGroups, survey };
+  return { planned, repeated, isRecordBehind, platform, survey };
 }
 
 async function accessProblems(run: ApplyRun, planned: Schedule): Promise<readonly string[]> {

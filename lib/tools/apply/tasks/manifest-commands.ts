@@ -1,5 +1,4 @@
-import { onceFor } from '../../../core/once-for';
-import { fieldAt } from '../../../core/schema/fields-at';
+import { isLarge } from '../../drift/applied-object';
 import type { Namespaces } from '../../drift/object-namespaces';
 import { inNamespace } from '../../drift/object-namespaces';
 import type { ClusterObject } from '../../system/kubectl';
@@ -12,8 +11,6 @@ const CLIENT_SIDE = ['kubectl', 'apply'];
 /** The same field manager as on the first master, which applies the Pod network when it creates the cluster. */
 const SERVER_SIDE = [...CLIENT_SIDE, '--server-side', '--force-conflicts'];
 const ESTABLISHED = ['kubectl', 'wait', '--for=condition=Established', '--timeout=2m'];
-/** The API server's limit for all annotations of an object, less room for those that kubectl and controllers add. */
-const MAX_ANNOTATION_BYTES = 262_144 - 512;
 
 /**
  * The commands that send files: Namespaces and CRDs first, then a wait for the CRDs, then each file in order. Objects
@@ -57,8 +54,7 @@ function applyRest(file: ManifestFile): readonly CommandLine[] {
 }
 
 function applyObjects(file: ManifestFile, objects: readonly ClusterObject[], noun: string): readonly CommandLine[] {
-  const sideOf = (object: ClusterObject): readonly string[] =>
-    file.isServerSide === true || isLarge(object) ? SERVER_SIDE : CLIENT_SIDE;
+  const sideOf = (object: ClusterObject): readonly string[] => (isServerSide(file, object) ? SERVER_SIDE : CLIENT_SIDE);
   return [SERVER_SIDE, CLIENT_SIDE].flatMap((words) => {
     const some = objects.filter((object) => sideOf(object) === words);
     if (some.length === 0) return [];
@@ -68,6 +64,11 @@ function applyObjects(file: ManifestFile, objects: readonly ClusterObject[], nou
         : withInput(words, () => some, `${some.length} of the ${noun} in ${file.path}`);
     return [{ ...command, appliesSecrets: file.isSecret }];
   });
+}
+
+/** Whether an object is applied on the server side. */
+export function isServerSide(file: ManifestFile, object: ClusterObject): boolean {
+  return file.isServerSide === true || isLarge(object);
 }
 
 function withInput(words: readonly string[], objects: () => readonly ClusterObject[], title: string): CommandLine {
@@ -85,10 +86,3 @@ function goesFirst(object: ClusterObject): boolean {
 function isCrd({ apiVersion, kind }: ClusterObject): boolean {
   return kind === 'CustomResourceDefinition' && String(apiVersion).startsWith('apiextensions.k8s.io/');
 }
-
-/** A client-side apply stores the object in an annotation, as JSON in which Go escapes the characters of HTML. */
-const isLarge = onceFor((object: ClusterObject): boolean => {
-  const stored = JSON.stringify(object).replace(/[<>&\u2028\u2029]/g, '\\u0000');
-  const others = JSON.stringify(fieldAt(object, 'metadata', 'annotations') ?? {});
-  return Buffer.byteLength(stored + others) > MAX_ANNOTATION_BYTES;
-});

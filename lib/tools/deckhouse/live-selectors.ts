@@ -1,18 +1,18 @@
-import { isSame } from '../../../changes/lock/lock-text';
-import { onceFor } from '../../../core/once-for';
-import { fieldAt, fieldsAt } from '../../../core/schema/fields-at';
-import { isPlain } from '../../../core/schema/type-guards';
-import { recordedSelector } from '../../../deckhouse/changes/recorded-selectors';
-import type { LabelSelector } from '../../../deckhouse/kinds/node-group-instances';
-import { isEmptySelector, matches } from '../../../deckhouse/rules/engine/label-selector';
-import { predictAppliedObject } from '../../drift/applied-object';
-import { nameOf, readLiveObjects } from '../../drift/live-objects';
-import type { ClusterObject, Kubectl } from '../../system/kubectl';
-import { Progress } from '../../system/progress';
-import type { ApplyRun } from '../apply-run';
-import type { ClusterOutput, ManifestFile } from '../cluster-output';
-import { isEncrypted, objectsIn } from '../tasks/manifest-objects';
-import { objectTasks } from '../tasks/select-tasks';
+import { isSame } from '../../changes/lock/lock-text';
+import { onceFor } from '../../core/once-for';
+import { fieldAt, fieldsAt } from '../../core/schema/fields-at';
+import { isPlain } from '../../core/schema/type-guards';
+import { recordedSelector, withStaticInstances } from '../../deckhouse/changes/recorded-selectors';
+import type { LabelSelector } from '../../deckhouse/kinds/node-group-instances';
+import { isEmptySelector, matches } from '../../deckhouse/rules/engine/label-selector';
+import { predictAppliedObject } from '../drift/applied-object';
+import { nameOf, readLiveObjects } from '../drift/live-objects';
+import type { ClusterObject, Kubectl } from '../system/kubectl';
+import { Progress } from '../system/progress';
+import type { ApplyRun } from '../apply/apply-run';
+import type { ClusterOutput, ManifestFile } from '../apply/cluster-output';
+import { isEncrypted, objectsIn } from '../apply/tasks/manifest-objects';
+import { reviseRecord } from '../apply/record/record-changes';
 
 /**
  * A live node group whose selector the lock lacks, and whose manifest Deckhouse therefore rejects. Releases up to 0.3.0
@@ -30,10 +30,11 @@ export interface LiveSelector {
  *
  * @throws CommandError if the cluster is unreachable.
  */
-export function findLiveSelectors({ cluster, kubectl }: ApplyRun): readonly LiveSelector[] {
-  const manifests = objectTasks(cluster, false)
-    .flatMap((task) => task.manifests.filter((file) => !isEncrypted(file)))
-    .flatMap((file) => objectsIn(file))
+export function findLiveSelectors(
+  { cluster, kubectl }: ApplyRun,
+  objects: readonly ClusterObject[],
+): readonly LiveSelector[] {
+  const manifests = objects
     .filter((object) => isStaticGroup(object) && recordedSelector(cluster.deployed, nameOf(object)) === undefined)
     // The lock has no fields of an object that the program has written by hand.
     .filter((object) => Object.hasOwn(cluster.wanted.fields, `NodeGroup/${nameOf(object)} spec.nodeType`));
@@ -66,6 +67,19 @@ function listInstances(kubectl: Kubectl, selector: LabelSelector): readonly stri
   const labelsOf = (object: ClusterObject): Record<string, string> =>
     fieldsAt(object, 'metadata', 'labels') as Record<string, string>;
   return refusal === undefined ? objects.filter((one) => matches(selector, labelsOf(one))).map(nameOf) : undefined;
+}
+
+/** Adds the selectors of live node groups to the lock, so that the synth writes them. */
+export function recordSelectors(run: ApplyRun, selectors: readonly LiveSelector[]): void {
+  reviseRecord(run, (record) =>
+    selectors.reduce(
+      (revised, { group, staticInstances }) => withStaticInstances(revised, group, staticInstances),
+      record,
+    ),
+  );
+  for (const { group } of selectors) {
+    run.log.write(`Recorded the selector that the node group ${group} has in the cluster: it cannot be removed.\n`);
+  }
 }
 
 /**

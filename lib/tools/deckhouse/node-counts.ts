@@ -1,31 +1,12 @@
-import { runbooksIn } from '../../../changes/change-report';
-import { nameOf } from '../../../changes/lock/object-keys';
-import type { DraftRow } from '../../../changes/target';
-import type { ShrinkingGroup } from '../../../deckhouse/changes/shrinking-groups';
-import { coversLiveCount, findShrinkingGroups } from '../../../deckhouse/changes/shrinking-groups';
-import type { ClusterOutput } from '../cluster-output';
+import { runbooksIn } from '../../changes/change-report';
+import { nameOf } from '../../changes/lock/object-keys';
+import type { DraftRow } from '../../changes/target';
+import type { ShrinkingGroup } from '../../deckhouse/changes/shrinking-groups';
+import { coversLiveCount, findShrinkingGroups } from '../../deckhouse/changes/shrinking-groups';
+import type { ClusterOutput } from '../apply/cluster-output';
 
 /** A cluster in the lock, and in the program. */
 type PlannedCluster = Pick<ClusterOutput, 'name' | 'deployed' | 'wanted' | 'rows'>;
-
-/**
- * A problem if the cluster has more masters than the plan knows. Manifests, stacks and balancers would all drop them.
- *
- * @param masters The names of the live masters.
- */
-export function validateMasterCount(cluster: PlannedCluster, masters: readonly string[]): readonly string[] {
-  const records = [cluster.deployed ?? cluster.wanted, cluster.wanted];
-  // While a master is replaced, both machines are nodes.
-  const names = new Set(
-    records.flatMap(({ hosts }) => Object.keys(hosts).filter((name) => hosts[name]!.role === 'master')),
-  );
-  const planned = Math.max(names.size, ...records.map((record) => record.masters));
-  if (masters.length <= planned) return [];
-  return [
-    `${cluster.name} has ${masters.length} masters (${masters.join(', ')}), but the lock and the program have ${planned}. ` +
-      'Pull, or add the others to the program. If a machine no longer exists, run `kvorum status`',
-  ];
-}
 
 /**
  * A problem for each group that would lose static nodes without a row in the plan.

@@ -1,0 +1,90 @@
+import { keyOfObject } from '../../../changes/lock/object-keys';
+import { startObjectRow } from '../../../changes/target';
+import { mayHoldSecret } from '../../../core/secrets/secret-names';
+import { inNamespace } from '../../drift/object-namespaces';
+import type { TrialFailure } from '../../drift/server-trial';
+import { findDependency, tryObjects } from '../../drift/server-trial';
+import { Progress } from '../../system/progress';
+import { section, shortened } from '../../system/section';
+import type { ApplyRun } from '../apply-run';
+import type { ClusterOutput, ManifestFile } from '../cluster-output';
+import { isServerSide } from '../tasks/manifest-commands';
+import { decrypted, objectsIn } from '../tasks/manifest-objects';
+import type { Task } from '../tasks/tasks';
+import type { LiveChanges } from './live-changes';
+
+/** The parts of a reason that consist of fixed words and the names of fields. */
+const WITHOUT_VALUES = new RegExp(
+  [
+    /admission webhook "[\w.-]+" denied the request|failed calling webhook|no matches for kind|namespaces "[\w-]+" not found/,
+    /(?<![^ [])[\w.[\]/-]+(?:: (?:(?:Invalid|Required|Unsupported) value|Forbidden|Too long)| is a forbidden property)/,
+    /unknown field "[\w.[\]-]+"|field is immutable|illegal base64 data/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'g',
+);
+
+/**
+ * Tries the changed objects of tasks in a server-side dry run, and prints those about which it cannot decide.
+ *
+ * @returns A problem for each object that the cluster rejects.
+ */
+export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live: LiveChanges): readonly string[] {
+  const { cluster, kubectl, log, options } = run;
+  if (options.skipsServerCheck) return [];
+  const changed = new Set([...live.changes.map(({ target }) => target.name), ...live.encrypted]);
+  const files = tasks.flatMap(({ manifests }) => manifests.flatMap((file) => decrypted(file) ?? []));
+  const sources = new Map(
+    files.flatMap((file) =>
+      objectsIn(file)
+        .filter((object) => changed.has(keyOfObject(object)))
+        .map((object) => [inNamespace(object, cluster.deployed?.namespaces), { file, key: keyOfObject(object) }]),
+    ),
+  );
+  const objects = [...sources.keys()];
+  const progress = new Progress();
+  const results = progress.during(() =>
+    tryObjects(
+      objects,
+      (one) => (isServerSide(sources.get(one)!.file, one) ? 'kubectl' : undefined),
+      kubectl,
+      progress,
+    ),
+  );
+  const undecided: string[] = [];
+  const problems: string[] = [];
+  for (const [object, { failure }] of results) {
+    if (failure === undefined) continue;
+    const { key, file } = sources.get(object)!;
+    const { subject } = startObjectRow(key);
+    const isSecret = live.secret.has(key) || mayHoldSecret(failure.reason);
+    const reason = isSecret ? hideValues(failure.reason, file) : failure.reason;
+    const dependency = findDependency(object, failure, objects);
+    if (failure.cause === 'no verdict' || failure.cause === 'forbidden') undecided.push(`${subject}: ${reason}`);
+    else if (dependency)
+      undecided.push(`${subject}: it may depend on ${startObjectRow(keyOfObject(dependency)).subject}`);
+    else if (dependsOnControlPlane(cluster, failure))
+      undecided.push(`${subject}: it may depend on the control plane's new settings`);
+    else problems.push(`${cluster.constructOf(key) ?? file.path}: the cluster rejects ${subject}: ${reason}`);
+  }
+  log.write(section('The dry run on the server could not check:', shortened(undecided)));
+  return problems.map((problem, i) =>
+    i < problems.length - 1
+      ? problem
+      : `${problem}\nCorrect the program. If the dry run is wrong, add --skip-server-check`,
+  );
+}
+
+/** Flags of the API server enable APIs, admission plugins and feature gates, and hosts are updated before objects. */
+function dependsOnControlPlane({ rows }: ClusterOutput, { cause, reason }: TrialFailure): boolean {
+  const isUpdated = rows.some(
+    ({ delivery, effect }) => delivery === 'host update' && effect === 'restarts the control plane',
+  );
+  return isUpdated && (cause !== 'invalid' || /feature.?gate/i.test(reason));
+}
+
+function hideValues(reason: string, { path }: ManifestFile): string {
+  const hint = `the details may quote secrets: to see them, give ${path} to \`kubectl apply --dry-run=server\``;
+  return [...new Set(reason.match(WITHOUT_VALUES)), hint].join('; ');
+}
