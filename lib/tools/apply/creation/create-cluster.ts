@@ -15,7 +15,7 @@ import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems
 import { AppliedSecret, describeApplied } from '../record/applied-record';
 import { recordCluster, storeInCluster } from '../record/record-changes';
 import { compareLiveObjects, unplannedChanges } from '../review/live-changes';
-import { validateNodeCounts } from '../review/master-count';
+import { validateNodeCounts } from '../../deckhouse/node-counts';
 import { manifestCommands } from '../tasks/manifest-commands';
 import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import { pause } from '../tasks/run-command';
