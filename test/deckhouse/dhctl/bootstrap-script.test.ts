@@ -1,6 +1,7 @@
 /** `dhctl/bootstrap.sh`, with stand-ins for docker, dhctl, ssh and kubectl. */
 import { execFileSync } from 'node:child_process';
 import {
+  appendFileSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -13,9 +14,10 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 
+import { Yaml } from 'cdk8s';
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
 import type { IInfrastructure, SshAccess } from 'kvorum';
-import { Cni, Deckhouse, DeckhouseRelease, DhctlCloud } from 'kvorum/deckhouse';
+import { Cni, Deckhouse, DeckhouseRelease, DhctlCloud, ModuleConfig } from 'kvorum/deckhouse';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 import { loginFileOf } from 'kvorum/operations';
 
@@ -29,7 +31,8 @@ import { base64, PEM } from '../keys';
 
 skipWithout({ linux: true, judges: ['ssh'] });
 
-const IMAGE = 'registry.deckhouse.io/deckhouse/ce/install:v1.76.0';
+const imageOf = (release: string): string => `registry.deckhouse.io/deckhouse/ce/install:v${DeckhouseRelease.of(release).patchVersion}`;
+const IMAGE = imageOf('1.76');
 const TOOLS =
   'bash cat cksum cut dirname env grep head id mkdir mktemp mv rm script sed sleep sort ssh-keygen tail tee touch';
 const SSH = `#!/bin/bash
@@ -75,10 +78,11 @@ beforeEach(() => {
 const hosts = (ssh?: SshAccess): IInfrastructure =>
   new ExistingHosts({ masters: [{ name: 'master-0', address: '192.0.2.10' }], ...(ssh && { ssh }) });
 
-function synth(infrastructure = hosts(KEY), props: DeckhouseProps = {}, project = ''): MultiMasterCluster {
+function synth(infrastructure = hosts(KEY), props: DeckhouseProps = {}, project = '', extend?: (cluster: MultiMasterCluster) => void): MultiMasterCluster {
   const app = new ClusterApp({ outdir: path(`${project}dist`), kvorumOutdir: path(`${project}out`), lock: false });
   const distribution = new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...props });
   const cluster = new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure, runbooks: false });
+  extend?.(cluster);
   app.synth();
   return cluster;
 }
@@ -280,6 +284,33 @@ it('shows the errors of dhctl 1.77, and names the way to abort', async () => {
   const { stdout, stderr } = await bootstrap();
   expect(stdout).toContain('dhctl: the installation has failed');
   expect(stderr).toContain('bootstrap.sh --abort` (dhctl bootstrap-phase abort)');
+});
+
+describe('modules that need other objects', () => {
+  const release = DeckhouseRelease.of('1.77.0');
+  beforeEach(() => docker.write('image', imageOf('1.77.0')));
+
+  describe.each([
+    ['sds-local-volume', {}],
+    ['console', { updatePolicy: 'slow' }],
+    ['console', { source: 'own' }],
+  ])('%s with %j', (name, fields) => {
+    const module = { metadata: { name }, spec: { enabled: true, ...fields } };
+
+    it('stops dhctl if it comes too early', async () => {
+      synth(hosts(KEY), { release });
+      appendFileSync(path('out/prod/dhctl/config.yml'), `---\n${Yaml.stringify({ kind: 'ModuleConfig', ...module })}`);
+      expect((await bootstrap()).stdout).toContain(`the module ${name} needs`);
+    });
+
+    it('does not stop the installation of a program', async () => {
+      synth(hosts(KEY), { release }, '', (cluster) => {
+        new ModuleConfig(cluster, 'first', { metadata: { name: 'sds-node-configurator' }, spec: { enabled: true } });
+        new ModuleConfig(cluster, 'second', module);
+      });
+      expect(await bootstrap()).toMatchObject(SUCCESS);
+    });
+  });
 });
 
 describe('--abort', () => {
