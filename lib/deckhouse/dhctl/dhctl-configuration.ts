@@ -111,8 +111,8 @@ const PROPS = object<Partial<DhctlConfigurationProps>>(
  * (`--connection-config`). They are separate because dhctl creates an object in the cluster for every unknown document
  * in `config.yml`. Both have mode 0600, because they may contain keys and passwords.
  *
- * The ModuleConfigs of the cluster are also in `config.yml`: without a CNI ModuleConfig, the first node of a static
- * cluster never becomes ready.
+ * The ModuleConfigs that the installation needs are also in `config.yml`: without that of a CNI, the first node of a
+ * static cluster never becomes ready. The others are only in the manifests.
  */
 export class DhctlConfiguration extends Construct {
   /** The cluster as a whole. */

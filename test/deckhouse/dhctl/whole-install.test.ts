@@ -1,4 +1,5 @@
 import { ApiObject, Chart } from 'cdk8s';
+import { Construct } from 'constructs';
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 import { CertManager, Cni, CniModule, Deckhouse, DeckhouseRelease, ModuleConfig } from 'kvorum/deckhouse';
@@ -38,7 +39,7 @@ function modulesOf(of: MultiMasterCluster): Readonly<Record<string, unknown>> {
 }
 
 describe('the dhctl configuration', () => {
-  it('has the CNI and every ModuleConfig of the cluster, as they are in the manifests', () => {
+  it('has the CNI, other built-in modules and disabled ones, as they are in the manifests', () => {
     const prod = cluster({
       cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
       deckhouse: { releaseChannel: 'Stable', bundle: 'Default', logLevel: 'Info' },
@@ -77,10 +78,61 @@ describe('the dhctl configuration', () => {
     const prod = cluster();
     const write = (id: string, apiVersion: string) =>
       new ApiObject(prod, id, { apiVersion, kind: 'ModuleConfig', metadata: { name: id }, spec: { enabled: true } });
-    write('console', 'deckhouse.io/v1alpha1');
-    write('other', 'example.com/v1');
-    expect(Object.keys(modulesOf(prod))).toContain('console');
-    expect(Object.keys(modulesOf(prod))).not.toContain('other');
+    write('user-authz', 'deckhouse.io/v1alpha1');
+    write('kube-dns', 'example.com/v1');
+    expect(Object.keys(modulesOf(prod))).toContain('user-authz');
+    expect(Object.keys(modulesOf(prod))).not.toContain('kube-dns');
+  });
+
+  describe('with modules that need other objects', () => {
+    const USUAL = ['cni-cilium', 'control-plane-manager', 'deckhouse', 'global'];
+    const add = (scope: Construct, name: string, fields = {}) =>
+      new ModuleConfig(scope, name, { metadata: { name }, spec: { enabled: true, ...fields } });
+    const othersOf = (of: MultiMasterCluster) => Object.keys(modulesOf(of)).filter((name) => !USUAL.includes(name));
+
+    it('follows addDependency, also between the constructs above two modules', () => {
+      const prod = cluster();
+      const [first, second] = [new Construct(prod, 'first'), new Construct(prod, 'second')];
+      add(prod, 'cert-manager').addDependency(add(second, 'user-authn'));
+      add(first, 'user-authz');
+      second.node.addDependency(first);
+      expect(othersOf(prod)).toEqual(['user-authz', 'user-authn', 'cert-manager']);
+    });
+
+    it.each([
+      ['sds-local-volume', {}],
+      ['user-authz', { updatePolicy: 'slow' }],
+      ['user-authz', { source: 'own' }],
+    ])('leaves %s with %j to the manifests, with all that depends on it', (name, fields) => {
+      const prod = cluster();
+      const between = add(prod, 'user-authn');
+      between.addDependency(add(prod, name, fields));
+      add(prod, 'cert-manager').addDependency(between);
+      expect(othersOf(prod)).toEqual([]);
+      expect(manifestsOf(prod).find(({ metadata }) => metadata.name === name)).toMatchObject({ spec: fields });
+    });
+
+    it('keeps what the installation needs, without the fields that name other objects', () => {
+      const prod = cluster();
+      const namespace = new ApiObject(prod, 'ns', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } });
+      add(prod, 'kube-dns', { updatePolicy: 'slow' }).addDependency(namespace);
+      add(prod, 'console', { enabled: false, source: 'own' }).addDependency(namespace);
+      add(prod, 'user-authz').addDependency(namespace);
+      const modules = modulesOf(prod);
+      expect([modules['kube-dns'], modules.console, modules['user-authz']]).toEqual([
+        { enabled: true },
+        { enabled: false },
+        undefined,
+      ]);
+    });
+
+    it('leaves a cycle to the app, which reports it', () => {
+      const prod = cluster();
+      const [one, two] = [add(prod, 'user-authn'), add(prod, 'user-authz')];
+      one.addDependency(two);
+      two.addDependency(one);
+      expect(() => configOf(prod)).toThrow(/KV150/);
+    });
   });
 
   it('has the ModuleConfigs of its own cluster only', () => {

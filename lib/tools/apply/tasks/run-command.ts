@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import type { Stream } from 'node:stream';
 
+import { MISSING_MODULE_DEPENDENCY } from '../../../deckhouse/modules/missing-dependency';
 import { InterruptedError } from '../../system/errors';
 import type { TextSink } from '../../system/text-sink';
 import type { CommandLine } from './command-line';
@@ -53,7 +54,9 @@ const MOST_KEPT = 2 ** 26;
 const PATIENCE_MS = 500;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const APPLIED =
-  /^\S+ (?:created|configured|unchanged|serverside-applied)$|^Error from server \(\w+\)|no matches for kind|failed calling webhook/g;
+  /^\S+ (?:created|configured|unchanged|serverside-applied)$|^Error from server \(\w+\)|no matches for kind|failed calling webhook/;
+/** The parts of kubectl's output that quote no secret. */
+const SAFE_TO_SHOW = new RegExp(`${APPLIED.source}|${MISSING_MODULE_DEPENDENCY.source}`, 'g');
 
 /**
  * Runs a command in this process's group, so that it can use the terminal.
@@ -64,7 +67,7 @@ export async function runCommand(command: CommandLine, options: CommandOptions =
   if (command.appliesSecrets !== true) return spawnCommand(command, options);
   const { echo, ...silent } = options;
   const { status, output: whole } = await spawnCommand(command, silent);
-  const lines = whole.split('\n').flatMap((line) => line.match(APPLIED)?.join(': ') ?? []);
+  const lines = whole.split('\n').flatMap((line) => line.match(SAFE_TO_SHOW)?.join(': ') ?? []);
   if (status !== 0) lines.push('The details may quote secrets. To see them, run the command yourself.');
   const output = lines.map((line) => `${line}\n`).join('');
   echo?.write(output);

@@ -1,8 +1,10 @@
+import { isModuleConfig, MISSING_MODULE_DEPENDENCY } from '../../../deckhouse/modules/missing-dependency';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
 import { elapsedSince } from '../run-log';
 import type { CommandLine } from './command-line';
 import { formatCommand } from './command-line';
+import { objectsIn } from './manifest-objects';
 import type { Outcome } from './run-command';
 import { lastLines, pause, runCommand } from './run-command';
 import type { Task } from './tasks';
@@ -10,10 +12,14 @@ import { deliversObjects } from './tasks';
 
 /** Errors of kubectl that end once an add-on has started, and how long a running cluster gets for that. */
 const STARTING = [
+  { error: MISSING_MODULE_DEPENDENCY, seconds: 600, title: 'each module has what it depends on' },
   { error: /failed calling webhook|conversion webhook for .* failed/, seconds: 300, title: 'a webhook answers' },
   // `kubectl wait` fails on a CRD that has no conditions yet.
   { error: /no matches for kind|\.status\.conditions accessor error/, seconds: 60, title: 'the cluster serves a kind' },
 ];
+
+/** Errors that a module in a later file may end. */
+const AWAITS_MODULE = [MISSING_MODULE_DEPENDENCY, /no matches for kind/];
 
 /** How often a wait may report a new reason. Errors of kubectl differ in their time stamps. */
 const NEWS_MS = 30_000;
@@ -54,8 +60,7 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
     journal.set('todo', task.id);
     if (task.isManual) instruct(run, task);
     await log.during(label, task.hosts, async () => {
-      const commands = (await hooks.commandsOf?.(task)) ?? task.commands;
-      for (const command of commands) await runStep(run, task, command);
+      await runCommands(run, task, (await hooks.commandsOf?.(task)) ?? task.commands);
     });
     await log.during(`${label}: waiting until ${task.until?.title}`, [], () => waitUntilDone(run, task));
     await hooks.after?.(task, tasks.slice(i + 1));
@@ -64,25 +69,39 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
   }
 }
 
-async function runStep(run: ApplyRun, task: Task, command: CommandLine): Promise<void> {
+async function runCommands(run: ApplyRun, task: Task, commands: readonly CommandLine[]): Promise<void> {
   const { log, locks, cluster } = run;
   const isNew = cluster.deployed === undefined;
-  const start = Date.now();
-  if (command.usesApi === true) await run.api.connect(isNew);
-  for (let attempt = 0; ; attempt++) {
+  const queue = commands.map((command) => ({ command, attempts: 0, deadlines: new Map<RegExp, number>() }));
+  for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+    const { command, deadlines } = next;
+    if (command.usesApi === true) await run.api.connect(isNew);
     log.write(`$ ${formatCommand(command)}\n`);
+    const start = Date.now();
     const outcome = await runCommand(command, { echo: log, asks: true, keepsOpen: locks.connections });
-    if (outcome.status === 0) return;
+    if (outcome.status === 0) continue;
     const cause = deliversObjects(task) ? STARTING.find(({ error }) => error.test(outcome.output)) : undefined;
     // A new cluster gets its own custom resources and webhooks long after its API answers.
     const seconds = isNew ? run.waitLimit() : run.waitLimit(cause?.seconds);
-    if (cause === undefined || Date.now() > start + seconds * 1000) {
+    // One wait may follow another: a module serves its kinds only after its own dependencies have started.
+    const deadline = (cause && deadlines.get(cause.error)) ?? start + seconds * 1000;
+    if (cause === undefined || Date.now() > deadline) {
       const how = outcome.status === null ? 'did not finish' : `exited with ${outcome.status}`;
       throw stepError(run, task, `\`${formatCommand(command)}\` ${how}`, outcome);
     }
+    deadlines.set(cause.error, deadline);
     log.write(`Trying again until ${cause.title}, for at most ${seconds} s\n`);
-    await pause(attempt);
+    if (mayNeedLaterFile(task, outcome)) queue.push(next);
+    else queue.unshift(next);
+    await pause(next.attempts++);
   }
+}
+
+/** Objects with secrets have a file of their own, so no order of the files is right for all modules. */
+function mayNeedLaterFile({ manifests }: Task, { output }: Outcome): boolean {
+  return (
+    AWAITS_MODULE.some((error) => error.test(output)) && manifests.some((file) => objectsIn(file).some(isModuleConfig))
+  );
 }
 
 /** Says what a person has to do. If no command can tell when that is done, the person has to say so. */

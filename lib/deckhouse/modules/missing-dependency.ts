@@ -1,0 +1,19 @@
+const REJECTIONS = [
+  /depends on disabled module/,
+  /'[a-z0-9-]{1,64}' is not deployed/,
+  /module policy does not exist/,
+  /module source is an unavailable source/,
+  // Its ModuleSource has not been read yet. The same words are also a warning about an accepted object.
+  /denied the request: the '[a-z0-9-]{1,64}' module not found/,
+];
+
+/**
+ * How Deckhouse's webhook rejects a ModuleConfig until another module, its update policy or its source exists. A match
+ * quotes no settings.
+ */
+export const MISSING_MODULE_DEPENDENCY = new RegExp(REJECTIONS.map(({ source }) => source).join('|'));
+
+/** Whether an object configures a module, which may bring kinds of its own. */
+export function isModuleConfig({ kind }: { readonly kind?: unknown }): boolean {
+  return kind === 'ModuleConfig';
+}
