@@ -131,6 +131,16 @@ describe('the SSH key', () => {
   });
 });
 
+it.each([
+  [[], '1.77.9'],
+  [['--release', '1.76'], '1.76.18'],
+  [['--release', '1.77.3'], '1.77.3'],
+  [['--release', '1.200'], '1.200'],
+])('names the newest known Deckhouse patch, unless one is given: %j', (args, release) => {
+  kvorum('init', at('new'), '--yes', ...args);
+  expect(readFileSync(at('new/cluster.ts'), 'utf8')).toContain(`DeckhouseRelease.of('${release}')`);
+});
+
 it('does not prompt when not interactive', () => {
   // Neither jest nor CI is a terminal.
   expect(kvorum('init', at('new')).code).toBe(0);

@@ -1,10 +1,12 @@
-import { ClusterApp } from 'kvorum';
+import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 
 import { readOutput } from '../../lib/tools/apply/cluster-output';
 import { describeManualTeardown, destructionOf } from '../../lib/tools/destroy/teardowns';
 import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
 import { changedExamples } from '../changes/changed-examples';
 import type { Program } from '../cluster/changed-programs';
+import { PEM } from '../deckhouse/keys';
 import { kubeadm, lab } from '../kubeadm/clusters';
 import { byHand } from '../kubeadm/existing-clusters';
 import { silentStderr } from '../support/stderr';
@@ -49,7 +51,19 @@ test('for Terraform, a person destroys the workers first, and the network last',
 
 test('for Deckhouse, a person runs dhctl', () => {
   expect(describeManualTeardown(example('deckhouse-static'))).toMatch(
-    /dhctl destroy .* --ssh-host=\d[^]*bootstrap\.sh --abort/,
+    /bootstrap\.sh --destroy[^]*bootstrap\.sh --abort/,
+  );
+});
+
+test('without bootstrap.sh, the printed dhctl has a lasting state and the flags for a jump host', () => {
+  const distribution = new Deckhouse({ release: DeckhouseRelease.V1_76 });
+  const infrastructure = new ExistingHosts({
+    masters: [{ name: 'master-0', address: '192.0.2.10', bootstrapped: false }],
+    ssh: { user: 'ops', privateKey: SecretValue.unsafePlainText(PEM) },
+  });
+  const cluster = outputOf((app) => new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure }));
+  expect(describeManualTeardown(cluster)).toMatch(
+    /:\/state .* destroy --cache-dir=\/state .*=192.0.2.10 --ssh-bastion-host/,
   );
 });
 

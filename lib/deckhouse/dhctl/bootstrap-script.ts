@@ -13,8 +13,10 @@ import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import type { DeckhouseRelease } from '../release';
 import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
 import { base64OfKey, INSTALLER_CONTAINER } from '../runbooks/steps/installer-container';
+import { featureArguments, RELEASE_HAS } from '../runbooks/steps/release-has';
 import type { DeckhouseRegistry } from '../settings/deckhouse-registry';
 import source from './bootstrap.sh';
+import destroy from './destroy.sh';
 import type { DhctlConfiguration } from './dhctl-configuration';
 import type { InstalledHost } from './host-checks';
 import { CheckedHosts, HOST_CHECKS } from './host-checks';
@@ -40,7 +42,10 @@ interface Installation {
  * @returns Undefined if dhctl needs something that the program does not have: the address of the first master, or the
  * provider configuration.
  */
-export function writeBootstrapScript({ folder }: ClusterContext, installation: Installation): OutputFile | undefined {
+export function writeBootstrapScript(
+  { folder }: ClusterContext,
+  installation: Installation,
+): OutputFile | undefined {
   const { dhctl, registry, first, others } = installation;
   if ((first ?? dhctl.yandex ?? dhctl.cloud) === undefined) return undefined;
   const hasLogin = new InstallerRegistry(dhctl, registry).login !== undefined;
@@ -56,14 +61,15 @@ export function writeBootstrapScript({ folder }: ClusterContext, installation: I
 function renderScript(cluster: string, installation: Installation, hosts: CheckedHosts, hasLogin: boolean): string {
   const { dhctl, release, registry, first, hasInstallerSsh } = installation;
   const hasSudoPassword = first?.ssh?.sudoPassword !== undefined;
-  const { repository, host } = new InstallerRegistry(dhctl, registry);
+  const { repository, host, isPublic, isDefault } = new InstallerRegistry(dhctl, registry);
   const prefix = stringAt(dhctl.cluster._document(), 'cloud', 'prefix') ?? '';
   const publicKey = stringAt((dhctl.yandex ?? dhctl.cloud)?._document(), 'sshPublicKey');
   const flag = (isSet: boolean): string => (isSet ? 'yes' : '');
   const variables = {
     cluster,
-    // The program names no patch release. Deckhouse updates itself to the newest one of its release channel.
-    image: `${repository}/install:v${release.version}.0`,
+    repository,
+    is_default_repository: flag(isDefault),
+    version: `v${release.version}.${release.patch ?? (isPublic ? release.newestKnownPatch : 0)}`,
     registry: host,
     has_login: flag(hasLogin),
     prefix,
@@ -72,8 +78,6 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
     has_connection: flag(dhctl.connectionFile !== undefined),
     has_installer_login: flag(hasInstallerSsh || hasSudoPassword),
     asks_password: flag(hasSudoPassword && !release.has('sudoPasswordInSshConfig')),
-    // From 1.77, dhctl without a terminal may write only to its log file.
-    needs_verbose: flag(release.has('dhctlVerboseFlag')),
   };
   return withValues(source, {
     beginning: [HELP, requirements(1), KUBECTL, SSH_FUNCTIONS, loadIdentity(cluster, '../runbooks/')].join('\n'),
@@ -86,5 +90,9 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
     installer_container: INSTALLER_CONTAINER,
     ssh_login: DHCTL_LOGIN.replace(/^/gm, '  '),
     format: FORMAT,
+    release_has: RELEASE_HAS,
+    dhctl_verbose_flag: featureArguments('dhctlVerboseFlag'),
+    reliable_abort: featureArguments('reliableAbort'),
+    destroy: withValues(destroy.trimEnd(), { jump_host_key: featureArguments('jumpHostKeyAfterUserSwitch') }),
   });
 }

@@ -18,11 +18,13 @@ export interface PlannedNodes {
   readonly hosts: readonly Host[];
   /** The names of the hosts that have a StaticInstance. */
   readonly instances: ReadonlySet<string>;
+  /** Whether dhctl creates the masters. */
+  readonly isInCloud: boolean;
 }
 
 /** Writes `check-nodes.sh`, which tells whether the installation has reached every host. */
 export function writeCheckNodesScript(scope: Construct, folder: string, planned: PlannedNodes): OutputFile {
-  const { release, masters, hosts, instances } = planned;
+  const { release, masters, hosts, instances, isInCloud } = planned;
   const lines = hosts.map(
     ({ name, address }) => `${name} ${address.ifFixed ?? name}${instances.has(name) ? ' instance' : ''}`,
   );
@@ -32,6 +34,9 @@ export function writeCheckNodesScript(scope: Construct, folder: string, planned:
   const content = withValues(source, {
     beginning: [HELP, requirements(1), KUBECTL].join('\n'),
     cluster: [bashArray('masters', masters), bashArray('hosts', lines)].join('\n'),
+    missing_master_advice: isInCloud
+      ? 'In a cloud, "dhctl converge" creates a master that an interrupted installation has left out'
+      : 'Check that the host has this name, and see: kubectl get nodes,staticinstances',
     control_plane_is_done: check.replace(/^/gm, '  '),
   });
   return new OutputFile(scope, 'CheckNodes', { path: `${folder}/dhctl/check-nodes.sh`, mode: 0o755, content });

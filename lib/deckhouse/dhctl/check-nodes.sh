@@ -46,7 +46,7 @@ check_master() {
   # The runbooks run the same lines on a master.
   kubectl() { command "${kubectl[@]}" --request-timeout=15s "$@"; }
   ready=$(kubectl get node "$host" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
-  if [ -z "$ready" ]; then echo 'no: it is not a node. In a cloud, "dhctl converge" creates a master that an interrupted installation has left out' && return; fi
+  if [ -z "$ready" ]; then echo 'no: it is not a node. @missing_master_advice@' && return; fi
   if [ "$ready" != True ]; then echo 'no: the node is not Ready' && return; fi
   # @control_plane_is_done@
 }

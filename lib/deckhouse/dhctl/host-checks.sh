@@ -108,11 +108,15 @@ check_operator_login() {
 }
 
 check_host_name() {
-  local actual problem
+  local actual problem rename="sudo hostnamectl set-hostname $host_name"
   actual=$(fact "$1" hostname)
-  if [[ -z $actual || ${actual,,} = "$host_name" ]]; then return; fi
+  if [[ -z $actual || $actual = "$host_name" ]]; then return; fi
+  if [ "$actual" != "${actual,,}" ]; then
+    problems+=("the host name of $host_address is $actual, and Deckhouse rejects capital letters. Run there: $rename")
+    return
+  fi
   problem="the host name of $host_address is $actual, but the program calls it $host_name. Deckhouse names the node after the host."
-  problem+=" Rename it in the program, or run there: sudo hostnamectl set-hostname $host_name"
+  problem+=" Rename it in the program, or run there: $rename"
   # Such a worker can join, but the runbooks that remove it will not find its node.
   if [ "$host_role" = worker ]; then warn "$problem"; else problems+=("$problem"); fi
 }

@@ -9,7 +9,7 @@ import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import { hostsAfterDhctl } from '../nodes/cluster-hosts';
 import { joinsByScript } from '../nodes/managed-hosts';
 import { writeCheckNodesScript } from './check-nodes-script';
-import { abortInstallation, destroyWithDhctl } from './destroy-commands';
+import { abortInstallation, destroyByHand, destroyWithScript } from './destroy-commands';
 import type { DhctlConfiguration } from './dhctl-configuration';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
@@ -28,6 +28,7 @@ export function installSteps(
   const isNew = ({ name, bootstrapped }: Host): boolean =>
     bootstrapped !== true && context.deployed?.hosts[name]?.role !== 'worker';
   const byScript = plan.hosts.filter((host) => joinsByScript(plan, host) && isNew(host));
+  const master = plan.hosts.find(({ role }) => role === 'master');
   return [
     ...(dhctl === undefined ? [] : [bootstrap(context, dhctl, script)]),
     {
@@ -36,10 +37,7 @@ export function installSteps(
       where: 'workstation',
       applies: [context.chart.node.path],
       delivers: 'manifest',
-      _teardown: destroyWithDhctl(
-        cluster,
-        plan.hosts.find(({ role }) => role === 'master'),
-      ),
+      _teardown: script === undefined ? destroyByHand(cluster, master) : destroyWithScript(fileOf(script.path)),
     },
     ...(dhctl === undefined ? [] : waitForNodes(context, cluster, dhctl, plan)),
     ...byScript.map((host, i) => joinByScript(context, host, i)),
@@ -91,7 +89,8 @@ function waitForNodes(
     (host) => host.bootstrapped !== true && !joinsByScript(plan, host),
   );
   const instances = new Set(staticNodes.map(({ node }) => node.id));
-  const check = fileOf(writeCheckNodesScript(dhctl, context.folder, { release, masters, hosts, instances }).path);
+  const planned = { release, masters, hosts, instances, isInCloud: prefix !== undefined };
+  const check = fileOf(writeCheckNodesScript(dhctl, context.folder, planned).path);
   const join: ClusterStep = {
     id: 'nodes',
     title: 'The cluster sets up its other hosts over SSH',

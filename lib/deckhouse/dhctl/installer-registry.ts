@@ -7,6 +7,7 @@ import type { WrittenDocument } from './written-document';
 import { documentWithSecrets } from './written-document';
 
 const PUBLIC_REPOSITORY = 'registry.deckhouse.io/deckhouse/ce';
+const PUBLIC_HOSTS = ['registry.deckhouse.io', 'registry.deckhouse.ru'];
 
 /** The registry that Deckhouse is installed from. It has the installer image, too. */
 export class InstallerRegistry {
@@ -14,6 +15,8 @@ export class InstallerRegistry {
   public readonly repository: string;
   /** Whether it is the address that a program gets if it names none. */
   public readonly isDefault: boolean;
+  /** Whether it is the vendor's registry, which has every patch release. */
+  public readonly isPublic: boolean;
   /** The host of the registry, with its port. */
   public readonly host: string;
   /** The user in one line and the password in the next; undefined if the program has no credentials. */
@@ -29,6 +32,7 @@ export class InstallerRegistry {
     this.repository = (stringAt(shown, 'imagesRepo') ?? PUBLIC_REPOSITORY).replace(/\/$/, '');
     this.isDefault = this.repository === PUBLIC_REPOSITORY;
     this.host = this.repository.split('/')[0]!;
+    this.isPublic = PUBLIC_HOSTS.includes(this.host);
     if (['license', 'password', 'registryDockerCfg'].every((name) => stringAt(shown, name) === undefined)) return;
     const { secrets } = document;
     const render = (values: readonly string[]): string =>

@@ -31,8 +31,8 @@ function distribution({ release, infrastructure: machines }: Choices): Part {
   return {
     imports: { 'kvorum/deckhouse': [...(isStatic ? ['Cni'] : []), 'Deckhouse', 'DeckhouseRelease'] },
     code: `distribution: new Deckhouse({
-  release: DeckhouseRelease.of('${release}'),
-  // Patches are installed automatically. A minor release waits until you change \`release\`, and apply that.
+  release: DeckhouseRelease.of('${withNewestPatch(release)}'),
+  // Later patches are installed automatically. A minor release waits until you change \`release\`, and apply that.
   deckhouse: { releaseChannel: 'Stable', update: { mode: 'AutoPatch' } },
   ${DeckhouseRelease.of(release).has('networksInControlPlaneManager') ? `controlPlaneManager: { network: ${NETWORKS} }` : `install: ${NETWORKS}`},
 ${network}}),
@@ -96,4 +96,10 @@ function dhctlYandex({ release }: Choices): Part {
 }),
 `,
   };
+}
+
+/** A release whose patches the library does not know stays as it is, so that a newer library can choose one. */
+function withNewestPatch(release: string): string {
+  const { newestKnownPatch, patchVersion } = DeckhouseRelease.of(release);
+  return newestKnownPatch === 0 ? release : patchVersion;
 }

@@ -77,7 +77,7 @@ describeConformance('check-nodes.sh', platformNeeds, () => {
 
   test('a master works once its control plane is ready, and not when its node is', async () => {
     expect(await check('1.76', '--masters')).toEqual([
-      expect.stringMatching(/^etcd-1 does not work yet: it is not a node.*dhctl converge/),
+      expect.stringMatching(/^etcd-1 does not work yet: it is not a node\. Check .*staticinstances$/),
     ]);
     const registered = { metadata: { name: 'etcd-1' }, status: { conditions: [{ type: 'Ready', status: 'False' }] } };
     await objects.kubectl(['create', '--filename=-'], { apiVersion: 'v1', kind: 'Node', ...registered });

@@ -65,7 +65,7 @@ describeConformance('the checks of static hosts', { judges: ['ssh', 'sshd'] }, (
     new MultiMasterCluster(app, 'prod', {
       replicas: 1,
       runbooks: false,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni: Cni.cilium(), ...deckhouse }),
+      distribution: new Deckhouse({ release: DeckhouseRelease.of('1.77.0'), cni: Cni.cilium(), ...deckhouse }),
       infrastructure: new ExistingHosts({
         masters: [{ name: 'master-0', address: MASTER }],
         workers: [{ name: 'worker-0', address: worker }],
@@ -115,6 +115,15 @@ describeConformance('the checks of static hosts', { judges: ['ssh', 'sshd'] }, (
       expect.stringMatching(/^bootstrap.sh: worker-0 has \S+containerd, and Deckhouse accepts only its own/),
     ]);
     expect(docker.lines('deeds')).toEqual([]);
+  });
+
+  test('capital letters in the host name of a master or a worker stop the installation', async () => {
+    docker.write(`${MASTER}/name`, 'Master-0');
+    docker.write(`${WORKER}/name`, 'Other');
+    expect(messagesOf(await bootstrap())).toEqual([
+      expect.stringMatching(/^bootstrap.sh: .* is Master-0, .*capital letters.* set-hostname master-0$/),
+      expect.stringMatching(/^bootstrap.sh: .* is Other, .*capital letters.* set-hostname worker-0$/),
+    ]);
   });
 
   test("a runtime that Deckhouse does not manage passes, and a worker's other host name is a warning", async () => {

@@ -1,5 +1,5 @@
 /** `dhctl/bootstrap.sh`, with stand-ins for docker, dhctl, ssh and kubectl. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import {
   appendFileSync,
   cpSync,
@@ -31,7 +31,8 @@ import { base64, PEM } from '../keys';
 
 skipWithout({ linux: true, judges: ['ssh'] });
 
-const imageOf = (release: string): string => `registry.deckhouse.io/deckhouse/ce/install:v${DeckhouseRelease.of(release).patchVersion}`;
+const imageOf = (release: string): string =>
+  `registry.deckhouse.io/deckhouse/ce/install:v${DeckhouseRelease.of(release).patchVersion}`;
 const IMAGE = imageOf('1.76');
 const TOOLS =
   'bash cat cksum cut dirname env grep head id mkdir mktemp mv rm script sed sleep sort ssh-keygen tail tee touch';
@@ -40,7 +41,12 @@ if [[ " $* " != *' -G '* ]]; then
   printf 'Welcome\\n--- kvorum ---\\n'
   case $* in
     *'bash -s') cat > /dev/null && printf 'hostname master-0\\nroot\\n' && cat "$HOME/../facts" ;;
-    *'sh -s; fi') grep -q 'get deployment deckhouse' && cat "$HOME/../ready-replicas" ;;
+    *'sh -s; fi')
+      case $(cat) in
+        *readyReplicas*) cat "$HOME/../ready-replicas" ;;
+        *edition*) cat "$HOME/../running-release" ;;
+        *metadata.uid*) cat "$HOME/../master-identity" ;;
+      esac ;;
     *) cat "$HOME/../master-says" ;;
   esac
   exit
@@ -51,7 +57,13 @@ if [ "$3" = -J ]; then echo "proxyjump $4"; fi
 printf 'port 22\\nidentityfile ~/.ssh/missing\\nidentityfile ~/.ssh/first\\nidentityfile ~/.ssh/second\\n'
 `;
 const KUBECTL = `#!/bin/bash
-if [[ $* = *'get deployment deckhouse'* ]]; then cat "$HOME/../ready-replicas"; else grep -qx "$4" "$HOME/../nodes"; fi
+case $* in
+  *readyReplicas*) cat "$HOME/../ready-replicas" ;;
+  *metadata.uid*) cat "$HOME/../kubectl-identity" ;;
+  *InternalIP*) echo 192.0.2.50 ;;
+  *ExternalIP*) echo 198.51.100.50 ;;
+  *) grep -qx "$4" "$HOME/../nodes" ;;
+esac
 `;
 /** Programs that make the stand-in for dhctl end in another way. */
 const INTERRUPT = '#!/bin/bash\nkill -TERM $PPID';
@@ -78,7 +90,12 @@ beforeEach(() => {
 const hosts = (ssh?: SshAccess): IInfrastructure =>
   new ExistingHosts({ masters: [{ name: 'master-0', address: '192.0.2.10' }], ...(ssh && { ssh }) });
 
-function synth(infrastructure = hosts(KEY), props: DeckhouseProps = {}, project = '', extend?: (cluster: MultiMasterCluster) => void): MultiMasterCluster {
+function synth(
+  infrastructure = hosts(KEY),
+  props: DeckhouseProps = {},
+  project = '',
+  extend?: (cluster: MultiMasterCluster) => void,
+): MultiMasterCluster {
   const app = new ClusterApp({ outdir: path(`${project}dist`), kvorumOutdir: path(`${project}out`), lock: false });
   const distribution = new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...props });
   const cluster = new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure, runbooks: false });
@@ -100,6 +117,24 @@ function synthInCloud(): void {
 
 const bootstrap = (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]): Promise<Outcome> =>
   run(path('out/prod/dhctl/bootstrap.sh'), args, { env: { PATH: docker.programs, HOME: path('home'), ...env } });
+/** Types each answer once its prompt has appeared. */
+function onTerminal(option: string, answers: readonly string[], env = {}): Promise<Pick<Outcome, 'code' | 'stdout'>> {
+  const child = spawn(join(docker.programs, 'script'), ['-qec', `out/prod/dhctl/bootstrap.sh ${option}`, '/dev/null'], {
+    env: { PATH: docker.programs, HOME: path('home'), SHELL: '/bin/sh', ...env },
+    cwd: folder(),
+  });
+  let stdout = '';
+  let typed = 0;
+  child.stdout.on('data', (text: Buffer) => {
+    stdout += text.toString();
+    const prompts = stdout.match(/(to continue|\[y\/n\]): /g) ?? [];
+    if (prompts.length > typed) child.stdin.write(`${answers[typed++] ?? ''}\n`);
+  });
+  return new Promise((resolve) => child.on('close', (code) => resolve({ code, stdout })));
+}
+const abortOnTerminal = (answer: string) => onTerminal('--abort', [answer]);
+/** The patch release of each container that has run. */
+const releasesRun = () => docker.lines('calls').flatMap((call) => /^docker run .*install:v(\S+)/.exec(call)?.[1] ?? []);
 const failure = (message: string): object => ({ code: 1, stderr: expect.stringContaining(message) as unknown });
 const SUCCESS = { code: 0, stderr: '' };
 
@@ -122,7 +157,7 @@ describe('the container', () => {
   });
 
   it('has another image if the operator names one', async () => {
-    const other = IMAGE.replace(/0$/, '4');
+    const other = imageOf('1.76.4');
     docker.write('image', other);
     synth();
     expect(await bootstrap()).toMatchObject(failure(`cannot pull ${IMAGE}`));
@@ -240,7 +275,7 @@ describe('without connection.yml', () => {
 
   it.each(['1.76', '1.77'])('a key with a passphrase has to be in the agent, on %s', async (release) => {
     docker.write('agent', createKey('first', 'passphrase'));
-    docker.write('image', IMAGE.replace('1.76', release));
+    docker.write('image', imageOf(release));
     synth(hosts(), { release: DeckhouseRelease.of(release) });
     expect(await bootstrap(AS_OPS)).toMatchObject(failure('run ssh-add'));
     expect(await bootstrap({ ...AS_OPS, SSH_AUTH_SOCK: path('agent') })).toMatchObject(SUCCESS);
@@ -278,7 +313,7 @@ describe('with connection.yml', () => {
 });
 
 it('shows the errors of dhctl 1.77, and names the way to abort', async () => {
-  docker.write('image', IMAGE.replace('1.76', '1.77'));
+  docker.write('image', imageOf('1.77'));
   docker.write('install', '#!/bin/bash\nexit 1');
   synth(hosts(KEY), { release: DeckhouseRelease.V1_77 });
   const { stdout, stderr } = await bootstrap();
@@ -313,16 +348,128 @@ describe('modules that need other objects', () => {
   });
 });
 
+/** One process cannot write two apps to the same folder, so the output is copied there. */
+function useRelease(release: string): void {
+  docker.write('image', imageOf(release));
+  synth(hosts(KEY), { release: DeckhouseRelease.of(release) }, `${release}/`);
+  cpSync(path(`${release}/out`), path('out'), { recursive: true });
+}
+
+async function interrupt(release: string): Promise<void> {
+  useRelease(release);
+  docker.write('install', INTERRUPT);
+  expect(await bootstrap()).toMatchObject(failure('dhctl was interrupted'));
+  rmSync(path('install'));
+}
+
+describe('an interrupted installation whose program now names another release', () => {
+  const RECORD = 'home/.kvorum/dhctl/prod-192.0.2.10/image';
+  async function change(from: string, to: string): Promise<void> {
+    await interrupt(from);
+    useRelease(to);
+  }
+
+  it.each([
+    ['its record, and the flags of that dhctl', '1.76.4', ['container']],
+    ['the container of version 0.4.0', '1.77.4', [RECORD]],
+    ['the default of version 0.4.0', '1.77.0', [RECORD, 'container']],
+  ])('continues with the image of %s', async (_, first, missing) => {
+    await change(first, '1.77.9');
+    for (const name of missing) rmSync(path(name), { recursive: true });
+    expect(await bootstrap()).toMatchObject(SUCCESS);
+    expect(releasesRun()).toEqual([first, first]);
+  });
+
+  it('is aborted with its image, and starts over with the new one', async () => {
+    await change('1.77.4', '1.77.9');
+    await abortOnTerminal('y');
+    expect(await bootstrap()).toMatchObject(SUCCESS);
+    expect(releasesRun()).toEqual(['1.77.4', '1.77.4', '1.77.9']);
+  });
+
+  it('takes the new image if dhctl had not begun', async () => {
+    await change('1.77.4', '1.77.9');
+    rmSync(path('home/.kvorum/dhctl/prod-192.0.2.10/cache/3f9a1c77/uuid'));
+    await bootstrap();
+    expect(releasesRun()).toEqual(['1.77.4', '1.77.9']);
+  });
+
+  it("takes the operator's image, with a warning", async () => {
+    await change('1.77.4', '1.77.9');
+    expect((await bootstrap({ KVORUM_INSTALLER_IMAGE: imageOf('1.77.9') })).stderr).toMatch(/^warning: .*v1.77.4/);
+    expect(releasesRun()).toEqual(['1.77.4', '1.77.9']);
+  });
+});
+
+describe('--destroy', () => {
+  const JUMP = { KVORUM_SSH: 'ssh -l ops -J gate' };
+  const destroy = (env = {}, answers = ['prod', 'y']) =>
+    onTerminal('--destroy', answers, { KVORUM_IDENTITY: 'ours', ...env });
+  const ended = (code: number, text: string) => ({ code, stdout: expect.stringContaining(text) });
+  function runRelease(release: string, edition = 'CE'): void {
+    docker.write('running-release', `v${release} ${edition}`);
+    docker.write('master-identity', 'ours');
+    docker.write('image', imageOf(release).replace('/ce/', `/${edition.toLowerCase()}/`));
+  }
+
+  it('runs the installer of the running release through the jump host, and continues without the cluster', async () => {
+    synthInCloud();
+    await bootstrap(JUMP);
+    runRelease('1.77.5', 'EE');
+    docker.write('kubectl-identity', 'ours');
+    docker.write('destroy', INTERRUPT);
+    expect(await destroy(JUMP)).toEqual(ended(1, 'has not finished deleting'));
+    for (const name of ['destroy', 'running-release', 'master-identity', 'kubectl-identity']) rmSync(path(name));
+    expect(await destroy(JUMP)).toEqual(ended(0, 'prod is destroyed'));
+    expect(docker.lines('calls').join('\n')).toMatch(/ee\/install:v1.77.5 dhctl destroy .*-bastion-host=198.51.100.7/);
+    docker.write('image', IMAGE);
+    expect(await bootstrap(JUMP)).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds').slice(1)).toEqual([
+      'destroy ops@192.0.2.50 with second first',
+      'continue ops@192.0.2.50',
+      'create ops@prod with second first',
+    ]);
+  });
+
+  it.each([
+    ['ours', '198.51.100.50'],
+    ['theirs', '192.0.2.10'],
+  ])('takes the address from kubectl only if that leads to the cluster: %s', async (identity, address) => {
+    synthInCloud();
+    await bootstrap(AS_OPS);
+    runRelease('1.77.5');
+    docker.write('kubectl-identity', identity);
+    await destroy(AS_OPS);
+    expect(docker.lines('deeds').at(-1)).toBe(`destroy ops@${address} with second`);
+  });
+
+  it('deletes nothing without a terminal, a version, the name, a yes, or the right cluster', async () => {
+    synth();
+    expect(await bootstrap({}, '--destroy')).toMatchObject(failure('--destroy needs a terminal'));
+    expect(await destroy()).toEqual(ended(1, 'cannot read the running Deckhouse version'));
+    runRelease('1.77.5');
+    expect(await destroy({}, ['y', 'y'])).toEqual(ended(1, 'that is not its name'));
+    expect(await destroy({}, ['prod', 'n'])).toEqual(ended(1, 'dhctl: cancelled'));
+    docker.write('master-identity', 'theirs');
+    expect(await destroy()).toEqual(ended(1, 'belongs to another cluster'));
+    expect(docker.lines('deeds')).toEqual([]);
+  });
+
+  it.each([
+    ['1.77.2', JUMP, true],
+    ['1.77.2', AS_OPS, false],
+    ['1.77.3', JUMP, false],
+  ])("warns on static hosts if dhctl may lose the jump host's key: %s, %j", async (release, env, isWarned) => {
+    createKey('first');
+    synth();
+    runRelease(release);
+    const { code, stdout } = await destroy(env);
+    expect([code, stdout.includes('warning: ')]).toEqual([0, isWarned]);
+    expect(docker.lines('deeds')).toEqual(['destroy ops@192.0.2.10 with first']);
+  });
+});
+
 describe('--abort', () => {
-  const abortOnTerminal = (answer: string): Promise<Outcome> =>
-    run(
-      'sh',
-      ['-c', `echo ${answer} | script -qec 'PATH=${docker.programs} out/prod/dhctl/bootstrap.sh --abort' /dev/null`],
-      {
-        env: { HOME: path('home'), SHELL: '/bin/sh' },
-        cwd: folder(),
-      },
-    );
   beforeEach(() => void synth());
 
   it("deletes an unfinished installation if the operator agrees to dhctl's prompt", async () => {
@@ -334,6 +481,17 @@ describe('--abort', () => {
     rmSync(path('install'));
     expect(await bootstrap()).toMatchObject(SUCCESS);
     expect(docker.lines('deeds').map((deed) => deed.split(' ')[0])).toEqual(['create', 'abort', 'create']);
+  });
+
+  it.each([
+    ['1.77.2', 'remains', 1, /still has .*cleanup_static_node/],
+    ['1.77.2', '', 0, /warning: cannot check that dhctl has cleaned/],
+    ['1.77.2', 'wiped', 0, /: y\s+The installation is aborted/],
+    ['1.77.3', '', 0, /: y\s+The installation is aborted/],
+  ])('checks the master after a dhctl that may not have cleaned it: %s, %p', async (release, answer, code, text) => {
+    await interrupt(release);
+    docker.write('master-says', answer);
+    expect(await abortOnTerminal('y')).toEqual({ code, stdout: expect.stringMatching(text) });
   });
 
   it('leaves a finished cluster alone', async () => {
@@ -353,6 +511,7 @@ describe('the state of version 0.3.0', () => {
 
   it('is continued, although a killed dhctl has left its lock', async () => {
     synth();
+    docker.write('image', imageOf('1.76.0'));
     keepState('prod-192.0.2.10', 'cache/3f9a1c77/uuid', 'cache/.dhctl-tmp-dir.lock');
     expect(await bootstrap()).toMatchObject(SUCCESS);
     expect(docker.lines('deeds')).toEqual(['continue']);
@@ -483,6 +642,14 @@ describe('in a cloud', () => {
     expect(readFileSync(path('home/.kvorum/addresses/prod'), 'utf8')).toBe(
       'format 1\nprod-master-0 192.0.2.10\nprod-master-1 192.0.2.11\n',
     );
+  });
+
+  it('the advised jump host is the master that dhctl deletes last', async () => {
+    expect((await bootstrap(AS_OPS)).stdout).toContain("jumpHost: 'ops@192.0.2.10'");
+  });
+
+  it('check-nodes.sh advises a converge for a missing master', () => {
+    expect(readFileSync(path('out/prod/dhctl/check-nodes.sh'), 'utf8')).toContain('"dhctl converge" creates a master');
   });
 
   it('a cluster with the same name in another region is created too, and has its own files', async () => {

@@ -2,6 +2,7 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { DeckhouseRelease } from 'kvorum/deckhouse';
 import type { ShapeHost } from 'kvorum/operations';
 
 import { expectWhole } from '../../conformance/runbooks/runbooks-on-etcd';
@@ -20,6 +21,7 @@ import { newFolder, pathsBelow, removeFolder } from '../../support/folders';
 import { inSequence } from '../../support/steps';
 
 const PAGE = 'start/deckhouse.md';
+const RELEASE = DeckhouseRelease.of(DECKHOUSE).patchVersion;
 const APPLY = 'npx kvorum apply --yes --wait 120';
 const MASTERS = HOSTS.slice(0, 3);
 const WORKER = HOSTS[3]!;
@@ -65,7 +67,7 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
     rmSync(join(home, '.kube'), { recursive: true });
     mkdirSync(join(home, '.ssh'), { recursive: true });
     writeFileSync(join(home, '.ssh/id_ed25519'), PEM, { mode: 0o600 });
-    docker = new InstallerContainer(join(home, 'docker'), `registry.deckhouse.io/deckhouse/ce/install:v${DECKHOUSE}.0`);
+    docker = new InstallerContainer(join(home, 'docker'), `registry.deckhouse.io/deckhouse/ce/install:v${RELEASE}`);
     // The stand-in gives every machine an admin.conf, which a real one gets only when it joins.
     const conf = '/etc/kubernetes/admin.conf';
     const others = MASTERS.slice(1);
@@ -93,7 +95,7 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
     await reader.follow(PAGE, 'Create the program');
     edit(
       reader.program,
-      [/DeckhouseRelease\.of\('.*'\)/, `DeckhouseRelease.of('${DECKHOUSE}')`],
+      [/DeckhouseRelease\.of\('.*'\)/, `DeckhouseRelease.of('${RELEASE}')`],
       ['10.0.0.0/24', '10.77.0.0/24'],
       ...MASTERS.map(
         ({ name, address }, i) =>
