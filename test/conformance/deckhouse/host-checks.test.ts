@@ -1,6 +1,6 @@
 /** What `dhctl/bootstrap.sh` checks on static hosts, with the real SSH client and server. ssh-network.sh describes the addresses. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterLogin, SshAccess } from 'kvorum';
@@ -34,8 +34,10 @@ describeConformance('the checks of static hosts', { judges: ['ssh', 'sshd'] }, (
     docker = new InstallerContainer(folder(), 'registry.deckhouse.io/deckhouse/ce/install:v1.77.0');
     docker.write('host-shell', HOST_SHELL);
     for (const [address, name] of Object.entries({ [MASTER]: 'master-0', [WORKER]: 'worker-0' })) {
-      for (const below of ['var/lib', 'opt/bin', 'run', 'etc/ssh']) add(address, below);
+      for (const below of ['var/lib', 'opt/bin', 'opt/deckhouse/bin', 'run', 'etc/ssh']) add(address, below);
       docker.write(`${address}/name`, name);
+      // Deckhouse's own may stay. It hides one in /usr, which the hosts share with the machine that runs the test.
+      docker.write(`${address}/opt/deckhouse/bin/containerd`, '');
     }
     for (const key of ['cluster-key', 'unused-key']) {
       execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', path(key)]);
@@ -46,6 +48,7 @@ describeConformance('the checks of static hosts', { judges: ['ssh', 'sshd'] }, (
     void mkdirSync(path(`${address}/${below}`), { recursive: true });
 
   function addContainerd(address: string): void {
+    rmSync(path(`${address}/opt/deckhouse/bin/containerd`));
     docker.write(`${address}/opt/bin/containerd`, '');
     add(address, 'var/lib/containerd');
   }
@@ -79,9 +82,8 @@ describeConformance('the checks of static hosts', { judges: ['ssh', 'sshd'] }, (
     return run('bash', [NETWORK, judge('sshd'), 'bash', '-c', script], { cwd: folder(), env });
   }
 
-  /** The machine that runs the test may have a containerd, and the hosts share its /usr. */
   const messagesOf = ({ stderr }: Outcome): readonly string[] =>
-    stderr.split('\n').filter((line) => /^(warning|bootstrap.sh):/.test(line) && !/^warning.*containerd/.test(line));
+    stderr.split('\n').filter((line) => /^(warning|bootstrap.sh):/.test(line));
 
   test('clean hosts pass, and dhctl gets the port, the jump host and the key that has logged in', async () => {
     const outcome = await bootstrap({

@@ -172,6 +172,9 @@ export class StaticPlatform extends PlatformObjects {
       cpSync(join(disk, PKI, `peer.${suffix}`), join(disk, PKI, `healthcheck-client.${suffix}`));
     }
     writeFileSync(join(disk, 'etc/kubernetes/admin.conf'), this.kubeconfig('127.0.0.1:6445'));
+    // The hosts share /usr with the machine that runs the test. Deckhouse's own containerd hides one that is there.
+    mkdirSync(join(disk, 'opt/deckhouse/bin'), { recursive: true });
+    writeFileSync(join(disk, 'opt/deckhouse/bin/containerd'), '', { mode: 0o755 });
     // Only nodes have the proxy on that port.
     const kubectl = readFileSync(join(this.hosts.folder, 'kubectl'), 'utf8');
     writeFileSync(join(disk, 'opt/bin/kubectl'), kubectl.replace('args=()', 'args=(--server=https://10.77.0.1:6443)'), {
