@@ -15,6 +15,7 @@ import { safeClusterName } from '../topology/cluster-name';
 import type { Host } from '../topology/host';
 import { groupOf } from '../topology/host';
 import { isResized } from './changes/extra-field-effects';
+import { findMachineChange } from './changes/machine-change';
 import type { DeckhouseCluster } from './deckhouse-cluster';
 import type { DhctlDocument } from './dhctl/dhctl-document';
 import { InstallerRegistry } from './dhctl/installer-registry';
@@ -68,9 +69,13 @@ export function changePlans(
   const deployed = deployedRunbooks(context, input, cluster);
   if (deployed === undefined) return [];
   const { runbooks, props } = deployed;
+  const machines = findMachineChange(context.deployed, cluster.dhctl);
   const plans =
     runbooks instanceof CloudDeckhouseRunbooks
-      ? cloudPlans(runbooks, props, scalingOf(cluster, context), rebuildOf(cluster, context.deployed))
+      ? [
+          ...cloudPlans(runbooks, props, scalingOf(cluster, context), rebuildOf(cluster, context.deployed)),
+          ...(machines === undefined ? [] : [runbooks._changeMachines(machines)]),
+        ]
       : [
           ...staticPlans(runbooks, props, context, input, managedHosts(cluster)),
           ...nodePlans(runbooks, props, input.hosts.hosts, cluster.staticNodes, context.deployed),

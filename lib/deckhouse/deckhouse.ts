@@ -19,6 +19,7 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { describeCluster } from './changes/describe-cluster';
 import { hasImportedId } from './changes/imported-ids';
+import { machineSteps } from './changes/machine-change';
 import type * as Runbooks from './cluster-runbooks';
 import { DECKHOUSE } from './codes';
 import { DeckhouseCluster } from './deckhouse-cluster';
@@ -130,7 +131,8 @@ export class Deckhouse implements IDistribution {
     const release = this.props.release ?? DeckhouseRelease.for(context.chart);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
-    return { defaultChild: this.bound.masterNodeGroup, steps: installSteps(context, this.bound, input.hosts) };
+    const steps = [...installSteps(context, this.bound, input.hosts), ...machineSteps(context, this.bound.dhctl)];
+    return { defaultChild: this.bound.masterNodeGroup, steps };
   }
 
   /** The runbooks of a cluster whose hosts the program defines, or whose machines dhctl creates. */

@@ -119,6 +119,7 @@ export class Plan {
       notice: this.procedure.notice,
       options,
       opening,
+      messages: this.procedure.messages,
       variables,
       newHosts,
       runsEtcd,

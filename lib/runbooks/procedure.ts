@@ -35,6 +35,12 @@ export interface Procedure {
    */
   readonly opening?: string;
   /**
+   * The messages that `opening` prints with `tell`, so that the script has their translations.
+   *
+   * @default - none
+   */
+  readonly messages?: readonly RunbookText[];
+  /**
    * Variables that are passed to hosts, in addition to the option variables.
    *
    * @default - none

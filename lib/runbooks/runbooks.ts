@@ -9,6 +9,7 @@ import type { Refusal } from './refusal';
 import { isRefusal } from './refusal';
 import { statusScript } from './status/status-script';
 import { withDrainSupport } from './steps/drain';
+import { withJumpHostCheck } from './steps/jump-host';
 import { LANGUAGES } from './text';
 
 /**
@@ -51,7 +52,7 @@ export abstract class Runbooks {
     if (isRefusal(procedure)) return procedure;
     return (
       checkObservedState(this._cluster, procedure, this.observed) ??
-      Plan._of(this._cluster, withDrainSupport(procedure))
+      Plan._of(this._cluster, withDrainSupport(withJumpHostCheck(this._cluster, procedure)))
     );
   }
 }

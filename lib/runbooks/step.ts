@@ -155,6 +155,15 @@ export interface Step {
    */
   readonly isDrain?: boolean;
   /**
+   * What it does to SSH connections through its hosts. The script checks first whether one of them is its jump host.
+   *
+   * - `cutoff`: the machine is deleted, wiped, or stopped by a program that needs the connection. The script does not start.
+   * - `brief`: it is rebooted or reset, and the script can wait for it. The script warns.
+   *
+   * @default - nothing
+   */
+  readonly outage?: 'cutoff' | 'brief';
+  /**
    * Whether it is about etcd members. Masters whose etcd runs on separate machines do not need it.
    *
    * @default false

@@ -37,8 +37,9 @@ export interface StepCondition {
  * - `host update`: new hosts, and the software and settings of existing ones.
  * - `manifest`: Kubernetes objects.
  * - `network`: the objects of the Pod network. Without a command, the step's `files` are applied on the server side.
+ * - `interactive`: changes whose prompts the operator answers. Without a terminal, the step is left out.
  */
-export type StepDelivery = 'stack' | 'host update' | 'manifest' | 'network';
+export type StepDelivery = 'stack' | 'host update' | 'manifest' | 'network' | 'interactive';
 
 /**
  * kubeadm hosts that stay, and from which the cluster is removed.

@@ -98,7 +98,8 @@ async function applyCluster(run: ApplyRun): Promise<number> {
 function describeRun(cluster: ClusterOutput, options: ApplyOptions, style: TerminalStyle): string {
   if (cluster.deployed === undefined) return describeCreation(cluster, options.skipsManifests);
   const { unfinished } = new Journal(cluster);
-  const manual = cluster.rows.filter(({ delivery }) => delivery === 'deletion' || delivery === 'person');
+  const undelivered = ['deletion', 'person', ...(options.ask === undefined ? ['interactive'] : [])];
+  const manual = cluster.rows.filter(({ delivery }) => undelivered.includes(delivery));
   const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
   return (
     describePlan(cluster, steps !== '', style) +

@@ -39,9 +39,12 @@ export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[]
 }
 
 /** The commands for changes that nothing delivers. */
-function commandSteps({ name, changes }: PlacedCluster): readonly string[] {
+function commandSteps({ name, changes, canApply }: PlacedCluster): readonly string[] {
   const byCommand = groupBy(
-    changes.filter((change) => isForPerson(change) && change.command !== undefined),
+    changes.filter(
+      (change) =>
+        (isForPerson(change) || (change.delivery === 'interactive' && !canApply)) && change.command !== undefined,
+    ),
     ({ command, nextCommand }) =>
       [command, nextCommand]
         .flatMap((words) => (words ? `\`${words.map(quoteBashWord).join(' ')}\`` : []))

@@ -1,9 +1,13 @@
 import type { Records, RowDelivery } from '../../changes/compare/platform-rules';
 import { kindOf } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
+import { CHANGE_MACHINES, listGroupChanges } from './machine-groups';
 
 const PROVIDER_DOCUMENT = 'provider-cluster-configuration';
 const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config|connection)\.yml$/;
+
+const IN_TERMINAL = `in a terminal, \`kvorum apply\` runs dhctl through ${CHANGE_MACHINES}`;
+const CONVERGES = 'unless its hourly converge is off, Deckhouse applies it within an hour after `dhctl config edit`';
 
 /** What delivers the changes that are not in the manifests of a Deckhouse cluster. Undefined for all other changes. */
 export function delivery(row: DraftRow, { before, after }: Records): RowDelivery | undefined {
@@ -28,8 +32,15 @@ export function delivery(row: DraftRow, { before, after }: Records): RowDelivery
   if (document === undefined || (effect === 'needs a runbook' && change !== 'upgrades Kubernetes')) return undefined;
   if (effect === 'new machines only') return { delivery: 'none' };
   const edit: RowDelivery = { delivery: 'person', command: ['dhctl', 'config', 'edit', document] };
+  if (document !== PROVIDER_DOCUMENT) return edit;
   // The edit changes no machine, and the hourly converge skips what it considers destructive.
-  return document === PROVIDER_DOCUMENT ? { ...edit, nextCommand: ['dhctl', 'converge'] } : edit;
+  const converge = { ...edit, nextCommand: ['dhctl', 'converge'] };
+  if (listGroupChanges(before, after).some(({ fields }) => fields.some((field) => field.key === key))) {
+    return { ...converge, delivery: 'interactive', note: IN_TERMINAL };
+  }
+  return effect === 'stops machines' || effect === 'adds or removes nodes'
+    ? { ...converge, note: CONVERGES }
+    : converge;
 }
 
 /** The name under which dhctl edits the document that a cluster keeps after its bootstrap. */

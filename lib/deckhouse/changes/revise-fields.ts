@@ -1,4 +1,3 @@
-import type { ChangeEffect } from '../../changes/change';
 import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import { needsRunbook } from '../../changes/compare/field-effects';
 import type { Records } from '../../changes/compare/platform-rules';
@@ -11,12 +10,9 @@ import { isResized, REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './extra-field-eff
 
 /** The dhctl documents that define machines. */
 const MACHINE_DOCUMENT = /^\w+ClusterConfiguration$/;
-/** What Deckhouse does to machines without confirmation. */
-const AUTOMATIC_EFFECTS: readonly ChangeEffect[] = ['stops machines', 'adds or removes nodes'];
 
 const MASTER_ADDRESSES = 'masterNodeGroup.instanceClass.externalIPAddresses';
 
-const CONVERGES = 'Deckhouse applies it automatically within an hour after `dhctl config edit`';
 const PAUSES = 'it pauses the hourly converge of Deckhouse first: do not run `dhctl config edit` before it';
 const ONLY_MASTER =
   'dhctl would offer to scale to three masters and back, without the checks of a runbook. Revert this change, scale to three masters, make the change, and scale back';
@@ -75,8 +71,7 @@ function reviseRow(row: DraftRow, key: string, { before, after }: Records): Draf
     return { ...row, note: ANY_MACHINE };
   }
   if (!definesMachines) return row;
-  if (row.runbook === SCALE_MASTERS || row.runbook === REBUILD_MASTERS) return { ...row, note: PAUSES };
-  return AUTOMATIC_EFFECTS.includes(row.effect) ? { ...row, note: CONVERGES } : row;
+  return row.runbook === SCALE_MASTERS || row.runbook === REBUILD_MASTERS ? { ...row, note: PAUSES } : row;
 }
 
 /** `Automatic` stands for the release's default version, which the records have if the release is known. */

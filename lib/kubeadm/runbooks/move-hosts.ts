@@ -75,7 +75,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
       ...masters.flatMap((move) => moveMaster(cluster, move)),
       ...distributeAddresses(staying, moves),
       ...workers.flatMap((move) => [
-        ...takeOutNode(move.host).map((step) => whileThere(step, 'until_no_node')),
+        ...takeOutNode(move.host).map((step) => whileThere({ ...step, outage: 'cutoff' }, 'until_no_node')),
         newPlace(move),
         { ...startWorker(cluster, move.host), id: stepId('join', move.host) },
       ]),
@@ -116,7 +116,10 @@ function moveMaster(cluster: KubeadmRunbookCluster, move: Move): readonly Step[]
   const left = cluster.hasEtcd ? 'until_no_member' : 'until_no_node';
   return [
     ...withdraw(cluster, host).map((step) => whileThere(step, left)),
-    whileThere({ ...removal, effects: [...removal.effects, { type: 'give up machine', host: host.name }] }, left),
+    whileThere(
+      { ...removal, outage: 'cutoff', effects: [...removal.effects, { type: 'give up machine', host: host.name }] },
+      left,
+    ),
     forgetNode(host),
     ...newMaster(cluster, host, newPlace(move)),
     checkMasterHealth(cluster, host, true),

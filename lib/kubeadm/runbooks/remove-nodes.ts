@@ -95,6 +95,7 @@ export function resetWorker(machine: Machine, unlessDone: string): Step {
     expect: text('No kubelet.conf is left.'),
     look: 'ls /etc/kubernetes',
     seconds: 120,
+    outage: 'brief',
     back: text('join the host to the cluster again as a worker'),
     effects: [],
   };

@@ -38,6 +38,8 @@ export interface ScriptInput {
   readonly options: readonly ScriptOption[];
   /** Lines that set more variables before the first step. */
   readonly opening: string;
+  /** The messages that they print. @default - none */
+  readonly messages?: readonly RunbookText[] | undefined;
   /** Variables that are passed to hosts, in addition to the option variables. */
   readonly variables: readonly string[];
   /** Whether hosts need the etcd server binary. */
@@ -86,6 +88,7 @@ export function renderScript(input: ScriptInput): string {
     ...(cluster.hasKubernetes ? [part(kubectl)] : []),
     languageOf([
       ...messages,
+      ...(input.messages ?? []),
       ...extractBashMessages(hosts + run + stepsPart + optionsPart + planPart),
       afterwards,
       afterApply,

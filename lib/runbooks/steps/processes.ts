@@ -143,5 +143,6 @@ export function reboot(cluster: RunbookCluster, machine: Machine): Step {
       { type: 'hand over', host: machine.name },
       { type: 'restart', host: machine.name },
     ],
+    outage: 'brief',
   };
 }

@@ -41,7 +41,11 @@ export const UNLESS_OLD = BASH.lines('unless_old');
 /** Removes the member of a master whose machine is recreated. From here on, the old machine and its data are abandoned. */
 export function giveUpMember(cluster: RunbookCluster, machine: Machine): Step {
   const removal = removeMember(cluster, machine);
-  return whileOld({ ...removal, effects: [...removal.effects, { type: 'give up machine', host: machine.name }] });
+  return whileOld({
+    ...removal,
+    outage: 'cutoff',
+    effects: [...removal.effects, { type: 'give up machine', host: machine.name }],
+  });
 }
 
 /**
@@ -60,5 +64,6 @@ export function rebuildMachine(provided: Step): Step {
       { task: provided.expect },
     ),
     look: 'ls -l /etc/machine-id',
+    outage: 'cutoff',
   };
 }

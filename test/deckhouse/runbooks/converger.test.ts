@@ -8,20 +8,20 @@ import { deckhouseShape } from '../../runbooks/shapes';
 const { steps } = planOf(Operation.replaceMaster(), deckhouseShape(3, { machines: 'cloud' }));
 
 /** Asks a step, or runs it, where kubectl answers with a value, and prints what changes something. */
-function run(id: string, part: 'question' | 'command', value: string): string {
+function run(id: string, part: 'question' | 'command', value: string, mark = value): string {
   const step = steps.find((one) => one.id === id)!;
   const body =
     part === 'question'
       ? step.question
       : step.commands.map((command) => ('run' in command ? command.run : '')).join('\n');
-  const kube = `kube() { case " $* " in *" get "*) printf '%s' '${value}' ;; " create "* | " patch "*) printf '%s ' "$1" "$3" "\${@: -1}" ;; *) echo "unknown: $*" >&2 ;; esac; }`;
+  const kube = `kube() { case " $* " in " get "*annotations*) printf '%s' '${mark}' ;; *" get "*) printf '%s' '${value}' ;; " create "* | " patch "*) printf '%s ' "$1" "$3" "\${@: -1}" ;; *) echo "unknown: $*" >&2 ;; esac; }`;
   const { stdout, stderr } = spawnSync('bash', ['-c', `${kube}\nstep() {\n${body}\n}\nstep`], { encoding: 'utf8' });
   expect(stderr).toBe('');
   return stdout.trim();
 }
 
 test('the converger is disabled while a runbook changes masters, unless it was already off', () => {
-  expect(run('converger-off', 'question', '')).toMatch(/^no: the hourly automatic converge is enabled/);
+  expect(run('converger-off', 'question', '')).toMatch(/^no: autoConvergerEnabled is not false/);
   expect(run('converger-off', 'question', 'false')).toBe('yes');
   expect(run('converger-off', 'command', 'moduleconfig/terraform-manager')).toMatch(/"autoConvergerEnabled":false/);
 });
@@ -30,6 +30,16 @@ test('the converger is re-enabled by the runbook that disabled it', () => {
   expect(run('converger-on', 'question', '')).toBe('yes');
   expect(run('converger-on', 'question', 'paused')).toMatch(/^no: a runbook has switched it off/);
   expect(run('converger-on', 'command', '')).toMatch(/"kvorum.io\/converger":null[^]*"autoConvergerEnabled":null/);
+});
+
+test('the module is enabled explicitly, unless its ModuleConfig has the field', () => {
+  expect(run('converger-off', 'command', '')).toContain('"enabled":true');
+  expect(run('converger-off', 'command', 'false')).not.toContain('"enabled"');
+});
+
+test.each(['', 'changing'])('a converger that stays off is reported as off, with the mark %j', (mark) => {
+  expect(run('converger-on', 'question', 'false', mark)).toMatch(/^yes: it stays off/);
+  expect(steps.find(({ id }) => id === 'converger-on')!.title.en).not.toContain('enabled');
 });
 
 test.each([
@@ -47,5 +57,5 @@ test.each([
     ).stdout;
   };
   expect(answer('')).toBe('yes: dhctl has nothing left to do\n');
-  expect(answer(last)).toBe('no: the hourly automatic converge is enabled\n');
+  expect(answer(last)).toBe('no: autoConvergerEnabled is not false\n');
 });

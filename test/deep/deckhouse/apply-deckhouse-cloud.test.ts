@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
+import { load } from 'js-yaml';
 import { Lock } from 'kvorum/operations';
 
 import { expectWhole } from '../../conformance/runbooks/runbooks-on-etcd';
@@ -14,10 +15,11 @@ import { Dhctl } from '../../judges/deckhouse/dhctl';
 import { DhctlCommands } from '../../judges/deckhouse/dhctl-commands';
 import { provideAdminConf, startComponents } from '../../judges/deckhouse/installed-master';
 import { addSshLogin, InstallerContainer } from '../../judges/deckhouse/installer-container';
+import { groupsOf, PermanentMachines } from '../../judges/deckhouse/permanent-machines';
 import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import { HOSTS, moveHost, useCloudNames } from '../../judges/etcd/etcd-hosts';
-import { must } from '../../judges/run';
+import { must, run } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 import { KVORUM, Project } from '../infrastructures/project';
@@ -35,6 +37,7 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
   let platform: StaticPlatform;
   let container: InstallerContainer;
   let dhctl: DhctlCommands;
+  let cloud: Dhctl;
   let project: Project;
   let env: Readonly<Record<string, string>>;
 
@@ -47,7 +50,7 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
       await provideAdminConf(platform, ca, name);
       await startComponents(platform, [name]);
     };
-    const cloud = new Dhctl(platform);
+    cloud = new Dhctl(platform);
     await cloud.edit(3);
     await cloud.converge();
     for (const name of NAMES) await equip(name);
@@ -82,12 +85,13 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     removeFolder(certificates);
   });
 
-  function writeProgram(replicas: number, imageID: string): void {
+  function writeProgram(replicas: number, imageID: string, cores = 4, nodeGroups?: readonly object[]): void {
     const sshPublicKey = readFileSync(join(container.folder, 'key.pub'), 'utf8').trim();
     const configuration = {
       ...CLOUDS.yandex,
       sshPublicKey,
-      masterNodeGroup: { instanceClass: { cores: 4, memory: 8192, imageID } },
+      masterNodeGroup: { instanceClass: { cores, memory: 8192, imageID } },
+      nodeGroups,
       nodeNetworkCIDR: '10.77.0.0/16',
       provider: { cloudID: 'c', folderID: 'f', serviceAccountJSON: '{}' },
     };
@@ -113,7 +117,7 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     platform.valueOf(['moduleconfig', 'terraform-manager'], '.spec.settings.autoConvergerEnabled');
   const recordedMasters = () => Lock.read(project.path('kvorum.lock.json'))?.cluster('prod')?.masters;
 
-  test('masters get a new image and new addresses in one run, although the kubeconfig names one of them', async () => {
+  beforeAll(async () => {
     writeProgram(3, 'old');
     await must(process.execPath, ['main.cjs'], { cwd: project.folder });
     await kvorum('accept --adopt', 0);
@@ -124,8 +128,46 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     mkdirSync(join(home, '.kvorum/addresses'), { recursive: true });
     writeFileSync(join(home, '.kvorum/addresses/prod'), addresses.join(''));
     rmSync(join(home, '.kube'), { recursive: true });
+  });
 
-    writeProgram(3, 'new');
+  test('larger masters and a new group wait for a terminal, and a declined prompt records neither', async () => {
+    const deeds: string[] = [];
+    dhctl.permanent = await PermanentMachines.of({
+      // The group `system` is not in the program, and has no machines here.
+      groups: async () => groupsOf(load(await cloud.readConfiguration())).filter(({ name }) => name !== 'system'),
+      nameOf: (group, i) => `prod-${group}-${i}`,
+      act: async (action, name) => {
+        deeds.push(`${action} ${name}`);
+        const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+        const node = { apiVersion: 'v1', kind: 'Node', metadata: { name }, status };
+        if (action === 'create') await platform.kubectl(['create', '--filename=-'], node);
+        if (action === 'destroy') await platform.kubectl(['delete', 'node', name]);
+      },
+    });
+    writeProgram(3, 'old', 8, [
+      { name: 'web', replicas: 1, instanceClass: { cores: 4, memory: 8192, imageID: 'old' } },
+    ]);
+    const [program, ...args] = platform.hosts.enter('env', `--chdir=${project.folder}`, ...KVORUM, 'apply', '--yes');
+    const unattended = await run(program!, args, { env });
+    expect(unattended).toMatchObject({
+      code: 2,
+      stdout: expect.stringContaining('No step has made these changes') as string,
+    });
+
+    const decline: Deviation = [/resize-prod-master-1: starting[^]*CHANGE.*\]: $/, 'n\n'];
+    expect(await kvorum('apply --wait 60', 1, CONFIRM, decline)).toContain('without finishing prod-master-1');
+    expect(await kvorum('apply --wait 60', 0, CONFIRM)).toMatch(/Recorded .*cores 4 -> 8.*web\.replicas/);
+
+    writeProgram(3, 'old', 8);
+    await platform.kubectl(['delete', 'nodegroup', 'web']);
+    await kvorum('apply --wait 60', 0, CONFIRM);
+    const resizes = [...NAMES].reverse().map((name) => `resize ${name}`);
+    expect([deeds, await converger()]).toEqual([['create prod-web-0', ...resizes, 'destroy prod-web-0'], '']);
+    dhctl.permanent = undefined;
+  });
+
+  test('masters get a new image and new addresses in one run, although the kubeconfig names one of them', async () => {
+    writeProgram(3, 'new', 8);
     const shown = await kvorum('apply --wait 60', 0, CONFIRM);
     expect(shown).toMatch(/so this run uses 10\.77\.0\.32\b[^]*Recorded .*imageID/);
     expect(shown).not.toContain('was not updated');
@@ -136,7 +178,7 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
   });
 
   test('three masters become one: a declined prompt of dhctl stops the run, and the next one finishes it', async () => {
-    writeProgram(1, 'new');
+    writeProgram(1, 'new', 8);
     const before = platform.deeds.length;
 
     const decline: Deviation = [/DELETE.*\]: $/, () => setTimeout(READING_MS, 'n\n')];

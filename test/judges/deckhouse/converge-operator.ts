@@ -26,6 +26,7 @@ function listedAnswer(shown: string): string {
     ...(verb === undefined ? [] : [`${verb} objects, for [^:]*(?:${machine}|each master)`, 'any other machine']),
     ...(prompt.includes('Wait for node') ? ['wait for another master'] : []),
     ...(prompt.includes('can break cluster') ? ['the number of masters'] : []),
+    ...(prompt.includes('Retry?') ? ['retry a drain'] : []),
     ...(prompt.includes('full drain') ? ['continue without a full drain'] : []),
     ...(prompt.includes('single-master') ? ['[^:\n]*a single master through three'] : []),
     ...(/mapping of node names.*\n(?:.* -> .*\n)* \[y\/n\]: $/.test(shown) ? ['master names and their addresses'] : []),

@@ -12,6 +12,7 @@ import { createInterface } from 'node:readline';
 import { dump, load } from 'js-yaml';
 
 import type { InstallerContainer } from './installer-container';
+import type { PermanentMachines } from './permanent-machines';
 
 /** The settings of the masters in a provider configuration. */
 export interface MasterSettings {
@@ -110,6 +111,10 @@ export class DhctlCommands {
   public hangsBefore: string | undefined;
   /** A Pod blocks the drain of this master. */
   public undrainable: string | undefined;
+  /** How many drains it blocks. */
+  public blockedDrains = Infinity;
+  /** The workers and the sizes of machines, if a test changes them. */
+  public permanent: PermanentMachines | undefined;
   private readonly server = createServer((socket) => void this.serve(new Session(socket)));
 
   /** @param minor The minor version of Deckhouse. */
@@ -193,7 +198,11 @@ export class DhctlCommands {
   /** Differences do not change the exit code. The result has no line of its own. */
   private async check(session: Session, isJson: boolean): Promise<void> {
     const { cluster = 'ok', template = 'ok', ...others } = this.drift;
-    const statuses = { ...Object.fromEntries(await this.statuses()), ...others };
+    const statuses = {
+      ...Object.fromEntries(await this.statuses()),
+      ...(await this.permanent?.differences()),
+      ...others,
+    };
     const result = {
       nodes: Object.entries(statuses).map(([name, status]) => ({ group: 'master', name, status })),
       node_templates: [
@@ -265,15 +274,18 @@ export class DhctlCommands {
     }
     if (kept.length > 0) throw new Error(`the deletion was aborted: ${kept.join(' ')}`);
 
+    await this.permanent?.converge(session);
     if (this.drift.template === 'changed' && (await session.confirm('Node template diff:\n+ taints\n'))) {
       this.violations.push('the node template is changed');
     }
   }
 
   private async destroy(session: Session, name: string): Promise<void> {
-    if (this.undrainable === name) {
+    while (this.undrainable === name && this.blockedDrains-- > 0) {
+      if (await session.confirm('The drain has timed out. Retry?')) continue;
       if (!(await session.confirm('Continue without a full drain?'))) throw new Error(`${name} was not drained`);
       this.violations.push(`${name} is deleted without a full drain`);
+      break;
     }
     await this.cloud.destroy(name);
   }

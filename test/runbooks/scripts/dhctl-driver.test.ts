@@ -296,6 +296,16 @@ describe('a migrated provider of 1.78', () => {
     expect(world.find('cloud/objects')).toContain('"minPerZone":3,"maxPerZone":3');
   });
 
+  test.each([
+    ['b1g0example0cloud000', 10, 'kvorum apply then restores the field'],
+    ['PLACEHOLDER_REPLACE_ME', 0, 'ok    converger-off'],
+  ])('is recognized without cloudInstances, unless its settings were only converted: %s', async (id, wanted, text) => {
+    start(1, { release: '1.78' });
+    world.keep('cloud/cloud-id', id);
+    const { code, shown } = await onTerminal(['bash', write(grow()), '--until', 'converger-off']);
+    expect([code, shown, cloud.isPaused]).toEqual([wanted, expect.stringContaining(text), wanted === 0]);
+  });
+
   itAtLength('gets the image in its instance class', async () => {
     start(3, { release: '1.78' });
     cloud.migrate(true);
@@ -303,6 +313,17 @@ describe('a migrated provider of 1.78', () => {
     expect([screen.code, dhctl.calls]).toEqual([0, [CHECK, CHECK]]);
     expect((await cloud.settings()).instanceClass.imageID).toBe('new');
   });
+});
+
+test.each([
+  ['1.76', 'proxyjump 192.0.2.9', true],
+  ['1.76', '', false],
+  ['1.77', 'proxyjump 192.0.2.9', false],
+])('dhctl of %s.4 with %j may lose the key for the jump host: %s', async (release, setting, warns) => {
+  start(1, { release });
+  env.SSH_SETTING = setting;
+  const { code, shown } = await onTerminal(['bash', write(grow(), /^$/)]);
+  expect([code, shown.includes('drops your SSH keys')]).toEqual([0, warns]);
 });
 
 test('a lost master is recreated once its machine is deleted, in spite of other differences', async () => {
@@ -329,7 +350,7 @@ describe('a repair that finishes while a change is stopped leaves the hourly con
     const { code, shown } = await repair();
     expect([code, shown, cloud.isPaused]).toEqual([
       0,
-      expect.stringContaining('a change of masters was stopped'),
+      expect.stringContaining('it stays off, because a change of machines was stopped'),
       true,
     ]);
     expectDone(await operate(shrink()));

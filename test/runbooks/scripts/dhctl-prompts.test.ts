@@ -58,9 +58,17 @@ test.each([
   ['replaced', runbooks.rebuildMasters({ image: 'new', instanceClass: { imageID: 'new' } }), ['--since', '1000']],
 ])('a master that cannot be drained is not %s, and the run stops', async (_, plan, args) => {
   dhctl.undrainable = 'master-3';
-  const { code, shown } = await operate(plan, args);
+  const { code, shown } = await operate(plan, args, [/Retry\? \[y\/n\]: $/, 'n\n']);
   expect(shown).toMatch(/full drain\? \[y\/n\]: n\n[^]*without finishing master-3/);
   expect([code, cloud.changes, cloud.isPaused]).toEqual([30, [], true]);
+});
+
+test('a drain that has timed out is retried', async () => {
+  dhctl.undrainable = 'master-3';
+  dhctl.blockedDrains = 1;
+  const { code, shown } = await operate(runbooks.scaleMasters({ to: hosts(1) }), ['--until', 'leave-master-3']);
+  expect(shown).toContain('Retry? [y/n]: y\n');
+  expect([code, cloud.changes]).toEqual([0, ['destroy master-3']]);
 });
 
 test('a repair leaves a changed node template as it is', async () => {

@@ -31,6 +31,7 @@ const KUBECTL = `*'get deployment deckhouse '*/version*) cat "$LAB/cloud/version
 *'get secret d8-provider-cluster-configuration '*) base64 < "$LAB/cloud/secret" ;;
 *'patch --local '*' -o yaml') all=$* && all=\${all#*--patch=} && node "$LAB/cloud/json.cjs" merge "\${all% -o yaml}" ;;
 *'patch --local '*) all=$* && all=\${all#*jsonpath=??} && node "$LAB/cloud/json.cjs" get "\${all%?}" ;;
+*'get moduleconfig cloud-provider-yandex '*cloudID*) cat "$LAB/cloud/cloud-id" 2> /dev/null || true ;;
 *'get nodegroup master '*classReference*) if [ -e "$LAB/cloud/objects" ]; then printf YandexInstanceClass/master-a1; else printf /; fi ;;
 *'get nodegroup master '*) for end in min max; do node "$LAB/cloud/json.cjs" get "spec.cloudInstances.\${end}PerZone" < "$LAB/cloud/objects"; echo; done | xargs ;;
 *'get YandexInstanceClass/master-a1 '*) node "$LAB/cloud/json.cjs" get spec < "$LAB/cloud/objects" ;;
@@ -38,7 +39,9 @@ const KUBECTL = `*'get deployment deckhouse '*/version*) cat "$LAB/cloud/version
   all=$* && all=$(node "$LAB/cloud/json.cjs" merge "\${all#*--patch=}" < "$LAB/cloud/objects") && echo "$all" > "$LAB/cloud/objects" ;;
 *'get nodes -l node-role.kubernetes.io/control-plane -o name') sed 's#^\\([^ ]*\\) .*#node/\\1#' "$LAB/nodes" ;;
 *'get node master-'*) all=$* && name=\${all#*get node } && read -r name address < <(grep "^\${name%% *} " "$LAB/nodes") || exit 0
-  if [[ $all = *'-o name' ]]; then echo "node/$name"; else echo "True $address"; fi ;;`;
+  if [[ $all = *'-o name' ]]; then echo "node/$name"
+  elif [[ $all = *ExternalIP* || $all = *'addresses[*]'* ]]; then echo "192.0.2.\${address##*.}"
+  else echo "True $address"; fi ;;`;
 
 interface MigratedObjects {
   readonly spec: { readonly imageID: string; readonly cloudInstances: { readonly minPerZone: number } };

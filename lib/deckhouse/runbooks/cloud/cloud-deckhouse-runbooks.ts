@@ -8,10 +8,12 @@ import type { Plan } from '../../../runbooks/plan';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import { isRefusal } from '../../../runbooks/refusal';
+import type { MachineChange } from '../../changes/machine-change';
 import type { DeckhouseRunbooksProps } from '../cluster';
 import { DeckhouseRunbookCluster } from '../cluster';
 import { DeckhouseRunbooks } from '../deckhouse-runbooks';
 import { notServedByDeckhouse } from '../refusals';
+import { changeMachines } from './change-machines';
 import type { RebuildMastersProps } from './rebuild-cloud-masters';
 import { rebuildCloudMasters } from './rebuild-cloud-masters';
 import { replaceCloudMaster } from './replace-cloud-master';
@@ -85,6 +87,15 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
   public rebuildMasters(props: RebuildMastersProps = {}): Plan | Refusal {
     const given = checkProps('', REBUILD, props);
     return this.byDhctl('rebuild-masters', () => rebuildCloudMasters(this._cluster, given));
+  }
+
+  /**
+   * Changes the number of permanent workers, and the size of permanent machines.
+   *
+   * @internal
+   */
+  public _changeMachines(change: MachineChange): Plan | Refusal {
+    return this._plan(changeMachines(this._cluster, change));
   }
 
   /** Restores the whole cluster from a snapshot. */

@@ -4,14 +4,9 @@ configured() {
     base64 -d | @kubectl@ patch --local --filename=- --type=merge --patch={} -o 'jsonpath={@path@}'
 }
 
-# From 1.78 on: sets class to the masters' instance class, if the provider has moved to a ModuleConfig. The old Secret may remain.
-find_class() {
-  class=$(kube get nodegroup master -o 'jsonpath={.spec.cloudInstances.classReference.kind}/{.spec.cloudInstances.classReference.name}')
-}
-
 # Despite its name, minPerZone is the total. dhctl prefers the number in the old Secret, so both have to agree.
 migrated_replicas() {
-  # @find_class@
+  find_class master
   if [ "$class" != / ]; then
     replicas=$(kube get nodegroup master -o 'jsonpath={.spec.cloudInstances.minPerZone} {.spec.cloudInstances.maxPerZone}')
     if [ "$replicas" != '@count@ @count@' ]; then echo "no: minPerZone and maxPerZone of the NodeGroup master are $replicas" && return; fi
@@ -21,7 +16,7 @@ migrated_replicas() {
 }
 
 migrated_image() {
-  # @find_class@
+  find_class master
   if [ "$class" != / ]; then
     spec=$(kube get "$class" -o 'jsonpath={.spec}')
     # @has_fields@
@@ -38,7 +33,7 @@ has_fields() {
 }
 
 migrated_zones() {
-  # @find_class@
+  find_class master
   if [ "$class" != / ]; then
     zones=$(kube get nodegroup master -o 'jsonpath={.spec.cloudInstances.zones}')
     if [ -z "$zones" ]; then zones=$(kube get moduleconfig cloud-provider-yandex -o 'jsonpath={.spec.settings.nodes.parameters.zones}'); fi
@@ -60,10 +55,10 @@ interact_set_replicas() {
     # @migrated@
     edit_secret @patch@
   }
-  edit_settings "$planned_masters" edit_replicas
+  edit_settings "$planned_machines" edit_replicas
 }
 edit_migrated_replicas() {
-  # @find_class@
+  find_class master
   if [ "$class" != / ]; then
     # @patches@
     old=$(kube -n kube-system get secret d8-provider-cluster-configuration --ignore-not-found -o name)
@@ -95,7 +90,7 @@ interact_set_image() {
   edit_settings '' edit_image
 }
 edit_migrated_image() {
-  # @find_class@
+  find_class master
   if [ "$class" != / ]; then
     # @patches@
     return
@@ -104,26 +99,26 @@ edit_migrated_image() {
 
 # One converge creates all new masters without a prompt. If it was interrupted, the next step must not start it again.
 converge_planned() {
-  read -ra names <<< "$planned_masters"
-  converge_masters "$2" "${names[@]}"
+  read -ra names <<< "$planned_machines"
+  converge_machines "$2" "${names[@]}"
 }
 # An interrupted run leaves at most one master unfinished. If several differ, --since was too early, and old machines counted as new.
 converge_last_master() {
-  allow_differences "$planned_masters"
+  allow_differences "$planned_machines"
   if [[ $differences = *$'\n'* ]]; then
     stop_change 20 "$(tell 'dhctl would replace several masters at once, without the checks of this runbook. Pass a later --since.')"
   fi
   # @converge_planned@
 }
 converge_host() {
-  converge_masters "$2" "$1"
+  converge_machines "$2" "$1"
 }
 converge_old_machine() {
-  allow_differences "$planned_masters"
+  allow_differences "$planned_machines"
   if ! differs "$1"; then
     stop_change 20 "$(tell 'dhctl would not replace %s. Set the new image first, or pass an earlier --since.' "$1")"
   fi
-  converge_masters "$2" "$1"
+  converge_machines "$2" "$1"
 }
 # A repair must not wait until dhctl can check every machine, or until unrelated differences are resolved.
 converge_lost_master() {

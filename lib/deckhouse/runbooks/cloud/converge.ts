@@ -29,9 +29,7 @@ export function printSettingCommand(path: string, kubectl: 'kubectl' | 'kube' = 
 
 /** Script lines that check a provider that has migrated to a ModuleConfig; empty before 1.78. */
 export function ifMigrated({ release }: DeckhouseRunbookCluster, name: string, values: BashValues = {}): string {
-  return releaseHas(release, 'providerMigration')
-    ? BASH.lines(name, { ...values, find_class: BASH.lines('find_class') })
-    : '';
+  return releaseHas(release, 'providerMigration') ? BASH.lines(name, values) : '';
 }
 
 /** A task for the old provider configuration format and, from 1.78 on, also for the new one. */
@@ -215,6 +213,7 @@ export function leaveByConverge(machine: Machine, inTurn: readonly RunbookHost[]
     back: text(
       'restore the previous number of replicas, and run the runbook for that number: the master comes back as a new one',
     ),
+    outage: 'cutoff',
     effects: [
       { type: 'dismiss', host: name },
       { type: 'forget node', host: name },

@@ -1,7 +1,7 @@
 # Automatic converge is disabled
 is_pause_converger() {
   value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.spec.settings.autoConvergerEnabled}')
-  if [ "$value" != false ]; then echo 'no: the hourly automatic converge is enabled' && return; fi
+  if [ "$value" != false ]; then echo 'no: autoConvergerEnabled is not false' && return; fi
   # @take_over@
   echo yes
 }
@@ -9,9 +9,12 @@ do_pause_converger() {
   existing=$(kube get moduleconfig terraform-manager --ignore-not-found -o name)
   if [ -z "$existing" ]; then
     kube create --filename=- << 'OBJECT'
-{"apiVersion":"deckhouse.io/v1alpha1","kind":"ModuleConfig","metadata":{"name":"terraform-manager"},"spec":{"version":1,"settings":{}}}
+{"apiVersion":"deckhouse.io/v1alpha1","kind":"ModuleConfig","metadata":{"name":"terraform-manager"},"spec":{"enabled":true,"version":1,"settings":{}}}
 OBJECT
   fi
+  # Some releases disable a module whose ModuleConfig does not have this field.
+  enabled=$(kube get moduleconfig terraform-manager -o 'jsonpath={.spec.enabled}')
+  if [ -z "$enabled" ]; then kube patch moduleconfig terraform-manager --type=merge --patch='{"spec":{"enabled":true}}'; fi
   # The annotation records that automatic converge was enabled, and which kind of runbook may enable it again.
   kube patch moduleconfig terraform-manager --type=merge \
     --patch='{"metadata":{"annotations":{"kvorum.io/converger":"@mark@"}},"spec":{"version":1,"settings":{"autoConvergerEnabled":false}}}'
@@ -29,7 +32,7 @@ take_over_pause() {
 
 # A repair must not enable automatic converge during an interrupted change: it would complete the change without the runbook's checks.
 unless_changing() {
-  if [ "$mark" = changing ]; then echo 'yes: not yet, because a change of masters was stopped. Run that runbook again' && return; fi
+  if [ "$mark" = changing ]; then echo 'yes: it stays off, because a change of machines was stopped. Run that runbook again' && return; fi
 }
 
 # Skips the step if all tasks are done. A task is `STEP_KIND:HOST`.
@@ -41,11 +44,13 @@ unless_converged() {
   if [ -z "$has_open_task" ]; then echo 'yes: dhctl has nothing left to do' && return; fi
 }
 
-# Automatic converge is enabled again
+# This runbook no longer pauses the automatic converge
 is_resume_converger() {
   # @read_mark@
   # @unless_changing@
-  if [ -n "$mark" ]; then echo 'no: a runbook has switched it off'; else echo yes; fi
+  if [ -n "$mark" ]; then echo 'no: a runbook has switched it off' && return; fi
+  switches=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.spec.enabled} {.spec.settings.autoConvergerEnabled}')
+  if [[ $switches = *false* ]]; then echo 'yes: it stays off, as the ModuleConfig terraform-manager had it'; else echo yes; fi
 }
 do_resume_converger() {
   kube patch moduleconfig terraform-manager --type=merge \

@@ -42,7 +42,7 @@ export function resumeConverger(purpose: Purpose = 'repair'): Step {
     ...pauseConverger(),
     ...BASH.step('resume_converger', { read_mark: READ_MARK, unless_changing: unlessChanging }),
     id: 'converger-on',
-    title: text('Automatic converge is enabled again'),
+    title: text('This runbook no longer pauses the automatic converge'),
     expect: text('`true`, or no output. If you had switched it off yourself before this runbook, it stays `false`.'),
     back: text('disable automatic converge again until `dhctl terraform check` finds no changes'),
   };

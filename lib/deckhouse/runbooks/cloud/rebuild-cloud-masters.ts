@@ -18,6 +18,7 @@ import {
   waitForRebuiltMaster,
 } from './converge';
 import { withoutConverger } from './converger';
+import { withProviderForm } from './provider-form';
 import { setZones } from './set-zones';
 
 /** Props of `CloudDeckhouseRunbooks.rebuildMasters`. */
@@ -60,7 +61,7 @@ export function rebuildCloudMasters(
   const inTurn = [...(isMove ? moving : masters)].reverse();
   // New zones also change subnets and may move workers, so no check can tell whether exactly the planned machines differ.
   const installer = new Installer(cluster, masters, moving.length === 0 ? masters : undefined);
-  return {
+  return withProviderForm(cluster, {
     name: 'rebuild-masters',
     purpose: isMove
       ? text('Moves masters to other zones: {names}. Each gets a new machine and a new disk, one by one.', {
@@ -107,5 +108,5 @@ export function rebuildCloudMasters(
         installer.checks(checkConverged('replace', inTurn)),
       ),
     ],
-  };
+  });
 }

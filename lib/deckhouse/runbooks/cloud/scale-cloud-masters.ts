@@ -21,6 +21,7 @@ import { INSTALLER, Installer } from '../steps/installer';
 import { CLOSING_ADVICE } from '../steps/static-instances';
 import { checkConverged, leaveByConverge, moveLeadership, setReplicas, waitForNewMaster } from './converge';
 import { withoutConverger } from './converger';
+import { withProviderForm } from './provider-form';
 
 /**
  * Adds or removes masters of a Deckhouse cloud cluster. dhctl makes the change, and the runbook checks when it is safe:
@@ -43,7 +44,7 @@ export function scaleCloudMasters(
   const names = leaving.map(({ name }) => name).join(' ');
   const planned = [...coming, ...leaving];
   const installer = new Installer(cluster, [...without(masters, leaving), ...coming], planned);
-  return {
+  return withProviderForm(cluster, {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
     notFor: text(
@@ -86,7 +87,7 @@ export function scaleCloudMasters(
     ],
     result: to.map(({ name }) => name),
     ...CLOSING_ADVICE,
-  };
+  });
 }
 
 /** dhctl numbers its masters: it can only add the next numbers and remove the last ones. */

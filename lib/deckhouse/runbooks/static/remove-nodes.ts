@@ -140,6 +140,7 @@ function cleanUpWorker(machine: Machine): Step {
     expect: text('/var/lib/bashible no longer exists. The host reboots once more.'),
     look: 'ls /var/lib/bashible',
     seconds: 900,
+    outage: 'cutoff',
     back: text('the host is empty after the wipe; you can add it again as a new one'),
     confirm: machine.name,
     effects: [],

@@ -3,7 +3,7 @@
 # --- dhctl in the operator's terminal
 
 # The exit code of dhctl proves nothing: it is 0 after a signal and after a declined change. Only its check counts.
-planned_masters=@planned@
+planned_machines=@planned@
 dhctl_container=kvorum-converge-${local_name//[^A-Za-z0-9_.-]/-}
 
 find_ssh_hosts() {
@@ -11,17 +11,13 @@ find_ssh_hosts() {
   # @find_ssh_hosts@
 }
 
-# Sets is_interactive if this machine can run dhctl. Otherwise the steps print its commands, and wait.
+# Sets is_interactive if this machine can run dhctl. Otherwise `problems` may have the reason.
 prepare_dhctl() {
   if [ "$mode" = check ] || [ "${KVORUM_DHCTL-}" = manual ]; then return; fi
   if [ -t 7 ] && { : > /dev/tty; } 2> /dev/null; then find_docker; else problems+=('there is no terminal'); fi
   if [ ${#problems[@]} = 0 ]; then prepare_login; fi
   if [ ${#problems[@]} = 0 ]; then prepare_image; fi
-  if [ ${#problems[@]} = 0 ]; then
-    is_interactive=yes
-  else
-    tell 'This script cannot start dhctl, and will print its commands for a second terminal: %s' "${problems[0]}"
-  fi
+  if [ ${#problems[@]} = 0 ]; then is_interactive=yes; fi
 }
 
 prepare_login() {
@@ -41,6 +37,9 @@ prepare_image() {
   # @find_image@
   if [[ ! $version =~ ^v1\.[0-9]+\.[0-9] ]]; then problems+=('the running Deckhouse version is unknown') && return; fi
   if release_has "$version" @dhctl_verbose_flag@; then flags+=(--verbose); fi
+  if [ -n "$bastion" ] && ! release_has "$version" @jump_host_key@; then
+    tell 'warning: dhctl %s drops your SSH keys when it switches to its own user, so the jump host may reject it. If it does, update Deckhouse to %s, or run this from the network of the masters.' "$version" '@jump_host_key@'
+  fi
   pull_image "$image" "${repository%%/*}" "$(dirname "$0")/../dhctl/registry-login"
 }
 
@@ -56,6 +55,7 @@ run_dhctl() {
 
 # stop_change EXIT_CODE REASON
 stop_change() {
+  if [[ " $passed " != *' converger-off '* ]]; then give_up "$1" "$2"; fi
   give_up "$1" "$2"$'\n'"$(tell 'The hourly converge stays off until this runbook has finished. To run dhctl yourself, set KVORUM_DHCTL=manual.')"
 }
 
@@ -122,7 +122,7 @@ find_differences() {
 }
 differs() { [[ $'\n'$differences = *$'\n'"$1 "* ]]; }
 
-# allow_differences MASTERS: stops if a converge would change anything else.
+# allow_differences MACHINES: stops if a converge would change anything else.
 allow_differences() {
   local others
   find_differences
@@ -136,37 +136,52 @@ begin_change() {
   unset differences
 }
 
-# edit_settings MASTERS FUNCTION: runs the function, which edits the settings. Before it, only these masters may differ. After it, exactly
-# the planned ones do.
-edit_settings() {
-  local name status
-  wait_while running_converger
-  allow_differences "$1"
+# run_edit COMMAND...: runs a command that edits the settings, and stops if it fails.
+run_edit() {
+  local status
   begin_change
   set_progress "$(tell 'dhctl is saving the new settings')"
   # Not as a condition: bash would continue after the first command that fails.
   set +e
-  (set -e; "$2") >> "$log" 2>&1
+  (set -e; "$@") >> "$log" 2>&1
   status=$?
   set -e
   if [ "$status" != 0 ]; then stop_change 20 "$(tell 'It failed: %s' "$(tail -n 8 "$log")")"; fi
-  allow_differences "$planned_masters"
-  for name in $planned_masters; do
+}
+
+# edit_settings MACHINES FUNCTION [REQUIRED]: runs the function, which edits the settings. Before it, only these machines may differ.
+# After it, only the planned ones may, and the required ones must: by default, all of them.
+edit_settings() {
+  local name
+  wait_while running_converger
+  allow_differences "$1"
+  run_edit "$2"
+  allow_differences "$planned_machines"
+  for name in ${3-$planned_machines}; do
     differs "$name" || stop_change 20 "$(tell 'The settings were edited, but dhctl would not change %s.' "$name")"
   done
 }
 
-# edit_secret PATCH: lets dhctl validate and store the patched provider configuration. That has the cloud keys, so it is only piped.
+# Prints the provider configuration. It has the cloud keys, so it is only piped.
+read_secret() {
+  kube -n kube-system get secret d8-provider-cluster-configuration -o 'jsonpath={.data.cloud-provider-cluster-configuration\.yaml}' | base64 -d
+}
+
+# edit_secret MERGE_PATCH
 edit_secret() {
-  local editor=$HOME/.kvorum/dhctl/editor document
-  document=$(kube -n kube-system get secret d8-provider-cluster-configuration -o 'jsonpath={.data.cloud-provider-cluster-configuration\.yaml}' |
-    base64 -d | kube patch --local --filename=- --type=merge "--patch=$1" -o yaml)
+  local document
+  document=$(read_secret | kube patch --local --filename=- --type=merge "--patch=$1" -o yaml)
+  printf '%s\n' "$document" | write_secret
+}
+
+# Lets dhctl validate and store the provider configuration on standard input.
+write_secret() {
+  local editor=$HOME/.kvorum/dhctl/editor
   mkdir -p "${editor%/*}"
   # shellcheck disable=SC2016 # this is for the shell in the container
   printf '%s\n' '#!/bin/bash' 'cat > "$1"' > "$editor"
   chmod 755 "$editor"
-  printf '%s\n' "$document" |
-    run_dhctl --interactive --volume "$editor:/kvorum/editor:ro" -- config edit provider-cluster-configuration --editor=/kvorum/editor
+  run_dhctl --interactive --volume "$editor:/kvorum/editor:ro" -- config edit provider-cluster-configuration --editor=/kvorum/editor
 }
 
 # start_converge: hands the terminal to dhctl. Only the operator answers its prompts.
@@ -192,7 +207,7 @@ follow_api() {
   done
 }
 
-# stop_unfinished MASTER: stops after a converge that has left work on this master.
+# stop_unfinished MACHINE: stops after a converge that has left work on it.
 stop_unfinished() {
   if [ "$converge_status" = 0 ]; then
     stop_change 30 "$(tell 'dhctl has exited without finishing %s: it was declined or interrupted.' "$1")"
@@ -200,10 +215,10 @@ stop_unfinished() {
   stop_change 30 "$(tell 'dhctl has exited without finishing %s: it reported an error on the terminal (exit code %s).' "$1" "$converge_status")"
 }
 
-# converge_masters ANSWERS MASTER...: runs a converge, unless dhctl has nothing to do for these masters. Stops if one still differs afterwards.
-converge_masters() {
+# converge_machines ANSWERS MACHINE...: runs a converge, unless dhctl has nothing to do for these machines. Stops if one still differs afterwards.
+converge_machines() {
   local name is_needed=''
-  allow_differences "$planned_masters"
+  allow_differences "$planned_machines"
   for name in "${@:2}"; do
     if differs "$name"; then is_needed=yes; fi
   done

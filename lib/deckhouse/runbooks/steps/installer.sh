@@ -9,7 +9,7 @@ find_image() {
   image=${KVORUM_INSTALLER_IMAGE:-$repository/install:${version:-VERSION}}
 }
 
-# Sets ssh_hosts to the addresses of the Ready masters that stay. dhctl matches them to the masters by position, and must not connect through one that it deletes.
+# Sets ssh_hosts to the addresses of the Ready masters that stay. dhctl connects through one of them, and takes the other addresses from its state.
 find_ssh_hosts() {
   ssh_hosts=()
   for name in @staying@; do
@@ -34,4 +34,10 @@ installer() {
 
 dhctl() {
   echo "dhctl @command@$(printf ' %q' "${login[@]}")"
+}
+
+announce_second_terminal() {
+  if [ ${#problems[@]} != 0 ]; then
+    tell 'This script cannot start dhctl, and will print its commands for a second terminal: %s' "${problems[0]}"
+  fi
 }

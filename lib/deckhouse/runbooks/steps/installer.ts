@@ -21,8 +21,8 @@ export const INSTALLER = text(
 /** Runs dhctl for the steps of a runbook: in the operator's terminal if possible, and otherwise by printing its commands. */
 export class Installer {
   /**
-   * @param staying The masters that dhctl may connect to, in numeric order. Those that are not Ready are left out.
-   * @param planned The masters that may differ in a check of dhctl. If undefined, the script only prints the commands.
+   * @param staying The masters that dhctl may connect to. Those that are not Ready are left out.
+   * @param planned The machines that may differ in a check of dhctl. If undefined, the script only prints the commands.
    */
   public constructor(
     private readonly cluster: DeckhouseRunbookCluster,
@@ -32,10 +32,15 @@ export class Installer {
 
   /** The last opening lines of the script: they find out whether it can start dhctl itself. */
   public get opening(): string {
-    const { planned } = this;
-    if (planned === undefined) return '';
+    return this.planned === undefined ? '' : `${this.driver}\n${BASH.lines('announce_second_terminal')}`;
+  }
+
+  /** The same lines for a script that does not fall back to a second terminal. */
+  public get driver(): string {
+    const { planned = [] } = this;
     const values = {
       ...this.lookups(),
+      jump_host_key: featureArguments('jumpHostKeyAfterUserSwitch'),
       release_has: RELEASE_HAS,
       dhctl_verbose_flag: featureArguments('dhctlVerboseFlag'),
       installer_container: INSTALLER_CONTAINER,
@@ -68,7 +73,10 @@ export class Installer {
         commands: commands.map((command) => BASH.lines('dhctl', { command })).join('\n'),
       }),
       ...(this.planned &&
-        interactive && { interactive, messages: extractBashMessages([driver, interactive].join('\n')) }),
+        interactive && {
+          interactive,
+          messages: [...(step.messages ?? []), ...extractBashMessages([source, driver, interactive].join('\n'))],
+        }),
     };
   }
 

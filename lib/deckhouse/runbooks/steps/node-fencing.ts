@@ -6,6 +6,9 @@ import source from './node-fencing.sh';
 const BASH = new BashFile(source);
 const VALUES = { find_fenced: BASH.lines('find_fenced') };
 
+/** Script lines for the last master whose API server runs, just before it stops. */
+export const PAUSE_FENCING = BASH.lines('pause', VALUES);
+
 /** Script lines for the master that remains in a restore, from 1.77 on. */
 export const SET_MAINTENANCE = BASH.lines('set_maintenance');
 
@@ -18,7 +21,7 @@ export const SET_MAINTENANCE = BASH.lines('set_maintenance');
 export function withFencingPaused(step: Step, ...more: readonly string[]): Step {
   return {
     ...step,
-    commands: [{ on: 'host', run: [BASH.lines('pause', VALUES), ...more].join('\n') }, ...step.commands],
+    commands: [{ on: 'host', run: [PAUSE_FENCING, ...more].join('\n') }, ...step.commands],
     back: text(
       '{back}. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing',
       {

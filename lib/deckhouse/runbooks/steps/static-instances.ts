@@ -50,6 +50,7 @@ export function wipeHost(machine: Machine): Step {
     seconds: 900,
     back: text('not possible: the previous data on the host is gone'),
     confirm: machine.name,
+    outage: 'cutoff',
     effects: [{ type: 'clear', host: machine.name }],
   };
 }
@@ -133,6 +134,7 @@ export function releaseInstance(machine: Machine): Step {
     expect: text('The phase is `Pending`, and the node is not listed.'),
     look: 'kubectl get staticinstances && kubectl get nodes',
     seconds: 1500,
+    outage: 'cutoff',
     back: text('the host is empty after the wipe; you can add it again as a new one'),
     effects: [
       { type: 'forget node', host: machine.name },

@@ -202,7 +202,8 @@ export const DECKHOUSE: RunbookCatalogue = {
   '`false`. If a GitOps controller applies the ModuleConfig `terraform-manager`, it must be paused.':
     '`false`. Если ModuleConfig `terraform-manager` применяет GitOps-контроллер, он должен быть приостановлен.',
   'restore the previous value of `autoConvergerEnabled`': 'верните прежнее значение `autoConvergerEnabled`',
-  'Automatic converge is enabled again': 'Автоматический converge снова включён',
+  'This runbook no longer pauses the automatic converge':
+    'Этот ранбук больше не приостанавливает автоматический converge',
   '`true`, or no output. If you had switched it off yourself before this runbook, it stays `false`.':
     '`true` или пусто. Если вы выключили его раньше сами, остаётся `false`.',
   'disable automatic converge again until `dhctl terraform check` finds no changes':

@@ -1,4 +1,5 @@
 import type { RunbookCatalogue } from '../../catalogue';
+import { CLOUD_MACHINES } from './cloud-machines';
 import { COMMON } from './common';
 import { DECKHOUSE } from './deckhouse';
 import { ETCD } from './etcd';
@@ -7,6 +8,7 @@ import { EXTRA_FILES } from './extra-files';
 import { HARDENING } from './hardening';
 import { HOST_STATE } from './host-state';
 import { IDENTITY } from './identity';
+import { JUMP_HOST } from './jump-host';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
@@ -22,7 +24,9 @@ export const RU: RunbookCatalogue = {
   ...IDENTITY,
   ...STATUS,
   ...SCHEDULED_BACKUP,
+  ...JUMP_HOST,
   ...DECKHOUSE,
+  ...CLOUD_MACHINES,
   ...KUBEADM,
   ...EXISTING_KUBEADM,
   ...HOST_STATE,

@@ -96,6 +96,7 @@ function clearStep(
     takes: '3 s',
     back: text('the old data is in {dataDir}-old', { dataDir }),
     changesHost: true,
+    outage: 'brief',
     effects: [{ type: 'clear', host: machine.name }],
   };
   if (hasEtcd) return step;

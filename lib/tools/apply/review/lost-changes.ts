@@ -35,7 +35,7 @@ export async function findLostChanges(
   for (const row of older === undefined ? [] : compareClusters(older, deployed)) {
     // An adopted record lacks the objects that the program is about to send.
     if (row.delivery === 'deletion' && Object.hasOwn(wanted.objects, row.target.name)) continue;
-    const isUnchecked = row.delivery === 'person' || row.effect === 'needs a runbook';
+    const isUnchecked = row.delivery === 'person' || row.delivery === 'interactive' || row.effect === 'needs a runbook';
     if (isUnchecked) others.push(describeChange(row));
     else if (row.delivery === 'deletion' && !(await isGone(run, row))) others.push(`the deletion of ${row.subject}`);
   }

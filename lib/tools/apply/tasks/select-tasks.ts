@@ -33,6 +33,8 @@ export interface Selection {
   /** The IDs of the steps that an earlier run has left unfinished. */
   readonly unfinished: readonly string[];
   readonly firstDeliveries?: FirstDeliveries;
+  /** Undefined if there is no terminal. */
+  readonly ask?: unknown;
 }
 
 /** The steps that may run on an existing cluster. */
@@ -66,6 +68,7 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
   const joinsByManifest = skipsManifests ? [] : newHostsOfManifests(cluster);
   const isNeeded = (task: Task): boolean => {
     const { id, delivers, once } = task;
+    if (delivers === 'interactive' && selection.ask === undefined) return false;
     if (unfinished.includes(id)) return true;
     if (waitsForJoin(task) && task.hosts.some((host) => joinsByManifest.includes(host))) return true;
     return delivers !== undefined && (deliveries.has(delivers) || (runsAll && once !== true && !task.isManual));
