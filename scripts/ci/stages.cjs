@@ -33,7 +33,7 @@ const SLOW_TESTS = [
   'deckhouse/(dhctl/bootstrap-script|nodes/host-groups)',
   '(kubeadm/installer|libvirt|cluster)/changes',
   'yandex/(moving-hosts|leaving-workers)',
-  'cluster/held-changes',
+  'cluster/(held-changes|migrated-cloud)',
   'tools/sent-objects',
   'cli/adopt',
   'app/writer/killed',
@@ -58,11 +58,11 @@ const REAL_PROGRAMS = [
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/(etcd-backup|backup-law)',
-  'conformance/cli/(identity|node-counts|live-selectors|destroy|two-teams-neighbors)',
+  'conformance/cli/(identity|node-counts|live-selectors|migrated-cloud|destroy|two-teams-neighbors)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',
   // Leaks.
-  'conformance/(cli/apply|cli/restore|cli/diff|deckhouse/properties|hostile-texts|terraform/terraform-user-data)',
+  'conformance/(cli/apply|cli/restore|cli/diff|cli/server-check|deckhouse/properties|hostile-texts|terraform/terraform-user-data)',
 ];
 
 /** @typedef {import('./commands.cjs').Tally} Tally */

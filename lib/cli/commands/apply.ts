@@ -10,7 +10,7 @@ import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
 import { validateAssumedRelease } from '../../tools/deckhouse/assumed-release';
-import { reviewDeckhouse } from '../../tools/deckhouse/review';
+import { DECKHOUSE_CHECKS } from '../../tools/deckhouse/checks';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
 import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
@@ -75,9 +75,9 @@ export async function apply(
 
 async function applyCluster(run: ApplyRun): Promise<number> {
   const { name, deployed } = run.cluster;
-  const outcome = deployed === undefined ? await createOrAdopt(run) : 'known';
+  const outcome = deployed === undefined ? await createOrAdopt(run, DECKHOUSE_CHECKS) : 'known';
   if (outcome === 'adopted' || outcome === 'edited') await run.synthesize();
-  if (outcome !== 'created') await changeCluster(run, reviewDeckhouse);
+  if (outcome !== 'created') await changeCluster(run, DECKHOUSE_CHECKS);
   run.journal.remove();
   if (run.hasRecorded) await run.synthesize();
   if (await recordWorkOfPeople(run)) await run.synthesize();

@@ -16,7 +16,7 @@ import {
   storeInCluster,
 } from './record/record-changes';
 import { isWithheldIn } from './review/first-deliveries';
-import type { ReviewPlatform } from './review/platform-review';
+import type { PlatformChecks } from './review/platform-review';
 import { reviewChange } from './review/review-change';
 import { rejectStaleLock } from './review/stale-lock';
 import { keysOf } from './tasks/manifest-objects';
@@ -30,9 +30,9 @@ import type { Task } from './tasks/tasks';
  *
  * @throws CommandError if a check or a step fails, or the operator declines.
  */
-export async function changeCluster(run: ApplyRun, reviewPlatform: ReviewPlatform): Promise<void> {
+export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Promise<void> {
   const { options, journal } = run;
-  const { planned, repeated, isRecordBehind, platform, survey } = await reviewChange(run, reviewPlatform);
+  const { planned, repeated, isRecordBehind, platform, survey } = await reviewChange(run, checks);
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();

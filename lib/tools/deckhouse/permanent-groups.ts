@@ -1,11 +1,8 @@
 import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { isSame } from '../../changes/lock/lock-text';
 import { keyOfObject } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
-import { show } from '../../core/errors/format';
-import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { recordedInstances, recordedMachine } from '../../deckhouse/changes/migrated-groups';
 import { defaultClassName, diffMachine, isMigratedModule, YANDEX_MODULE } from '../../deckhouse/dhctl/yandex-migration';
@@ -90,15 +87,21 @@ function readGroups(manifests: readonly ClusterObject[], kubectl: Kubectl): read
   );
 }
 
-/** What decides where machines exist. dhctl sorts the zones. */
-function placementOf(instances: unknown): Fields {
-  return { count: fieldAt(instances, 'minPerZone'), zones: itemsAt(instances, 'zones').map(String).sort() };
+function countOf(instances: unknown): number {
+  return Number(fieldAt(instances, 'minPerZone') ?? 0);
+}
+
+/** Their order has no meaning, because dhctl sorts them. */
+function zonesOf(instances: unknown): string {
+  return itemsAt(instances, 'zones').map(String).sort().join(', ') || 'none';
 }
 
 function isChangedByRunbook({ name, live, applied }: Group, { after }: Records): boolean {
   const wanted = recordedInstances(after, name);
   if (live === undefined || wanted === undefined) return false;
-  return [wanted, live].every((instances) => !isSame(placementOf(instances), placementOf(applied)));
+  return [wanted, live].every(
+    (instances) => countOf(instances) !== countOf(applied) || zonesOf(instances) !== zonesOf(applied),
+  );
 }
 
 function validateGroup(group: Group, records: Records, kubectl: Kubectl): readonly string[] {
@@ -114,19 +117,18 @@ function validateGroup(group: Group, records: Records, kubectl: Kubectl): readon
   if (!isYandex) return [];
   /** Whether a value changes, and no row of the plan starts from the live one. */
   const isUnplanned = (valueOf: (instances: unknown) => unknown): boolean =>
-    live === undefined || [applied, recorded].every((other) => !isSame(valueOf(live), valueOf(other)));
-  const zonesOf = (instances: unknown): unknown => placementOf(instances).zones;
+    live === undefined || [applied, recorded].every((other) => other === undefined || valueOf(live) !== valueOf(other));
   return [
-    ...(isUnplanned((one) => placementOf(one).count) ? validateCount(group, kubectl) : []),
+    ...(isUnplanned(countOf) ? validateCount(group, kubectl) : []),
     ...(classNameOf(live) === classNameOf(applied) ? [] : validateClass(group, records, kubectl)),
     ...(fieldAt(live, 'zones') !== undefined && isUnplanned(zonesOf)
-      ? [`it has the zones ${show(zonesOf(live))}, but its manifest has ${show(zonesOf(applied))}. Correct the program`]
+      ? [`it has the zones ${zonesOf(live)}, but its manifest has ${zonesOf(applied)}. Correct the program`]
       : []),
   ];
 }
 
 function validateCount({ name, applied }: Group, kubectl: Kubectl): readonly string[] {
-  const count = Number(fieldAt(applied, 'minPerZone'));
+  const count = countOf(applied);
   const nodes = read(kubectl, { resource: 'nodes' })
     .filter((node) => stringAt(node, 'metadata', 'labels', 'node.deckhouse.io/group') === name)
     .map(nameOf);

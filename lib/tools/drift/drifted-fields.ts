@@ -48,6 +48,11 @@ export function driftedFields(
   });
 }
 
+/** Whether an object has a value that is declared as a secret, or looks like one. */
+export function containsSecret(object: ClusterObject): boolean {
+  return secretPlaces(object, schemaOf(object)).size > 0;
+}
+
 /** The paths, as rows have them, whose values contain a secret. */
 function secretPlaces(object: ClusterObject, shape: ObjectSchema): ReadonlySet<string> {
   const values = valuesIn(object);

@@ -74,7 +74,9 @@ function importGroup(draft: Draft, group: SourceObject, parameters: Fields): Fie
   if (instanceClass === undefined)
     throw new IncompleteClusterError(`${group.identity} needs ${identity}: add it to the input`);
   draft.leaveOut(instanceClass, IN_PROPS);
-  const zones = fieldAt(cloudInstances ?? formerGroup(draft, name), 'zones');
+  const described = cloudInstances ?? formerGroup(draft, name);
+  const usedZones = new Set(nodesIn(draft, name).flatMap((node) => labelOf(node, 'topology.kubernetes.io/zone') ?? []));
+  const zones = described === undefined ? unlessEmpty([...usedZones].sort()) : fieldAt(described, 'zones');
   return {
     name,
     replicas: sizeOf(draft, group),
@@ -97,14 +99,21 @@ function sizeOf(draft: Draft, { name, identity, value }: SourceObject): number {
       `${identity} has a count of ${count}, but YandexClusterConfiguration has ${former}, which dhctl may prefer. Make them equal.`,
     );
   }
-  const nodes = draft.input.objects.filter(
-    (node) => node.kind === 'Node' && stringAt(node.value, 'metadata', 'labels', 'node.deckhouse.io/group') === name,
-  );
-  const size = count ?? former ?? unlessEmpty(nodes)?.length;
+  const size = count ?? former ?? unlessEmpty(nodesIn(draft, name))?.length;
   if (typeof size === 'number') return size;
   throw new IncompleteClusterError(
     `${identity} has no cloudInstances, so its size is unknown: add its Nodes to the input`,
   );
+}
+
+function nodesIn({ input }: Draft, group: string): readonly SourceObject[] {
+  return input.objects.filter(
+    (object) => object.kind === 'Node' && labelOf(object, 'node.deckhouse.io/group') === group,
+  );
+}
+
+function labelOf({ value }: SourceObject, key: string): string | undefined {
+  return stringAt(value, 'metadata', 'labels', key);
 }
 
 function formerGroup(draft: Draft, name: string): unknown {

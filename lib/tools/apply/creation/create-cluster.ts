@@ -15,7 +15,7 @@ import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems
 import { AppliedSecret, describeApplied } from '../record/applied-record';
 import { recordCluster, storeInCluster } from '../record/record-changes';
 import { compareLiveObjects, unplannedChanges } from '../review/live-changes';
-import { validateNodeCounts } from '../../deckhouse/node-counts';
+import type { PlatformChecks } from '../review/platform-review';
 import { manifestCommands } from '../tasks/manifest-commands';
 import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import { pause } from '../tasks/run-command';
@@ -66,13 +66,14 @@ export function describeCreation(cluster: ClusterOutput, skipsManifests: boolean
  *
  * @throws CommandError if a check or a step fails, or the operator declines.
  */
-export async function createOrAdopt(run: ApplyRun): Promise<Arrival> {
+export async function createOrAdopt(run: ApplyRun, platform: PlatformChecks): Promise<Arrival> {
   const { cluster, journal, options } = run;
   const all = creationTasks(cluster, options.skipsManifests);
   if (!all.some(({ creates }) => creates)) return adopt(run, 'the program describes a cluster that exists');
   try {
     return await create(
       run,
+      platform,
       all.filter(({ id, once, isManual }) => !(journal.isDone(id) && (once === true || isManual))),
     );
   } catch (e) {
@@ -81,7 +82,7 @@ export async function createOrAdopt(run: ApplyRun): Promise<Arrival> {
   }
 }
 
-async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
+async function create(run: ApplyRun, platform: PlatformChecks, tasks: readonly Task[]): Promise<Arrival> {
   const { cluster, options, locks, log } = run;
   const states = await run.holdMasters();
   if (!isResumed(run, states)) rejectData(states);
@@ -102,7 +103,7 @@ async function create(run: ApplyRun, tasks: readonly Task[]): Promise<Arrival> {
   const creation = new CreationRecord(run);
   await creation.load(known);
   log.write(section('Edited since the cluster was formed:', formatRows(creation.edits, log.style)));
-  if (hasApi) reviewLiveObjects(run, creation);
+  if (hasApi) reviewLiveObjects(run, platform, creation);
   run.confirm();
   run.steps.expect(withStatusTask(cluster, creationTasks(cluster, options.skipsManifests)));
   creation.save();
@@ -169,13 +170,13 @@ async function answersAlready({ api }: ApplyRun, states: MasterStates): Promise<
 }
 
 /** People may have edited the objects of a cluster whose creation has failed at a late step. */
-function reviewLiveObjects(run: ApplyRun, { began, edits }: CreationRecord): void {
+function reviewLiveObjects(run: ApplyRun, platform: PlatformChecks, { began, edits }: CreationRecord): void {
   const live = compareLiveObjects(run, undefined, run.options.skipsManifests);
   const edited = unplannedChanges(live, edits).filter(
     ({ after, property }) => property !== undefined || after !== 'new',
   );
   run.log.write(section('This run also changes (cluster -> program):', formatRows(edited, run.log.style)));
-  stopOnProblems(validateNodeCounts({ ...run.cluster, deployed: began }, live.changes));
+  stopOnProblems(platform.validate({ ...run.cluster, deployed: began }, live.changes, run.kubectl));
 }
 
 /** A colleague may have finished the creation that this checkout began, and changed the cluster since. */

@@ -1,15 +1,14 @@
 import { keyOfObject } from '../../../changes/lock/object-keys';
 import { startObjectRow } from '../../../changes/target';
-import { mayHoldSecret } from '../../../core/secrets/secret-names';
+import { containsSecret } from '../../drift/drifted-fields';
 import { inNamespace } from '../../drift/object-namespaces';
-import type { TrialFailure } from '../../drift/server-trial';
 import { findDependency, tryObjects } from '../../drift/server-trial';
 import { Progress } from '../../system/progress';
 import { section, shortened } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
-import type { ClusterOutput, ManifestFile } from '../cluster-output';
+import type { ManifestFile } from '../cluster-output';
 import { isServerSide } from '../tasks/manifest-commands';
-import { decrypted, objectsIn } from '../tasks/manifest-objects';
+import { decrypted, objectsIn, objectsOf } from '../tasks/manifest-objects';
 import type { Task } from '../tasks/tasks';
 import type { LiveChanges } from './live-changes';
 
@@ -52,20 +51,21 @@ export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live:
       progress,
     ),
   );
+  // What an interrupted run has sent may still be starting.
+  const resumed = tasks.filter(({ id }) => run.journal.unfinished.includes(id));
+  const starting = objectsOf(resumed).filter((object) => !changed.has(keyOfObject(object)));
   const undecided: string[] = [];
   const problems: string[] = [];
   for (const [object, { failure }] of results) {
     if (failure === undefined) continue;
     const { key, file } = sources.get(object)!;
     const { subject } = startObjectRow(key);
-    const isSecret = live.secret.has(key) || mayHoldSecret(failure.reason);
+    const isSecret = live.secret.has(key) || containsSecret(object);
     const reason = isSecret ? hideValues(failure.reason, file) : failure.reason;
-    const dependency = findDependency(object, failure, objects);
+    const dependency = findDependency(object, failure, [...objects, ...starting]);
     if (failure.cause === 'no verdict' || failure.cause === 'forbidden') undecided.push(`${subject}: ${reason}`);
     else if (dependency)
       undecided.push(`${subject}: it may depend on ${startObjectRow(keyOfObject(dependency)).subject}`);
-    else if (dependsOnControlPlane(cluster, failure))
-      undecided.push(`${subject}: it may depend on the control plane's new settings`);
     else problems.push(`${cluster.constructOf(key) ?? file.path}: the cluster rejects ${subject}: ${reason}`);
   }
   log.write(section('The dry run on the server could not check:', shortened(undecided)));
@@ -74,14 +74,6 @@ export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live:
       ? problem
       : `${problem}\nCorrect the program. If the dry run is wrong, add --skip-server-check`,
   );
-}
-
-/** Flags of the API server enable APIs, admission plugins and feature gates, and hosts are updated before objects. */
-function dependsOnControlPlane({ rows }: ClusterOutput, { cause, reason }: TrialFailure): boolean {
-  const isUpdated = rows.some(
-    ({ delivery, effect }) => delivery === 'host update' && effect === 'restarts the control plane',
-  );
-  return isUpdated && (cause !== 'invalid' || /feature.?gate/i.test(reason));
 }
 
 function hideValues(reason: string, { path }: ManifestFile): string {

@@ -20,7 +20,7 @@ import { findHostChanges } from './host-changes';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
 import { findLostChanges, NOTHING_LOST } from './lost-changes';
 import { validateMasterCount } from './master-count';
-import type { PlatformReview, ReviewPlatform } from './platform-review';
+import type { PlatformChecks, PlatformReview } from './platform-review';
 import { findRejectedObjects } from './rejected-objects';
 import { rejectStaleLock } from './stale-lock';
 
@@ -43,13 +43,13 @@ export interface ReviewedChange {
  *
  * @throws CommandError if the lock is stale or belongs to another cluster, or a check fails.
  */
-export async function reviewChange(run: ApplyRun, reviewPlatform: ReviewPlatform): Promise<ReviewedChange> {
+export async function reviewChange(run: ApplyRun, checks: PlatformChecks): Promise<ReviewedChange> {
   const { cluster, log } = run;
   const planned = schedule(cluster, run.selection);
   const isIdle = allTasks(planned).length === 0;
   const problems = isIdle ? [] : await accessProblems(run, planned);
   const silence = await connect(run);
-  if (silence === undefined) return reviewWithCluster(run, reviewPlatform, planned, problems);
+  if (silence === undefined) return reviewWithCluster(run, checks, planned, problems);
   log.write(describePlan(cluster, !isIdle, log.style) + describeSteps(cluster, planned));
   if (!isIdle) stopOnProblems([...problems, silence, ...(await riskProblems(run, planned))]);
   // With nothing to deliver, status.sh explains an API that is down.
@@ -71,7 +71,7 @@ async function connect({ api, log }: ApplyRun): Promise<string | undefined> {
 /** @param ofPlan The schedule that follows from the plan alone. */
 async function reviewWithCluster(
   run: ApplyRun,
-  reviewPlatform: ReviewPlatform,
+  checks: PlatformChecks,
   ofPlan: Schedule,
   problems: readonly string[],
 ): Promise<ReviewedChange> {
@@ -80,10 +80,10 @@ async function reviewWithCluster(
   if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
   rejectStaleLock(run, secret?.applied);
 
-  const platform = reviewPlatform(run);
+  const platform = checks.review(run);
   if (platform === 'lock revised') {
     await run.synthesize();
-    return reviewChange(run, reviewPlatform);
+    return reviewChange(run, checks);
   }
   const senders = objectTasks(run.cluster, selection.skipsManifests);
   const survey = new OriginSurvey(run, run.cluster.deployed!, objectsOf(senders));
@@ -126,7 +126,7 @@ async function reviewWithCluster(
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
       ...hosts.problems,
       ...validateMasterCount(cluster, (await run.api.connect()).masters),
-      ...platform.validate(made),
+      ...checks.validate(cluster, made, run.kubectl),
       // What a runbook releases may be valid only after it.
       ...findRejectedObjects(run, planned.runbook === undefined ? planned.last : planned.first, allowed),
       ...(await riskProblems(run, planned, made)),

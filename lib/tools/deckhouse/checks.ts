@@ -1,6 +1,7 @@
 import { recordedSelector } from '../../deckhouse/changes/recorded-selectors';
+import type { ApplyRun } from '../apply/apply-run';
 import { stopOnProblems } from '../apply/preflight';
-import type { ReviewPlatform } from '../apply/review/platform-review';
+import type { PlatformChecks, PlatformReview } from '../apply/review/platform-review';
 import { isEncrypted, objectsIn } from '../apply/tasks/manifest-objects';
 import { objectTasks } from '../apply/tasks/select-tasks';
 import { validateAssumedRelease } from './assumed-release';
@@ -9,7 +10,15 @@ import { groupsAheadOfLock, validateNodeCounts } from './node-counts';
 import { comparePermanentGroups } from './permanent-groups';
 
 /** Keeps `kvorum apply` from harming Deckhouse's node groups. It sends no request for a cluster that has none. */
-export const reviewDeckhouse: ReviewPlatform = (run) => {
+export const DECKHOUSE_CHECKS: PlatformChecks = {
+  review,
+  validate: (cluster, changes, kubectl) => [
+    ...validateAssumedRelease(cluster, kubectl),
+    ...validateNodeCounts(cluster, changes),
+  ],
+};
+
+function review(run: ApplyRun): PlatformReview | 'lock revised' {
   const { cluster, kubectl, log } = run;
   const manifests = objectTasks(cluster, false)
     .flatMap((task) => task.manifests.filter((file) => !isEncrypted(file)))
@@ -29,6 +38,5 @@ export const reviewDeckhouse: ReviewPlatform = (run) => {
     damaged: permanent.erased,
     reviseManifests: (output) => keepLiveCounts(output, kept),
     defersManifests: (changes) => permanent.isAheadOfLock || groupsAheadOfLock(cluster, changes).length > 0,
-    validate: (changes) => [...validateAssumedRelease(cluster, kubectl), ...validateNodeCounts(cluster, changes)],
   };
-};
+}
