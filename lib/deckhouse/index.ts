@@ -60,6 +60,7 @@ export type {
   RecursiveNameservers,
   SolverResources,
 } from './settings/cert-manager';
+export type { CniSettings, Ipv4OptionsGuard } from './settings/cni';
 export type {
   CiliumEncryption,
   CiliumRequestBounds,

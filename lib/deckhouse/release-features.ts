@@ -4,6 +4,8 @@
  * they have `since` and `until` in their schemas.
  */
 export const FIRST_RELEASES = {
+  /** Renamed from allow-disable in a patch of December 2024. */
+  allowDisablingAnnotation: ['1.67'],
   bundleNameCheck: ['1.67'],
   highNodeUtilizationProfile: ['1.67'],
   natSubnetCidr: ['1.69'],
@@ -23,12 +25,14 @@ export const FIRST_RELEASES = {
   etcdArbiter: ['1.75'],
   extenderVerbs: ['1.75'],
   installFromRegistrySettings: ['1.75'],
+  refreshTokenLifetime: ['1.75'],
   /** The earliest release whose available schema allows it. */
   proxyInAllPaidEditions: ['1.76'],
   requiredDeckhouseSettings: ['1.76'],
   runtimeOptionsCheck: ['1.76'],
   sshPublicKeyCheck: ['1.76'],
   sudoPasswordInSshConfig: ['1.76'],
+  ipv4OptionsGuard: ['1.76.18', '1.77.6'],
   /** control-plane-manager works through ControlPlaneNode objects, and keeps copies of the manifests. */
   controlPlaneNodes: ['1.77'],
   /** Without this flag and without a terminal, dhctl may write only to its log file. */
@@ -41,6 +45,7 @@ export const FIRST_RELEASES = {
   /** Masters may be smaller with the bundle Minimal. */
   smallMinimalMasters: ['1.77'],
   yandexZoneE: ['1.77'],
+  certManagerHighAvailability: ['1.77.3'],
   /** dhctl keeps the operator's key for the jump host when it switches to its own user on the nodes. */
   jumpHostKeyAfterUserSwitch: ['1.77.3'],
   /** Before it, an abort reports success although it could not log in to clean a static master. */

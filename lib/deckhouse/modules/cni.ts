@@ -1,4 +1,5 @@
 import { hasMark } from '../../core/mark';
+import type { CniSettings } from '../settings/cni';
 import type { CniCiliumSettings } from '../settings/cni-cilium';
 import type { CniFlannelSettings } from '../settings/cni-flannel';
 
@@ -28,9 +29,13 @@ export class Cni {
     return new Cni('cni-flannel', settings);
   }
 
-  /** A plain bridge on each node. The network between the nodes must have routes to the Pods, as cloud networks do. */
-  public static simpleBridge(): Cni {
-    return new Cni('cni-simple-bridge', {});
+  /**
+   * A plain bridge on each node. The network between the nodes must have routes to the Pods, as cloud networks do.
+   *
+   * @param settings Settings of the module cni-simple-bridge.
+   */
+  public static simpleBridge(settings: CniSettings = {}): Cni {
+    return new Cni('cni-simple-bridge', settings);
   }
 
   /** Whether `x` is a `Cni`, including one from another copy of the library. */

@@ -8,6 +8,7 @@ import type { ObjectRule, TreeRule } from './engine/rule';
 import { isRule } from './engine/rule';
 import * as hostAddresses from './host-addresses';
 import * as moduleChoice from './module-choice';
+import * as moduleSettings from './module-settings';
 import * as modules from './modules';
 import * as modulesTree from './modules-tree';
 import * as masterGroup from './nodes/master-group';
@@ -38,6 +39,7 @@ const FILES = [
   hostAddresses,
   masterGroup,
   moduleChoice,
+  moduleSettings,
   modules,
   modulesTree,
   nodeConfiguration,

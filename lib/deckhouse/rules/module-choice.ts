@@ -9,7 +9,8 @@ interface OwnModuleConfig {
 }
 
 const KIND = ['ModuleConfig'];
-const ALLOW_DISABLE = 'modules.deckhouse.io/allow-disable';
+const ALLOW_DISABLING = 'modules.deckhouse.io/allow-disabling';
+const FORMER_ANNOTATION = 'modules.deckhouse.io/allow-disable';
 
 /** What is lost with each module that Deckhouse disables only after a confirmation. */
 const CONFIRMED: ReadonlyMap<string, string> = new Map([
@@ -22,7 +23,7 @@ function lossOf({ name, fields: { spec } }: ObjectView<OwnModuleConfig>): string
 }
 
 function isConfirmed({ annotations }: ObjectView<OwnModuleConfig>): boolean {
-  return annotations[ALLOW_DISABLE] === 'true';
+  return annotations[ALLOW_DISABLING] === 'true' || annotations[FORMER_ANNOTATION] === 'true';
 }
 
 export const SWITCHING_OFF_IS_CONFIRMED = objectRule<OwnModuleConfig>(
@@ -31,9 +32,9 @@ export const SWITCHING_OFF_IS_CONFIRMED = objectRule<OwnModuleConfig>(
     level: 'error',
     title: 'a module is disabled without the confirmation that Deckhouse requires',
     explanation:
-      'Without the annotation modules.deckhouse.io/allow-disable: "true" Deckhouse refuses to disable a module ' +
-      'if that destroys something.',
-    fix: `leave the module on; only if you intend this, add the annotation ${ALLOW_DISABLE}: "true"`,
+      'Without the annotation modules.deckhouse.io/allow-disabling: "true" Deckhouse refuses to disable a module ' +
+      'if that destroys something. In 1.66 its name ends in allow-disable.',
+    fix: `leave the module on; only if you intend this, add the annotation ${ALLOW_DISABLING}: "true"`,
     source: "Deckhouse's ModuleConfig webhook",
   },
   KIND,
@@ -44,6 +45,27 @@ export const SWITCHING_OFF_IS_CONFIRMED = objectRule<OwnModuleConfig>(
       message: `if ${view.name} is disabled, the cluster loses nodes: ${loss}`,
       given: 'false',
     });
+  },
+);
+
+export const CONFIRMATION_FITS_THE_RELEASE = objectRule<OwnModuleConfig>(
+  {
+    code: 'KV3436',
+    level: 'warning',
+    title: 'the annotation that confirms disabling a module has another name in this release',
+    explanation:
+      'A patch of December 2024 renamed allow-disable to allow-disabling. With the wrong name, Deckhouse rejects the change.',
+    fix: 'rename the annotation, or set both',
+    source: "Deckhouse's ModuleConfig webhook",
+  },
+  KIND,
+  (view, report) => {
+    const { fields, annotations, release } = view;
+    const [allowed, given] = release.has('allowDisablingAnnotation')
+      ? [ALLOW_DISABLING, FORMER_ANNOTATION]
+      : [FORMER_ANNOTATION, ALLOW_DISABLING];
+    if (fields.spec.enabled !== false || !isConfirmed(view) || annotations[allowed] === 'true') return;
+    report('metadata.annotations', { message: `${release.name} ignores the annotation ${given}`, given, allowed });
   },
 );
 

@@ -173,6 +173,12 @@ export interface CertManagerSettings {
    * @default - chosen by Deckhouse
    */
   readonly tolerations?: readonly ModuleToleration[];
+  /**
+   * Whether the module's components run in several replicas. Since 1.77.3.
+   *
+   * @default - as in the global settings
+   */
+  readonly highAvailability?: boolean;
 }
 
 const ISSUER = object<LetsencryptIssuer>({
@@ -214,4 +220,5 @@ export const CERT_MANAGER = object<CertManagerSettings>({
   cloudDNSServiceAccount: optional(secret()),
   nodeSelector: optional(NODE_SELECTOR),
   tolerations: optional(TOLERATIONS),
+  highAvailability: optional(flag(), { since: '1.77' }),
 });

@@ -1,5 +1,7 @@
 import { decimal, either, flag, list, object, oneOf, optional, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
+import type { CniSettings } from './cni';
+import { CNI_FIELDS } from './cni';
 import type { RequestedResources } from './patterns';
 import { CPU_REQUEST, POD_MEMORY, REQUESTED_RESOURCES } from './patterns';
 
@@ -107,7 +109,7 @@ export interface CiliumEncryption {
  *
  * @see https://deckhouse.io/modules/cni-cilium/configuration.html
  */
-export interface CniCiliumSettings {
+export interface CniCiliumSettings extends CniSettings {
   /**
    * `VXLAN`: Pods reach each other through a tunnel, on any network. `Disabled`: the network must have routes to the
    * Pods of each node; nodes in one L2 network create them with `createNodeRoutes`. A change requires a restart of all
@@ -257,6 +259,7 @@ export const CNI_CILIUM = object<CniCiliumSettings>({
   activeL2NeighborDiscoveryEnabled: optional(flag(), { since: '1.68', platformDefault: 'true' }),
   extraLoadBalancerAlgorithmsEnabled: optional(flag(), { since: '1.71', platformDefault: 'false' }),
   nodePortAddresses: optional(list(text(NETWORK_FORM)), { since: '1.77' }),
+  ...CNI_FIELDS,
   resourcesManagement: optional(
     object<CiliumResourcesManagement>({
       mode: optional(oneOf(['VPA', 'Static']), { platformDefault: 'VPA' }),

@@ -2,6 +2,8 @@ import type { AnySchema } from '../../core/schema/schema';
 import { object } from '../../core/schema/schema';
 import type { TypedModule } from '../release';
 import { CERT_MANAGER } from './cert-manager';
+import type { CniSettings } from './cni';
+import { CNI_FIELDS } from './cni';
 import { CNI_CILIUM } from './cni-cilium';
 import { CNI_FLANNEL } from './cni-flannel';
 import { CONTROL_PLANE_MANAGER } from './control-plane-manager';
@@ -15,8 +17,7 @@ export const MODULES: Readonly<Record<TypedModule, AnySchema>> = {
   'cert-manager': CERT_MANAGER,
   'cni-cilium': CNI_CILIUM,
   'cni-flannel': CNI_FLANNEL,
-  // The module has no settings.
-  'cni-simple-bridge': object<object>({}),
+  'cni-simple-bridge': object<CniSettings>(CNI_FIELDS),
   'control-plane-manager': CONTROL_PLANE_MANAGER,
   deckhouse: DECKHOUSE_MODULE,
   global: GLOBAL,

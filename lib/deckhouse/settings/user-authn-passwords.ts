@@ -90,8 +90,12 @@ export interface PasswordPolicy {
 
 /** A second factor for local users. */
 export interface StaticUsers2FA {
-  /** Whether a code is required. */
-  readonly enabled: boolean;
+  /**
+   * Whether a code is required.
+   *
+   * @default false
+   */
+  readonly enabled?: boolean;
   /**
    * Name that authenticator apps show.
    *
@@ -135,6 +139,6 @@ export const PASSWORD_POLICY = object<PasswordPolicy>({
 
 /** The schema of the second factor settings. */
 export const STATIC_USERS_2FA = object<StaticUsers2FA>({
-  enabled: required(flag()),
+  enabled: optional(flag(), { platformDefault: 'false' }),
   issuerName: optional(text(), { platformDefault: 'Deckhouse' }),
 });

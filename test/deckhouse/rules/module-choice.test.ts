@@ -7,7 +7,8 @@ import { chartFor } from '../objects';
 import type { Program } from './outcome';
 import { outcome } from './outcome';
 
-const ALLOWED = { 'modules.deckhouse.io/allow-disable': 'true' };
+const ALLOWED = { 'modules.deckhouse.io/allow-disabling': 'true' };
+const FORMER = { 'modules.deckhouse.io/allow-disable': 'true' };
 const moduleConfig =
   (name: string, spec: ModuleConfigSpec, annotations?: Readonly<Record<string, string>>): Program =>
   (chart) =>
@@ -20,11 +21,21 @@ const codes = (program: Program): readonly string[] =>
   outcome('KV34', program).map((text) => text.slice(0, text.indexOf(':')));
 
 describe('disabling a module', () => {
+  it.each([
+    ['1.76', FORMER, ['KV3415', 'KV3436']],
+    ['1.76', { ...FORMER, ...ALLOWED }, ['KV3415']],
+    ['1.66', FORMER, ['KV3415']],
+    ['1.66', ALLOWED, ['KV3415', 'KV3436']],
+  ])('in %s, with %j, gives the warnings %j', (release, annotations, expected) => {
+    const found = outcome('KV34', moduleConfig('node-manager', { enabled: false }, annotations), release);
+    expect(found.map((text) => text.slice(0, 6)).sort()).toEqual(expected);
+  });
+
   it.each<[string, Program, readonly string[]]>([
     ['node-manager is refused', moduleConfig('node-manager', { enabled: false }), ['KV3414 spec.enabled']],
     [
       'node-manager with another value of the annotation is refused',
-      moduleConfig('node-manager', { enabled: false }, { 'modules.deckhouse.io/allow-disable': 'false' }),
+      moduleConfig('node-manager', { enabled: false }, { 'modules.deckhouse.io/allow-disabling': 'false' }),
       ['KV3414 spec.enabled'],
     ],
     [
