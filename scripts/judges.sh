@@ -62,6 +62,7 @@ judges=(
   "ignition-judge-2.24 with_debian_go_json go_source $IGNITION v2.24.0 test/judges/ignition"
   "yaml-reader     go_source           gopkg.in/yaml.v3 v3.0.1 test/judges/yaml-reader"
   "manifest-reader go_source           k8s.io/apimachinery v0.34.4 test/judges/manifest-reader"
+  "module-settings go_source           github.com/flant/addon-operator v1.17.9 test/judges/module-settings"
   "terraform       path_only           1.11"
   "terraform-provider go_source        github.com/hashicorp/terraform-plugin-go v0.31.0 test/judges/terraform-provider"
   "shellcheck      path_or_debian      shellcheck"

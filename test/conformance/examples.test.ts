@@ -11,13 +11,14 @@ import { program as staticProgram } from '../../examples/deckhouse-static/main';
 import { program as wholeProgram } from '../../examples/deckhouse-whole-install/main';
 import { program as yandexProgram } from '../../examples/deckhouse-yandex/main';
 import { loadPolicies } from '../judges/deckhouse/admission';
+import { judgeSettings } from '../judges/deckhouse/module-settings';
 import { ApiServer } from '../judges/kubernetes/apiserver';
 import { describeConformance } from '../judges/shared';
 import { PlatformRepo } from '../package/platform-repo';
 import { program as formerYandexProgram } from '../released/5fb34d4/programs/examples/deckhouse-yandex/main';
 import { newFolder, removeFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { crdNeeds, crdsOf, JUDGED_RELEASES, judgeDhctl, judgeSettings } from './deckhouse/settings';
+import { crdNeeds, crdsOf, JUDGED_RELEASES, judgeDhctl } from './deckhouse/settings';
 
 const EXAMPLES: readonly (readonly [string, (app: ClusterApp, release: DeckhouseRelease) => unknown])[] = [
   [
@@ -69,7 +70,10 @@ afterAll(() => {
 
 describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
   const policies = schemas === 'v1.66' ? [] : [`upstream/deckhouse/policies/${schemas}`];
-  const needs = { shared: [...crdNeeds(schemas), ...policies], judges: ['etcd', 'kube-apiserver', 'kubectl'] } as const;
+  const needs = {
+    shared: [...crdNeeds(schemas), ...policies],
+    judges: ['etcd', 'kube-apiserver', 'kubectl', 'module-settings'],
+  } as const;
 
   describeConformance('the examples', needs, () => {
     let server: ApiServer;
@@ -122,7 +126,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
         .filter((m) => m.kind === 'ModuleConfig');
       expect(manifests.length).toBeGreaterThan(1);
       for (const { metadata, spec } of manifests) {
-        expect(judgeSettings(schemas, metadata.name as never, spec.settings ?? {})).toEqual([]);
+        expect(judgeSettings(schemas, metadata.name, spec.settings ?? {})).toEqual([]);
       }
     });
 
@@ -137,7 +141,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
         // dhctl holds the settings of modules against the modules' own schemas.
         const faults =
           kind === 'ModuleConfig'
-            ? judgeSettings(schemas, metadata.name as never, spec.settings ?? {})
+            ? judgeSettings(schemas, metadata.name, spec.settings ?? {})
             : judgeDhctl(schemas, kind as never, document);
         expect([kind, ...faults]).toEqual([kind]);
       }

@@ -10,6 +10,8 @@ export interface Generation {
   readonly settings?: number;
   /** Texts by the name of their field, where the table alone does not say enough. */
   readonly texts: Readonly<Record<string, fc.Arbitrary<unknown>>>;
+  /** The names of fields to leave out. */
+  readonly without?: readonly string[] | undefined;
 }
 
 /** Random values that fit a table. */
@@ -55,7 +57,9 @@ export function fitting(shape: AnySchema, generation: Generation, name = '', dep
 }
 
 function fittingObject(shape: ObjectSchema, generation: Generation, depth: number): fc.Arbitrary<unknown> {
-  const fields = Object.entries(shape.fields).filter(([, field]) => isKnown(field, generation));
+  const fields = Object.entries(shape.fields).filter(
+    ([key, field]) => isKnown(field, generation) && generation.without?.includes(key) !== true,
+  );
   // Deep optional objects are rare, so that objects stay small.
   const model = Object.fromEntries(
     fields.map(([key, field]) => [key, fitting(field.shape, generation, key, depth + 1)]),

@@ -103,6 +103,7 @@ export type Judge =
   | 'ignition-judge-2.26'
   | 'yaml-reader'
   | 'manifest-reader'
+  | 'module-settings'
   | 'terraform'
   | 'terraform-provider'
   | 'tofu'

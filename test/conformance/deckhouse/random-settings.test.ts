@@ -34,11 +34,12 @@ import { DECKHOUSE_MODULE } from '../../../lib/deckhouse/settings/deckhouse';
 import { GLOBAL } from '../../../lib/deckhouse/settings/global';
 import { NODE_MANAGER } from '../../../lib/deckhouse/settings/node-manager';
 import { USER_AUTHN } from '../../../lib/deckhouse/settings/user-authn';
+import { judgeAllSettings } from '../../judges/deckhouse/module-settings';
 import { describeConformance } from '../../judges/shared';
 import { codesOf } from '../../support/errors';
 import { cases, runs } from '../../support/seed';
 import { fitting } from '../random-values';
-import { JUDGED_RELEASES, judgeDhctl, judgeSettings, schemaNeeds } from './settings';
+import { JUDGED_RELEASES, judgeDhctl, PATCH_SETTINGS, schemaNeeds } from './settings';
 
 // What the library accepts, the platform's own schemas accept: module settings and the documents of dhctl.
 
@@ -121,24 +122,34 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
   const release = DeckhouseRelease.of(version);
   const RUNS = cases(200);
 
-  describeConformance('random settings and documents', { shared: schemaNeeds }, () => {
+  describeConformance('random settings and documents', { shared: schemaNeeds, judges: ['module-settings'] }, () => {
     it.each(MODULES)(
       "%s: settings in the newest format are converted to match this release's schema",
       (module, shape, Make) => {
-        let accepted = 0;
+        const written: object[] = [];
+        const generation = {
+          release,
+          settings: release.settingsVersion(module),
+          texts,
+          without: PATCH_SETTINGS[module],
+        };
         fc.assert(
-          fc.property(fitting(shape, { release, settings: release.settingsVersion(module), texts }), (settings) => {
+          fc.property(fitting(shape, generation), (settings) => {
             const result = made(Make, release, { settings });
             if (result === undefined) return;
-            accepted += 1;
             const manifest = load(result.app.synthYaml()) as { spec: { version?: number; settings?: object } };
-            expect(judgeSettings(schemas, module, manifest.spec.settings ?? {})).toEqual([]);
+            written.push(manifest.spec.settings ?? {});
             if (manifest.spec.settings !== undefined)
               expect(manifest.spec.version).toBe(release.settingsVersion(module));
           }),
           runs(RUNS),
         );
-        expect(accepted).toBeGreaterThan(RUNS / 10);
+        expect(written.length).toBeGreaterThan(RUNS / 10);
+        const verdicts = judgeAllSettings(schemas, module, written).map((reason, i) => ({
+          reason,
+          settings: written[i],
+        }));
+        expect(verdicts.filter(({ reason }) => reason !== '')).toEqual([]);
       },
     );
 

@@ -1,234 +1,175 @@
-/** The judge of module settings, judged by settings whose verdict is known for each release. */
+/** Our verdicts on module settings, compared with those of Deckhouse's own validator. */
+import fc from 'fast-check';
+
+import type { Diagnostic } from '../../../lib/core/errors/diagnostic';
+import { isAcknowledgeable } from '../../../lib/core/errors/finding-type';
+import { isPlain } from '../../../lib/core/schema/type-guards';
+import { validateField } from '../../../lib/deckhouse/kinds/kind';
+import { MODULE_CONFIG } from '../../../lib/deckhouse/kinds/module-config';
+import { DeckhouseRelease } from '../../../lib/deckhouse/release';
+import { evaluateObject } from '../../../lib/deckhouse/rules/apply-rules';
+import { objectView } from '../../../lib/deckhouse/rules/engine/object-view';
+import { RAW_SETTINGS } from '../../../lib/deckhouse/settings/raw';
+import { judgeAllSettings, judgeSettings } from '../../judges/deckhouse/module-settings';
 import { describeConformance } from '../../judges/shared';
-import { featureGates, judgeSettings, type Module, schemaNeeds, schemaReleases, settingsVersion } from './settings';
-import { by, everywhere, itGives, notListed, pattern, unknown, type Row } from './verdicts';
+import { cases, runs } from '../../support/seed';
+import { damaged, DAMAGES, fitting, pathsOf } from '../random-values';
+import type { Module } from './settings';
+import {
+  featureGates,
+  PATCH_SETTINGS,
+  RELEASE_OF_SCHEMAS,
+  schemaNeeds,
+  schemaReleases,
+  settingsVersion,
+} from './settings';
 
-const [v166, v176, main] = schemaReleases;
+/** Rules that report what the validator rejects, although they can be acknowledged. */
+const VALIDATOR_RULES = ['KV3717', 'KV3431', 'KV3432', 'KV3433', 'KV3434'];
 
-const verdicts: Readonly<Record<Module, readonly Row[]>> = {
-  'cert-manager': [
-    ['no settings', {}],
-    ['recursive servers, new in 1.72', { recursiveSettings: { nameservers: ['8.8.8.8:53'] } }, by(unknown, v166)],
-    ['a token of Cloudflare', { cloudflareAPIToken: 'x' }],
-  ],
-  'cni-cilium': [
-    ['a tunnel', { tunnelMode: 'VXLAN' }],
-    ['another tunnel', { tunnelMode: 'Geneve' }, everywhere(notListed)],
-    ['the form of masquerading', { masqueradeMode: 'BPF' }, by(unknown, v166)],
-  ],
-  'cni-flannel': [['a tunnel', { podNetworkMode: 'VXLAN' }]],
-  'cni-simple-bridge': [['a tunnel', { tunnelMode: 'VXLAN' }, everywhere(unknown)]],
-  deckhouse: [
-    ['channel, bundle and log level', { releaseChannel: 'Stable', bundle: 'Default', logLevel: 'Info' }],
-    ['a channel in lower case', { releaseChannel: 'stable' }, everywhere(notListed)],
-    ['a registry', { registry: { mode: 'Direct', direct: { imagesRepo: 'a.example.com/b' } } }, by(unknown, v166)],
-  ],
+/** What only we reject, as `MODULE CODE PROPERTY GIVEN`, and why. */
+const STRICTER: readonly RegExp[] = [
+  // An empty name, time or secret is a mistake.
+  / KV120[56] \S+ ""$/,
+  / KV1203 \S+(Token|Key|Credentials|Account|license|password) $/,
+  // Kubernetes rejects these later, in the objects that the module creates.
+  / KV1204 \S+tolerations\[\d\]\.(effect|operator) /,
+  / KV1205 \S+ingressClass /,
+  // The validator takes a list for a string that has a format.
+  /^cert-manager KV1203 \S+([eE]mail|Account) /,
+  /^cni-cilium KV1203 \S+nodePortAddresses\[/,
+  // The schema takes any string for a version.
+  /^node-manager KV1206 \S+allowedKubernetesVersions\[/,
+];
+
+/** What only the validator rejects, by its reason, and why. */
+const LOOSER: readonly RegExp[] = [
+  // KV3422 checks the names, which needs the cluster's Kubernetes version.
+  /enabledFeatureGates in body should match/,
+  // Licensed editions have a longer list than the published schema.
+  /allowedBundles in body should be one of/,
+];
+
+/** Values for the fields whose random strings would not be comparable. */
+const TEXTS = {
+  // Go's \s has no vertical tab.
+  cronSchedule: fc.constantFrom('0 1 * * *', '*/5 2-4 * * 1,3', '0 1 * * mon', '@daily'),
+  // Go's durations end at 292 years.
+  refreshTokenAbsoluteLifetime: fc.nat(9000).map((hours) => `${hours}h`),
+  ttl: fc.nat(600).map((seconds) => `${seconds}s`),
+  // With three placeholders, 1.77 differs from the main branch that stands for it.
+  publicDomainTemplate: fc.constantFrom('%s.example.com', 'kube-%s.example.com', '%s.%s.example.com', 'a.%s.com'),
+};
+
+/** The lines that no pattern explains. */
+function unexplained(lines: readonly string[], patterns: readonly RegExp[]): readonly string[] {
+  return lines.filter((line) => !patterns.some((pattern) => pattern.test(line)));
+}
+
+/** Every combination of the values of some fields; undefined leaves a field out. */
+function combinations(fields: Readonly<Record<string, readonly unknown[]>>): readonly object[] {
+  return Object.entries(fields).reduce<readonly object[]>(
+    (all, [key, values]) => all.flatMap((one) => values.map((value) => ({ ...one, [key]: value }))),
+    [{}],
+  );
+}
+
+const SECTION = [undefined, {}, { imagesRepo: 'registry.example.com/deckhouse' }];
+
+/** Settings around the CEL rules, which random ones rarely reach. */
+const AROUND_RULES: Partial<Record<Module, readonly object[]>> = {
+  deckhouse: combinations({
+    registry: combinations({
+      mode: [undefined, 'Unmanaged', 'Direct', 'Proxy', 'Local'],
+      direct: SECTION,
+      proxy: SECTION,
+      unmanaged: SECTION,
+    }),
+  }),
   'user-authn': [
-    ['the published API', { publishAPI: { enabled: true } }],
-    ['rules for passwords', { passwordPolicy: { complexityLevel: 'Good' } }, by(unknown, v166)],
-  ],
-  'control-plane-manager': [
-    ['no settings', {}],
-    ['a key that no release knows', { apiServer: {} }, everywhere(`/: ${unknown}: apiServer`)],
-    [
-      'an unknown key deep inside',
-      { apiserver: { authn: { issuer: 'x' } } },
-      everywhere(`/apiserver/authn: ${unknown}`),
-    ],
-    ['loadBalancer, replaced in version 3', { apiserver: { loadBalancer: {} } }, by(`${unknown}: loadBalancer`, main)],
-    ['publishAPI, new in version 3', { apiserver: { publishAPI: {} } }, by(`${unknown}: publishAPI`, v166, v176)],
-    ['an audit log without an output', { apiserver: { auditLog: {} } }],
-    ['an audit log with a path alone', { apiserver: { auditLog: { path: '/var/log/audit' } } }],
-    [
-      'an audit log with an output of its own',
-      { apiserver: { auditLog: { output: 'Syslog' } } },
-      everywhere(notListed),
-    ],
-    ...['logs', '/a/../b', '//a'].map((path): Row => [`the audit path ${path}`, { apiserver: { auditLog: { path } } }]),
-    ...['/a/', '/', 'a', '/a b', '/a:b'].map((path): Row => [
-      `the audit path ${path}`,
-      { apiserver: { auditLog: { path } } },
-      everywhere(pattern),
-    ]),
-    ...['', '1h2m3s', '30s'].map((ttl): Row => [
-      `the webhook cache time "${ttl}"`,
-      { apiserver: { authn: { webhookCacheTTL: ttl } } },
-    ]),
-    ...['10', '1.5s', '500ms', '1s1h'].map((ttl): Row => [
-      `the webhook cache time "${ttl}"`,
-      { apiserver: { authn: { webhookCacheTTL: ttl } } },
-      everywhere(pattern),
-    ]),
-    ['a wildcard in certSANs', { apiserver: { certSANs: ['*.example.com'] } }, everywhere(pattern)],
-    ['an IPv6 address in certSANs', { apiserver: { certSANs: ['fd00::1'] } }, everywhere(pattern)],
-    ['an IPv4 address in certSANs', { apiserver: { certSANs: ['10.0.0.1'] } }],
-    ['an admission plugin of the list', { apiserver: { admissionPlugins: ['AlwaysPullImages'] } }],
-    [
-      'an admission plugin that is always on',
-      { apiserver: { admissionPlugins: ['EventRateLimit'] } },
-      everywhere(notListed),
-    ],
-    ['the smallest etcd quota', { etcd: { maxDbSize: 536870912 } }],
-    ['an etcd quota too small', { etcd: { maxDbSize: 536870911 } }, everywhere('must be >= 536870912')],
-    ['an etcd quota too large', { etcd: { maxDbSize: 8589934593 } }, everywhere('must be <= 8589934592')],
-    ['externalMembersNames, gone in version 2', { etcd: { externalMembersNames: ['a'] } }, by(unknown, v176, main)],
-    [
-      'any text as the cron of a backup',
-      { etcd: { backup: { cronSchedule: 'junk' } } },
-      by(`${unknown}: backup`, v166),
-    ],
-    [
-      'out-of-range numbers in the cron of defrag',
-      { etcd: { defrag: { cronSchedule: '99 99 99 99 99' } } },
-      by(unknown, v166, v176),
-    ],
-    ...['0 1 * * mon', '@daily', '*,5 * * * *', ' 0 1 * * *', '0 1 * *', '0 1 ? * *'].map((cron): Row => [
-      `the cron of defrag "${cron}"`,
-      { etcd: { defrag: { cronSchedule: cron } } },
-      { ...by(unknown, v166, v176), ...by(pattern, main) },
-    ]),
-    ['rootKubeconfigSymlink', { rootKubeconfigSymlink: false }, by(unknown, v166)],
-    ['kubernetesVersion', { kubernetesVersion: 'Default' }, everywhere(unknown)],
-    ['a feature gate', { enabledFeatureGates: ['GateA'] }, by(unknown, v166)],
-    [
-      'a feature gate with a digit',
-      { enabledFeatureGates: ['Gate2'] },
-      { ...by(unknown, v166), ...by(pattern, v176, main) },
-    ],
-    ...[0.5, -1, '100m', '2'].map((cpu): Row => [
-      `the CPU request ${typeof cpu} ${cpu}`,
-      { resourcesRequests: { cpu } },
-      by(unknown, v166, v176),
-    ]),
-    [
-      'the CPU request string 0.5',
-      { resourcesRequests: { cpu: '0.5' } },
-      { ...by(unknown, v166, v176), ...by(pattern, main) },
-    ],
-    ['the memory request string 1024', { resourcesRequests: { memory: '1024' } }, by(unknown, v166, v176)],
-    [
-      'the memory request number 1024',
-      { resourcesRequests: { memory: 1024 } },
-      { ...by(unknown, v166, v176), ...by('must be string', main) },
-    ],
-    [
-      'the memory request string 1k',
-      { resourcesRequests: { memory: '1k' } },
-      { ...by(unknown, v166, v176), ...by(pattern, main) },
-    ],
-  ],
-  global: [
-    ['no settings', {}],
-    ['a key that no release knows', { ha: true }, everywhere(`/: ${unknown}: ha`)],
-    ['storageClass at the root', { storageClass: 'fast' }],
-    ['storageClass under modules', { modules: { storageClass: 'fast' } }, by(unknown, v166)],
-    ['a prefix', { prefix: 'kube' }, by(unknown, v166, v176)],
-    [
-      'a prefix of 46 characters',
-      { prefix: 'a'.repeat(46) },
-      { ...by(unknown, v166, v176), ...by('must NOT have more than 45 characters', main) },
-    ],
-    ['a gateway', { modules: { gatewayAPIGateway: { name: 'a', namespace: 'b' } } }, by(unknown, v166)],
-    [
-      'a gateway without a namespace',
-      { modules: { gatewayAPIGateway: { name: 'a' } } },
-      { ...by(unknown, v166), ...by("must have required property 'namespace'", v176, main) },
-    ],
-    [
-      'a gateway with any extra key',
-      { modules: { gatewayAPIGateway: { name: 'a', namespace: 'b', c: 1 } } },
-      by(unknown, v166),
-    ],
-    [
-      'requests of every node',
-      { modules: { resourcesRequests: { everyNode: { cpu: '300m' } } } },
-      by(unknown, v176, main),
-    ],
-    [
-      'requests of the control plane',
-      { modules: { resourcesRequests: { controlPlane: { cpu: 0.5, memory: '1Gi' } } } },
-    ],
-    ['a proxy', { modules: { proxy: { httpProxy: 'http://proxy.example.com:3128' } } }, by(unknown, v176, main)],
-    [
-      'a proxy with credentials',
-      { modules: { proxy: { httpProxy: 'http://a:b@proxy.example.com' } } },
-      { ...by(pattern, v166), ...by(unknown, v176, main) },
-    ],
-    ...['%s', '%s.example.com', 'kube-%s.company.my'].map((template): Row => [
-      `the domain template ${template}`,
-      { modules: { publicDomainTemplate: template } },
-    ]),
-    ...['%s.Example.com', 'a.%s.com', '%s.%s.com', '%s%s.com', 'example.com'].map((template): Row => [
-      `the domain template ${template}`,
-      { modules: { publicDomainTemplate: template } },
-      everywhere(pattern),
-    ]),
-    [
-      'two placeholders for applications',
-      { applications: { publicDomainTemplate: '%s.%s.example.com' } },
-      by(unknown, v166, v176),
-    ],
-    [
-      'one placeholder for applications',
-      { applications: { publicDomainTemplate: '%s.example.com' } },
-      { ...by(unknown, v166, v176), ...by(pattern, main) },
-    ],
-    ['a custom certificate without its name', { modules: { https: { mode: 'CustomCertificate' } } }],
-  ],
-  'node-manager': [
-    ['no settings', {}],
-    ['a key that no release knows', { brake: true }, everywhere(`/: ${unknown}: brake`)],
-    ['earlyOomEnabled, gone in version 3', { earlyOomEnabled: false }, by(unknown, main)],
-    ['capiEmergencyBrake, new in version 2', { capiEmergencyBrake: true }, by(unknown, v166)],
-    ['mcmEmergencyBrake', { mcmEmergencyBrake: true }],
-    ['any text as instancePrefix', { instancePrefix: 'No Pattern!' }],
-    ['any text as an allowed Kubernetes version', { allowedKubernetesVersions: ['junk'] }, by(unknown, v176, main)],
-    ['a bundle of the list', { allowedBundles: ['ubuntu-lts'] }, by(unknown, v176, main)],
-    [
-      'a bundle of a paid edition',
-      { allowedBundles: ['astra'] },
-      { ...by(notListed, v166), ...by(unknown, v176, main) },
-    ],
+    ...combinations({
+      idTokenTTL: [undefined, '1h', '3601s', '4380h', '4381h'],
+      refreshTokenAbsoluteLifetime: [undefined, '9m', '10m', '60m'],
+    }),
+    ...combinations({
+      passwordPolicy: combinations({
+        complexityLevel: [undefined, 'Good', 'Custom'],
+        custom: [undefined, {}, { minLength: 12 }],
+      }),
+    }),
   ],
 };
 
-describeConformance('the reference validator for module settings', { shared: schemaNeeds }, () => {
-  for (const [module, table] of Object.entries(verdicts) as [Module, readonly Row[]][]) {
-    describe(module, () => {
-      itGives(table, (release, settings) => judgeSettings(release, module, settings));
+/** Random settings that match our schema, and a mutation of each. */
+function mutatedSettings(module: Module, release: DeckhouseRelease): readonly unknown[] {
+  const generation = {
+    release,
+    settings: release.settingsVersion(module),
+    texts: TEXTS,
+    without: PATCH_SETTINGS[module],
+  };
+  const samples = fc.sample(fc.tuple(fitting(RAW_SETTINGS[module], generation), fc.nat(), DAMAGES), runs(cases(600)));
+  return samples.flatMap(([settings, place, damage]) => {
+    const paths = pathsOf(settings);
+    const path = paths[place % paths.length]!;
+    return [settings, damaged(settings, path, path.length === 0 ? 'add' : damage)];
+  });
+}
+
+/** Settings as a manifest has them: a field that is null is not written. */
+function asWritten(settings: unknown): unknown {
+  return JSON.parse(JSON.stringify(settings), (_, value: unknown) =>
+    isPlain(value) ? Object.fromEntries(Object.entries(value).filter(([, item]) => item !== null)) : value,
+  );
+}
+
+function findProblems(name: Module, settings: unknown, release: DeckhouseRelease): readonly Diagnostic[] {
+  const spec = { version: release.settingsVersion(name), settings };
+  const ofSchema = validateField(MODULE_CONFIG, { spec }, name, release);
+  if (ofSchema.length > 0) return ofSchema;
+  return evaluateObject(objectView({ kind: 'ModuleConfig', metadata: { name }, spec }, release))
+    .filter(([type]) => !isAcknowledgeable(type) || VALIDATOR_RULES.includes(type.code))
+    .map(([type, details]) => ({ type, details }));
+}
+
+describeConformance(
+  "Deckhouse's validator of module settings",
+  { shared: schemaNeeds, judges: ['module-settings'] },
+  () => {
+    describe.each(schemaReleases)('with the schemas of %s', (schemas) => {
+      const release = DeckhouseRelease.of(RELEASE_OF_SCHEMAS[schemas]);
+
+      it.each(Object.keys(RAW_SETTINGS) as Module[])('agrees with us on mutated settings of %s', (module) => {
+        expect(release.settingsVersion(module)).toBe(settingsVersion(schemas, module));
+        const all = [...(AROUND_RULES[module] ?? []), ...mutatedSettings(module, release)].map(asWritten);
+        const verdicts = judgeAllSettings(schemas, module, all).map((theirs, i) => ({
+          settings: JSON.stringify(all[i]),
+          theirs,
+          ours: findProblems(module, all[i], release).map(
+            ({ type, details }) => `${module} ${type.code} ${details.property} ${details.given ?? ''}`,
+          ),
+        }));
+        const accepted = verdicts.filter(({ theirs }) => theirs === '');
+        const rejected = verdicts.filter(({ theirs }) => theirs !== '');
+
+        expect(
+          rejected.filter(
+            ({ ours, theirs }) =>
+              ours.length === 0 && unexplained(theirs.match(/^\t\* .*/gm) ?? [theirs], LOOSER).length > 0,
+          ),
+        ).toEqual([]);
+        expect(accepted.filter(({ ours }) => unexplained(ours, STRICTER).length > 0)).toEqual([]);
+        expect(Math.min(accepted.length, rejected.length)).toBeGreaterThan(all.length / 10);
+      });
     });
-  }
 
-  it('reads the settings version from the schema', () => {
-    const versions = (module: Module): number[] => schemaReleases.map((release) => settingsVersion(release, module));
-    expect(versions('control-plane-manager')).toEqual([1, 2, 3]);
-    expect(versions('global')).toEqual([1, 2, 2]);
-    expect(versions('node-manager')).toEqual([1, 2, 3]);
-  });
-
-  it('accepts every Deckhouse feature gate', () => {
-    for (const [release, count] of [
-      [v176, 61],
-      [main, 56],
-    ] as const) {
-      const gates = featureGates(release);
-      expect(gates).toHaveLength(count);
-      expect(judgeSettings(release, 'control-plane-manager', { enabledFeatureGates: gates })).toEqual([]);
-    }
-    expect(featureGates(v166)).toEqual([]);
-  });
-
-  it('does not modify the given settings', () => {
-    const settings = { apiserver: { auditLog: {} } };
-    judgeSettings(main, 'control-plane-manager', settings);
-    expect(settings).toEqual({ apiserver: { auditLog: {} } });
-  });
-
-  it('reports every problem in the settings', () => {
-    const errors = judgeSettings(v176, 'control-plane-manager', { a: 1, apiserver: { certSANs: ['*'] } });
-    expect(errors).toEqual([
-      '/: must NOT have additional properties: a',
-      '/apiserver/certSANs/0: must match pattern "^[0-9a-zA-Z\\.-]+$"',
-    ]);
-  });
-});
+    it.each([
+      ['v1.76', 61],
+      ['main-2026-08-06', 56],
+    ] as const)('accepts every feature gate of %s', (schemas, count) => {
+      const enabledFeatureGates = featureGates(schemas);
+      expect(enabledFeatureGates).toHaveLength(count);
+      expect(judgeSettings(schemas, 'control-plane-manager', { enabledFeatureGates })).toEqual([]);
+    });
+  },
+);

@@ -1,7 +1,6 @@
 /**
- * The judge of what no API server knows: the settings of Deckhouse's modules, and the files that dhctl reads.
- * The schemas are the platform's own; before they judge, they and the value go through the two steps that
- * Deckhouse's addon-operator takes (see `withDefaults` and `closed`).
+ * Deckhouse's own schemas, and a validator for the files that dhctl reads. dhctl's validator is not available as a Go module,
+ * so Ajv stands in for it, after the two steps that dhctl takes (see `withDefaults` and `closed`).
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,6 +13,21 @@ import { AT_LENGTH } from '../../support/seed';
 /** The releases whose schemas there are; each is a folder of the shared data. */
 export const schemaReleases = ['v1.66', 'v1.76', 'main-2026-08-06'] as const;
 export type SchemaRelease = (typeof schemaReleases)[number];
+
+/** The release that each folder of schemas describes. */
+export const RELEASE_OF_SCHEMAS: Readonly<Record<SchemaRelease, string>> = {
+  'v1.66': '1.66',
+  'v1.76': '1.76',
+  'main-2026-08-06': '1.77',
+};
+
+/** Settings that patch releases added after these schemas were read. */
+export const PATCH_SETTINGS: Readonly<Record<string, readonly string[]>> = {
+  'cert-manager': ['highAvailability'],
+  'cni-cilium': ['ipv4OptionsGuard'],
+  'cni-flannel': ['ipv4OptionsGuard'],
+  'cni-simple-bridge': ['ipv4OptionsGuard'],
+};
 
 /**
  * Releases of Deckhouse for which output is judged, and the schemas that judge it. A landing tries the oldest and the newest; the tables of
@@ -72,18 +86,8 @@ export function crdsOf(release: SchemaRelease): string {
 
 /** The version of a module's settings that a release's schema describes. */
 export function settingsVersion(release: SchemaRelease, module: Module): number {
-  const version = moduleJudge(release, module).schema['x-config-version'];
+  const version = (readSchema(release, `${module}.config-values.yaml`) as Schema)['x-config-version'];
   return typeof version === 'number' ? version : 1;
-}
-
-/**
- * What a release finds wrong with the settings of a module: what is in `spec.settings` of its
- * ModuleConfig, in the form of that release's version.
- *
- * @returns one line an error; none when the settings are accepted.
- */
-export function judgeSettings(release: SchemaRelease, module: Module, settings: unknown): string[] {
-  return errorsOf(moduleJudge(release, module), settings);
 }
 
 /**
@@ -121,10 +125,6 @@ export function featureGates(release: SchemaRelease): string[] {
   }
   const map = load(readFileSync(path, 'utf8')) as Record<string, Record<string, string[]>>;
   return [...new Set(Object.values(map).flatMap((lists) => Object.values(lists).flat()))].sort();
-}
-
-function moduleJudge(release: SchemaRelease, module: Module): Judge {
-  return once(`${release} ${module}`, () => readSchema(release, `${module}.config-values.yaml`) as Schema);
 }
 
 /** The schemas of a kind by API version. */

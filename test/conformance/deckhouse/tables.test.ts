@@ -13,7 +13,7 @@ import { RAW_SETTINGS } from '../../../lib/deckhouse/settings/raw';
 import { describeConformance, shared } from '../../judges/shared';
 import { isInRelease, isPlatformKind } from './object-kinds';
 import type { SchemaRelease } from './settings';
-import { merged, crdNeeds, schemaReleases } from './settings';
+import { merged, crdNeeds, PATCH_SETTINGS, RELEASE_OF_SCHEMAS, schemaReleases } from './settings';
 
 interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;
@@ -23,13 +23,6 @@ interface Schema {
 
 /** Values that the platform has learned after the schemas were read: its documentation has them. */
 const NEWER = ['ru-central1-f'];
-
-/** The release whose tables are held against a folder of schemas. */
-const RELEASES: Readonly<Record<SchemaRelease, string>> = {
-  'v1.66': '1.66',
-  'v1.76': '1.76',
-  'main-2026-08-06': '1.77',
-};
 
 /** Where the tables differ from the schemas on purpose, and why. */
 const ON_PURPOSE: readonly RegExp[] = [
@@ -53,7 +46,7 @@ describeConformance("the library's Deckhouse schemas", { shared: crdNeeds('v1.66
     .filter(([kind, folder]) => isInRelease(kind, folder));
 
   it.each(cases)('have the fields and values of a %s in %s', (_kind, folder, table) => {
-    const release = DeckhouseRelease.of(RELEASES[folder]);
+    const release = DeckhouseRelease.of(RELEASE_OF_SCHEMAS[folder]);
     const shape: AnySchema = { type: 'object', fields: table.fields };
     const expected = schemaLines(table.kind, schemaOf(folder, table, release));
     expect(stated(linesOf(table.kind, shape, release), expected)).toEqual(expected);
@@ -64,7 +57,7 @@ describeConformance("the library's Deckhouse schemas", { shared: crdNeeds('v1.66
   );
 
   it.each(modules)('have the settings of %s in %s', (module, folder) => {
-    const release = DeckhouseRelease.of(RELEASES[folder]);
+    const release = DeckhouseRelease.of(RELEASE_OF_SCHEMAS[folder]);
     const [schema] = read(folder, 'openapi', `${module}.config-values.yaml`) as [Schema];
     const version = release.settingsVersion(module as keyof typeof RAW_SETTINGS);
     const expected = schemaLines(module, schema);
@@ -170,7 +163,7 @@ function linesOf(kind: string, shape: AnySchema, release: DeckhouseRelease, sett
     if (inner.type === 'map') walkGateway(at);
     if (inner.type !== 'object') return;
     for (const [key, field] of Object.entries<AnyField>(inner.fields)) {
-      if (!known(field)) continue;
+      if (!known(field) || PATCH_SETTINGS[kind]?.includes(key) === true) continue;
       const path = at === '' ? key : `${at}.${key}`;
       lines.push(`${kind} ${path}`);
       walk(path, field.shape);
