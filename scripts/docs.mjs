@@ -16,7 +16,8 @@ const { exports } = require('../package.json');
 for (const { default: file } of Object.values(exports)) if (file !== undefined) require(`../${file}`);
 const { CODE_RANGES, findingTypes, isAcknowledgeable } = require('../build/core/index.js');
 const kinds = findingTypes();
-const acknowledge = (kind) => (isAcknowledgeable(kind) ? 'yes' : 'no');
+const acknowledge = (kind) =>
+  isAcknowledgeable(kind) ? 'yes' : kind._hasSubjects ? 'by name, in Deckhouse objects' : 'no';
 
 function errorsPage() {
   const lines = [
@@ -47,7 +48,7 @@ function russianErrorsPage() {
       `### ${kind.code}`,
       `**${kind.level === 'error' ? 'ошибка' : 'предупреждение'}** · ${title}`,
       `Как исправить: ${fix}.`,
-      `${isAcknowledgeable(kind) ? 'Если так и задумано, сообщение можно [подавить](../constructs/findings.md)' : 'Эту ошибку нельзя подавить'}. [Подробнее (англ.)](../errors.md#${kind.code.toLowerCase()})`,
+      `${acknowledge(kind) !== 'no' ? 'Если так и задумано, сообщение можно [подавить](../constructs/findings.md)' : 'Эту ошибку нельзя подавить'}. [Подробнее (англ.)](../errors.md#${kind.code.toLowerCase()})`,
     ];
   });
   const head = [

@@ -30,7 +30,9 @@ export const DECKHOUSE = {
     code: 'KV3003',
     level: 'error',
     title: 'an object has the wrong apiVersion or kind',
-    explanation: 'The release decides which apiVersion an object has. Any other one is rejected or ignored.',
+    explanation:
+      'The release decides which apiVersion an object has. One that is newer than kvorum can be acknowledged by the name that the error gives, such as KV3003:NodeGroup.deckhouse.io/v2. The fields are then checked as in the known version.',
+    _hasSubjects: true,
     fix: 'leave out apiVersion and kind: the construct writes those of the target release',
     source: 'the CRDs of the releases',
   }),

@@ -18,6 +18,7 @@ import type { DeckhouseRelease } from '../deckhouse/release';
 import { targetOf } from '../deckhouse/release';
 import * as accessAndTraffic from '../deckhouse/resources/access-and-traffic';
 import * as clusterObjects from '../deckhouse/resources/cluster-objects';
+import { withoutAcknowledged } from '../deckhouse/unknown-fields';
 import { validateObject } from './check/deckhouse';
 import { EXISTING } from './codes';
 import { describingRelease } from './deckhouse-object';
@@ -40,7 +41,7 @@ export interface ManifestsOptions {
    */
   readonly release?: DeckhouseRelease;
   /**
-   * Objects that are passed on without a check, as `Kind/name`: for a field that the library does not know yet.
+   * Objects that are passed on without a check, as `Kind/name`. A single unknown field can be acknowledged instead.
    *
    * @default - every object of a known kind is checked
    */
@@ -175,7 +176,7 @@ export class Manifests extends Construct {
     );
     report(
       this,
-      problems.map((one) => source.placed(one)),
+      withoutAcknowledged(problems, this).map((one) => source.placed(one)),
     );
     const release = target && describingRelease(source, target);
     const id = [source.kind, source.group, source.namespace, source.name].filter(Boolean).join('_');

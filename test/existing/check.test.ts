@@ -309,6 +309,38 @@ it('fails on empty input, and does not allow acknowledging what the platform rej
   expect(check({ 'a.yaml': GROUP.replace('Static', 'x') }, '--acknowledge', 'KV1204=no').code).toBe(64);
 });
 
+describe.each([
+  ['KV1201:NodeGroup.spec.newField', `${GROUP}  newField: 1\n`],
+  ['KV3003:NodeGroup.deckhouse.io/v2', GROUP.replace('/v1', '/v2')],
+])('%s', (code, text) => {
+  it('is an error that says how to acknowledge it', () => {
+    const err = expect.stringContaining(`--acknowledge ${code}=REASON`);
+    expect(check({ 'a.yaml': text })).toMatchObject({ code: 1, err });
+    expect(check({ 'a.yaml': text }, '--acknowledge', `${code.slice(0, 6)}=all`)).toMatchObject({ code: 64, err });
+  });
+
+  it.each([
+    ['', 0],
+    ['  kubelett: {}\n', 1],
+    ['  disruptions: { approvalMode: RollingUpdate }\n', 1],
+  ])('acknowledged, with %j, exits with %d', (more, exit) => {
+    expect(check({ 'a.yaml': text + more }, '--acknowledge', `${code}=new`).code).toBe(exit);
+  });
+});
+
+it.each([
+  ['1.77.9', false],
+  ['1.77.5', true],
+])('accepts a setting of a patch release in %s; with a warning: %s', (release, hasWarning) => {
+  const text = `apiVersion: deckhouse.io/v1alpha1
+kind: ModuleConfig
+metadata: { name: cni-cilium }
+spec: { enabled: true, version: 1, settings: { ipv4OptionsGuard: { mode: Enforce } } }
+`;
+  const { code, err } = check({ 'a.yaml': text }, '--deckhouse', release);
+  expect([code, err.includes('KV3435')]).toEqual([0, hasWarning]);
+});
+
 // A quick search decides whether an object is looked at field by field.
 it.each([
   'spec: { bindPW: hunter22 }',

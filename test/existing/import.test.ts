@@ -119,10 +119,39 @@ it.each([
 });
 
 it('passes through an object that the library rejects', () => {
-  const { program, notes, subjects } = imported({ ...NODES, 'a.yaml': `${GROUP}  newField: 1\n` });
+  const { program, notes, subjects } = imported({ ...NODES, 'a.yaml': `${GROUP}  kubelet: 1\n` });
   expect(program).toContain("unchecked: ['NodeGroup/web']");
-  expect(notes).toContain('NodeGroup/web is passed on unchecked: KV1201');
+  expect(notes).toContain('NodeGroup/web is passed on unchecked: KV1203');
   expect(subjects('equal')).toEqual(['web']);
+});
+
+it('acknowledges unknown fields and API versions by name, and keeps the whole cluster', () => {
+  const { program, notes, obstacle, subjects } = imported({
+    ...NODES,
+    'a.yaml': `${GROUP}  newField: 1\n`,
+    'b.yaml': GROUP.replace('/v1', '/v2').replace('web', 'db'),
+    'c.yaml': stream(
+      { ...INSTALL, newOption: 2 },
+      {
+        apiVersion: 'deckhouse.io/v1alpha1',
+        kind: 'ModuleConfig',
+        metadata: { name: 'control-plane-manager' },
+        spec: { enabled: true, version: 2, settings: { apiserver: { newSetting: 3 } } },
+      },
+    ),
+  });
+  expect(obstacle).toBeUndefined();
+  expect(program!.match(/KV\d+:[^']+/g)!.sort()).toEqual([
+    'KV1201:ClusterConfiguration.newOption',
+    'KV1201:NodeGroup.spec.newField',
+    'KV1201:control-plane-manager.apiserver.newSetting',
+    'KV3003:NodeGroup.deckhouse.io/v2',
+  ]);
+  for (const field of ['newField: 1', 'newOption: 2', 'newSetting: 3'])
+    expect(program).toContain(`...({ ${field} } as object)`);
+  expect(program).not.toContain('unchecked');
+  expect(notes).toContain('KV1201:NodeGroup.spec.newField, which kvorum does not know');
+  expect(subjects('equal')).toEqual(['ClusterConfiguration', 'db', 'web']);
 });
 
 it('acknowledges advice that the cluster does not follow', () => {

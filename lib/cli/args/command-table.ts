@@ -177,7 +177,7 @@ export const COMMANDS = {
         type: 'string',
         value: 'CODE=REASON',
         multiple: true,
-        description: 'accept a warning, or an error that is only advice',
+        description: 'accept a warning or advice; CODE:NAME accepts an unknown field',
       },
       level: {
         type: 'string',

@@ -1,5 +1,6 @@
 import { unusedAcknowledgement } from '../../audit/acknowledge';
 import { AuditFinding } from '../../audit/finding';
+import { qualifiedCode } from '../../core/errors/finding';
 import { counted } from '../../core/errors/format';
 import { styleOf } from '../../core/terminal/style';
 import { checkFiles, versionLines } from '../../existing/check/check-files';
@@ -42,10 +43,12 @@ export function check({ positionals, values }: Args<'check'>, out: TextSink, err
   const verdict = checkFiles(inventory, values);
   const all = sortFindings(verdict.problems);
   const refused = all.find((one) => accepted.includes(one.code) && !one.isAcknowledgeable);
+  if (refused?.details.subject !== undefined)
+    throw new UsageError(`${refused.code} must name what it accepts: --acknowledge ${qualifiedCode(refused)}=REASON`);
   if (refused !== undefined) throw new UsageError(`${refused.code} cannot be acknowledged: ${refused.type.title}`);
-  const unused = accepted.filter((code) => !all.some((one) => one.code === code));
+  const unused = accepted.filter((code) => !all.some((one) => qualifiedCode(one) === code));
   const found = [
-    ...all.filter(({ code }) => !accepted.includes(code)),
+    ...all.filter((one) => !accepted.includes(qualifiedCode(one))),
     ...unused.map((code) => new AuditFinding(unusedAcknowledgement(code), undefined)),
   ];
   if (values.sarif === true) out.write(`${JSON.stringify(toSarif(found), undefined, 2)}\n`);

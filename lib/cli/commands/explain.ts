@@ -37,10 +37,14 @@ function toPlainObject(type: FindingType | RetiredCode): object {
   return { code, level, title, explanation, fix, source, acknowledgeable: acceptsAcknowledgement(type) };
 }
 
+function codeToAcknowledge({ code, _hasSubjects }: FindingType): string {
+  return _hasSubjects === true ? `${code}:NAME` : code;
+}
+
 function explanationOf(kind: FindingType | RetiredCode): string {
   if (!('level' in kind)) return `${kind.code} (retired): ${kind.title}\n\n${kind.explanation}\n`;
   const acknowledge = acceptsAcknowledgement(kind)
-    ? `can be acknowledged: Findings.of(scope).acknowledge('${kind.code}', 'reason')`
+    ? `can be acknowledged: Findings.of(scope).acknowledge('${codeToAcknowledge(kind)}', 'reason')`
     : 'cannot be acknowledged: the program has to change';
   const fix = kind.fix === undefined ? '' : `\n\nHow to fix it: ${kind.fix}.`;
   return `${kind.code} (${kind.level}): ${kind.title}\n\n${kind.explanation}${fix}\n\nSource: ${kind.source}\nIt ${acknowledge}.\n`;
@@ -50,7 +54,7 @@ function russianExplanationOf(kind: FindingType | RetiredCode): string {
   if (!('level' in kind)) return explanationOf(kind);
   const { code, level, title, fix, explanation, source } = kind;
   const acknowledge = acceptsAcknowledgement(kind)
-    ? `Замечание можно подтвердить: Findings.of(scope).acknowledge('${code}', 'причина')`
+    ? `Замечание можно подтвердить: Findings.of(scope).acknowledge('${codeToAcknowledge(kind)}', 'причина')`
     : 'Подтвердить нельзя: нужно изменить программу';
   const head = `${code} (${level === 'error' ? 'ошибка' : 'предупреждение'}): ${title}`;
   return `${head}\n\nКак исправить: ${fix}.\n\nПодробнее (англ.): ${explanation}\n\nИсточник: ${source}\n${acknowledge}.\n`;

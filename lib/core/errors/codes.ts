@@ -148,8 +148,8 @@ export const CORE = {
     level: 'error',
     title: 'a field is unknown',
     explanation:
-      'The platform rejects unknown fields, or silently drops them. Check the spelling. Only a field that a JsonPatch adds to a Deckhouse object can be acknowledged.',
-    _isAdviceInPatches: true,
+      'The platform rejects unknown fields, or silently drops them. Check the spelling. A Deckhouse field that is newer than kvorum can be acknowledged by the name that the error gives, such as KV1201:cni-cilium.newField. In TypeScript, write it as `...({ newField: true } as object)`.',
+    _hasSubjects: true,
     fix: 'check the spelling, or leave the field out',
     source: 'the schema of the kind',
   }),

@@ -39,6 +39,12 @@ export interface FindingDetails {
    * @default - the `fix` of the code
    */
   readonly fix?: string;
+  /**
+   * The name of an unknown field or API version. `CODE:subject` acknowledges it, and no other.
+   *
+   * @default - the finding has only its code
+   */
+  readonly subject?: string;
 }
 
 const KVORUM_ERROR = Symbol.for('kvorum/KvorumError');

@@ -34,11 +34,11 @@ export interface FindingType {
    */
   readonly advice?: boolean;
   /**
-   * Whether it can be acknowledged if a patch has caused it.
+   * Whether some of its findings have a subject, and can therefore be acknowledged.
    *
    * @internal
    */
-  readonly _isAdviceInPatches?: boolean;
+  readonly _hasSubjects?: boolean;
   /**
    * Whether it is a rule about platform objects, beyond the type and range of each field.
    *
@@ -133,5 +133,5 @@ export function isAcknowledgeable(type: FindingType): boolean {
 
 /** Whether at least some findings of this type can be acknowledged. */
 export function acceptsAcknowledgement(type: FindingType): boolean {
-  return isAcknowledgeable(type) || type._isAdviceInPatches === true;
+  return isAcknowledgeable(type) || type._hasSubjects === true;
 }

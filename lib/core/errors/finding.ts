@@ -20,12 +20,6 @@ export interface Finding {
   // Programs also create findings: they must be able to leave the field out, and to read it without a check.
   // eslint-disable-next-line @typescript-eslint/no-explicit-any
   readonly kind?: any;
-  /**
-   * Whether the object was valid until a patch or a lazy value changed it.
-   *
-   * @internal
-   */
-  readonly _isFromPatch?: boolean;
 }
 
 /**
@@ -66,6 +60,11 @@ export interface FindingSet {
  * @returns The problems found, or an empty list.
  */
 export type FindingCheck = () => readonly Finding[];
+
+/** The narrowest acknowledgement of a finding: `CODE:subject`, or its code if it has no subject. */
+export function qualifiedCode({ type, details }: Pick<Finding, 'type' | 'details'>): string {
+  return details.subject === undefined ? type.code : `${type.code}:${details.subject}`;
+}
 
 /** Normalizes a finding that a check returned, replacing `kind` with `type`. */
 export function withType(returned: Finding | FindingOfKind): Finding {

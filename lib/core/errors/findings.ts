@@ -6,7 +6,7 @@ import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import { describe, KvorumError, raise } from './error';
 import type { AcknowledgedFinding, Finding, FindingOfKind, FindingSet } from './finding';
-import { problemOf, withKind, withType } from './finding';
+import { problemOf, qualifiedCode, withKind, withType } from './finding';
 import type { FindingType } from './finding-type';
 import { acceptsAcknowledgement, findingType, isAcknowledgeable, isForgedType } from './finding-type';
 import { reasonOf, show, typeName } from './format';
@@ -55,12 +55,13 @@ export class Findings {
    * Accepts every finding with this code at this construct and below it.
    *
    * @param code The code of a warning, or of an error that is our own advice. Codes from outside the library do not
-   * start with KV.
+   * start with KV. For an unknown Deckhouse field or API version it is `CODE:subject`, as the error gives it, and the call
+   * must come before the object is created.
    * @param reason Why it is accepted. The report shows it.
    * @throws KV1001 for an unknown code, KV1002 for a problem that the platform itself rejects, KV1003 without a reason.
    */
   public acknowledge(code: string, reason: string): void {
-    const type = findingType(code);
+    const type = findingType(withoutSubject(code));
     // Codes from other libraries are only known once they are reported. A code that is never reported causes a warning.
     const isKnown = type !== undefined || retiredCode(code) !== undefined;
     if (!isKnown && (typeof code !== 'string' || code === '' || /^kv/i.test(code))) {
@@ -152,6 +153,12 @@ export class Findings {
   public _acknowledgements(): readonly Acknowledgement[] {
     return this.acknowledgements;
   }
+}
+
+/** The code of an acknowledgement. Anything but `CODE:subject` of a type that has subjects is unchanged. */
+function withoutSubject(given: string): string {
+  const code = typeof given === 'string' ? /^(KV\d{4}):[\w./-]+$/.exec(given)?.[1] : undefined;
+  return code !== undefined && findingType(code)?._hasSubjects === true ? code : given;
 }
 
 type AnyCheck = Parameters<Findings['addCheck']>[0];
@@ -246,9 +253,10 @@ function classifyFindings(constructs: readonly IConstruct[], found: readonly Fin
   const acknowledged: AcknowledgedFinding[] = [];
   const used = new Set<Acknowledgement>();
   for (const finding of found) {
-    const canAcknowledge = finding._isFromPatch === true ? acceptsAcknowledgement : isAcknowledgeable;
+    const canAcknowledge = finding.details.subject === undefined ? isAcknowledgeable : acceptsAcknowledgement;
     const match = canAcknowledge(findingType(finding.type.code) ?? finding.type)
-      ? findAcknowledgement(finding)
+      ? (findAcknowledgement(qualifiedCode(finding), finding.scope) ??
+        findAcknowledgement(finding.type.code, finding.scope))
       : undefined;
     if (match !== undefined) {
       used.add(match.acknowledgement);
@@ -274,15 +282,23 @@ function classifyFindings(constructs: readonly IConstruct[], found: readonly Fin
 
 /** Whether a code is acknowledged at a construct or above it. */
 export function isAcknowledged(type: FindingType, scope: IConstruct): boolean {
-  return findAcknowledgement({ type, scope }) !== undefined;
+  return findAcknowledgement(type.code, scope) !== undefined;
+}
+
+/** Whether a finding is acknowledged as `CODE:subject`, at its construct or above it. */
+export function isSubjectAcknowledged(finding: Finding): boolean {
+  return (
+    finding.details.subject !== undefined && findAcknowledgement(qualifiedCode(finding), finding.scope) !== undefined
+  );
 }
 
 function findAcknowledgement(
-  finding: Pick<Finding, 'type' | 'scope'>,
+  code: string,
+  scope: IConstruct,
 ): { acknowledgement: Acknowledgement; at: IConstruct } | undefined {
-  for (let at: IConstruct | undefined = finding.scope; at !== undefined; at = at.node.scope) {
+  for (let at: IConstruct | undefined = scope; at !== undefined; at = at.node.scope) {
     const list = (at as { [FINDINGS]?: Findings })[FINDINGS]?._acknowledgements() ?? [];
-    const acknowledgement = list.find((a) => a.code === finding.type.code);
+    const acknowledgement = list.find((a) => a.code === code);
     if (acknowledgement !== undefined) return { acknowledgement, at };
   }
   return undefined;

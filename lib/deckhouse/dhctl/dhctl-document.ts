@@ -13,7 +13,7 @@ import { copyProps } from '../../core/schema/props';
 import type { AnySchema } from '../../core/schema/schema';
 import { wrapSecrets } from '../../core/secrets/secret-fields';
 import type { FieldValues, KindTable } from '../kinds/kind';
-import { apiVersionOf, rootShape, validateField } from '../kinds/kind';
+import { apiVersionOf, rootShape, validateField, validateIdentity } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { validateNewObject } from '../resources/new-object';
@@ -48,6 +48,7 @@ export abstract class DhctlDocument extends Construct {
   /** Kind of the document, for example `ClusterConfiguration`. */
   public readonly kind: string;
   private readonly table: KindTable;
+  readonly #apiVersion: unknown;
   // The fields, with every secret wrapped. Hidden from code that walks the properties, because they may contain lazy
   // values.
   readonly #fields: FieldValues;
@@ -57,13 +58,14 @@ export abstract class DhctlDocument extends Construct {
     const path = pathOf(scope, id);
     const { release, ...given } = copyProps(path, props as DhctlDocumentProps & FieldValues);
     const target = targetOf(scope, release);
-    const errors = validateNewObject({ path, table, release: target, given });
+    const errors = validateNewObject({ scope, path, table, release: target, given });
     if (errors.length > 0) raise(joinErrors(errors));
     super(scope, id);
     this.release = target;
     this.kind = table.kind;
     this.table = table;
-    const { apiVersion: _apiVersion, kind: _kind, ...fields } = given;
+    const { apiVersion, kind: _kind, ...fields } = given;
+    this.#apiVersion = apiVersion ?? apiVersionOf(table, target);
     this.#fields = wrapSecrets(rootShape(table), fields) as FieldValues;
     Object.defineProperty(this, DHCTL_DOCUMENT, { value: true });
     watchTree(this);
@@ -94,7 +96,7 @@ export abstract class DhctlDocument extends Construct {
    */
   public _written(): WrittenDocument {
     const fields = tidyValue(rootShape(this.table), this.#fields) as FieldValues;
-    const identity = { apiVersion: apiVersionOf(this.table, this.release), kind: this.table.kind };
+    const identity = { apiVersion: this.#apiVersion, kind: this.table.kind };
     return documentWithSecrets({ ...identity, ...fields });
   }
 
@@ -105,7 +107,10 @@ export abstract class DhctlDocument extends Construct {
    */
   public _check(document: FieldValues): readonly Diagnostic[] {
     const { apiVersion: _apiVersion, kind: _kind, ...body } = document;
-    return validateField(this.table, body, '', this.release);
+    return [
+      ...validateIdentity(this.table, document, this.release),
+      ...validateField(this.table, body, '', this.release),
+    ];
   }
 }
 

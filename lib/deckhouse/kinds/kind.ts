@@ -1,3 +1,4 @@
+import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { onceFor } from '../../core/once-for';
@@ -7,6 +8,7 @@ import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import type { AnyField, FieldChange, ObjectSchema, StringSchema } from '../../core/schema/schema';
 import { DECKHOUSE } from '../codes';
 import type { DeckhouseRelease } from '../release';
+import { isUnknown, nameUnknownFields } from '../unknown-fields';
 
 /** The fields other than apiVersion, kind and metadata. */
 export type FieldValues = Readonly<Record<string, unknown>>;
@@ -89,9 +91,27 @@ export function validateIdentity(
     const details = { message: `${key} does not match the kind`, property: key, given: show(given[key]), allowed };
     problems.push({ type: DECKHOUSE.apiVersion, details });
   };
-  compare('apiVersion', apiVersionOf(table, release));
+  if (mayBeNewVersion(table, given.apiVersion)) problems.push(unknownVersion(table, given.apiVersion, release));
+  else compare('apiVersion', apiVersionOf(table, release));
   compare('kind', table.kind);
   return problems;
+}
+
+/** Whether a value is a version of the kind's API group that no known release stores. */
+function mayBeNewVersion({ apiVersions }: KindTable, given: unknown): given is string {
+  const group =
+    typeof given === 'string' ? /^([\w.]+\/)v\d{1,3}(?:(?:alpha|beta)\d{1,3})?$/.exec(given)?.[1] : undefined;
+  return (
+    group !== undefined && apiVersions.every(({ apiVersion }) => apiVersion.startsWith(group) && apiVersion !== given)
+  );
+}
+
+function unknownVersion(table: KindTable, version: string, release: DeckhouseRelease): Diagnostic {
+  const details = { property: 'apiVersion', given: show(version), allowed: apiVersionOf(table, release) };
+  if (release.isNewerThanKnown)
+    return { type: CORE.mayBeNew, details: { ...details, message: `the apiVersion may be new in ${release.name}` } };
+  const message = `this apiVersion of ${table.kind} is unknown`;
+  return { type: DECKHOUSE.apiVersion, details: { ...details, message, subject: `${table.kind}.${version}` } };
 }
 
 /** Validates an object's fields against the schema of its kind. */
@@ -101,6 +121,7 @@ export function validateField(
   name: string,
   release: DeckhouseRelease,
 ): readonly Diagnostic[] {
-  const problems = checkSchema(rootShape(table), body, '', release);
-  return problems.some(isError) ? problems : [...problems, ...(table.validate?.(body, name, release) ?? [])];
+  const problems = nameUnknownFields(checkSchema(rootShape(table), body, '', release), table.kind);
+  const isInvalid = problems.some((problem) => isError(problem) && !isUnknown(problem));
+  return isInvalid ? problems : [...problems, ...(table.validate?.(body, name, release) ?? [])];
 }

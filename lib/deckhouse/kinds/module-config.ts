@@ -7,6 +7,7 @@ import type { DeckhouseRelease } from '../release';
 import { RAW_SETTINGS, validateRawSettings, typedModule } from '../settings/raw';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
+import { nameUnknownFields } from '../unknown-fields';
 
 /** The fields of a ModuleConfig. */
 export interface ModuleConfigSpec {
@@ -92,5 +93,5 @@ function validateSettings(body: FieldValues, name: string, release: DeckhouseRel
   const module = typedModule(name);
   // Without settings, Deckhouse ignores the version.
   if (module === undefined || empty || version === undefined || version === null) return [];
-  return validateRawSettings(module, version, settings, release);
+  return nameUnknownFields(validateRawSettings(module, version, settings, release), module, 'spec.settings.');
 }

@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 
 import type { AuditPolicy } from '../../audit/policy';
 import { pathOf } from '../../core/construct-path';
-import { joinErrors, KvorumError, raise } from '../../core/errors/error';
+import { throwIfProblems } from '../../core/errors/diagnostic';
 import { orRollback } from '../../core/errors/rollback';
 import { markManifestReader } from '../../core/output/rendered';
 import { ANYTHING, copyProps, FLAG, OBJECT } from '../../core/schema/props';
@@ -26,6 +26,7 @@ import type { ControlPlaneManagerSettings } from '../settings/control-plane-mana
 import type { GlobalModuleSettings } from '../settings/global';
 import type { NodeManagerSettings } from '../settings/node-manager';
 import { toRelease } from '../settings/to-release';
+import { withoutAcknowledged } from '../unknown-fields';
 
 /** Options of all module settings constructs. */
 export interface ModuleSettingsOptions {
@@ -124,9 +125,7 @@ export abstract class ModuleSettings extends Construct {
     const path = pathOf(scope, id);
     const release = targetOf(scope, options.release);
     const converted = toRelease(module, settings, release, options.newestVersion);
-    if (converted.problems.length > 0) {
-      raise(joinErrors(converted.problems.map((f) => new KvorumError(f.type, path, f.details))));
-    }
+    throwIfProblems(path, withoutAcknowledged(converted.problems, scope));
     super(scope, id);
     const isEmpty = (s: Settings): boolean => Object.keys(s).length === 0;
     // Settings and version are written together: Deckhouse rejects settings without a version, and warns about a

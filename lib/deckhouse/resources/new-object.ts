@@ -1,3 +1,5 @@
+import type { IConstruct } from 'constructs';
+
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
 import { isError } from '../../core/schema/check-schema';
@@ -6,9 +8,12 @@ import type { FieldValues, KindTable } from '../kinds/kind';
 import { rootShape, validateField, validateIdentity } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
 import { findEarlyProblems } from '../rules/run';
+import { withoutAcknowledged } from '../unknown-fields';
 
 /** An object or document that is about to be constructed. */
 export interface NewObject {
+  /** The construct whose acknowledgements apply. */
+  readonly scope: IConstruct;
   /** The path of its construct. */
   readonly path: string;
   /** The schema of its kind. */
@@ -31,6 +36,7 @@ export interface NewObject {
  * @returns The errors; empty when there are none.
  */
 export function validateNewObject({
+  scope,
   path,
   table,
   release,
@@ -41,12 +47,13 @@ export function validateNewObject({
   const { metadata, ...withoutMetadata } = rest;
   const body = metadataProblems === undefined ? rest : withoutMetadata;
   const name = (metadata as { name?: unknown } | undefined)?.name;
-  const problems = [
+  const errors = [
     ...validateIdentity(table, given, release),
     ...(metadataProblems ?? []),
     ...validateField(table, body, typeof name === 'string' ? name : '', release),
     ...validateLiteralSecret(rootShape(table), body, ''),
   ].filter(isError); // The synth reports the warnings.
+  const problems = withoutAcknowledged(errors, scope);
   if (problems.length > 0) return problems.map((f) => new KvorumError(f.type, path, f.details));
   return findEarlyProblems({ path, kind: table.kind, release, manifest: given });
 }

@@ -33,6 +33,12 @@ export interface PlatformObjectProps {
    * @default - the release of the nearest scope that has one, otherwise `DeckhouseRelease.DEFAULT` with a warning
    */
   readonly release?: DeckhouseRelease;
+  /**
+   * An API version that is newer than the library. It must be acknowledged, as the error KV3003 describes.
+   *
+   * @default - the version that the release stores
+   */
+  readonly apiVersion?: string;
 }
 
 const PLATFORM_OBJECT = Symbol.for('kvorum/PlatformObject');
@@ -58,10 +64,17 @@ export abstract class PlatformObject extends ApiObject {
     const { release, ...given } = copyProps(path, props);
     const target = targetOf(scope, release);
     const problems = validateMetadata(table, given.metadata, target);
-    const errors = validateNewObject({ path, table, release: target, given: { ...given }, metadataProblems: problems });
+    const errors = validateNewObject({
+      scope,
+      path,
+      table,
+      release: target,
+      given: { ...given },
+      metadataProblems: problems,
+    });
     if (errors.length > 0) raise(joinErrors(errors));
     const chart = chartOf(scope, path);
-    const own = { apiVersion: apiVersionOf(table, target), kind: table.kind };
+    const own = { apiVersion: given.apiVersion ?? apiVersionOf(table, target), kind: table.kind };
     const body = { ...(wrapSecrets(secretSchema(table, given.metadata.name ?? ''), given) as FieldValues), ...own };
     super(scope, id, body);
     this.#given = body;
@@ -82,7 +95,14 @@ export abstract class PlatformObject extends ApiObject {
   public _addToSpec(fields: FieldValues): void {
     const whole = { ...this.#given, spec: { ...(this.#given.spec as FieldValues), ...fields } };
     const { release, table } = this;
-    const errors = validateNewObject({ path: this.node.path, table, release, given: whole, metadataProblems: [] });
+    const errors = validateNewObject({
+      scope: this,
+      path: this.node.path,
+      table,
+      release,
+      given: whole,
+      metadataProblems: [],
+    });
     if (errors.length > 0) raise(joinErrors(errors));
     // cdk8s renders the original props object, so it is updated in place.
     Object.assign(this.#given.spec as object, fields);

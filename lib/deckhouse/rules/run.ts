@@ -1,10 +1,9 @@
 import type { IConstruct } from 'constructs';
 
-import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
 import type { Finding } from '../../core/errors/finding';
-import { Findings, isAcknowledged } from '../../core/errors/findings';
+import { Findings, isAcknowledged, isSubjectAcknowledged } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
 import { isError, isUnresolved } from '../../core/schema/check-schema';
 import { SecretValue } from '../../core/secrets/secret-value';
@@ -13,6 +12,7 @@ import { groupByCluster } from '../cluster-scope';
 import { existingFacts } from '../existing-objects';
 import type { FieldValues } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
+import { isUnknown, withAcknowledgeHint } from '../unknown-fields';
 import { applyTreeRules, evaluateObject } from './apply-rules';
 import { renderedObjectOf } from './engine/object-of-construct';
 import { objectView } from './engine/object-view';
@@ -73,8 +73,8 @@ function evaluateTree(root: IConstruct): readonly Finding[] {
     const object = renderedOrUndefined(scope);
     if (object === undefined) continue;
     const problems = object.own ? (scope as unknown as Checked)._check(object.manifest) : [];
-    for (const problem of problems) findings.push(findingAfterPatches(problem, scope));
-    const isFaulty = problems.some((one) => isError(one) && !(isUnknownField(one) && isAcknowledged(one.type, scope)));
+    for (const { type, details } of problems) findings.push(withAcknowledgeHint({ type, scope, details }, 'program'));
+    const isFaulty = problems.some((one) => isError(one) && !isAccepted(one, scope));
     byCluster.get(clusters.of(scope))?.[isFaulty ? 'faulty' : 'sound'].push(object);
     if (isFaulty || !object.own) continue;
     for (const [type, details] of evaluateObject(object)) findings.push({ type, scope, details });
@@ -92,16 +92,9 @@ function evaluateTree(root: IConstruct): readonly Finding[] {
   return findings;
 }
 
-/** A platform may have more fields than the library knows, but all kinds have the same metadata. */
-function isUnknownField({ type, details }: Diagnostic): boolean {
-  return type.code === CORE.unknownField.code && details.property?.startsWith('metadata.') !== true;
-}
-
-function findingAfterPatches(problem: Diagnostic, scope: IConstruct): Finding {
-  const { type, details } = problem;
-  if (!isUnknownField(problem)) return { type, scope, details };
-  const fix = `${details.fix ?? 'check the spelling.'} If the platform has this field, call Findings.of(object).acknowledge('${type.code}', 'reason')`;
-  return { type, scope, details: { ...details, fix }, _isFromPatch: true };
+/** For what a patch adds, the code alone is enough. Constructors require the subject. */
+function isAccepted(problem: Diagnostic, scope: IConstruct): boolean {
+  return isUnknown(problem) && (isSubjectAcknowledged({ ...problem, scope }) || isAcknowledged(problem.type, scope));
 }
 
 function namesOf(objects: readonly AnyObject[]): ReadonlySet<string> {

@@ -2,6 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { checkSchema, isError, isPlain } from '../../core/schema/check-schema';
 import { fieldAt } from '../../core/schema/fields-at';
 import { wrapSecrets } from '../../core/secrets/secret-fields';
+import { isUnknown, nameUnknownFields } from '../unknown-fields';
 import type { DeckhouseRelease, TypedModule } from '../release';
 import { MODULES } from './modules';
 
@@ -9,7 +10,7 @@ import { MODULES } from './modules';
 export interface VersionedSettings {
   /** The version of their schema. */
   readonly version: number;
-  /** The settings in the format of this version; empty if there are problems. */
+  /** The settings in the format of this version; empty if there are problems other than unknown fields. */
   readonly settings: Readonly<Record<string, unknown>>;
   /** Problems in the settings, at the properties that the user wrote. */
   readonly problems: readonly Diagnostic[];
@@ -36,10 +37,14 @@ export function toRelease(
   const most = isNewest || release.has('newestSettingsByDefault') ? Infinity : neededVersion(module, settings);
   const version = Math.min(release.settingsVersion(module), most);
   // The ModuleConfig reports the warnings.
-  const problems = checkSchema(MODULES[module], settings, 'settings', release).filter(isError);
-  if (problems.length > 0 || !isPlain(settings)) return { version, settings: {}, problems };
-  if (module === 'control-plane-manager' && version < 3)
-    return { version, settings: withBareLoadBalancer(settings), problems };
+  const errors = checkSchema(MODULES[module], settings, 'settings', release).filter(isError);
+  const hasBareLoadBalancer = module === 'control-plane-manager' && version < 3;
+  // The conversion removes this block, so an unknown field in it cannot be written where it was given.
+  const isConverted = ({ details }: Diagnostic): boolean =>
+    hasBareLoadBalancer && details.property?.startsWith('settings.apiserver.publishAPI.') === true;
+  const problems = errors.flatMap((one) => (isConverted(one) ? one : nameUnknownFields([one], module, 'settings.')));
+  if (!problems.every(isUnknown) || !isPlain(settings)) return { version, settings: {}, problems };
+  if (hasBareLoadBalancer) return { version, settings: withBareLoadBalancer(settings), problems };
   if (module === 'global' && version < 2) return { version, settings: withRootStorageClass(settings), problems };
   return { version, settings: wrapSecrets(MODULES[module], settings) as Settings, problems };
 }

@@ -131,7 +131,7 @@ function checkSecrets({ inventory }: CheckInput): CheckResult {
 function checkDeckhouse({ inventory, options, deckhouse, unique, assumed }: CheckInput): CheckResult {
   if (deckhouse === undefined) return { problems: [] };
   const { objects } = inventory;
-  const release = DeckhouseRelease.of(deckhouse.version);
+  const release = DeckhouseRelease.of(options.deckhouse ?? deckhouse.version);
   // An object that seems to be missing may be in a document that cannot be read.
   const isComplete = !inventory.problems.some(({ type }) => type === EXISTING.syntax);
   return {

@@ -17,6 +17,7 @@ import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
 import { objectView } from '../../deckhouse/rules/engine/object-view';
 import type { RenderedObject } from '../../deckhouse/rules/engine/rendered-object';
 import { RenderedTree } from '../../deckhouse/rules/engine/rendered-tree';
+import { isUnknown } from '../../deckhouse/unknown-fields';
 import { AUDIT_IDENTITY, describingRelease, missingObjects, validateTable } from '../deckhouse-object';
 import type { ObjectPlace, SourceObject } from '../source-object';
 import { InvalidFieldError, partialView } from './partial-view';
@@ -24,7 +25,7 @@ import { InvalidFieldError, partialView } from './partial-view';
 /** The problems of one object, and how rules see it. */
 interface ObjectVerdict {
   readonly problems: readonly Diagnostic[];
-  /** Undefined if the schema has errors. */
+  /** Undefined if the schema has errors other than unknown fields. */
   readonly view?: ObjectView<Fields> | undefined;
   /** In that case, the valid part of the object. */
   readonly partial?: ObjectView<Fields> | undefined;
@@ -33,8 +34,8 @@ interface ObjectVerdict {
 /** Validates one object against its schema and with the single-object rules. */
 export function validateObject(object: SourceObject, release: DeckhouseRelease): ObjectVerdict {
   const known = verdicts(object);
-  if (!known.has(release.version)) known.set(release.version, evaluate(object, release));
-  return known.get(release.version)!;
+  if (!known.has(release.patchVersion)) known.set(release.patchVersion, evaluate(object, release));
+  return known.get(release.patchVersion)!;
 }
 
 function evaluate(object: SourceObject, release: DeckhouseRelease): ObjectVerdict {
@@ -43,7 +44,7 @@ function evaluate(object: SourceObject, release: DeckhouseRelease): ObjectVerdic
   const view = objectView(asStored(object), own ?? release);
   const withRules = (seen: ObjectView<Fields>): readonly Diagnostic[] =>
     own === undefined ? [] : evaluateObject(seen).map(([type, details]) => ({ type, details }));
-  const invalid = ofSchema.filter(isError).map(({ details }) => details.property);
+  const invalid = ofSchema.filter((one) => isError(one) && !isUnknown(one)).map(({ details }) => details.property);
   if (invalid.length === 0) return { view, problems: [...ofSchema, ...withRules(view)] };
   const partial = partialView(view, invalid);
   const ofRules = partial === undefined ? [] : withRules(partial).filter(({ type }) => type !== CORE.checkFailed);

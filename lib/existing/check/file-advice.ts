@@ -10,6 +10,7 @@ import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances'
 import { CONTROLLERS_OWN_THEIR_OBJECTS } from '../../deckhouse/rules/ownership';
 import { CLUSTER_HAS_A_RELEASE_CHANNEL, CLUSTER_HAS_A_WORKER } from '../../deckhouse/rules/whole-install';
 import { KEY_IS_NOT_IN_THE_PROGRAM } from '../../deckhouse/rules/yandex/configuration';
+import { withAcknowledgeHint } from '../../deckhouse/unknown-fields';
 
 type Advice = readonly [rules: readonly Rule[], fix: string];
 
@@ -46,7 +47,7 @@ const ADVICE: readonly Advice[] = [
 /** Replaces a fix that names constructs or props with one for people who have only files. */
 export function withFileAdvice<T extends Diagnostic>(found: T): T {
   const fix = findFix(ADVICE, found);
-  return fix === undefined ? found : { ...found, details: { ...found.details, fix } };
+  return fix === undefined ? withAcknowledgeHint(found, 'check') : { ...found, details: { ...found.details, fix } };
 }
 
 /** Whether a problem is that the files lack an object. */

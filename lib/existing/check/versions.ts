@@ -1,8 +1,10 @@
 import { USUAL_KUBERNETES } from '../../audit/kubernetes-version';
+import { isError } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import { itemsAt, stringAt } from '../../core/schema/fields-at';
 import { nearestSupported } from '../../deckhouse/known-releases';
 import { DeckhouseRelease } from '../../deckhouse/release';
+import { isUnknown } from '../../deckhouse/unknown-fields';
 import { AUDIT_IDENTITY } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
 import type { SourceObject } from '../source-object';
@@ -41,7 +43,7 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
     return undefined;
   const usual = DeckhouseRelease.DEFAULT;
   const refusals = (some: readonly SourceObject[], release: DeckhouseRelease): number =>
-    some.flatMap((object) => validateObject(object, release).problems).filter(({ type }) => type.level === 'error')
+    some.flatMap((object) => validateObject(object, release).problems).filter((one) => isError(one) && !isUnknown(one))
       .length;
   const refused = objects.filter((object) => refusals([object], usual) > 0);
   // Another release is a better guess only if it fully accepts an object that the usual release rejects, because one

@@ -13,6 +13,7 @@ import { cloudMachines, importStaticMachines, traitsOf, withoutDefaultTraits } f
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
+import { mapUnknownFields } from './unknown-fields';
 import { isMigratedYandex, migratedYandexMachines } from './migrated-yandex';
 
 // The cluster always writes these objects, so they cannot also be written as layer 1 objects.
@@ -66,10 +67,13 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
 
   // Older settings that do not match the current schema are left out here, and written as patches.
   const settingsOf = (module: TypedModule): Fields => {
-    const settings = Object.entries(fieldsAt(take(`ModuleConfig/${module}`), 'spec', 'settings'));
-    return Object.fromEntries(
-      settings.filter(([key, value]) => checkSchema(MODULES[module], { [key]: value }, '', release).length === 0),
-    );
+    const object = find(`ModuleConfig/${module}`);
+    if (object === undefined) return {};
+    const known = mapUnknownFields(draft.redacted(object), draft.unknownIn(object), () => undefined);
+    const fits = (key: string): boolean =>
+      checkSchema(MODULES[module], { [key]: fieldAt(known, 'spec', 'settings', key) }, '', release).length === 0;
+    const settings = Object.entries(fieldsAt(draft.take(object), 'spec', 'settings'));
+    return Object.fromEntries(settings.filter(([key]) => fits(key)));
   };
   const isTyped = (module: TypedModule): boolean => {
     const object = find(`ModuleConfig/${module}`);

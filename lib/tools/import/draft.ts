@@ -2,11 +2,13 @@ import { basename } from 'node:path';
 
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { isAcknowledgeable } from '../../core/errors/finding-type';
+import { groupBy } from '../../core/group-by';
 import { onceFor } from '../../core/once-for';
 import type { Fields } from '../../core/schema/fields-at';
 import { omitKeys } from '../../core/schema/fields-at';
 import { apiVersionOf } from '../../deckhouse/kinds/kind';
 import { DeckhouseRelease } from '../../deckhouse/release';
+import { isUnknown } from '../../deckhouse/unknown-fields';
 import type { FilesVerdict } from '../../existing/check/check-files';
 import type { Inventory } from '../../existing/inventory';
 import { mapSecrets, secretsOfObject } from '../../existing/secrets/object-secrets';
@@ -20,6 +22,7 @@ import { Expression, newOf } from './expression';
 import { keptInFile, keptInObject } from './kept-values';
 import type { RunningKubelet } from './running-kubelets';
 import type { RenderedObjects } from './rendering-tools';
+import { mapUnknownFields } from './unknown-fields';
 
 /** What `kvorum import` has read. */
 export interface ImportInput {
@@ -90,6 +93,11 @@ export class Draft {
     return firstErrors(this.input).get(object);
   }
 
+  /** The unknown fields and API version of an object, which the program has to acknowledge. */
+  public unknownIn(object: SourceObject): readonly Diagnostic[] {
+    return unknownByObject(this.input).get(object) ?? [];
+  }
+
   /** Whether an object can be written as the props of its class. */
   public fitsClass(object: SourceObject): boolean {
     const release = this.input.verdict.deckhouse;
@@ -105,7 +113,13 @@ export class Draft {
   /** Records that the cluster writes an object, and returns its fields other than apiVersion and kind. */
   public take(object: SourceObject): Fields {
     this.taken.set(object, 'cluster');
-    return omitKeys(this.redacted(object), 'apiVersion', 'kind');
+    return this.propsOf(object);
+  }
+
+  /** The fields of an object other than apiVersion and kind, for its class. */
+  public propsOf(object: SourceObject): Fields {
+    const fields = omitKeys(this.redacted(object), 'apiVersion', 'kind');
+    return mapUnknownFields(fields, this.unknownIn(object), (value) => Expression.untyped(value));
   }
 
   /** Adds a note about something that the cluster has, and the program may lose. */
@@ -225,8 +239,14 @@ const repeatedNames = onceFor(({ objects }: ImportInput): ReadonlySet<string> =>
   return repeated;
 });
 
+const unknownByObject = onceFor(({ verdict }: ImportInput) =>
+  groupBy([...verdict.problems, ...verdict.ofPlaceholders].filter(isUnknown), ({ object }) => object),
+);
+
 const firstErrors = onceFor(({ verdict }: ImportInput): ReadonlyMap<unknown, Diagnostic<ObjectPlace>> => {
-  const errors = [...verdict.problems, ...verdict.ofPlaceholders].filter(({ type }) => !isAcknowledgeable(type));
+  const errors = [...verdict.problems, ...verdict.ofPlaceholders].filter(
+    (one) => !isAcknowledgeable(one.type) && !isUnknown(one),
+  );
   // Of two entries with one key, a map keeps the last.
   return new Map(errors.reverse().map((error) => [error.object, error]));
 });

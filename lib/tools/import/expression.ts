@@ -86,9 +86,26 @@ export class Expression {
     );
   }
 
+  /** The value of a field that the library's types do not have. */
+  public static untyped(value: unknown): Expression {
+    return new Expression(
+      (at) => printValue(value, at),
+      (it) => evaluateValue(value, it),
+      true,
+    );
+  }
+
+  /** An object's entry as a label and a value. An untyped one is spread, which keeps the others type-checked. */
+  public static entry(key: string, value: unknown): readonly [string, unknown] {
+    const entry = [`${/^[A-Za-z_]\w*$/.test(key) ? key : stringLiteral(key)}: `, value] as const;
+    if (!(value instanceof Expression && value.isUntyped)) return entry;
+    return ['...', new Expression((at) => printItems('({ ', [entry], ' } as object)', at), value.evaluate)];
+  }
+
   private constructor(
     public readonly print: (at: Position) => string,
     public readonly evaluate: (environment: Environment) => unknown,
+    private readonly isUntyped = false,
   ) {}
 
   /** `new THIS(...args)`. */
@@ -229,7 +246,7 @@ function printValue(given: unknown, at: Position): string {
   if (!isPlain(value)) return String(value);
   return printItems(
     '{ ',
-    definedEntries(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : stringLiteral(key)}: `, item]),
+    definedEntries(value).map(([key, item]) => Expression.entry(key, item)),
     ' }',
     at,
   );

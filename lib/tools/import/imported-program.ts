@@ -1,4 +1,5 @@
 import { KvorumError } from '../../core/errors/error';
+import { qualifiedCode } from '../../core/errors/finding';
 import { findingType, isAcknowledgeable } from '../../core/errors/finding-type';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { UNREAD_FORMATS } from '../../existing/check/unchecked';
@@ -118,14 +119,23 @@ function wholeCluster(draft: Draft): ImportedProgram {
 }
 
 function addParts(draft: Draft, first: readonly Expression[]): void {
-  draft.paragraphs.push({ statements: first });
   addOtherObjects(draft);
+  draft.paragraphs.unshift({ statements: [...acknowledgeUnknown(draft), ...first] });
   addBalancers(draft);
   const machines = 'machine configs, which may hold secrets in any form; `kvorum butane` converts them where they are';
   for (const [format, reason] of [...UNREAD_FORMATS, ['butane', machines], ['ignition', machines]] as const) {
     for (const file of draft.input.inventory.filesOf(format)) draft.leaveOut(file, reason);
   }
   for (const file of draft.input.inventory.patchFiles) draft.leaveOut(file, file.input.patchAdvice!);
+}
+
+/** The statements that accept unknown fields and API versions. They must run before the objects are created. */
+function acknowledgeUnknown(draft: Draft): readonly Expression[] {
+  const checked = [...draft.taken].filter(([object, part]) => part !== 'file' && draft.refusalOf(object) === undefined);
+  const codes = new Set(checked.flatMap(([object]) => draft.unknownIn(object)).map(qualifiedCode));
+  for (const code of codes)
+    draft.warn(`The program acknowledges ${code}, which kvorum does not know: check its spelling.`);
+  return [...codes].map((code) => staticCall('Findings', 'of', APP).call('acknowledge', code, AS_IMPORTED));
 }
 
 /** The cluster may not follow some of the library's advice. That must not prevent writing its program. */

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { toYaml } from '../../core/output/yaml';
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldAt, fieldsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, stringAt } from '../../core/schema/fields-at';
 import { missingObjects } from '../../existing/deckhouse-object';
 import { EMBEDDED } from '../../existing/inventory';
 import type { SourceObject } from '../../existing/source-object';
@@ -92,7 +92,7 @@ function takeModuleSwitches(draft: Draft): readonly Expression[] {
 
 /** The props of an object's class. A long node script goes to a file, where editors and linters can read it. */
 function propsOf(draft: Draft, object: SourceObject): Fields {
-  const props = omitKeys(draft.redacted(object), 'apiVersion', 'kind');
+  const props = draft.propsOf(object);
   const script = object.kind === 'NodeGroupConfiguration' ? stringAt(props, 'spec', 'content') : undefined;
   if (script === undefined || script.trimEnd().split('\n').length <= LONGEST_INLINE_SCRIPT) return props;
   const path = `scripts/${draft.fileName(`${object.name.replace(/\.sh$/, '')}.sh`)}`;
