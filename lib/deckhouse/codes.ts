@@ -26,6 +26,16 @@ export const DECKHOUSE = {
     fix: 'set the release that the cluster runs',
     source: 'kvorum',
   }),
+  patchNotNamed: defineFinding('deckhouse', {
+    code: 'KV3020',
+    level: 'warning',
+    title: 'a new cluster is installed from your own registry, and its release names no patch',
+    explanation:
+      'The library cannot know which patches that registry has, so it uses the installer of patch 0. Later patches ' +
+      'fix installations that fail or hang.',
+    fix: "name the newest patch that the registry has, for example DeckhouseRelease.of('1.77.9')",
+    source: "Deckhouse's changelogs",
+  }),
   apiVersion: defineFinding('deckhouse', {
     code: 'KV3003',
     level: 'error',

@@ -1,3 +1,4 @@
+import { Findings } from '../../core/errors/findings';
 import { withValues } from '../../core/output/bash-source';
 import { bashArray, quoteBashWord } from '../../core/output/bash-word';
 import { FileContent, OutputFile } from '../../core/output/output-file';
@@ -9,6 +10,7 @@ import { FORMAT } from '../../runbooks/script/format';
 import { loadIdentity } from '../../runbooks/script/identity';
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import { safeClusterName } from '../../topology/cluster-name';
+import { DECKHOUSE } from '../codes';
 import { cloudMasterNames } from '../kinds/dhctl/cloud-configuration';
 import type { DeckhouseRelease } from '../release';
 import { DHCTL_LOGIN } from '../runbooks/steps/dhctl-login';
@@ -43,12 +45,17 @@ interface Installation {
  * provider configuration.
  */
 export function writeBootstrapScript(
-  { folder }: ClusterContext,
+  { folder, chart, deployed }: ClusterContext,
   installation: Installation,
 ): OutputFile | undefined {
-  const { dhctl, registry, first, others } = installation;
+  const { dhctl, release, registry, first, others } = installation;
   if ((first ?? dhctl.yandex ?? dhctl.cloud) === undefined) return undefined;
-  const hasLogin = new InstallerRegistry(dhctl, registry).login !== undefined;
+  const { login, isPublic } = new InstallerRegistry(dhctl, registry);
+  if (deployed === undefined && !isPublic && release.patch === undefined) {
+    const message = `the release names no patch, so the installer is install:v${release.version}.0`;
+    Findings.of(chart).report(DECKHOUSE.patchNotNamed, { message, property: 'release', given: release.version });
+  }
+  const hasLogin = login !== undefined;
   if (hasLogin) {
     const content = FileContent.lazy(() => new InstallerRegistry(dhctl, registry).login ?? '');
     new OutputFile(dhctl, 'RegistryLogin', { path: `${folder}/dhctl/registry-login`, mode: 0o600, content });
