@@ -27,7 +27,7 @@ import type { DeckhouseProps } from './deckhouse-props';
 import { installSteps } from './dhctl/install-steps';
 import { GIVEN_PROPS } from './given-props';
 import { OBJECT_NAME } from './kinds/kind';
-import { DeckhouseRelease } from './release';
+import { DeckhouseRelease, targetOf } from './release';
 
 const PROPS = object<DeckhouseProps>({
   release: ANYTHING,
@@ -127,8 +127,7 @@ export class Deckhouse implements IDistribution {
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     placeSecrets(this.props, context.chart.node.path, 'distribution');
     rememberProps(context.chart, { distribution: this.props, etcd: input.etcd }, GIVEN_PROPS);
-    // DeckhouseRelease.for warns if no release is set.
-    const release = this.props.release ?? DeckhouseRelease.for(context.chart);
+    const release = targetOf(context.chart, this.props.release);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
     const steps = [...installSteps(context, this.bound, input.hosts), ...machineSteps(context, this.bound.dhctl)];

@@ -2,7 +2,7 @@ import type { Availability, Schema } from '../core/schema/schema';
 import { oneOf } from '../core/schema/schema';
 import { DeckhouseRelease } from './release';
 
-/** Kubernetes minor versions of Deckhouse 1.66 to 1.78. Each release supports only some of them. */
+/** Kubernetes minor versions of the known Deckhouse releases. Each release supports only some of them. */
 export type KubernetesMinor =
   '1.27' | '1.28' | '1.29' | '1.30' | '1.31' | '1.32' | '1.33' | '1.34' | '1.35' | '1.36' | '1.37';
 
