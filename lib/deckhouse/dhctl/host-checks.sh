@@ -122,13 +122,11 @@ check_host_name() {
 }
 
 check_host_is_unused() {
-  local problem
   if has_fact "$1" remains; then
     problems+=("$host_name has $(fact "$1" remains) from an earlier installation. Reinstall the host or, after Deckhouse, run its /var/lib/bashible/cleanup_static_node.sh")
   fi
   if [ "$host_runtime" = managed ] && has_fact "$1" containerd; then
-    problem="$host_name has $(fact "$1" containerd), and Deckhouse accepts only its own containerd. Uninstall it"
-    if has_fact "$1" containerd-in-use; then problems+=("$problem"); else warn "$problem"; fi
+    problems+=("$host_name has $(fact "$1" containerd), and Deckhouse accepts only its own containerd. Uninstall it")
   fi
 }
 

@@ -8,10 +8,7 @@ print_facts() {
   done
   if "${sudo[@]}" test -e /var/lib/kvorum/creating; then echo marked; fi
   path=$(command -v containerd)
-  if [[ -n $path && $path != /opt/deckhouse/* ]]; then
-    echo "containerd $path"
-    if [[ -e /run/containerd || -e /var/lib/containerd || -e /etc/containerd ]]; then echo containerd-in-use; fi
-  fi
+  if [[ -n $path && $path != /opt/deckhouse/* ]]; then echo "containerd $path"; fi
   # A login that is limited to the cluster's network cannot be tried from outside.
   # shellcheck disable=SC2016 # this is for the inner shell
   if "${sudo[@]}" sh -c 'grep -qsE "^[^#]*from=" "$1/.ssh/authorized_keys" ||

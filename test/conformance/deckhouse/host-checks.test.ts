@@ -50,7 +50,6 @@ describeConformance('the checks of static hosts', { judges: ['ssh', 'sshd'] }, (
   function addContainerd(address: string): void {
     rmSync(path(`${address}/opt/deckhouse/bin/containerd`));
     docker.write(`${address}/opt/bin/containerd`, '');
-    add(address, 'var/lib/containerd');
   }
 
   interface Program {
