@@ -1,5 +1,6 @@
 import { groupBy } from '../../core/group-by';
 import { fieldAt, itemsAt, stringAt } from '../../core/schema/fields-at';
+import { mayProvideModule } from '../../deckhouse/modules/missing-dependency';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
 import type { Progress } from '../system/progress';
 import { nameOf, namespaceOf } from './live-objects';
@@ -69,7 +70,7 @@ export function parseFailure(stderr: string): TrialFailure {
     .replace(/^[^]*"STDIN": /, '')
     .replace(/patch: Invalid value: "(?:[^"\\]|\\.)*": /, '')
     .trim()
-    .replace(/\s*\n\s*/g, ' ');
+    .replace(/\s+/g, ' ');
   return { cause: CAUSES.find(([, pattern]) => pattern.test(reason))?.[0] ?? 'no verdict', reason };
 }
 
@@ -95,6 +96,7 @@ export function findDependency(
   return others.find((other) => {
     if (other.kind === 'Namespace') return nameOf(other) === namespaceOf(object) || words.has(nameOf(other));
     if (['LimitRange', 'ResourceQuota'].includes(String(other.kind))) return namespaceOf(other) === namespaceOf(object);
+    if (mayProvideModule(other, reason)) return true;
     const webhooks = itemsAt(other, 'webhooks').flatMap((webhook) => stringAt(webhook, 'name') ?? []);
     return [nameOf(other), ...webhooks].some((name) => words.has(name));
   });

@@ -115,7 +115,7 @@ export class CreationRecord {
 
   private async keepsAllNodes(): Promise<boolean> {
     const { api, cluster } = this.run;
-    // dhctl creates its masters only once.
+    // A platform's installer creates its masters only once.
     if (cloudPrefix(cluster.wanted) !== undefined) return false;
     if ((await problemOf(() => api.connect(true))).length > 0) return false;
     const { nodes } = await api.connect(true);

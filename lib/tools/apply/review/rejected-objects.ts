@@ -16,7 +16,7 @@ import type { LiveChanges } from './live-changes';
 const WITHOUT_VALUES = new RegExp(
   [
     /admission webhook "[\w.-]+" denied the request|failed calling webhook|no matches for kind|namespaces "[\w-]+" not found/,
-    /(?<![^ [])[\w.[\]/-]+(?:: (?:(?:Invalid|Required|Unsupported) value|Forbidden|Too long)| is a forbidden property)/,
+    /(?<![^ [])\w[\w.[\]/-]{0,299}(?:: (?:(?:Invalid|Required|Unsupported) value|Forbidden|Too long)| is a forbidden property)/,
     /unknown field "[\w.[\]-]+"|field is immutable|illegal base64 data/,
   ]
     .map(({ source }) => source)
