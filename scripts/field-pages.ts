@@ -19,6 +19,7 @@ const MODULES: Readonly<Record<string, string>> = {
   CertManagerSettings: 'cert-manager',
   CniCiliumSettings: 'cni-cilium',
   CniFlannelSettings: 'cni-flannel',
+  CniSettings: 'cni-simple-bridge',
   ControlPlaneManagerSettings: 'control-plane-manager',
   DeckhouseModuleSettings: 'deckhouse',
   GlobalModuleSettings: 'global',

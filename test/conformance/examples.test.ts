@@ -59,6 +59,8 @@ beforeAll(() => {
   process.env.ONCALL_PASSWORD_HASH = `$2y$10$${'a'.repeat(53)}`;
   process.env.ONCALL_NODE_PASSWORD_HASH = '$6$salt$hash';
   process.env.YC_SERVICE_ACCOUNT_KEY_FILE = join(folder, 'key.json');
+  // The name that the released example reads.
+  process.env.YC_SERVICE_ACCOUNT_KEY = process.env.YC_SERVICE_ACCOUNT_KEY_FILE;
   writeFileSync(process.env.YC_SERVICE_ACCOUNT_KEY_FILE, JSON.stringify({ id: 'test', private_key: 'none' }), {
     mode: 0o600,
   });

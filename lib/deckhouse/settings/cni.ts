@@ -43,3 +43,6 @@ export const CNI_FIELDS = {
     { since: '1.76' },
   ),
 };
+
+/** The schema of the settings of cni-simple-bridge. */
+export const CNI_SIMPLE_BRIDGE = object<CniSettings>(CNI_FIELDS);

@@ -1,9 +1,7 @@
 import type { AnySchema } from '../../core/schema/schema';
-import { object } from '../../core/schema/schema';
 import type { TypedModule } from '../release';
 import { CERT_MANAGER } from './cert-manager';
-import type { CniSettings } from './cni';
-import { CNI_FIELDS } from './cni';
+import { CNI_SIMPLE_BRIDGE } from './cni';
 import { CNI_CILIUM } from './cni-cilium';
 import { CNI_FLANNEL } from './cni-flannel';
 import { CONTROL_PLANE_MANAGER } from './control-plane-manager';
@@ -17,7 +15,7 @@ export const MODULES: Readonly<Record<TypedModule, AnySchema>> = {
   'cert-manager': CERT_MANAGER,
   'cni-cilium': CNI_CILIUM,
   'cni-flannel': CNI_FLANNEL,
-  'cni-simple-bridge': object<CniSettings>(CNI_FIELDS),
+  'cni-simple-bridge': CNI_SIMPLE_BRIDGE,
   'control-plane-manager': CONTROL_PLANE_MANAGER,
   deckhouse: DECKHOUSE_MODULE,
   global: GLOBAL,

@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import fc from 'fast-check';
 import { load } from 'js-yaml';
 import { ClusterApp, ExistingHosts, Findings, KvorumError, MultiMasterCluster } from 'kvorum';
-import { findingTypes, isAcknowledgeable } from 'kvorum/core';
+import { collectFindings, findingTypes, isAcknowledgeable } from 'kvorum/core';
 import type { Replicas } from 'kvorum/topology';
 import type { DhctlDocument } from 'kvorum/deckhouse';
 import {
@@ -39,7 +39,7 @@ import { describeConformance } from '../../judges/shared';
 import { codesOf } from '../../support/errors';
 import { cases, runs } from '../../support/seed';
 import { fitting } from '../random-values';
-import { JUDGED_RELEASES, judgeDhctl, PATCH_SETTINGS, schemaNeeds } from './settings';
+import { DURATIONS, JUDGED_RELEASES, judgeDhctl, PATCH_SETTINGS, schemaNeeds, VALIDATOR_RULES } from './settings';
 
 // What the library accepts, the platform's own schemas accept: module settings and the documents of dhctl.
 
@@ -75,6 +75,7 @@ const url = host.map((h) => `https://${h}`);
 
 /** Texts whose form is judged by a rule, not by the table. */
 const texts = {
+  ...DURATIONS,
   sourceRanges: networks,
   whitelistSourceRanges: networks,
   certSANs: fc.array(host, { maxLength: 2 }),
@@ -131,12 +132,15 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
           release,
           settings: release.settingsVersion(module),
           texts,
-          without: PATCH_SETTINGS[module],
+          // The placeholder of a secret is not Base64.
+          without: [...(PATCH_SETTINGS[module] ?? []), 'cloudDNSServiceAccount'],
         };
         fc.assert(
           fc.property(fitting(shape, generation), (settings) => {
             const result = made(Make, release, { settings });
             if (result === undefined) return;
+            if (collectFindings(result.app).acknowledged.some(({ type }) => VALIDATOR_RULES.includes(type.code)))
+              return;
             const manifest = load(result.app.synthYaml()) as { spec: { version?: number; settings?: object } };
             written.push(manifest.spec.settings ?? {});
             if (manifest.spec.settings !== undefined)

@@ -16,16 +16,15 @@ import { cases, runs } from '../../support/seed';
 import { damaged, DAMAGES, fitting, pathsOf } from '../random-values';
 import type { Module } from './settings';
 import {
+  DURATIONS,
   featureGates,
   PATCH_SETTINGS,
   RELEASE_OF_SCHEMAS,
   schemaNeeds,
   schemaReleases,
   settingsVersion,
+  VALIDATOR_RULES,
 } from './settings';
-
-/** Rules that report what the validator rejects, although they can be acknowledged. */
-const VALIDATOR_RULES = ['KV3717', 'KV3431', 'KV3432', 'KV3433', 'KV3434'];
 
 /** What only we reject, as `MODULE CODE PROPERTY GIVEN`, and why. */
 const STRICTER: readonly RegExp[] = [
@@ -54,9 +53,7 @@ const LOOSER: readonly RegExp[] = [
 const TEXTS = {
   // Go's \s has no vertical tab.
   cronSchedule: fc.constantFrom('0 1 * * *', '*/5 2-4 * * 1,3', '0 1 * * mon', '@daily'),
-  // Go's durations end at 292 years.
-  refreshTokenAbsoluteLifetime: fc.nat(9000).map((hours) => `${hours}h`),
-  ttl: fc.nat(600).map((seconds) => `${seconds}s`),
+  ...DURATIONS,
   // With three placeholders, 1.77 differs from the main branch that stands for it.
   publicDomainTemplate: fc.constantFrom('%s.example.com', 'kube-%s.example.com', '%s.%s.example.com', 'a.%s.com'),
 };

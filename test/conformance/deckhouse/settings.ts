@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
+import fc from 'fast-check';
 import { load } from 'js-yaml';
 import type { TypedModule } from '../../../lib/deckhouse/release';
 import { shared } from '../../judges/shared';
@@ -19,6 +20,16 @@ export const RELEASE_OF_SCHEMAS: Readonly<Record<SchemaRelease, string>> = {
   'v1.66': '1.66',
   'v1.76': '1.76',
   'main-2026-08-06': '1.77',
+};
+
+/** Rules that report what Deckhouse's validator rejects, although they can be acknowledged. */
+export const VALIDATOR_RULES = ['KV3717', 'KV3431', 'KV3432', 'KV3433', 'KV3434'];
+
+/** Random values for the settings that CEL rules parse. Go's durations end at 292 years. */
+export const DURATIONS = {
+  idTokenTTL: fc.nat(300_000).map((minutes) => `${minutes}m`),
+  refreshTokenAbsoluteLifetime: fc.nat(9000).map((hours) => `${hours}h`),
+  ttl: fc.nat(600).map((seconds) => `${seconds}s`),
 };
 
 /** Settings that patch releases added after these schemas were read. */
