@@ -79,6 +79,7 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     env = { ...hosts.environment, ...cleared, KVORUM_SSH, PATH: `${container.programs}:${hosts.environment.PATH}` };
     project = new Project(join(hosts.folder, 'operator/project'));
   });
+  afterEach(() => (dhctl.permanent = undefined));
   afterAll(async () => {
     await platform.stop();
     await dhctl.stop();
@@ -113,6 +114,24 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     return shown;
   }
 
+  /** Lets dhctl manage workers and sizes. Returns the list of what it does to them. */
+  async function watchMachines(): Promise<readonly string[]> {
+    const deeds: string[] = [];
+    dhctl.permanent = await PermanentMachines.of({
+      // The group `system` is not in the program, and has no machines here.
+      groups: async () => groupsOf(load(await cloud.readConfiguration())).filter(({ name }) => name !== 'system'),
+      nameOf: (group, i) => `prod-${group}-${i}`,
+      act: async (action, name) => {
+        deeds.push(`${action} ${name}`);
+        const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+        const node = { apiVersion: 'v1', kind: 'Node', metadata: { name }, status };
+        if (action === 'create') await platform.kubectl(['create', '--filename=-'], node);
+        if (action === 'destroy') await platform.kubectl(['delete', 'node', name]);
+      },
+    });
+    return deeds;
+  }
+
   const converger = (): Promise<string> =>
     platform.valueOf(['moduleconfig', 'terraform-manager'], '.spec.settings.autoConvergerEnabled');
   const recordedMasters = () => Lock.read(project.path('kvorum.lock.json'))?.cluster('prod')?.masters;
@@ -131,19 +150,7 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
   });
 
   test('larger masters and a new group wait for a terminal, and a declined prompt records neither', async () => {
-    const deeds: string[] = [];
-    dhctl.permanent = await PermanentMachines.of({
-      // The group `system` is not in the program, and has no machines here.
-      groups: async () => groupsOf(load(await cloud.readConfiguration())).filter(({ name }) => name !== 'system'),
-      nameOf: (group, i) => `prod-${group}-${i}`,
-      act: async (action, name) => {
-        deeds.push(`${action} ${name}`);
-        const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-        const node = { apiVersion: 'v1', kind: 'Node', metadata: { name }, status };
-        if (action === 'create') await platform.kubectl(['create', '--filename=-'], node);
-        if (action === 'destroy') await platform.kubectl(['delete', 'node', name]);
-      },
-    });
+    const deeds = await watchMachines();
     writeProgram(3, 'old', 8, [
       { name: 'web', replicas: 1, instanceClass: { cores: 4, memory: 8192, imageID: 'old' } },
     ]);
@@ -163,7 +170,6 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     await kvorum('apply --wait 60', 0, CONFIRM);
     const resizes = [...NAMES].reverse().map((name) => `resize ${name}`);
     expect([deeds, await converger()]).toEqual([['create prod-web-0', ...resizes, 'destroy prod-web-0'], '']);
-    dhctl.permanent = undefined;
   });
 
   test('masters get a new image and new addresses in one run, although the kubeconfig names one of them', async () => {
@@ -196,5 +202,12 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     expect(dhctl.violations).toEqual([]);
     await expectWhole(platform.hosts, ['prod-master-0']);
     expect(await kvorum('plan', 0)).toContain('nothing changes');
+  });
+
+  test('the only master is resized', async () => {
+    const deeds = await watchMachines();
+    writeProgram(1, 'new', 4);
+    expect(await kvorum('apply --wait 60', 0, CONFIRM)).toMatch(/ok {4}fencing[^]*Recorded .*cores 8 -> 4/);
+    expect(deeds).toEqual(['resize prod-master-0']);
   });
 });

@@ -73,6 +73,7 @@ export function changeMachines(cluster: DeckhouseRunbookCluster, change: Machine
     ),
     options: [CHANGE],
     opening: [
+      "avoid=''",
       BASH.lines('require_same_change', { digest: change.digest }),
       defineGroupEdits(cluster, change),
       installer.driver,
@@ -173,7 +174,10 @@ function removeWorkers(machines: readonly RunbookHost[]): readonly Step[] {
 }
 
 function resize(host: RunbookHost): Step {
-  const task = text('`dhctl converge` restarts {name} with its new settings, or replaces a worker that needs another disk.', { name: host.name });
+  const task = text(
+    '`dhctl converge` restarts {name} with its new settings, or replaces a worker that needs another disk.',
+    { name: host.name },
+  );
   return converge(`resize-${host.name}`, 'replace', [host], task);
 }
 
