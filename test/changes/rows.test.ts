@@ -161,7 +161,7 @@ describe('items added or removed as a whole', () => {
       expect.stringContaining(`nodeGroups.front.replicas | none -> 2 | ${NODES}`),
     ]);
     const wanted = recordOf(program);
-    const { record } = takeChanges(recordOf(inCloud()), wanted, ({ delivery }) => delivery === 'person');
+    const { record } = takeChanges(recordOf(inCloud()), wanted, ({ delivery }) => delivery === 'interactive');
     expect(compareClusters(record, wanted).map(({ subject }) => subject)).toEqual([
       'release',
       'Kubernetes',

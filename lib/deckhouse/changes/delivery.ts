@@ -1,7 +1,8 @@
 import type { Records, RowDelivery } from '../../changes/compare/platform-rules';
 import { kindOf } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
-import { CHANGE_MACHINES, listGroupChanges } from './machine-groups';
+import { CHANGE_MACHINES } from '../runbooks/cloud/group-edit';
+import { listGroupChanges } from './machine-groups';
 
 const PROVIDER_DOCUMENT = 'provider-cluster-configuration';
 const DHCTL_FILE = /^file\/.*\/dhctl\/(?:config|connection)\.yml$/;

@@ -6,24 +6,14 @@ import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterStep } from '../../topology/cluster-step';
 import type { DhctlConfiguration } from '../dhctl/dhctl-configuration';
+import { toInstanceClassSpec } from '../dhctl/yandex-migration';
+import type { GroupEdit, MachineChange } from '../runbooks/cloud/group-edit';
+import { CHANGE_MACHINES } from '../runbooks/cloud/group-edit';
 import type { GroupChange } from './machine-groups';
-import { CHANGE_MACHINES, listGroupChanges } from './machine-groups';
+import { ADDRESSES, listGroupChanges } from './machine-groups';
 
-/** A changed group with its new values. */
-export interface GroupEdit extends GroupChange {
-  /** Its entry in the program's provider configuration; empty if it is removed. */
-  readonly wanted: Fields;
-}
-
-/** The input of the runbook `change-machines`. */
-export interface MachineChange {
-  /** The prefix of the machine names. */
-  readonly prefix: string;
-  readonly isYandex: boolean;
-  readonly groups: readonly GroupEdit[];
-  /** Tells this change from another one, whose unfinished script a synth keeps. */
-  readonly digest: string;
-}
+/** The API server would put these values back into a class, so an edit cannot remove them. */
+const SERVER_DEFAULTS = { coreFraction: 100, networkType: 'Standard' };
 
 /** What the program changes in the permanent machines of a running cluster; undefined if no script has work to do. */
 export function findMachineChange(
@@ -42,14 +32,25 @@ export function findMachineChange(
     name === 'master'
       ? document.masterNodeGroup
       : itemsAt(document, 'nodeGroups').find((group) => stringAt(group, 'name') === name);
-  const groups = listGroupChanges(deployed, { fields, tracked: { [kind]: ['*'] } }).map((group) => ({
-    ...group,
-    wanted: fieldsAt(entryOf(group.name)),
-  }));
+  const groups = listGroupChanges(deployed, { fields, tracked: { [kind]: ['*'] } }).map((group) =>
+    toEdit(group, fieldsAt(entryOf(group.name)), kind === 'YandexClusterConfiguration'),
+  );
   const json = JSON.stringify(groups);
   // A script must not contain a secret.
   if (prefix === undefined || groups.length === 0 || hasPlaceholder(json)) return undefined;
-  return { prefix, isYandex: kind === 'YandexClusterConfiguration', groups, digest: digestOf(json, 12) };
+  return { prefix, groups, digest: digestOf(json, 12) };
+}
+
+function toEdit({ fields, ...counts }: GroupChange, wanted: Fields, isYandex: boolean): GroupEdit {
+  const paths = [...new Set(fields.map(({ path }) => path))];
+  // The list of addresses only follows the count.
+  const changed = paths.flatMap((path) => (path === ADDRESSES ? [] : (path.split('/')[1] ?? [])));
+  if (counts.to === undefined || changed.length === 0) return { ...counts, wanted, paths, classPatch: undefined };
+  const machine = fieldsAt(wanted, 'instanceClass');
+  const spec = isYandex ? toInstanceClassSpec({ ...SERVER_DEFAULTS, ...machine }) : machine;
+  const names = changed.map((name) => (isYandex && name === 'platform' ? 'platformID' : name));
+  const patch = Object.fromEntries(names.map((name) => [name, spec[name] ?? null]));
+  return { ...counts, wanted, paths, classPatch: counts.from === undefined ? spec : patch };
 }
 
 /** The step that runs `change-machines`, if there is such a change. It comes after the manifests, which have the NodeGroups. */

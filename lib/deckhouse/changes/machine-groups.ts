@@ -2,10 +2,8 @@ import type { RecordedFields } from '../../changes/compare/recorded-fields';
 import { changedFields } from '../../changes/compare/recorded-fields';
 import { groupBy } from '../../core/group-by';
 import { ARBITER } from '../nodes/arbiter';
+import type { GroupCounts } from '../runbooks/cloud/group-edit';
 import { isResized } from './extra-field-effects';
-
-/** The runbook that changes the number of permanent workers in a cloud, and the size of any permanent machine. */
-export const CHANGE_MACHINES = 'change-machines';
 
 /** The public addresses of a group in Yandex Cloud, one for each machine. */
 export const ADDRESSES = 'instanceClass/externalIPAddresses';
@@ -33,13 +31,7 @@ interface GroupField {
 }
 
 /** What `change-machines` does to a group of machines that dhctl creates. */
-export interface GroupChange {
-  /** `master`, or the name of a permanent group. */
-  readonly name: string;
-  /** The number of machines before the change; undefined for a new group. */
-  readonly from: number | undefined;
-  /** The number after it; undefined if the group is removed. */
-  readonly to: number | undefined;
+export interface GroupChange extends GroupCounts {
   readonly fields: readonly GroupField[];
 }
 

@@ -11,8 +11,6 @@ import { checkMembers } from '../../../runbooks/steps/members';
 import { drain, drainForRestart, uncordon } from '../../../runbooks/steps/nodes';
 import type { RunbookText } from '../../../runbooks/text';
 import { extractBashMessages, joinNames, text } from '../../../runbooks/text';
-import type { GroupEdit, MachineChange } from '../../changes/machine-change';
-import { CHANGE_MACHINES } from '../../changes/machine-groups';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { checkHostHealth, checkRemainingMasters } from '../steps/checks';
 import { Installer } from '../steps/installer';
@@ -22,7 +20,9 @@ import { checkConverged, moveLeadership } from './converge';
 import type { ConvergeTask } from './converge-answers';
 import { withAnswers } from './converge-answers';
 import { pauseConverger, resumeConverger } from './converger';
-import { changedClassFields, defineGroupEdits, setGroups } from './edit-groups';
+import { defineGroupEdits, setGroups } from './edit-groups';
+import type { GroupEdit, MachineChange } from './group-edit';
+import { CHANGE_MACHINES } from './group-edit';
 import { withProviderForm } from './provider-form';
 
 const BASH = new BashFile(source);
@@ -116,7 +116,7 @@ function listMachines({ prefix, groups }: MachineChange): Workers {
     founding: select(({ from = 0, to = 0 }) => [0, from === 0 ? to : 0]),
     leaving: select(({ from = 0, to = 0 }) => [to, from]).reverse(),
     joining: select(({ from = 0, to = 0 }) => [from, from === 0 ? 0 : to]),
-    resized: select((group) => [0, changedClassFields(group).length === 0 ? 0 : staying(group)]).reverse(),
+    resized: select((group) => [0, group.classPatch === undefined ? 0 : staying(group)]).reverse(),
   };
 }
 

@@ -1,38 +1,28 @@
 import { quoteBashWord } from '../../../core/output/bash-word';
 import type { Fields } from '../../../core/schema/fields-at';
-import { fieldAt, fieldsAt } from '../../../core/schema/fields-at';
+import { fieldAt } from '../../../core/schema/fields-at';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { extractBashMessages, text } from '../../../runbooks/text';
-import type { GroupEdit, MachineChange } from '../../changes/machine-change';
-import { ADDRESSES } from '../../changes/machine-groups';
-import { toInstanceClassSpec } from '../../dhctl/yandex-migration';
 import { releaseHas } from '../../release-features';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { inBothForms, SETTING } from './converge';
 import source from './edit-groups.sh';
+import type { GroupEdit, MachineChange } from './group-edit';
 
 const BASH = new BashFile(source);
 
-/** The API server would put these values back into a class, so an edit cannot remove them. */
-const SERVER_DEFAULTS = { coreFraction: 100, networkType: 'Standard' };
-
-/** The names of the changed fields in a group's `instanceClass`, without the list that only follows the count. */
-export function changedClassFields(group: GroupEdit): readonly string[] {
-  return pathsOf(group).flatMap((path) => (path === ADDRESSES ? [] : (path.split('/')[1] ?? [])));
-}
-
 /** Opening lines that define the edit of the groups, for each form that the provider configuration can have. */
-export function defineGroupEdits({ release }: DeckhouseRunbookCluster, { groups, isYandex }: MachineChange): string {
+export function defineGroupEdits({ release }: DeckhouseRunbookCluster, { groups }: MachineChange): string {
   const editing = BASH.lines('editing', { edits: groups.map(editCommand).join('\n') });
   if (!releaseHas(release, 'providerMigration')) return editing;
   const grows = ({ from = 0, to = 0 }: GroupEdit): boolean => to > from;
   const classPatches = (areNew: boolean): readonly string[] =>
-    groups.filter(({ from }) => (from === undefined) === areNew).flatMap((group) => patchClass(group, isYandex));
+    groups.filter(({ from }) => (from === undefined) === areNew).flatMap(patchClass);
   const checks = groups
     .filter(({ to }) => to !== undefined)
     .map((group) => {
-      const check = changedClassFields(group).length === 0 ? 'find_class' : 'require_own_class';
+      const check = group.classPatch === undefined ? 'find_class' : 'require_own_class';
       return `${check} ${quoteBashWord(group.name)}`;
     });
   const objects = BASH.lines('editing_objects', {
@@ -84,17 +74,13 @@ export function setGroups(
   };
 }
 
-function pathsOf({ fields }: GroupEdit): readonly string[] {
-  return [...new Set(fields.map(({ path }) => path))];
-}
-
 function toJsonWord(value: unknown): string {
   return quoteBashWord(JSON.stringify(value ?? null));
 }
 
 function editCommand(group: GroupEdit): string {
   const { name, to, wanted } = group;
-  const pairs = pathsOf(group).map((path) => `${path} ${toJsonWord(fieldAt(wanted, ...path.split('/')))}`);
+  const pairs = group.paths.map((path) => `${path} ${toJsonWord(fieldAt(wanted, ...path.split('/')))}`);
   return ['edit_group', quoteBashWord(name), ...(to === undefined ? ['null'] : [toJsonWord(wanted), ...pairs])].join(
     ' ',
   );
@@ -104,14 +90,8 @@ function patchLines(name: string, group: GroupEdit, spec: Fields): readonly stri
   return [BASH.lines(name, { group: quoteBashWord(group.name), patch: toJsonWord({ spec }) })];
 }
 
-function patchClass(group: GroupEdit, isYandex: boolean): readonly string[] {
-  const changed = changedClassFields(group);
-  if (group.to === undefined || changed.length === 0) return [];
-  const machine = fieldsAt(group.wanted, 'instanceClass');
-  const spec = isYandex ? toInstanceClassSpec({ ...SERVER_DEFAULTS, ...machine }) : machine;
-  const names = changed.map((name) => (isYandex && name === 'platform' ? 'platformID' : name));
-  const patch = Object.fromEntries(names.map((name) => [name, spec[name] ?? null]));
-  return patchLines('patch_class', group, group.from === undefined ? spec : patch);
+function patchClass(group: GroupEdit): readonly string[] {
+  return group.classPatch === undefined ? [] : patchLines('patch_class', group, group.classPatch);
 }
 
 function patchCount(group: GroupEdit): readonly string[] {
@@ -122,7 +102,7 @@ function patchCount(group: GroupEdit): readonly string[] {
 /** After the migration, the module's settings have these lists, by group. */
 function patchAddresses(group: GroupEdit): readonly string[] {
   return ['externalIPAddresses', 'externalSubnetIDs']
-    .filter((list) => pathsOf(group).includes(`instanceClass/${list}`))
+    .filter((list) => group.paths.includes(`instanceClass/${list}`))
     .flatMap((list) => {
       const parameters = { [list]: { [group.name]: fieldAt(group.wanted, 'instanceClass', list) ?? null } };
       return patchLines('patch_addresses', group, { settings: { nodes: { parameters } } });
