@@ -54,7 +54,7 @@ const SLOW_TESTS = [
 ];
 
 const REAL_PROGRAMS = [
-  'conformance/(kubeadm/config-validate|kubeadm/approve-kubelets|machine/machine-hosts)',
+  'conformance/(kubeadm/config-validate|kubeadm/approve-kubelets|deckhouse/settings|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/(etcd-backup|backup-law)',
