@@ -70,7 +70,7 @@ check_master() {
   # The runbooks run the same lines on a master.
   kubectl() { command "${kubectl[@]}" --request-timeout=15s "$@"; }
   ready=$(kubectl get node "$host" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
-  if [ -z "$ready" ]; then echo 'no: it is not a node. In a cloud, "dhctl converge" creates a master that an interrupted installation has left out' && return; fi
+  if [ -z "$ready" ]; then echo 'no: it is not a node. Check that the host has this name, and see: kubectl get nodes,staticinstances' && return; fi
   if [ "$ready" != True ]; then echo 'no: the node is not Ready' && return; fi
   manager=$(kubectl -n kube-system get pods -l app=d8-control-plane-manager --field-selector="spec.nodeName=$host" \
     -o 'jsonpath={.items[*].status.conditions[?(@.type=="ContainersReady")].status}')

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Creates the cluster: runs dhctl bootstrap in the installer container. After an interruption, run it again: it continues.
 #
-#   bootstrap.sh           check the hosts, and create the cluster
-#   bootstrap.sh --check   check what it needs, and change nothing
-#   bootstrap.sh --abort   delete what an unfinished installation has created: dhctl bootstrap-phase abort, on a terminal
+#   bootstrap.sh             check the hosts, and create the cluster
+#   bootstrap.sh --check     check what it needs, and change nothing
+#   bootstrap.sh --abort     delete what an unfinished installation has created: dhctl bootstrap-phase abort, on a terminal
+#   bootstrap.sh --destroy   delete the cluster with all its data: dhctl destroy, on a terminal
 #
 #   KVORUM_DOCKER            the container command (default: docker, or else podman)
-#   KVORUM_INSTALLER_IMAGE   another installer image, for example with the tag of a patch release
+#   KVORUM_INSTALLER_IMAGE   another installer image, even if an interrupted run began with a different one
 #   KVORUM_SSH               replaces the program's `login`: ssh -l USER -i KEY_FILE -J JUMP_HOST. The key may be in ssh-agent
 #   DHCTL_CLI_*, *_PROXY     are passed to dhctl
 #
@@ -311,7 +312,9 @@ cluster_identity=${KVORUM_IDENTITY:-$owner_identity} cluster_place=$owner_place
 find_local_name prod
 
 cluster=prod
-image=registry.deckhouse.io/deckhouse/ce/install:v1.76.0
+repository=registry.deckhouse.io/deckhouse/ce
+is_default_repository=yes
+version=v1.76.18
 registry=registry.deckhouse.io
 has_login=''
 prefix=''
@@ -320,19 +323,19 @@ public_key=''
 has_connection=yes
 has_installer_login=''
 asks_password=''
-needs_verbose=''
 hosts=('master-0 10.0.0.10 master managed no-password 22 ssh-key-1 ubuntu' 'master-1 10.0.0.11 master managed no-password 22 ssh-key-1 ubuntu' 'master-2 10.0.0.12 master managed no-password 22 ssh-key-1 ubuntu' 'worker-0 10.0.0.20 worker managed no-password 22 ssh-key-1 ubuntu' 'worker-1 10.0.0.21 worker managed no-password 22 ssh-key-1 ubuntu' 'frontend-0 10.0.0.30 worker managed no-password 22 ssh-key-1 ubuntu' 'frontend-1 10.0.0.31 worker managed no-password 22 ssh-key-1 ubuntu')
 here=$(cd "$(dirname "$0")" && pwd)
 read_logins "$here/.."
-image=${KVORUM_INSTALLER_IMAGE:-$image}
 # Two clusters may have the same name, but not the same first master, unless they are in different places in a cloud.
 state=$HOME/.kvorum/dhctl/$cluster-${target//:/-}
 is_state_of_another() {
   if [ -e "$state/place" ]; then [ "$(< "$state/place")" != "$cluster_place" ]; else [ "$local_name" != "$cluster" ]; fi
 }
 if [ -n "$cluster_place" ] && { [ -e "$state.$cluster_place" ] || is_state_of_another; }; then state+=.$cluster_place; fi
+destroy_state=$state.destroy
 container=kvorum-dhctl-${state##*/}
 kept=$HOME/.kvorum/addresses/$local_name
+clean_host="run \`sudo bash /var/lib/bashible/cleanup_static_node.sh --yes-i-am-sane-and-i-understand-what-i-am-doing\` if that file exists, or reinstall the host"
 
 fail() {
   echo "bootstrap.sh: $*" >&2
@@ -476,10 +479,7 @@ print_facts() {
   done
   if "${sudo[@]}" test -e /var/lib/kvorum/creating; then echo marked; fi
   path=$(command -v containerd)
-  if [[ -n $path && $path != /opt/deckhouse/* ]]; then
-    echo "containerd $path"
-    if [[ -e /run/containerd || -e /var/lib/containerd || -e /etc/containerd ]]; then echo containerd-in-use; fi
-  fi
+  if [[ -n $path && $path != /opt/deckhouse/* ]]; then echo "containerd $path"; fi
   # A login that is limited to the cluster's network cannot be tried from outside.
   # shellcheck disable=SC2016 # this is for the inner shell
   if "${sudo[@]}" sh -c 'grep -qsE "^[^#]*from=" "$1/.ssh/authorized_keys" ||
@@ -585,23 +585,25 @@ check_operator_login() {
 }
 
 check_host_name() {
-  local actual problem
+  local actual problem rename="sudo hostnamectl set-hostname $host_name"
   actual=$(fact "$1" hostname)
-  if [[ -z $actual || ${actual,,} = "$host_name" ]]; then return; fi
+  if [[ -z $actual || $actual = "$host_name" ]]; then return; fi
+  if [ "$actual" != "${actual,,}" ]; then
+    problems+=("the host name of $host_address is $actual, and Deckhouse rejects capital letters. Run there: $rename")
+    return
+  fi
   problem="the host name of $host_address is $actual, but the program calls it $host_name. Deckhouse names the node after the host."
-  problem+=" Rename it in the program, or run there: sudo hostnamectl set-hostname $host_name"
+  problem+=" Rename it in the program, or run there: $rename"
   # Such a worker can join, but the runbooks that remove it will not find its node.
   if [ "$host_role" = worker ]; then warn "$problem"; else problems+=("$problem"); fi
 }
 
 check_host_is_unused() {
-  local problem
   if has_fact "$1" remains; then
     problems+=("$host_name has $(fact "$1" remains) from an earlier installation. Reinstall the host or, after Deckhouse, run its /var/lib/bashible/cleanup_static_node.sh")
   fi
   if [ "$host_runtime" = managed ] && has_fact "$1" containerd; then
-    problem="$host_name has $(fact "$1" containerd), and Deckhouse accepts only its own containerd. Uninstall it"
-    if has_fact "$1" containerd-in-use; then problems+=("$problem"); else warn "$problem"; fi
+    problems+=("$host_name has $(fact "$1" containerd), and Deckhouse accepts only its own containerd. Uninstall it")
   fi
 }
 
@@ -685,6 +687,7 @@ choose_login() {
 # dhctl exits with 0 after a signal, too. It writes its tombstone only when the cluster is complete.
 has_tombstone() { compgen -G "$state/cache/*/.tombstone" > /dev/null; }
 has_begun() { compgen -G "$state/cache/*/uuid" > /dev/null; }
+has_cached_work() { compgen -G "$state/cache/*/*" > /dev/null; }
 
 # Whether kubectl leads to a cluster that this machine knows to be in another place.
 is_kubectl_elsewhere() {
@@ -699,7 +702,14 @@ is_kubectl_elsewhere() {
 }
 does_kubectl_find_master() { kube get node "$target" > /dev/null 2>&1 && ! is_kubectl_elsewhere; }
 
-# Once Deckhouse runs, the cluster has the state of dhctl, and a converge can create the machines that are missing.
+# kubectl_on ADDRESS ARGUMENT...: runs kubectl on a master.
+kubectl_on() {
+  # shellcheck disable=SC2016 # this is for the shell on the master
+  quote_words "PATH=$host_path" kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=15s "${@:2}" |
+    run_ssh "$1" 'if [ "$(id -u)" = 0 ]; then exec sh -s; else exec sudo -n sh -s; fi' 2> /dev/null
+}
+
+# Once Deckhouse runs, the cluster has the state of dhctl. In a cloud, a converge can then create the machines that are missing.
 is_deckhouse_running() {
   local address addresses=$target query=(-n d8-system get deployment deckhouse -o 'jsonpath={.status.readyReplicas}')
   if [ -n "$prefix" ]; then
@@ -707,16 +717,14 @@ is_deckhouse_running() {
     addresses=$(sed -n "s/^$prefix-master-[0-9]* //p" "$kept" 2> /dev/null || true)
   fi
   for address in $addresses; do
-    # shellcheck disable=SC2016 # this is for the shell on the master
-    if [[ $(quote_words "PATH=$host_path" kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=15s "${query[@]}" |
-      run_ssh "$address" 'if [ "$(id -u)" = 0 ]; then exec sh -s; else exec sudo -n sh -s; fi' 2> /dev/null) = [1-9]* ]]; then return; fi
+    if [[ $(kubectl_on "$address" "${query[@]}") = [1-9]* ]]; then return; fi
   done
   return 1
 }
 
 # An empty file `finished` only says that dhctl has exited with 0. Version 0.3.0 wrote it after an interruption, too.
 verify_finished() {
-  local cleanup="On $target, run \`sudo bash /var/lib/bashible/cleanup_static_node.sh --yes-i-am-sane-and-i-understand-what-i-am-doing\` if that file exists, or reinstall the host"
+  local cleanup="On $target, $clean_host"
   if [ -s "$state/finished" ] || has_tombstone; then return; fi
   if is_deckhouse_running; then
     if [ "$mode" != --check ]; then echo 'Deckhouse was running' > "$state/finished"; fi
@@ -768,8 +776,44 @@ wait_for_container() {
 }
 remove_container() { "${docker[@]}" rm "$container" > /dev/null 2>&1 || true; }
 
-# The files of dhctl may belong to root, so they are moved and not removed.
-archive_state() { mv "$state" "$(mktemp -d "$state.old.XXXXXX")"; }
+# archive STATE: the files of dhctl may belong to root, so they are moved and not removed.
+archive() { if [ -e "$1" ]; then mv "$1" "$(mktemp -d "$1.old.XXXXXX")"; fi; }
+
+# --- The installer image
+
+# release_has VERSION FIRST...: whether a Deckhouse version such as v1.77.3 has a feature that came with the releases FIRST.
+release_has() {
+  [[ $1 =~ ^v1\.([0-9]+)\.([0-9]+) ]] || return 1
+  local minor=${BASH_REMATCH[1]} patch=${BASH_REMATCH[2]} first first_minor first_patch
+  for first in "${@:2}"; do
+    IFS=. read -r _ first_minor first_patch <<< "$first"
+    if [ "$minor" -eq "$first_minor" ] && [ "$patch" -ge "${first_patch:-0}" ]; then return 0; fi
+  done
+  [ "$minor" -gt "$first_minor" ]
+}
+
+# image_has FIRST...: the program's release stands in for a tag that is not a version.
+image_has() { if [[ $image =~ :(v1\.[0-9]+\.[0-9]+) ]]; then release_has "${BASH_REMATCH[1]}" "$@"; else release_has "$version" "$@"; fi; }
+
+# Versions 0.3.0 and 0.4.0 recorded no image. They left their container, and used patch 0 by default.
+unrecorded_image() {
+  "${docker[@]}" container inspect --format '{{.Config.Image}}' "$container" 2> /dev/null | grep '[/:]' || echo "$repository/install:${version%.*}.0"
+}
+
+# Sets image. Another dhctl may not understand the state of an interrupted run, or the files that it has put on the masters.
+choose_image() {
+  local first
+  image=${KVORUM_INSTALLER_IMAGE:-$repository/install:$version}
+  has_cached_work || return 0
+  if [ ! -s "$state/image" ]; then unrecorded_image > "$state/image"; fi
+  first=$(< "$state/image")
+  if [ -z "${KVORUM_INSTALLER_IMAGE-}" ]; then
+    image=$first
+    echo "The interrupted run keeps its image $first"
+  elif [ "$image" != "$first" ]; then
+    warn "KVORUM_INSTALLER_IMAGE replaces $first, the image of the interrupted run"
+  fi
+}
 
 # --- dhctl
 
@@ -780,37 +824,57 @@ run_dhctl() {
   stop_on_problems
   mkdir -p "$state/cache"
   touch "$state/own-mount"
+  echo "$image" > "$state/image.new" && mv "$state/image.new" "$state/image"
   # Version 0.3.0 used the cache as the temporary directory, where a killed dhctl leaves its lock.
   rm -f "$state/cache/.dhctl-tmp-dir.lock"
   if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
+  if image_has 1.77; then flags+=(--verbose); fi
   pass_variables "${!DHCTL_CLI_@}"
   echo "Running dhctl $* in $image. Its state is in $state"
   # SELinux would deny the container access to the mounted files.
   "${docker[@]}" run --name "$container" --security-opt label=disable "${options[@]}" "$image" \
-    dhctl "$@" --config=/config/config.yml --cache-dir=/state --use-cache=yes "${flags[@]}"
+    dhctl "$@" --cache-dir=/state --use-cache=yes "${flags[@]}"
 }
 
 install() {
   local outcome='dhctl was interrupted. Run this again: it continues.'
+  # What is left of a deletion belongs to an earlier cluster.
+  archive "$destroy_state"
+  choose_image
   run_dhctl bootstrap || outcome='dhctl has failed. Fix the problem that it reports, and run this again: it continues.'
   if has_tombstone; then return; fi
   problems+=("$outcome" "To start over, run \`$(quote_words "$0" --abort)\` (dhctl bootstrap-phase abort). That is also needed after an edit of config.yml, once the API server runs: dhctl then repeats its check for free ports.")
   stop_on_problems
 }
 
-reject_abort() { fail 'the installation has finished, so only "dhctl destroy" can delete the cluster'; }
+reject_abort() { fail 'the installation has finished, so only "dhctl destroy" can delete the cluster. --destroy runs it'; }
+
+# An older dhctl reports success even if it could not log in to clean the master.
+verify_cleanup() {
+  case $(run_ssh "$target" 'if test -e /var/lib/bashible; then echo remains; else echo wiped; fi' < /dev/null 2> /dev/null) in
+    wiped) ;;
+    remains) fail "dhctl has given up the installation, but $target still has /var/lib/bashible. Unless it is about to reboot, $clean_host. Then install again" ;;
+    *) warn "cannot check that dhctl has cleaned $target, which may be rebooting. If it still has /var/lib/bashible afterwards, $clean_host" ;;
+  esac
+}
+
 abort() {
+  local image=''
   if has_tombstone; then reject_abort; fi
-  if has_begun; then run_dhctl bootstrap-phase abort || true; fi
+  if has_begun; then
+    choose_image
+    run_dhctl bootstrap-phase abort || true
+  fi
   if has_begun; then fail 'dhctl has not finished deleting. Run this again with --abort'; fi
   remove_container
-  archive_state
+  archive "$state"
+  if [[ -n $image && -z $prefix ]] && ! image_has 1.77.3; then verify_cleanup; fi
   echo 'The installation is aborted. The next run starts over.'
 }
 
 # At its end, dhctl prints a line for each master in a cloud: NAME | ssh [-J JUMP_HOST] USER@ADDRESS
 keep_addresses() {
-  local known
+  local known first
   # An earlier cluster in this place is gone, and its identity with it.
   if [ -e "$HOME/.kvorum/owners/$local_name" ]; then claim_local_name; else claim_if_free; fi
   known=$({ "${docker[@]}" logs "$container" 2>&1 || true; } |
@@ -822,9 +886,89 @@ keep_addresses() {
   mkdir -p "${kept%/*}"
   printf 'format 1\n%s\n' "$known" > "$kept.$$"
   mv "$kept.$$" "$kept"
-  if [ -n "$bastion" ]; then return; fi
+  # dhctl deletes masters from the highest number down.
+  first=$(sed -n "s/^$target //p" "$kept")
+  if [[ -n $bastion || -z $first ]]; then return; fi
   echo "The runbooks connect to the internal addresses of the masters. If this machine cannot reach them, set in the program:"
-  echo "  login: { user: '$user', jumpHost: '$user@${known##* }' }"
+  echo "  login: { user: '$user', jumpHost: '$user@$first' }"
+  echo "That is $target. A separate jump host is better: no runbook can replace the master that it connects through."
+}
+
+# --- dhctl destroy
+
+# It has a state of its own: dhctl has closed that of the installation, and copies the cluster's before it deletes the masters.
+
+uid_query=(get namespace kube-system -o 'jsonpath={.metadata.uid}')
+is_kubectl_of_cluster() { [[ -n $cluster_identity && $(kube "${uid_query[@]}" 2> /dev/null < /dev/null) = "$cluster_identity" ]]; }
+# node_address TYPE
+node_address() { kube get node "$target" -o "jsonpath={.status.addresses[?(@.type==\"$1\")].address}" 2> /dev/null < /dev/null || true; }
+
+# Sets address to that of the first master.
+find_master() {
+  address=''
+  if [ -z "$prefix" ]; then
+    address=$target
+  elif has_cached_work; then
+    # dhctl finds its state by this address.
+    address=$(< "$state/address")
+  elif is_kubectl_of_cluster; then
+    if [ -z "$bastion" ]; then address=$(node_address ExternalIP); fi
+    address=${address:-$(node_address InternalIP)}
+  fi
+  address=${address:-$(sed -n "s/^$target //p" "$kept" 2> /dev/null || true)}
+  address=${address%%[[:space:]]*}
+  if [ -z "$address" ]; then fail "the address of $target is unknown. Point kubectl at the cluster, or write this line into $kept: $target ADDRESS"; fi
+}
+
+check_identity() {
+  local uid
+  uid=$(kubectl_on "$address" "${uid_query[@]}") || uid=''
+  if [[ -z $uid || -z $cluster_identity ]]; then
+    warn "cannot check that $address belongs to $cluster"
+  elif is_other_identity "$uid"; then
+    fail "$address belongs to another cluster: its identity is $uid, but the lock has $cluster_identity. Nothing was deleted"
+  fi
+}
+
+# Sets version and repository to those of the running Deckhouse, which has updated itself since its installation.
+find_running_release() {
+  local answer running edition annotation='.metadata.annotations.core\.deckhouse\.io'
+  local query=(-n d8-system get deployment deckhouse -o "jsonpath={$annotation/version} {$annotation/edition}")
+  answer=$(kubectl_on "$address" "${query[@]}" || { is_kubectl_of_cluster && kube "${query[@]}" < /dev/null; }) || true
+  read -r running edition <<< "$answer"
+  if [[ $running != v1.* ]]; then
+    fail "cannot read the running Deckhouse version on $address. Check \`login\`, or name the installer in KVORUM_INSTALLER_IMAGE. If the installation never finished, use --abort"
+  fi
+  version=$running
+  if [[ -n $is_default_repository && -n $edition ]]; then repository=${repository%/*}/${edition,,}; fi
+}
+
+run_destroy() {
+  local address answer login_name=$target
+  find_master
+  check_identity
+  if [ -z "${KVORUM_INSTALLER_IMAGE-}" ] && ! has_cached_work; then find_running_release; fi
+  choose_image
+  if [[ -z $prefix && -n $bastion ]] && ! image_has 1.77.3; then
+    warn "to clean several masters, this dhctl switches to its own SSH key, which the jump host $bastion may reject. Run this without a jump host if you can. On a master that dhctl does not reach, $clean_host"
+  fi
+  # The prompt of dhctl names no cluster.
+  read -rp "This destroys $cluster at $address with all its data. Type its name to continue: " answer || true
+  if [ "$answer" != "$cluster" ]; then fail 'that is not its name. Nothing was deleted'; fi
+  mkdir -p "$state"
+  echo "$address" > "$state/address"
+  if [ -n "$prefix" ]; then flags+=("--ssh-host=$address"); fi
+  run_dhctl destroy || true
+}
+
+destroy() {
+  if ! has_tombstone; then run_destroy; fi
+  if ! has_tombstone; then fail "dhctl has not finished deleting. Run this again with --destroy and the same login: it continues from $state"; fi
+  remove_container
+  archive "$install_state"
+  if [ -n "$prefix" ]; then rm -f "$kept"; fi
+  archive "$state"
+  echo "$cluster is destroyed."
 }
 
 # --- Main
@@ -833,6 +977,7 @@ mode=$*
 case $mode in
   '' | --check) ;;
   --abort) [ -e "$state" ] || fail "there is nothing to abort: dhctl has no state in $state" ;;
+  --destroy) install_state=$state state=$destroy_state container+=.destroy ;;
   *) fail "$mode is not an option. --help lists them" ;;
 esac
 if [ -e "$state/finished" ]; then
@@ -847,23 +992,25 @@ fi
 # The brackets keep this line from looking like a placeholder to the tests of a program.
 if grep -qs '<[s]ecret:' "$here"/{config,connection}.yml; then problems+=('this is a preview, with placeholders for secrets. Use the output of a real synth'); fi
 find_docker
-mount "$here/config.yml" /config/config.yml ro
 # dhctl empties its temporary directory when it gets a signal, so the state has a mount of its own.
 mount "$state/cache" /state
-if [ -n "$needs_verbose" ]; then flags+=(--verbose); fi
 with_progress 'the host checks' probe_hosts
 choose_login
 if [ -n "$asks_password" ]; then
   if [ ! -t 0 ]; then problems+=('dhctl before 1.76 asks for the sudo password. Run this on a terminal'); fi
   flags+=(--ask-become-pass)
 fi
-if [ -n "$asks_password" ] || [ "$mode" = --abort ]; then options+=(--interactive --tty); fi
+if [ -n "$asks_password" ] || [[ $mode = --abort || $mode = --destroy ]]; then options+=(--interactive --tty); fi
+if [ "$mode" != --destroy ]; then
+  mount "$here/config.yml" /config/config.yml ro
+  flags+=(--config=/config/config.yml)
+fi
 
-if [ "$mode" = --abort ]; then
-  if [ ! -t 0 ]; then problems+=('--abort needs a terminal: without one, dhctl takes its first prompt as a yes'); fi
+if [[ $mode = --abort || $mode = --destroy ]]; then
+  if [ ! -t 0 ]; then problems+=("$mode needs a terminal: without one, dhctl takes its first prompt as a yes"); fi
   stop_on_problems
   wait_for_container
-  abort
+  if [ "$mode" = --abort ]; then abort; else destroy; fi
   exit
 fi
 # `kvorum apply` marks the masters, so that another machine can continue its creation.
@@ -876,7 +1023,7 @@ check_not_created
 stop_on_problems
 if [ "$mode" = --check ]; then exit; fi
 
-if [ -e "$state/finished" ]; then archive_state; fi
+if [ -e "$state/finished" ]; then archive "$state"; fi
 wait_for_container
 has_tombstone || install
 if [ -n "$prefix" ]; then keep_addresses; fi

@@ -70,7 +70,7 @@ check_master() {
   # The runbooks run the same lines on a master.
   kubectl() { command "${kubectl[@]}" --request-timeout=15s "$@"; }
   ready=$(kubectl get node "$host" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
-  if [ -z "$ready" ]; then echo 'no: it is not a node. In a cloud, "dhctl converge" creates a master that an interrupted installation has left out' && return; fi
+  if [ -z "$ready" ]; then echo 'no: it is not a node. Check that the host has this name, and see: kubectl get nodes,staticinstances' && return; fi
   if [ "$ready" != True ]; then echo 'no: the node is not Ready' && return; fi
   for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     ready=$(kubectl -n kube-system get pod "$pod-$host" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')

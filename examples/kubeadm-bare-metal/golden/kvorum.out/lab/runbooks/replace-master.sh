@@ -53,7 +53,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=e73ae17167e86028
+plan=4115dd4374174877
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -606,6 +606,13 @@ in_russian() {
     '      Type %s to continue:') printf '%s\n' '      Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      Logging in to %s for the first time:') printf '%s\n' '      Первый вход на %s:' ;;
+    '%s (%s, or its public address)') printf '%s\n' '%s (%s или его публичный адрес)' ;;
+    'Set login.jumpHost in the program, or -J in KVORUM_SSH, to %s, which stays up.') printf '%s\n' 'Укажите в login.jumpHost программы или в -J в KVORUM_SSH узел %s: он продолжит работать.' ;;
+    'Set login.jumpHost in the program, or -J in KVORUM_SSH, to a machine outside the cluster.') printf '%s\n' 'Укажите в login.jumpHost программы или в -J в KVORUM_SSH машину вне кластера.' ;;
+    'Or set it to %s, and run: %s') printf '%s\n' 'Или укажите %s и выполните: %s' ;;
+    'Then set it to a master that is done, and run the rest.') printf '%s\n' 'Затем укажите уже готовый master-узел и выполните остальные шаги.' ;;
+    '%s is the jump host of this run, and the step %s would take it down. Nothing was changed.') printf '%s\n' '%s служит jump-хостом для этого запуска, а шаг %s отключил бы его. Ничего не изменено.' ;;
+    'warning: %s is the jump host of this run, and the step %s reboots or resets it. While it is down, no host can be reached.') printf '%s\n' 'предупреждение: %s служит jump-хостом для этого запуска, а шаг %s перезагружает или сбрасывает его. Пока он не работает, все хосты недоступны.' ;;
     '%s is in --powered-off, but it answers') printf '%s\n' '%s указан в --powered-off, но отвечает' ;;
     'these masters may still be running. Fix the login, or make sure that they are off and add --powered-off %s') printf '%s\n' 'эти master-узлы, возможно, ещё работают. Исправьте подключение или убедитесь, что они выключены, и добавьте --powered-off %s' ;;
     'wait  %s (%s s): %s') printf '%s\n' 'wait  %s (%s с): %s' ;;
@@ -1488,6 +1495,79 @@ HOST
 )
   if [ "$answer" = yes ]; then say "$dead works: there is nothing to replace." && exit 0; fi
 fi
+# resolve_name NAME: prints its IP addresses. macOS has no getent.
+resolve_name() {
+  if [[ $1 =~ ^[0-9.]+$ ]]; then return; fi
+  if command -v getent > /dev/null; then
+    getent ahosts "$1" | awk '{ print $1 }'
+  else
+    dscacheutil -q host -a name "$1" | awk '$1 == "ip_address:" { print $2 }'
+  fi 2> /dev/null || true
+}
+# list_jump_addresses MASTER: prints the names and addresses of the jump hosts on the way to it.
+list_jump_addresses() {
+  local address settings hops hop name
+  address=$(address_of "$1") || return 0
+  login_name=$1 find_login "$address"
+  # With -G, ssh prints its configuration and does not connect.
+  settings=$("${ssh_words[@]}" -T -G "$address" 2> /dev/null) || true
+  if [[ -z $jump_host && ! $settings =~ proxy(jump|command)\  ]]; then return; fi
+  IFS=, read -ra hops <<< "${jump_host:-$(sed -n 's/^proxyjump //p' <<< "$settings")}"
+  for hop in "${hops[@]}"; do
+    hop=${hop#ssh://} && hop=${hop##*@} && hop=${hop%:*} && hop=${hop//[][]/}
+    name=$("${ssh[@]}" -T -G "$hop" 2> /dev/null | sed -n 's/^hostname //p') || true
+    echo "${name:-$hop}"
+    resolve_name "${name:-$hop}"
+  done
+  if [ -e "$work/no-answer-$1" ]; then return; fi
+  # Behind NAT or a ProxyCommand, only the master knows where the connection comes from.
+  # shellcheck disable=SC2016 # this is for the host's shell
+  login_name=$1 run_ssh "$address" 'echo "${SSH_CONNECTION%% *}"' 2> /dev/null || true
+}
+is_jump_host() {
+  local address
+  for address in $(address_of "$1" || true) $(node_addresses "$1" '*'); do
+    if grep -qxF -- "$address" <<< "$jump_addresses"; then return 0; fi
+  done
+  return 1
+}
+node_addresses() { :; }
+describe_jump_host() {
+  local public
+  public=$(node_addresses "$1" '?(@.type=="ExternalIP")')
+  if [ -n "$public" ]; then echo "$1 (${public%% *})"; else tell '%s (%s, or its public address)' "$1" "$(address_of "$1")"; fi
+}
+advise_jump_host() {
+  local host previous
+  for host in $masters; do
+    if [[ " ${outages[*]} " = *" $host "* || -e $work/no-answer-$host ]]; then continue; fi
+    tell 'Set login.jumpHost in the program, or -J in KVORUM_SSH, to %s, which stays up.' "$(describe_jump_host "$host")"
+    return
+  done
+  tell 'Set login.jumpHost in the program, or -J in KVORUM_SSH, to a machine outside the cluster.'
+  read -r host previous <<< ""
+  if [ -z "$host" ]; then return; fi
+  tell 'Or set it to %s, and run: %s' "$(describe_jump_host "$host")" "$own_command --until $previous"
+  tell 'Then set it to a master that is done, and run the rest.'
+}
+guard_jump_host() {
+  # Each entry has a host, what happens to it, and the ID and the kind of the step.
+  local outages=("$dead brief clear clear_host") jump_addresses entry host outage id kind
+  if [[ -z $is_openssh || $mode = check ]]; then return; fi
+  jump_addresses=$(for host in $masters; do list_jump_addresses "$host"; done)
+  if [ -z "$jump_addresses" ]; then return; fi
+  for entry in "${outages[@]}"; do
+    read -r host outage id kind <<< "$entry"
+    if [[ -n $last_step && " ${ids// /  } " = *" $last_step "*" $id "* ]]; then return; fi
+    if ! is_jump_host "$host"; then continue; fi
+    case $(run_check "$kind" "$host") in yes*) continue ;; esac
+    if [ "$outage" = cutoff ]; then
+      refuse "$(tell '%s is the jump host of this run, and the step %s would take it down. Nothing was changed.' "$host" "$id")"$'\n'"$(advise_jump_host)"
+    fi
+    tell 'warning: %s is the jump host of this run, and the step %s reboots or resets it. While it is down, no host can be reached.' "$host" "$id"
+  done
+}
+guard_jump_host
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
