@@ -19,7 +19,7 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { describeCluster } from './changes/describe-cluster';
 import { hasImportedId } from './changes/imported-ids';
-import { machineSteps } from './changes/machine-change';
+import { withMachineStep } from './changes/machine-change';
 import type * as Runbooks from './cluster-runbooks';
 import { DECKHOUSE } from './codes';
 import { DeckhouseCluster } from './deckhouse-cluster';
@@ -130,7 +130,7 @@ export class Deckhouse implements IDistribution {
     const release = targetOf(context.chart, this.props.release);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
-    const steps = [...installSteps(context, this.bound, input.hosts), ...machineSteps(context, this.bound.dhctl)];
+    const steps = withMachineStep(installSteps(context, this.bound, input.hosts), context, this.bound.dhctl);
     return { defaultChild: this.bound.masterNodeGroup, steps };
   }
 

@@ -75,3 +75,14 @@ it.each([
   writeFileSync(lock, JSON.stringify({ ...text, clusters: { prod: { ...text.clusters.prod, held: {} } } }));
   expect(instancesOf(changed(next, lock))).toEqual(deployed);
 });
+
+it.each([
+  ['more workers', MIGRATED, [], ['interactive', 'manifest']],
+  ['a new group too', MIGRATED, [{ ...nodeGroups[0], name: 'new' }], ['manifest', 'interactive']],
+  ['more workers before the migration', {}, [], ['manifest', 'interactive']],
+])('orders dhctl and the manifests for %s', (_, cloud, more, order) => {
+  const next = program({ ...cloud, nodeGroups: [{ ...nodeGroups[0], replicas: 3 }, ...more] });
+  const { app } = changed(next, adopted(program(cloud), folder()));
+  const { phases } = JSON.parse(readFileSync(join(app.kvorumOutdir, 'report.json'), 'utf8'));
+  expect(phases.flatMap(({ delivers }: any) => delivers ?? [])).toEqual(order);
+});

@@ -11,6 +11,7 @@ import type { GroupEdit, MachineChange } from '../runbooks/cloud/group-edit';
 import { CHANGE_MACHINES } from '../runbooks/cloud/group-edit';
 import type { GroupChange } from './machine-groups';
 import { ADDRESSES, listGroupChanges } from './machine-groups';
+import { recordedInstances } from './migrated-groups';
 
 /** The API server would put these values back into a class, so an edit cannot remove them. */
 const SERVER_DEFAULTS = { coreFraction: 100, networkType: 'Standard' };
@@ -53,18 +54,33 @@ function toEdit({ fields, ...counts }: GroupChange, wanted: Fields, isYandex: bo
   return { ...counts, wanted, paths, classPatch: counts.from === undefined ? spec : patch };
 }
 
-/** The step that runs `change-machines`, if there is such a change. It comes after the manifests, which have the NodeGroups. */
-export function machineSteps(context: ClusterContext, dhctl: DhctlConfiguration | undefined): readonly ClusterStep[] {
-  const change = context._hasRunbooks === false ? undefined : findMachineChange(context.deployed, dhctl);
-  if (change === undefined) return [];
-  return [
-    {
-      id: CHANGE_MACHINES,
-      title: 'Change the machines with dhctl',
-      where: 'workstation',
-      run: [{ file: `files/${context.folder}/runbooks/${CHANGE_MACHINES}.sh` }, '--change', change.digest],
-      delivers: 'interactive',
-      needs: ['kubectl'],
-    },
-  ];
+/** Adds the step that runs `change-machines`, if there is such a change. */
+export function withMachineStep(
+  steps: readonly ClusterStep[],
+  { deployed, folder, _hasRunbooks }: ClusterContext,
+  dhctl: DhctlConfiguration | undefined,
+): readonly ClusterStep[] {
+  const change = _hasRunbooks === false ? undefined : findMachineChange(deployed, dhctl);
+  if (deployed === undefined || change === undefined) return steps;
+  const step: ClusterStep = {
+    id: CHANGE_MACHINES,
+    title: 'Change the machines with dhctl',
+    where: 'workstation',
+    run: [{ file: `files/${folder}/runbooks/${CHANGE_MACHINES}.sh` }, '--change', change.digest],
+    delivers: 'interactive',
+    needs: ['kubectl'],
+  };
+  if (!precedesManifests(change, deployed)) return [...steps, step];
+  return steps.flatMap((other) => (other.delivers === 'manifest' ? [step, other] : other));
+}
+
+/**
+ * A migrated group's manifest has its count. The runbook should write that first: it pauses the hourly converge, and adds
+ * the public addresses without which Deckhouse rejects the count. But it needs new groups and templates from the manifests.
+ */
+function precedesManifests({ groups }: MachineChange, deployed: ClusterRecord): boolean {
+  return (
+    groups.some(({ name, from, to }) => from !== to && recordedInstances(deployed, name) !== undefined) &&
+    groups.every(({ from, to, paths }) => to === undefined || (from !== undefined && !paths.includes('nodeTemplate')))
+  );
 }

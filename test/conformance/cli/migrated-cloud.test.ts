@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { CLASSES, migratedObjects, NODES, PROVIDER } from '../../deckhouse/migrated-objects';
 import { apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { itAtLength } from '../../support/seed';
 import { crdsOf } from '../deckhouse/settings';
@@ -177,6 +178,53 @@ describeConformance(
         [],
       ]);
     });
+
+    itAtLength(
+      'gets more workers before their count is sent, which Deckhouse rejects without their addresses',
+      async () => {
+        await migrate();
+        toy.edit(MIGRATED);
+        await kvorum('apply --yes');
+        const policy = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'addresses' } };
+        const resourceRules = [
+          {
+            apiGroups: ['deckhouse.io'],
+            apiVersions: ['*'],
+            operations: ['UPDATE'],
+            resources: ['nodegroups'],
+            resourceNames: ['front-end'],
+          },
+        ];
+        const expression =
+          '!has(object.spec.cloudInstances) || object.spec.cloudInstances.maxPerZone < 2 || has(object.metadata.labels)';
+        await cluster.admin(
+          'create -f -',
+          list([
+            {
+              ...policy,
+              kind: 'ValidatingAdmissionPolicy',
+              spec: { matchConstraints: { resourceRules }, validations: [{ expression }] },
+            },
+            {
+              ...policy,
+              kind: 'ValidatingAdmissionPolicyBinding',
+              spec: { policyName: 'addresses', validationActions: ['Deny'] },
+            },
+          ]),
+        );
+        toy.edit({ workers: 2 });
+        await until(
+          'the policy is in force',
+          async () => (await toy.kvorum('diff --server', { KUBECONFIG: cluster.server.kubeconfig })).code === 1,
+        );
+        expect(await kvorum('apply --yes', 1)).toContain('the cluster rejects NodeGroup front-end');
+
+        toy.on('change-machines', 'kubectl label nodegroup front-end addresses=2');
+        toy.hasTerminal = true;
+        expect(await kvorum('apply --yes').finally(() => (toy.hasTerminal = false))).toContain('an earlier step');
+        expect([(await live())['front-end'].minPerZone, await toy.openRows()]).toEqual([2, []]);
+      },
+    );
 
     for (const isErased of [false, true]) {
       itAtLength(`is imported with a lock${isErased ? ', also without the field' : ''}`, async () => {

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
+import { quoteBashWord } from '../../../lib/core/output/bash-word';
 import { judge } from '../../judges/shared';
 import { checkout } from '../../package/built';
 import { newFolder, removeFolder } from '../../support/folders';
@@ -31,6 +32,7 @@ export interface Ended {
 
 export class ToyProject {
   public readonly folder = newFolder();
+  public hasTerminal = false;
   private wish: object = {};
 
   /** @param masters The folder with the masters' folders. Two projects with the same one are two operators. */
@@ -85,7 +87,11 @@ export class ToyProject {
   }
 
   public start(line: string, env: object = {}, input = ''): { process: ChildProcess; ended: Promise<Ended> } {
-    const child = spawn(process.execPath, [join(checkout, 'build/cli/main.js'), ...line.split(' ')], {
+    const words = [process.execPath, join(checkout, 'build/cli/main.js'), ...line.split(' ')];
+    const [program, ...args] = this.hasTerminal
+      ? ['script', '-qec', words.map((word) => quoteBashWord(word)).join(' '), '/dev/null']
+      : words;
+    const child = spawn(program!, args, {
       cwd: this.folder,
       env: {
         PATH: [dirname(judge('kubectl')), dirname(judge('sops')), dirname(process.execPath), process.env.PATH].join(

@@ -68,7 +68,7 @@ export function changeMachines(cluster: DeckhouseRunbookCluster, change: Machine
     notFor: text('If a master is lost, bring it back first.'),
     needs: requireNoAlerts(
       text(
-        'A terminal, docker or podman, cloud quota, and room for the Pods of the workers that are drained. Apply the manifests of the change first. While a single master is resized, the API is down.',
+        'A terminal, docker or podman, cloud quota, and room for the Pods of the workers that are drained. For a new group or node template, apply the manifests first. While a single master is resized, the API is down.',
       ),
     ),
     options: [CHANGE],

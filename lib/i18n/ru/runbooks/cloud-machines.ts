@@ -26,8 +26,8 @@ export const CLOUD_MACHINES: RunbookCatalogue = {
     'задаёт kvorum apply: остановиться, если скрипт создан для другого изменения',
   'Changes the number or the size of the machines in these groups: {groups}.':
     'Изменение числа или размера машин в группах: {groups}.',
-  'A terminal, docker or podman, cloud quota, and room for the Pods of the workers that are drained. Apply the manifests of the change first. While a single master is resized, the API is down.':
-    'Терминал, docker или podman, квота в облаке и место для подов с освобождаемых worker-узлов. Сначала примените манифесты этого изменения. Пока меняется размер единственного master-узла, API недоступен.',
+  'A terminal, docker or podman, cloud quota, and room for the Pods of the workers that are drained. For a new group or node template, apply the manifests first. While a single master is resized, the API is down.':
+    'Терминал, docker или podman, квота в облаке и место для подов с освобождаемых worker-узлов. Для новой группы или нового шаблона узлов сначала примените манифесты. Пока меняется размер единственного master-узла, API недоступен.',
   '`dhctl terraform check` must find no changes.': '`dhctl terraform check` не должен находить изменений.',
   'Run `kvorum accept`.': 'Выполните `kvorum accept`.',
   'dhctl has made the change': 'dhctl внёс изменение',

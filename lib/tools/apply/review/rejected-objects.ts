@@ -6,7 +6,7 @@ import { findDependency, tryObjects } from '../../drift/server-trial';
 import { Progress } from '../../system/progress';
 import { section, shortened } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
-import type { ManifestFile } from '../cluster-output';
+import type { ClusterOutput, ManifestFile } from '../cluster-output';
 import { isServerSide } from '../tasks/manifest-commands';
 import { decrypted, objectsIn, objectsOf } from '../tasks/manifest-objects';
 import type { Task } from '../tasks/tasks';
@@ -66,6 +66,8 @@ export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live:
     if (failure.cause === 'no verdict' || failure.cause === 'forbidden') undecided.push(`${subject}: ${reason}`);
     else if (dependency)
       undecided.push(`${subject}: it may depend on ${startObjectRow(keyOfObject(dependency)).subject}`);
+    else if (failure.cause === 'denied' && isScaledEarlier(cluster, tasks, key))
+      undecided.push(`${subject}: it may depend on an earlier step`);
     else problems.push(`${cluster.constructOf(key) ?? file.path}: the cluster rejects ${subject}: ${reason}`);
   }
   log.write(section('The dry run on the server could not check:', shortened(undecided)));
@@ -73,6 +75,15 @@ export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live:
     i < problems.length - 1
       ? problem
       : `${problem}\nCorrect the program. If the dry run is wrong, add --skip-server-check`,
+  );
+}
+
+/** Whether an object has a new number of nodes, which a step before the manifests provides. */
+function isScaledEarlier({ rows }: ClusterOutput, tasks: readonly Task[], key: string): boolean {
+  const first = tasks.find(({ delivers }) => delivers === 'interactive' || delivers === 'manifest');
+  return (
+    first?.delivers === 'interactive' &&
+    rows.some(({ target, effect }) => target.name === key && effect === 'adds or removes nodes')
   );
 }
 

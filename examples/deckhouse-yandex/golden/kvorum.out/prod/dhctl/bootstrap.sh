@@ -792,7 +792,7 @@ release_has() {
   [ "$minor" -gt "$first_minor" ]
 }
 
-# image_has FIRST...: the program's release stands in for a tag that is not a version.
+# image_has FIRST...: the program's release is used if the tag is not a version.
 image_has() { if [[ $image =~ :(v1\.[0-9]+\.[0-9]+) ]]; then release_has "${BASH_REMATCH[1]}" "$@"; else release_has "$version" "$@"; fi; }
 
 # Versions 0.3.0 and 0.4.0 recorded no image. They left their container, and used patch 0 by default.
