@@ -34,6 +34,7 @@ export function deliveryProblems(from: ProgramOutput, to: ProgramOutput): readon
       stack: isChanged(STACK),
       runbook: runbooksIn(rows).includes(row.runbook ?? ''),
       person: row.command?.[0] !== 'dhctl' || isChanged(DHCTL),
+      interactive: isChanged(DHCTL),
       none: true,
     };
     return inputs[row.delivery];

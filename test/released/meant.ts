@@ -174,4 +174,8 @@ export const MEANT: readonly MeantDifference[] = [
     difference: /\/encryption-keys 600: new$/,
     why: 'A restore gives the masters the keys that an older snapshot needs.',
   },
+  {
+    difference: /\/check-nodes\.sh 755: line \d+ .*it is not a node\. In a cloud/,
+    why: 'It advised `dhctl converge` on static hosts, where that creates nothing.',
+  },
 ];
