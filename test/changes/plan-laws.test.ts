@@ -145,6 +145,8 @@ const DHCTL: Readonly<Record<keyof DhctlYandexCloudProps, Partial<DhctlYandexClo
   existingNetworkID: { existingNetworkID: 'enp0example' },
   existingZoneToSubnetIDMap: { existingZoneToSubnetIDMap: Object.fromEntries(ZONES.map((zone) => [zone, 'e9b0'])) },
   labels: { labels: { team: 'platform' } },
+  migrated: { migrated: true },
+  instanceClassNames: { migrated: true, instanceClassNames: { master: 'large' } },
   dhcpOptions: { dhcpOptions: { domainName: 'corp.example' } },
 };
 

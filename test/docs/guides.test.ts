@@ -29,7 +29,7 @@ it.each([...new Set([...found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g), ...elsewh
   'the command accepts: kvorum %s',
   (line) => {
     const [name] = ALL.find(([known]) => `${line} `.startsWith(`${known} `))!;
-    expect(parse(name, line.split(' ').slice(name.split(' ').length))).toBeDefined();
+    expect(parse(name, line.split(' || ')[0]!.split(' ').slice(name.split(' ').length))).toBeDefined();
   },
 );
 

@@ -16,8 +16,7 @@ const pathOf = (name: string) => join(__dirname, 'types', name);
 const WITH_EXHAUSTIVE_RECORDS = [
   'test/changes/plan-laws.test.ts',
   'test/conformance/deckhouse/dhctl.test.ts',
-  'test/conformance/deckhouse/settings.test.ts',
-  'test/conformance/deckhouse/tables.test.ts',
+  'test/conformance/deckhouse/settings.ts',
   'test/runbooks/scripts/walk.test.ts',
 ];
 

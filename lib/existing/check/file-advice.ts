@@ -10,6 +10,7 @@ import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances'
 import { CONTROLLERS_OWN_THEIR_OBJECTS } from '../../deckhouse/rules/ownership';
 import { CLUSTER_HAS_A_RELEASE_CHANNEL, CLUSTER_HAS_A_WORKER } from '../../deckhouse/rules/whole-install';
 import { KEY_IS_NOT_IN_THE_PROGRAM } from '../../deckhouse/rules/yandex/configuration';
+import { MIGRATED_GROUPS_KEEP_MACHINES, YANDEX_HAS_MOVED } from '../../deckhouse/rules/yandex/migration';
 import { withAcknowledgeHint } from '../../deckhouse/unknown-fields';
 
 type Advice = readonly [rules: readonly Rule[], fix: string];
@@ -42,6 +43,8 @@ const ADVICE: readonly Advice[] = [
   [[CLUSTER_HAS_A_RELEASE_CHANNEL], 'set releaseChannel in the ModuleConfig deckhouse'],
   [[CLUSTER_HAS_A_WORKER], 'add a NodeGroup with at least one worker'],
   [[KEY_IS_NOT_IN_THE_PROGRAM], 'keep the key out of Git, and fill it in when you run dhctl'],
+  [[YANDEX_HAS_MOVED], 'install 1.77 and update; in a cluster on 1.78, apply the prepared objects'],
+  [[MIGRATED_GROUPS_KEEP_MACHINES], 'copy cloudInstances of each group from the objects that Deckhouse has prepared'],
 ];
 
 /** Replaces a fix that names constructs or props with one for people who have only files. */

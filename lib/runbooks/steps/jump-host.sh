@@ -4,7 +4,7 @@ check_jump_host() {
   resolve_name() {
     if [[ $1 =~ ^[0-9.]+$ ]]; then return; fi
     if command -v getent > /dev/null; then
-      getent ahosts "$1" | awk '{ print $1 }'
+      getent ahosts "$1" | awk '{ print $1 }' # GNU only, with a fallback
     else
       dscacheutil -q host -a name "$1" | awk '$1 == "ip_address:" { print $2 }'
     fi 2> /dev/null || true

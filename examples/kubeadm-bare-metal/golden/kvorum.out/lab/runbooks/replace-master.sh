@@ -53,7 +53,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=4115dd4374174877
+plan=cb1f0e92f70ab021
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -1499,7 +1499,7 @@ fi
 resolve_name() {
   if [[ $1 =~ ^[0-9.]+$ ]]; then return; fi
   if command -v getent > /dev/null; then
-    getent ahosts "$1" | awk '{ print $1 }'
+    getent ahosts "$1" | awk '{ print $1 }' # GNU only, with a fallback
   else
     dscacheutil -q host -a name "$1" | awk '$1 == "ip_address:" { print $2 }'
   fi 2> /dev/null || true
