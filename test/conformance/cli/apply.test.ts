@@ -217,7 +217,7 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
 
     it('is recorded as far as its steps have succeeded', async () => {
       toy.edit({ size: 2, maps: { one: 'a', 'no name': 'b' } });
-      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('step apply') });
+      expect(await toy.kvorum('apply --yes --skip-server-check')).toMatchObject({ code: 1, err: saying('step apply') });
       expect(await toy.openRows()).toEqual([saying('no name')]);
     });
 
