@@ -164,6 +164,7 @@ export class DeckhouseCluster {
         first: host && this.installedHost(host, ssh)[0],
         others: hosts.flatMap((one) => (one.bootstrapped === true ? [] : this.installedHost(one, known.sshOf(one)))),
         hasInstallerSsh: input.hosts.installerSsh !== undefined,
+        isMigratedTooEarly: provider?.migratedClasses !== undefined && context.deployed === undefined,
       };
       this._bootstrapScript = attempt(
         () => this.dhctl && writeBootstrapScript(context, { ...installation, dhctl: this.dhctl }),

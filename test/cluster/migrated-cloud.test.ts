@@ -58,6 +58,13 @@ it.each([
   expect(() => program(cloud)(ClusterApp.forTesting())).toThrow(property);
 });
 
+it('names the prop and the release if the release has no migration', () => {
+  expect(() => program(MIGRATED, 3, '1.77')(ClusterApp.forTesting())).toThrow(
+    /KV1207 \[prod infrastructure\.migrated\][^]*set `release`/,
+  );
+  expect(() => program({ migrated: false }, 3, '1.77')(ClusterApp.forTesting())).not.toThrow();
+});
+
 it.each([
   ['fewer masters', program(MIGRATED, 1)],
   ['more masters', program(MIGRATED, 5)],

@@ -36,6 +36,8 @@ interface Installation {
   readonly others: readonly InstalledHost[];
   /** Whether the program has a login that is only for dhctl. */
   readonly hasInstallerSsh: boolean;
+  /** Whether the program says that the provider is migrated, although no lock has the cluster. */
+  readonly isMigratedTooEarly: boolean;
 }
 
 /**
@@ -80,6 +82,7 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
     registry: host,
     has_login: flag(hasLogin),
     prefix,
+    is_migrated_too_early: flag(installation.isMigratedTooEarly),
     target: first?.address ?? cloudMasterNames(prefix, 1)[0]!,
     public_key: base64OfKey(publicKey),
     has_connection: flag(dhctl.connectionFile !== undefined),

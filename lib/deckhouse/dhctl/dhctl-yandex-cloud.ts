@@ -25,6 +25,8 @@ import type {
 } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
+import { DeckhouseRelease } from '../release';
+import { firstReleaseWith } from '../release-features';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
 import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
 
@@ -131,6 +133,7 @@ export interface DhctlYandexCloudProps {
   /**
    * Whether the running cluster has had the migration that Deckhouse 1.78 requires. The NodeGroups of the masters and
    * of `nodeGroups` then keep the number, zones and class of their machines. Without it, applying them erases these.
+   * A new cluster is not migrated.
    *
    * @default false
    */
@@ -170,7 +173,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
    * The configuration of the machines for dhctl.
    *
    * @throws KV1201 for properties that masters or the arbiter do not have, KV3008 if the arbiter has no machine, or
-   * there is an arbiter machine but the cluster has no arbiter.
+   * there is an arbiter machine but the cluster has no arbiter, KV1207 for `migrated` before 1.78.
    */
   public bindDhctl(context: ClusterContext): DhctlProviderPlan {
     this.isTaken = true;
@@ -191,7 +194,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
     throwIfProblems(path, [
       ...checkUnknownFields(masters, 'masters'),
       ...checkUnknownFields(arbiter, 'arbiter'),
-      ...checkMigration(this.props),
+      ...checkMigration(this.props, DeckhouseRelease.find(context.chart)),
     ]);
     checkArbiter(context, arbiter);
     const ownGroups = arbiter === undefined ? [] : [arbiterGroup(arbiter)];
@@ -243,12 +246,20 @@ function checkUnknownFields(given: unknown, name: string): readonly Diagnostic[]
   );
 }
 
-function checkMigration({
-  migrated,
-  instanceClassNames,
-  arbiter,
-  nodeGroups,
-}: DhctlYandexCloudProps): readonly Diagnostic[] {
+function checkMigration(
+  { migrated, instanceClassNames, arbiter, nodeGroups }: DhctlYandexCloudProps,
+  release: DeckhouseRelease | undefined,
+): readonly Diagnostic[] {
+  if (migrated === true && release?.has('providerMigration') === false) {
+    const first = firstReleaseWith('providerMigration');
+    return [
+      problem(CORE.notYetKnown, 'infrastructure.migrated', `the migration of Yandex Cloud needs release ${first}`, {
+        given: release.name,
+        allowed: `${first} and later`,
+        fix: 'set `release` to the one that the cluster runs, or remove `migrated`',
+      }),
+    ];
+  }
   const groups = [
     'master',
     ...(arbiter === undefined ? [] : [ARBITER]),

@@ -17,8 +17,8 @@ import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
 import type { IInfrastructure, SshAccess } from 'kvorum';
-import { Cni, Deckhouse, DeckhouseRelease, DhctlCloud, ModuleConfig } from 'kvorum/deckhouse';
-import type { DeckhouseProps } from 'kvorum/deckhouse';
+import { Cni, Deckhouse, DeckhouseRelease, DhctlCloud, DhctlYandexCloud, ModuleConfig } from 'kvorum/deckhouse';
+import type { DeckhouseProps, DhctlYandexCloudProps } from 'kvorum/deckhouse';
 import { loginFileOf } from 'kvorum/operations';
 
 import { InstallerContainer } from '../../judges/deckhouse/installer-container';
@@ -28,6 +28,7 @@ import { skipWithout } from '../../judges/shared';
 import { freshFolder, modeOf } from '../../support/folders';
 import { CLOUDS } from '../clouds';
 import { base64, PEM } from '../keys';
+import { NODES, PROVIDER } from '../migrated-objects';
 
 skipWithout({ linux: true, judges: ['ssh'] });
 
@@ -680,5 +681,26 @@ describe('in a cloud', () => {
     docker.write('nodes', 'prod-master-0\n');
     expect(await bootstrap(AS_OPS)).toMatchObject(failure('kubectl finds the node prod-master-0'));
     expect(docker.lines('deeds')).toHaveLength(1);
+  });
+});
+
+describe('a program that is copied from a migrated cluster in Yandex Cloud', () => {
+  it('creates no cluster until `migrated` is removed', async () => {
+    const cloud = {
+      ...PROVIDER,
+      ...NODES,
+      sshPublicKey: createKey('first'),
+      serviceAccountJSON: SecretValue.unsafePlainText('{"id":"a"}'),
+      masters: { instanceClass: { cores: 4, memory: 8192, imageID: 'fd80example0image000' } },
+    } as DhctlYandexCloudProps;
+    const release = DeckhouseRelease.V1_78;
+    docker.write('image', imageOf('1.78'));
+    synth(new DhctlYandexCloud({ ...cloud, migrated: true }), { release });
+    expect(await bootstrap(AS_OPS)).toMatchObject(failure('the program sets migrated'));
+    expect(docker.lines('deeds')).toEqual([]);
+
+    synth(new DhctlYandexCloud(cloud), { release }, 'new/');
+    cpSync(path('new/out'), path('out'), { recursive: true });
+    expect(await bootstrap(AS_OPS)).toMatchObject(SUCCESS);
   });
 });

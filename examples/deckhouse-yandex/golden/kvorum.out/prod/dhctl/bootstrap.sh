@@ -318,6 +318,7 @@ version=v1.77.9
 registry=registry.deckhouse.io
 has_login=''
 prefix=prod
+is_migrated_too_early=''
 target=prod-master-0
 public_key=AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt
 has_connection=''
@@ -755,6 +756,8 @@ check_not_created() {
     problems+=("$kept lists masters of this cluster, so it exists already. $adopt. If it was destroyed, remove that file")
   elif does_kubectl_find_master; then
     problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
+  elif [ -n "$is_migrated_too_early" ]; then
+    problems+=("the program sets migrated, but dhctl would create a cluster that is not migrated. For a new cluster, remove it from DhctlYandexCloud until you have done the migration. $adopt")
   fi
 }
 
