@@ -71,6 +71,13 @@ module.exports = {
       to: { path: '^lib/cli/' },
     },
     {
+      name: 'apply-knows-no-platform',
+      comment: 'a platform reaches apply through its steps, PlatformRules and PlatformChecks',
+      severity: 'error',
+      from: { path: '^lib/tools/apply/' },
+      to: { path: '^lib/(tools/)?(deckhouse|kubeadm|libvirt|terraform|yandex)/' },
+    },
+    {
       name: 'nobody-imports-the-root',
       severity: 'error',
       from: { pathNot: '^lib/(cli|tools)/' },

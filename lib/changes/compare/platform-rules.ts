@@ -4,7 +4,10 @@ import { MACHINE } from '../lock/tracked-fields';
 import type { DraftRow, Row, Target } from '../target';
 import type { FieldEffects, Verdict } from './field-effects';
 
-/** What a distribution or an infrastructure adds to the comparison of two cluster records. Every rule gets every cluster. */
+/**
+ * What a distribution or an infrastructure adds to the comparison of two cluster records, and to the delivery of their
+ * differences. Every rule gets every cluster.
+ */
 export interface PlatformRules {
   /** The field effects that this platform defines. */
   readonly fieldEffects?: FieldEffects;
@@ -30,6 +33,26 @@ export interface PlatformRules {
   readonly machineConfigEffect?: (entries: readonly string[], records: Records) => Verdict | undefined;
   /** What delivers a row, if the kind of its target does not tell. */
   readonly delivery?: (row: DraftRow, records: Records) => RowDelivery | undefined;
+  /** Why live Nodes cannot be those of a recorded cluster. Undefined if they can. */
+  readonly compareNodes?: (record: ClusterRecord, nodes: readonly object[]) => string | undefined;
+  /** The platform's add-ons, if the cluster rejects one until those that it depends on exist. */
+  readonly addOns?: AddOnRules;
+}
+
+/** An error of kubectl that ends when something in the cluster has started. */
+export interface StartupError {
+  readonly error: RegExp;
+  /** How long to try again in a running cluster. */
+  readonly seconds: number;
+  /** What the wait is for, as in `a webhook answers`. */
+  readonly title: string;
+}
+
+/** Objects that make a platform install an add-on, which may bring kinds of its own. */
+export interface AddOnRules {
+  readonly kind: string;
+  /** How the cluster rejects an add-on whose dependency is missing. A match must quote no value of the object. */
+  readonly missingDependency: StartupError;
 }
 
 /** What delivers a row. The note is used if the row has none. */

@@ -9,10 +9,10 @@ import { createOrAdopt, describeCreation } from '../../tools/apply/creation/crea
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
-import { validateAssumedRelease } from '../../tools/deckhouse/assumed-release';
-import { DECKHOUSE_CHECKS } from '../../tools/deckhouse/checks';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
+import { validateAssumedRelease } from '../../tools/deckhouse/assumed-release';
+import { DECKHOUSE_CHECKS } from '../../tools/deckhouse/checks';
 import { validateServer } from '../../tools/kubeconfig/save-kubeconfig';
 import { describeCopiedLock } from '../../tools/project/other-cluster';
 import { parseTimeout } from '../../tools/project/planned-apps';

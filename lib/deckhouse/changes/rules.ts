@@ -1,10 +1,12 @@
 import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import type { PlatformRules } from '../../changes/compare/platform-rules';
 import { isWithin } from '../../changes/lock/contents';
+import { MISSING_MODULE_DEPENDENCY } from '../modules/missing-dependency';
 import { delivery } from './delivery';
 import { DECKHOUSE_EFFECTS } from './extra-field-effects';
 import { ADOPT_NODES, diffHosts, REMOVE_NODES } from './host-rows';
 import { reviseMigrationRow } from './migrated-groups';
+import { compareNodeNetwork } from './node-network';
 import { objectVerdict } from './object-effects';
 import { presenceEffect } from './presence-effects';
 import { listRegroupedNodes } from './regrouped-nodes';
@@ -28,4 +30,9 @@ export const DECKHOUSE_RULES = {
     after.platform === 'Deckhouse' && !isWithin(property ?? '', 'metadata') ? objectVerdict(key, false) : undefined,
   presenceEffect,
   delivery,
+  compareNodes: compareNodeNetwork,
+  addOns: {
+    kind: 'ModuleConfig',
+    missingDependency: { error: MISSING_MODULE_DEPENDENCY, seconds: 600, title: 'each module has what it depends on' },
+  },
 } satisfies PlatformRules;

@@ -5,9 +5,9 @@ import type { ObjectSchema } from '../../core/schema/schema';
 import { flag, integer, jsonObject, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { DeckhouseRelease } from '../release';
 import { RAW_SETTINGS, validateRawSettings, typedModule } from '../settings/raw';
+import { nameUnknownFields } from '../unknown-fields';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
-import { nameUnknownFields } from '../unknown-fields';
 
 /** The fields of a ModuleConfig. */
 export interface ModuleConfigSpec {

@@ -13,11 +13,6 @@ const REJECTIONS = [
  */
 export const MISSING_MODULE_DEPENDENCY = new RegExp(REJECTIONS.map(({ source }) => source).join('|'));
 
-/** Whether an object configures a module, which may bring kinds of its own. */
-export function isModuleConfig({ kind }: { readonly kind?: unknown }): boolean {
-  return kind === 'ModuleConfig';
-}
-
 /** Whether an object may end a rejection that does not name it. Only the cluster knows which modules a source has. */
 export function mayProvideModule({ kind }: { readonly kind?: unknown }, reason: string): boolean {
   return kind === 'ModuleSource' && MISSING_MODULE_DEPENDENCY.test(reason);

@@ -2,8 +2,8 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { checkSchema, isError, isPlain } from '../../core/schema/check-schema';
 import { fieldAt } from '../../core/schema/fields-at';
 import { wrapSecrets } from '../../core/secrets/secret-fields';
-import { isUnknown, nameUnknownFields } from '../unknown-fields';
 import type { DeckhouseRelease, TypedModule } from '../release';
+import { isUnknown, nameUnknownFields } from '../unknown-fields';
 import { MODULES } from './modules';
 
 /** A module's settings as stored in a ModuleConfig. */

@@ -1,8 +1,8 @@
 import { isCompared } from '../../changes/compare/recorded-fields';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { readRunningVersion } from '../accept/running-state';
-import type { Kubectl } from '../system/kubectl';
 import type { ClusterOutput } from '../apply/cluster-output';
+import type { Kubectl } from '../system/kubectl';
 
 /**
  * An import from files may only assume the Deckhouse release. Another one in the program is then a correction or an

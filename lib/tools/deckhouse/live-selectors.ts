@@ -5,14 +5,14 @@ import { isPlain } from '../../core/schema/type-guards';
 import { recordedSelector, withStaticInstances } from '../../deckhouse/changes/recorded-selectors';
 import type { LabelSelector } from '../../deckhouse/kinds/node-group-instances';
 import { isEmptySelector, matches } from '../../deckhouse/rules/engine/label-selector';
+import type { ApplyRun } from '../apply/apply-run';
+import type { ClusterOutput, ManifestFile } from '../apply/cluster-output';
+import { reviseRecord } from '../apply/record/record-changes';
+import { isEncrypted, objectsIn } from '../apply/tasks/manifest-objects';
 import { predictAppliedObject } from '../drift/applied-object';
 import { nameOf, readLiveObjects } from '../drift/live-objects';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
 import { Progress } from '../system/progress';
-import type { ApplyRun } from '../apply/apply-run';
-import type { ClusterOutput, ManifestFile } from '../apply/cluster-output';
-import { isEncrypted, objectsIn } from '../apply/tasks/manifest-objects';
-import { reviseRecord } from '../apply/record/record-changes';
 
 /**
  * A live node group whose selector the lock lacks, and whose manifest Deckhouse therefore rejects. Releases up to 0.3.0

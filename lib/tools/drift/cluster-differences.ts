@@ -9,12 +9,12 @@ import type { Progress } from '../system/progress';
 import { declaredPart, isLarge, predictAppliedObject } from './applied-object';
 import { driftedFields } from './drifted-fields';
 import { fieldsEditedByHand, serverSideManager } from './field-owners';
-import type { TrialResult } from './server-trial';
-import { findDependency, tryObjects } from './server-trial';
 import type { LiveObject } from './live-objects';
 import { readLiveObjects } from './live-objects';
 import type { Namespaces } from './object-namespaces';
 import { inNamespace } from './object-namespaces';
+import type { TrialResult } from './server-trial';
+import { findDependency, tryObjects } from './server-trial';
 
 /** An object that was not compared, or not in full. */
 export interface Remark extends RowStart {

@@ -13,8 +13,8 @@ import { cloudMachines, importStaticMachines, traitsOf, withoutDefaultTraits } f
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
-import { mapUnknownFields } from './unknown-fields';
 import { isMigratedYandex, migratedYandexMachines } from './migrated-yandex';
+import { mapUnknownFields } from './unknown-fields';
 
 // The cluster always writes these objects, so they cannot also be written as layer 1 objects.
 const OF_EVERY_CLUSTER = ['ModuleConfig/global', 'ModuleConfig/control-plane-manager', 'NodeGroup/master'];

@@ -17,8 +17,7 @@ import type { ClusterOutput } from '../cluster-output';
 import { commandLine } from '../tasks/command-line';
 import { runCommand } from '../tasks/run-command';
 import { ApiTunnel } from './api-tunnel';
-import { compareNodeNetwork } from '../../../deckhouse/changes/node-network';
-import { compareFacts, compareNodes } from './compare-cluster';
+import { compareFacts, compareNodes, compareNodesByPlatform } from './compare-cluster';
 import type { ClusterNode, LiveCluster } from './live-cluster';
 import { readLiveCluster } from './live-cluster';
 import type { MasterLocks, MasterStates } from './master-locks';
@@ -157,7 +156,7 @@ export class ApiAccess {
     if (!existsSync(kubeconfig)) return false;
     const { record } = this;
     const { provider, nodes } = await this.read(kubeconfig, undefined);
-    const problem = provider.length > 0 ? compareFacts(record, provider) : compareNodeNetwork(record, nodes);
+    const problem = provider.length > 0 ? compareFacts(record, provider) : compareNodesByPlatform(record, nodes);
     return (problem ?? compareNodes(record, nodes)) !== undefined;
   }
 
@@ -271,7 +270,7 @@ export class ApiAccess {
     } else if (record.identity === undefined || identity === undefined) {
       const fix = `${NAME_CONTEXT}. If the lock is wrong, correct the program, and run: kvorum accept ${quoteBashWord(cluster.name)} --correct FIELD=VALUE`;
       this.reject(live, compareFacts(record, [...provider, ...networks]), fix);
-      if (provider.length === 0) this.reject(live, compareNodeNetwork(record, nodes), fix);
+      if (provider.length === 0) this.reject(live, compareNodesByPlatform(record, nodes), fix);
     }
   }
 

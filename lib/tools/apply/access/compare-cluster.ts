@@ -1,4 +1,6 @@
+import { firstResult } from '../../../changes/compare/platform-rules';
 import type { ClusterRecord, RecordedHost } from '../../../changes/lock/cluster-record';
+import { PLATFORMS } from '../../../plan/compare-clusters';
 import type { ClusterFact } from '../../accept/cluster-facts';
 import { hasAddress } from '../../accept/running-state';
 import { cloudPrefix } from '../../kubeconfig/api-addresses';
@@ -29,4 +31,9 @@ export function compareFacts({ fields }: ClusterRecord, facts: readonly ClusterF
     return actual === recorded ? [] : `its ${name} is ${actual} instead of ${recorded}`;
   });
   return differences.length === 0 ? undefined : differences.join(', ');
+}
+
+/** Why a platform rules these nodes out. Undefined if none does. */
+export function compareNodesByPlatform(record: ClusterRecord, nodes: readonly ClusterNode[]): string | undefined {
+  return firstResult(PLATFORMS, ({ compareNodes }) => compareNodes?.(record, nodes));
 }

@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import type { Stream } from 'node:stream';
 
-import { MISSING_MODULE_DEPENDENCY } from '../../../deckhouse/modules/missing-dependency';
 import { InterruptedError } from '../../system/errors';
 import type { TextSink } from '../../system/text-sink';
 import type { CommandLine } from './command-line';
@@ -47,16 +46,21 @@ export interface CommandOptions {
    * @default - none
    */
   readonly keepsOpen?: readonly Stream[];
+  /**
+   * More parts of the output that quote no secret, for a command that applies secrets.
+   *
+   * @default - only the names of objects and the kinds of errors are shown
+   */
+  readonly safeToShow?: readonly RegExp[];
 }
 
 const MOST_KEPT = 2 ** 26;
 /** Processes that a command leaves behind may keep its output open. */
 const PATIENCE_MS = 500;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** The parts of kubectl's output that quote no secret. */
 const APPLIED =
   /^\S+ (?:created|configured|unchanged|serverside-applied)$|^Error from server \(\w+\)|no matches for kind|failed calling webhook/;
-/** The parts of kubectl's output that quote no secret. */
-const SAFE_TO_SHOW = new RegExp(`${APPLIED.source}|${MISSING_MODULE_DEPENDENCY.source}`, 'g');
 
 /**
  * Runs a command in this process's group, so that it can use the terminal.
@@ -65,9 +69,10 @@ const SAFE_TO_SHOW = new RegExp(`${APPLIED.source}|${MISSING_MODULE_DEPENDENCY.s
  */
 export async function runCommand(command: CommandLine, options: CommandOptions = {}): Promise<Outcome> {
   if (command.appliesSecrets !== true) return spawnCommand(command, options);
-  const { echo, ...silent } = options;
+  const { echo, safeToShow = [], ...silent } = options;
+  const safe = new RegExp([APPLIED, ...safeToShow].map(({ source }) => source).join('|'), 'g');
   const { status, output: whole } = await spawnCommand(command, silent);
-  const lines = whole.split('\n').flatMap((line) => line.match(SAFE_TO_SHOW)?.join(': ') ?? []);
+  const lines = whole.split('\n').flatMap((line) => line.match(safe)?.join(': ') ?? []);
   if (status !== 0) lines.push('The details may quote secrets. To see them, run the command yourself.');
   const output = lines.map((line) => `${line}\n`).join('');
   echo?.write(output);

@@ -1,4 +1,5 @@
-import { isModuleConfig, MISSING_MODULE_DEPENDENCY } from '../../../deckhouse/modules/missing-dependency';
+import type { StartupError } from '../../../changes/compare/platform-rules';
+import { PLATFORMS } from '../../../plan/compare-clusters';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
 import { elapsedSince } from '../run-log';
@@ -10,16 +11,15 @@ import { lastLines, pause, runCommand } from './run-command';
 import type { Task } from './tasks';
 import { deliversObjects } from './tasks';
 
-/** Errors of kubectl that end once an add-on has started, and how long a running cluster gets for that. */
-const STARTING = [
-  { error: MISSING_MODULE_DEPENDENCY, seconds: 600, title: 'each module has what it depends on' },
+const ADD_ONS = PLATFORMS.flatMap(({ addOns }) => addOns ?? []);
+const MISSING_DEPENDENCIES = ADD_ONS.map(({ missingDependency }) => missingDependency);
+
+const STARTING: readonly StartupError[] = [
+  ...MISSING_DEPENDENCIES,
   { error: /failed calling webhook|conversion webhook for .* failed/, seconds: 300, title: 'a webhook answers' },
   // `kubectl wait` fails on a CRD that has no conditions yet.
   { error: /no matches for kind|\.status\.conditions accessor error/, seconds: 60, title: 'the cluster serves a kind' },
 ];
-
-/** Errors that a module in a later file may end. */
-const AWAITS_MODULE = [MISSING_MODULE_DEPENDENCY, /no matches for kind/];
 
 /** How often a wait may report a new reason. Errors of kubectl differ in their time stamps. */
 const NEWS_MS = 30_000;
@@ -72,18 +72,19 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
 async function runCommands(run: ApplyRun, task: Task, commands: readonly CommandLine[]): Promise<void> {
   const { log, locks, cluster } = run;
   const isNew = cluster.deployed === undefined;
+  const safeToShow = MISSING_DEPENDENCIES.map(({ error }) => error);
   const queue = commands.map((command) => ({ command, attempts: 0, deadlines: new Map<RegExp, number>() }));
   for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
     const { command, deadlines } = next;
     if (command.usesApi === true) await run.api.connect(isNew);
     log.write(`$ ${formatCommand(command)}\n`);
     const start = Date.now();
-    const outcome = await runCommand(command, { echo: log, asks: true, keepsOpen: locks.connections });
+    const outcome = await runCommand(command, { echo: log, asks: true, keepsOpen: locks.connections, safeToShow });
     if (outcome.status === 0) continue;
     const cause = deliversObjects(task) ? STARTING.find(({ error }) => error.test(outcome.output)) : undefined;
     // A new cluster gets its own custom resources and webhooks long after its API answers.
     const seconds = isNew ? run.waitLimit() : run.waitLimit(cause?.seconds);
-    // One wait may follow another: a module serves its kinds only after its own dependencies have started.
+    // One wait may follow another: an add-on serves its kinds only after its own dependencies have started.
     const deadline = (cause && deadlines.get(cause.error)) ?? start + seconds * 1000;
     if (cause === undefined || Date.now() > deadline) {
       const how = outcome.status === null ? 'did not finish' : `exited with ${outcome.status}`;
@@ -97,10 +98,12 @@ async function runCommands(run: ApplyRun, task: Task, commands: readonly Command
   }
 }
 
-/** Objects with secrets have a file of their own, so no order of the files is right for all modules. */
+/** Objects with secrets have a file of their own, so no order of the files is right for all add-ons. */
 function mayNeedLaterFile({ manifests }: Task, { output }: Outcome): boolean {
-  return (
-    AWAITS_MODULE.some((error) => error.test(output)) && manifests.some((file) => objectsIn(file).some(isModuleConfig))
+  return ADD_ONS.some(
+    ({ kind, missingDependency }) =>
+      (missingDependency.error.test(output) || output.includes('no matches for kind')) &&
+      manifests.some((file) => objectsIn(file).some((object) => object.kind === kind)),
   );
 }
 
