@@ -43,6 +43,12 @@ it('takes the release and the machines from the new objects, although the old do
   expect(notes).toContainEqual(expect.stringContaining('a count of 3, but YandexClusterConfiguration has 1'));
 });
 
+it('takes the external subnets of a group from its class', () => {
+  const objects = migratedObjects();
+  Object.assign(objects.at(-1).spec, { mainSubnet: 'e9bmain', additionalSubnets: ['e9bmore'] });
+  expect(imported(objects).program).toMatch(/externalSubnetID: 'e9bmain', externalSubnetIDs: \['e9bmore'\]/);
+});
+
 it('takes an erased count from the old document', () => {
   const objects = migratedObjects();
   delete objects[1].spec.cloudInstances;

@@ -6,7 +6,7 @@ import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterStep } from '../../topology/cluster-step';
 import type { DhctlConfiguration } from '../dhctl/dhctl-configuration';
-import { toInstanceClassSpec } from '../dhctl/yandex-migration';
+import { classFieldOf, toInstanceClassSpec } from '../dhctl/yandex-migration';
 import type { GroupEdit, MachineChange } from '../runbooks/cloud/group-edit';
 import { CHANGE_MACHINES } from '../runbooks/cloud/group-edit';
 import type { GroupChange } from './machine-groups';
@@ -49,7 +49,7 @@ function toEdit({ fields, ...counts }: GroupChange, wanted: Fields, isYandex: bo
   if (counts.to === undefined || changed.length === 0) return { ...counts, wanted, paths, classPatch: undefined };
   const machine = fieldsAt(wanted, 'instanceClass');
   const spec = isYandex ? toInstanceClassSpec({ ...SERVER_DEFAULTS, ...machine }) : machine;
-  const names = changed.map((name) => (isYandex && name === 'platform' ? 'platformID' : name));
+  const names = isYandex ? changed.flatMap((name) => classFieldOf(name) ?? []) : changed;
   const patch = Object.fromEntries(names.map((name) => [name, spec[name] ?? null]));
   return { ...counts, wanted, paths, classPatch: counts.from === undefined ? spec : patch };
 }

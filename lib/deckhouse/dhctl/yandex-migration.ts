@@ -20,6 +20,7 @@ const CLASS_FIELDS = Object.entries({
   diskSizeGB: 'diskSizeGB',
   etcdDiskSizeGb: 'etcdDiskSizeGB',
   networkType: 'networkType',
+  externalSubnetID: 'mainSubnet',
   additionalLabels: 'additionalLabels',
 });
 
@@ -37,6 +38,11 @@ export function defaultClassName(group: string): string {
   return `${group}-${createHash('sha256').update(group).digest('hex').slice(0, 12)}`;
 }
 
+/** The name in a YandexInstanceClass of a field of `instanceClass`. Undefined if the migration puts it elsewhere. */
+export function classFieldOf(field: string): string | undefined {
+  return CLASS_FIELDS.find(([from]) => from === field)?.[1];
+}
+
 /** Converts an `instanceClass` of YandexClusterConfiguration to the spec of a YandexInstanceClass. */
 export function toInstanceClassSpec(machine: object): Fields {
   const whole: Fields = { ...MACHINE_DEFAULTS, ...withoutAbsent(machine) };
@@ -48,13 +54,14 @@ export function fromInstanceClassSpec(spec: Fields): Fields {
   // The API server adds `coreFraction: 100`, and the old form has no such field for masters.
   const coreFraction = spec.coreFraction === 100 ? undefined : spec.coreFraction;
   const networkType = spec.networkType === 'Standard' ? undefined : spec.networkType;
-  const whole: Fields = { ...CLASS_DEFAULTS, ...spec, coreFraction, networkType };
+  const mainSubnet = spec.mainSubnet === '' ? undefined : spec.mainSubnet;
+  const whole: Fields = { ...CLASS_DEFAULTS, ...spec, coreFraction, networkType, mainSubnet };
   return withoutAbsent(Object.fromEntries(CLASS_FIELDS.map(([to, from]) => [to, whole[from]])));
 }
 
 /** The values of a YandexInstanceClass that would stop or replace the machines of an `instanceClass`. */
 export function diffMachine(machine: Fields, spec: Fields): readonly string[] {
-  const shared = { coreFraction: 100, networkType: 'Standard', etcdDiskSizeGB: 10 };
+  const shared = { coreFraction: 100, networkType: 'Standard', etcdDiskSizeGB: 10, mainSubnet: '' };
   const actual: Fields = { ...shared, ...CLASS_DEFAULTS, ...spec };
   return Object.entries({ ...shared, ...toInstanceClassSpec(machine) })
     .filter(([field, value]) => field !== 'additionalLabels' && actual[field] !== value)

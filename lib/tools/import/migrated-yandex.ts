@@ -77,15 +77,17 @@ function importGroup(draft: Draft, group: SourceObject, parameters: Fields): Fie
   const described = cloudInstances ?? formerGroup(draft, name);
   const usedZones = new Set(nodesIn(draft, name).flatMap((node) => labelOf(node, 'topology.kubernetes.io/zone') ?? []));
   const zones = described === undefined ? unlessEmpty([...usedZones].sort()) : fieldAt(described, 'zones');
+  const spec = fieldsAt(draft.redacted(instanceClass), 'spec');
   return {
     name,
     replicas: sizeOf(draft, group),
     zones: isDeepStrictEqual(zones, parameters.zones) ? undefined : zones,
     nodeTemplate,
     instanceClass: {
-      ...fromInstanceClassSpec(fieldsAt(draft.redacted(instanceClass), 'spec')),
+      ...fromInstanceClassSpec(spec),
       externalIPAddresses: fieldAt(parameters, 'externalIPAddresses', name),
-      externalSubnetIDs: fieldAt(parameters, 'externalSubnetIDs', name),
+      externalSubnetIDs:
+        fieldAt(parameters, 'externalSubnetIDs', name) ?? unlessEmpty(itemsAt(spec, 'additionalSubnets')),
     },
   };
 }
