@@ -145,9 +145,15 @@ const DHCTL: Readonly<Record<keyof DhctlYandexCloudProps, Partial<DhctlYandexClo
   existingNetworkID: { existingNetworkID: 'enp0example' },
   existingZoneToSubnetIDMap: { existingZoneToSubnetIDMap: Object.fromEntries(ZONES.map((zone) => [zone, 'e9b0'])) },
   labels: { labels: { team: 'platform' } },
+  dhcpOptions: { dhcpOptions: { domainName: 'corp.example' } },
+  // These need 1.78, and are in MIGRATION.
+  migrated: {},
+  instanceClassNames: {},
+};
+
+const MIGRATION = {
   migrated: { migrated: true },
   instanceClassNames: { migrated: true, instanceClassNames: { master: 'large' } },
-  dhcpOptions: { dhcpOptions: { domainName: 'corp.example' } },
 };
 
 const DECKHOUSE: Readonly<Record<keyof DeckhouseProps, DeckhouseProps>> = {
@@ -193,6 +199,7 @@ const PROGRAMS = [
         void cluster(app, change),
   ],
   ['DhctlYandexCloud', DHCTL, (change: object): Program => inCloud({ cloud: change })],
+  ['DhctlYandexCloud on 1.78', MIGRATION, (change: object): Program => inCloud({ release: '1.78', cloud: change })],
   ['Deckhouse', DECKHOUSE, (change: object): Program => onHosts({ deckhouse: change })],
 ] as const;
 
