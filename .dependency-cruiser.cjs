@@ -14,7 +14,7 @@ const MODULES = {
   changes: ['yaml', 'runbooks'],
   picture: ['changes/lock'],
   'etcd/runbooks': ['etcd/version', 'runbooks'],
-  'kubeadm/runbooks': ['etcd/version', 'etcd/of-kubernetes', 'runbooks'],
+  'kubeadm/runbooks': ['kubeadm/facts', 'etcd/version', 'etcd/of-kubernetes', 'runbooks'],
   'deckhouse/runbooks': ['deckhouse/known-releases', 'deckhouse/release-features', 'etcd/version', 'runbooks'],
   // Hosts are described by groups, whose options are those of the distribution that has groups.
   roles: ['audit', 'etcd', 'machine', 'runbooks', 'changes', 'deckhouse/kinds'],
@@ -53,6 +53,30 @@ const layers = Object.entries(MODULES).map(([module, others]) => {
   };
 });
 
+// The layers of lib/kubeadm, from the bottom. Each may import only those before it.
+const KUBEADM_LAYERS = [
+  'facts',
+  'props',
+  'configuration',
+  'runbooks',
+  'hosts',
+  'validation',
+  'installer',
+  'changes',
+  'existing',
+];
+
+const kubeadmLayers = KUBEADM_LAYERS.map((layer, i) => {
+  const allowed = KUBEADM_LAYERS.slice(0, i + 1);
+  return {
+    name: `kubeadm-${layer}-layer`,
+    comment: `within kubeadm, ${layer} may import ${allowed.join(', ')}`,
+    severity: 'error',
+    from: { path: `^lib/kubeadm/${layer}/` },
+    to: { path: '^lib/kubeadm/', pathNot: `^lib/kubeadm/(${allowed.join('|')})/` },
+  };
+});
+
 // A folder that nobody has put into the table would have no rule. The command, its tools and the root may import everything.
 const known = `^lib/((${Object.keys(MODULES).join('|')}|tools|cli)/|index\\.ts$)`;
 const unknown = { path: '^lib/', pathNot: known };
@@ -61,6 +85,14 @@ const isNoModule = { comment: 'every folder of lib/ must be in the table of modu
 module.exports = {
   forbidden: [
     ...layers,
+    ...kubeadmLayers,
+    {
+      name: 'kubeadm-file-without-layer',
+      comment: 'only the class Kubeadm and the index are outside the layers',
+      severity: 'error',
+      from: {},
+      to: { path: '^lib/kubeadm/', pathNot: `^lib/kubeadm/((${KUBEADM_LAYERS.join('|')})/|(kubeadm|index)\\.ts$)` },
+    },
     { name: 'no-module-imports', ...isNoModule, from: unknown, to: {} },
     { name: 'no-module-is-imported', ...isNoModule, from: {}, to: unknown },
     { name: 'no-module-alone', ...isNoModule, from: { ...unknown, orphan: true }, to: {} },

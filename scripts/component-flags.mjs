@@ -1,4 +1,4 @@
-// Updates lib/kubeadm/kubernetes/component-flags.ts from the binaries of the given Kubernetes versions, which scripts/judges.sh installs.
+// Updates lib/kubeadm/facts/component-flags.ts from the binaries of the given Kubernetes versions, which scripts/judges.sh installs.
 //
 //   node scripts/component-flags.mjs 1.33 1.34
 //
@@ -10,7 +10,7 @@ import { format, resolveConfig } from 'prettier';
 
 const require = createRequire(import.meta.url);
 require('./run-typescript.cjs');
-const FILE = require.resolve('../lib/kubeadm/kubernetes/component-flags.ts');
+const FILE = require.resolve('../lib/kubeadm/facts/component-flags.ts');
 const { COMPONENT_FLAGS } = require(FILE);
 const { acceptedNames, listedNames } = require('../test/judges/kubernetes/component-flags.ts');
 const { MINORS } = require('../test/judges/kubernetes/releases.ts');

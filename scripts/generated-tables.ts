@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { DeckhouseRelease } from '../lib/deckhouse/release';
-import { KUBERNETES } from '../lib/kubeadm/kubernetes/kubernetes-facts';
-import { KubernetesVersion } from '../lib/kubeadm/kubernetes/kubernetes-version';
+import { KUBERNETES } from '../lib/kubeadm/facts/kubernetes-facts';
+import { KubernetesVersion } from '../lib/kubeadm/facts/kubernetes-version';
 import { MODULES, propsTable } from './public-api';
 
 const ROOT = join(__dirname, '..');

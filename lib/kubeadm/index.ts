@@ -7,9 +7,9 @@ export type {
   KubeadmHardening,
   KubeadmProps,
   NodeFailure,
-} from './kubeadm-props';
-export type { OidcOptions } from './configuration/oidc';
-export type { HostCheck } from './host-checks/check-names';
+} from './props/kubeadm-props';
+export type { OidcOptions } from './props/oidc';
+export type { HostCheck } from './props/host-check-names';
 export { ExistingKubeadm } from './existing/existing-kubeadm';
 export type {
   ExistingKubeadmProps,
@@ -24,9 +24,9 @@ export type {
   KubeadmVolume,
 } from './existing/props';
 export type { KubeadmNodeRegistration, KubeadmNodeRegistrations } from './runbooks/node-registration';
-export { ClusterNetwork } from './network/cluster-network';
-export type { ClusterNetworkOptions, NoClusterNetworkOptions } from './network/cluster-network';
-export type { FlannelOptions } from './network/flannel';
+export { ClusterNetwork } from './props/network/cluster-network';
+export type { ClusterNetworkOptions, NoClusterNetworkOptions } from './props/network/cluster-network';
+export type { FlannelOptions } from './props/network/flannel';
 export { KubeSchedulerConfiguration } from './configuration/kube-scheduler-configuration';
 export type {
   ComponentArgument,
@@ -35,11 +35,11 @@ export type {
   KubeSchedulerConfigurationProps,
   ManagedResource,
 } from './configuration/kube-scheduler-configuration';
-export type { KubeadmFeatureGate } from './kubernetes/kubernetes-facts';
-export { KubernetesVersion } from './kubernetes/kubernetes-version';
-export { ClusterSecrets } from './secrets/cluster-secrets';
-export type { CertificateAuthority, ServiceAccountKeys } from './secrets/cluster-secrets';
-export { ContainerRuntime } from './runtime/container-runtime';
+export type { KubeadmFeatureGate } from './facts/kubernetes-facts';
+export { KubernetesVersion } from './facts/kubernetes-version';
+export { ClusterSecrets } from './props/secrets/cluster-secrets';
+export type { CertificateAuthority, ServiceAccountKeys } from './props/secrets/cluster-secrets';
+export { ContainerRuntime } from './props/runtime/container-runtime';
 export type {
   ContainerdOptions,
   ContainerdReleaseOptions,
@@ -49,11 +49,11 @@ export type {
   RegistryMirror,
   RuntimeProxy,
   RuntimeTools,
-} from './runtime/runtime-options';
-export { KubernetesPrograms } from './kubernetes/kubernetes-programs';
+} from './props/runtime/runtime-options';
+export { KubernetesPrograms } from './props/kubernetes-programs';
 export type {
   KubernetesDownloadProps,
   KubernetesProgramHashes,
   KubernetesReleaseOptions,
   KubernetesSysextProps,
-} from './kubernetes/kubernetes-programs';
+} from './props/kubernetes-programs';

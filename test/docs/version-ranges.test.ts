@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { DeckhouseRelease } from 'kvorum/deckhouse';
 
-import { KUBERNETES } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { KUBERNETES } from '../../lib/kubeadm/facts/kubernetes-facts';
 
 const ROOT = join(__dirname, '../..');
 const minors = Object.keys(KUBERNETES).map(Number);

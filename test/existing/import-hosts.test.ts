@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 
 import { plannedPod } from '../../lib/kubeadm/existing/planned-pod';
-import { KubernetesVersion } from '../../lib/kubeadm/kubernetes/kubernetes-version';
+import { KubernetesVersion } from '../../lib/kubeadm/facts/kubernetes-version';
 import { Kubectl } from '../../lib/tools/system/kubectl';
 import type { RawAnswer } from '../../lib/tools/system/kubectl';
 import { kvorum } from '../cli/kvorum';

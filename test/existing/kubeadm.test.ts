@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 
 import { plannedPod } from '../../lib/kubeadm/existing/planned-pod';
-import { KubernetesVersion } from '../../lib/kubeadm/kubernetes/kubernetes-version';
+import { KubernetesVersion } from '../../lib/kubeadm/facts/kubernetes-version';
 import { kvorum } from '../cli/kvorum';
 import type { Variant } from '../kubeadm/configuration-variants';
 import { FAULTS, fileWith, VALID } from '../kubeadm/configuration-variants';

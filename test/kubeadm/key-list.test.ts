@@ -3,9 +3,9 @@ import { join } from 'node:path';
 
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
-import { variableOf } from '../../lib/kubeadm/secrets/files';
-import { listEncryptionKeys } from '../../lib/kubeadm/secrets/key-list';
-import { requireKnownKeys } from '../../lib/kubeadm/secrets/known-keys';
+import { variableOf } from '../../lib/kubeadm/props/secrets/files';
+import { listEncryptionKeys } from '../../lib/kubeadm/props/secrets/key-list';
+import { requireKnownKeys } from '../../lib/kubeadm/props/secrets/known-keys';
 import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { ClusterApp, KvorumError } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
-import { variableOf } from '../../lib/kubeadm/secrets/files';
+import { variableOf } from '../../lib/kubeadm/props/secrets/files';
 import { kvorum } from '../cli/kvorum';
 import { newFolder, removeFolder, textsBelow } from '../support/folders';
 import { silentStderr } from '../support/stderr';

@@ -1,7 +1,7 @@
 import { KubernetesVersion } from 'kvorum/kubeadm';
 
 import { ETCD_OF_KUBERNETES } from '../../lib/etcd/of-kubernetes';
-import { KUBERNETES } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { KUBERNETES } from '../../lib/kubeadm/facts/kubernetes-facts';
 import { errorOf, sentence } from '../support/errors';
 
 const NEWEST = Math.max(...Object.keys(KUBERNETES).map(Number));

@@ -7,7 +7,7 @@ import { rootShape, secretSchema } from '../../lib/deckhouse/kinds/kind';
 import { MODULE_CONFIG } from '../../lib/deckhouse/kinds/module-config';
 import { RAW_SETTINGS } from '../../lib/deckhouse/settings/raw';
 import { EXISTING_FIELDS } from '../../lib/kubeadm/existing/props';
-import { KUBEADM_PROPS } from '../../lib/kubeadm/kubeadm-props';
+import { KUBEADM_PROPS } from '../../lib/kubeadm/props/kubeadm-props';
 
 /** A kind or an object, and a path in it, in which `*` is any entry of a list. */
 export type Option = readonly [object: string, path: string];

@@ -2,7 +2,7 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { KubernetesVersion } from 'kvorum/kubeadm';
 import { Operation, Plan } from 'kvorum/operations';
 
-import { KUBERNETES } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { KUBERNETES } from '../../lib/kubeadm/facts/kubernetes-facts';
 import { prove } from '../../lib/runbooks/model/proof';
 import { initialSituation } from '../../lib/runbooks/model/situation';
 import { refusals } from '../support/errors';

@@ -4,7 +4,7 @@ import { KvorumError } from '../../core/errors/error';
 import { toPrintable } from '../../core/errors/printable';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { DeckhouseRelease } from '../../deckhouse/release';
-import { KubernetesVersion } from '../../kubeadm/kubernetes/kubernetes-version';
+import { KubernetesVersion } from '../../kubeadm/facts/kubernetes-version';
 import type { Choices } from '../../tools/scaffold/choices';
 import { needsSshKey, NEW_PROGRAM } from '../../tools/scaffold/choices';
 import { projectFiles } from '../../tools/scaffold/project-files';

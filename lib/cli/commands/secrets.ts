@@ -2,7 +2,7 @@ import { realpathSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
 import { GitWorktree } from '../../app/writer/git-worktree';
-import { BOOTSTRAP_TOKEN, newerFormat } from '../../kubeadm/secrets/files';
+import { BOOTSTRAP_TOKEN, newerFormat } from '../../kubeadm/props/secrets/files';
 import { checkSecrets } from '../../tools/keygen/check-secrets';
 import { initSecrets } from '../../tools/keygen/generate-secrets';
 import type { KeyAlgorithm } from '../../tools/keygen/key-algorithms';

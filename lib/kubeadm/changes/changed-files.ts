@@ -6,12 +6,12 @@ import { entryDigest } from '../../changes/rows/machine-configs';
 import { digestOf } from '../../core/digest';
 import { propertyPath } from '../../core/errors/format';
 import type { SecretValue } from '../../core/secrets/secret-value';
-import type { ClusterPlan } from '../cluster-plan';
 import { checkedContent } from '../configuration/api-server-files';
 import { authenticationFile } from '../configuration/authentication';
-import type { OidcOptions } from '../configuration/oidc';
 import { componentFileMode } from '../hosts/node-files';
-import type { ApiServerFile } from '../kubeadm-props';
+import type { ClusterPlan } from '../props/cluster-plan';
+import type { ApiServerFile } from '../props/kubeadm-props';
+import type { OidcOptions } from '../props/oidc';
 import type { NewFile } from '../runbooks/steps/new-files';
 import { recordedFiles, recordedProp } from './recorded-props';
 

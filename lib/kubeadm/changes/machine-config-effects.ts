@@ -1,21 +1,9 @@
 import type { Verdict } from '../../changes/compare/field-effects';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { JOIN_FILES, JOIN_UNITS } from '../facts/paths';
 
 /** A cluster's record has this field if `apply.sh` sets up its hosts. The string is stored in locks. */
 export const INSTALLER_FIELD = 'kubeadm installer';
-
-/** The files of a machine config that a host reads only while it joins. */
-export const JOIN_FILES: readonly string[] = [
-  'kubeadm.yaml',
-  'join.yaml',
-  'discovery.conf',
-  'network.yaml',
-  'init.sh',
-  'join.sh',
-].map((name) => `/etc/kvorum/${name}`);
-
-/** The units of a machine config that run only while a host joins. */
-export const JOIN_UNITS: readonly string[] = ['kvorum-init.service', 'kvorum-join.service', 'kvorum-network.service'];
 
 /**
  * The effect of a changed machine config on a host that has an installer. Undefined if the cluster has none.

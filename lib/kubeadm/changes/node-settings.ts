@@ -6,9 +6,9 @@ import { MACHINE } from '../../changes/lock/tracked-fields';
 import type { DraftRow } from '../../changes/target';
 import type { PlannedHost } from '../../roles/plans';
 import { groupOf } from '../../topology/host';
-import type { ClusterPlan } from '../cluster-plan';
-import { usesInstaller } from '../installer/installed-hosts';
-import { ownDataDirectory } from '../runtime/containerd-config';
+import type { ClusterPlan } from '../props/cluster-plan';
+import { usesInstaller } from '../props/installed-hosts';
+import { ownDataDirectory } from '../props/runtime/containerd-config';
 
 // These strings are stored in locks.
 const LABELS = 'labels';

@@ -1,5 +1,5 @@
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import type { ApiServerFile } from '../kubeadm-props';
+import type { ApiServerFile } from '../props/kubeadm-props';
 
 /** The value of a `Kubeadm` prop in the lock, which has one field for it, or one for each of its properties. */
 export function recordedProp({ fields }: ClusterRecord, name: string): unknown {

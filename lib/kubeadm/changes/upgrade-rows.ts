@@ -4,7 +4,7 @@ import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { STORED } from '../../changes/lock/stored-values';
 import type { DraftRow } from '../../changes/target';
 import { etcdOfKubernetes, intermediateEtcd } from '../../etcd/of-kubernetes';
-import { LIMITED_ANONYMOUS } from '../kubernetes/kubernetes-facts';
+import { LIMITED_ANONYMOUS } from '../facts/kubernetes-facts';
 import { reviseAnonymousRow } from './anonymous-requests';
 
 /** Adds to the plan what else a Kubernetes upgrade does. */

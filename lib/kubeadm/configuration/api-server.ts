@@ -1,6 +1,6 @@
 import { digestOf } from '../../core/digest';
-import type { ClusterPlan } from '../cluster-plan';
-import type { KubeadmProps } from '../kubeadm-props';
+import type { ClusterPlan } from '../props/cluster-plan';
+import type { KubeadmProps } from '../props/kubeadm-props';
 import { checkedContent } from './api-server-files';
 import { AUTHENTICATION_FLAG, authenticationFile, limitsAnonymous } from './authentication';
 import type { ComponentSettings, HostPathMount } from './component';

@@ -2,10 +2,10 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { toYaml } from '../../core/output/yaml';
 import { extractCertificates } from '../../core/values/certificate';
-import { CLUSTER } from '../cluster-codes';
-import type { KubeadmProps } from '../kubeadm-props';
-import { LIMITED_ANONYMOUS } from '../kubernetes/kubernetes-facts';
-import type { OidcOptions } from './oidc';
+import { CLUSTER } from '../facts/codes/cluster';
+import { LIMITED_ANONYMOUS } from '../facts/kubernetes-facts';
+import type { KubeadmProps } from '../props/kubeadm-props';
+import type { OidcOptions } from '../props/oidc';
 
 /** The API server's flag for an AuthenticationConfiguration. */
 export const AUTHENTICATION_FLAG = 'authentication-config';

@@ -1,8 +1,8 @@
-import type { ClusterPlan } from '../cluster-plan';
-import { hardenedSettings } from '../hardening/components';
+import type { ClusterPlan } from '../props/cluster-plan';
 import { apiServerSettings } from './api-server';
 import type { ComponentFile, ComponentSettings, Flag } from './component';
 import { mergeSettings, plainFlags } from './component';
+import { hardenedSettings } from './hardened-components';
 import { KubeSchedulerConfiguration } from './kube-scheduler-configuration';
 
 /** A document of kubeadm's configuration. */

@@ -1,6 +1,6 @@
 import { toYaml } from '../../core/output/yaml';
 import { hasPlaceholder, SecretValue } from '../../core/secrets/secret-value';
-import type { ClusterPlan } from '../cluster-plan';
+import type { ClusterPlan } from '../props/cluster-plan';
 
 /** The path of the encryption config on the masters. */
 export const ENCRYPTION_FILE = '/etc/kubernetes/encryption/config.yaml';

@@ -4,9 +4,9 @@ import { findClosest } from '../../core/errors/format';
 import type { TextPattern } from '../../core/schema/patterns';
 import { GO_DURATION_FORM } from '../../core/values/duration';
 import { etcdOfKubernetes } from '../../etcd/of-kubernetes';
-import { CLUSTER } from '../cluster-codes';
-import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
-import { ETCD_FLAG_NAMES } from './etcd-flag-names';
+import { CLUSTER } from '../facts/codes/cluster';
+import { ETCD_FLAG_NAMES } from '../facts/etcd-flag-names';
+import type { KubernetesVersion } from '../facts/kubernetes-version';
 
 type Flags = Readonly<Record<string, string>>;
 

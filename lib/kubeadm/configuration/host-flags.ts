@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { isIpAddress } from '../../core/values/host';
-import { CLUSTER } from '../cluster-codes';
+import { CLUSTER } from '../facts/codes/cluster';
 import type { Flag } from './component';
 
 /** The flags with which a component listens on an address, or advertises it as its own. */

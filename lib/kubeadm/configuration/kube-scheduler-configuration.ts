@@ -12,7 +12,7 @@ import { copyProps, LIST, TEXT } from '../../core/schema/props';
 import { flag, list, object, optional, required, text } from '../../core/schema/schema';
 import type { SchedulerExtender } from '../../roles/scheduler-extender';
 import { completeExtender, validateExtender } from '../../roles/scheduler-extender';
-import { KUBEADM } from '../codes';
+import { KUBEADM } from '../facts/codes/scheduler';
 
 /** A resource that an extender manages. */
 export interface ManagedResource {

@@ -3,11 +3,11 @@ import { problem } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { Duration } from '../../core/values/duration';
 import type { NodeOptions } from '../../topology/host';
-import { CLUSTER } from '../cluster-codes';
-import type { ClusterPlan } from '../cluster-plan';
-import { hostsWithDistinct, optionPath } from '../hosts/host-groups';
-import type { KubeadmProps } from '../kubeadm-props';
-import { KUBELET_FIELDS, KUBELET_FIELDS_SINCE } from './kubelet-fields';
+import { CLUSTER } from '../facts/codes/cluster';
+import { KUBELET_FIELDS, KUBELET_FIELDS_SINCE } from '../facts/kubelet-fields';
+import type { ClusterPlan } from '../props/cluster-plan';
+import { hostsWithDistinct, optionPath } from '../props/host-groups';
+import type { KubeadmProps } from '../props/kubeadm-props';
 import type { KubeletValues } from './kubelet-values';
 import { findInvalidValues } from './kubelet-values';
 

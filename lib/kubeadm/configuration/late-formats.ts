@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { CLUSTER } from '../cluster-codes';
+import { CLUSTER } from '../facts/codes/cluster';
 
 const STABLE = 'apiserver.config.k8s.io/v1';
 /** The first minor version that reads the file of a flag in that format. */

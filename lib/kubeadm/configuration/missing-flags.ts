@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { CLUSTER } from '../cluster-codes';
+import { CLUSTER } from '../facts/codes/cluster';
 
 /** A flag, or one item of its list: `authorization-mode=Webhook`. */
 type Setting = string;

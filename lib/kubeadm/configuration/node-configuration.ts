@@ -1,9 +1,9 @@
 import { toYaml } from '../../core/output/yaml';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { PlannedHost } from '../../roles/plans';
-import type { ClusterPlan } from '../cluster-plan';
-import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
-import { DISCOVERY_FILE, PATCHES } from '../hosts/paths';
+import { DISCOVERY_FILE, PATCHES } from '../facts/paths';
+import type { ClusterPlan } from '../props/cluster-plan';
+import { API_SERVER_PORT, apiUrl } from '../props/cluster-plan';
 import type { ControlPlane, Document } from './cluster-configuration';
 import {
   clusterConfiguration,

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { CLUSTER } from '../cluster-codes';
-import type { KubeadmExtraArgs } from '../kubeadm-props';
+import { CLUSTER } from '../facts/codes/cluster';
+import type { KubeadmExtraArgs } from '../props/kubeadm-props';
 import type { ControlPlane } from './cluster-configuration';
 
 /** Flags that are derived from cluster options, with the option to set instead. */

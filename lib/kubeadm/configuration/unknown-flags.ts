@@ -1,10 +1,10 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { findClosest } from '../../core/errors/format';
-import { CLUSTER } from '../cluster-codes';
-import type { KubeadmExtraArgs } from '../kubeadm-props';
-import { COMPONENT_FLAGS } from '../kubernetes/component-flags';
-import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
+import { CLUSTER } from '../facts/codes/cluster';
+import { COMPONENT_FLAGS } from '../facts/component-flags';
+import type { KubernetesVersion } from '../facts/kubernetes-version';
+import type { KubeadmExtraArgs } from '../props/kubeadm-props';
 
 const PROGRAMS: Readonly<Partial<Record<keyof KubeadmExtraArgs, string>>> = {
   apiServer: 'kube-apiserver',

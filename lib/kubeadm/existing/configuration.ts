@@ -2,9 +2,9 @@ import { posix } from 'node:path';
 
 import { omitKeys } from '../../core/schema/fields-at';
 import { CERTIFICATES } from '../../runbooks/certificates-folder';
-import type { ClusterLayout } from '../cluster-plan';
 import type { Document } from '../configuration/cluster-configuration';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
+import type { ClusterLayout } from '../props/cluster-plan';
 import type { ExistingKubeadmProps, KubeadmApiServer, KubeadmProcess } from './props';
 
 /** A cluster whose hosts the user has set up. */

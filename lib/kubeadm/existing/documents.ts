@@ -8,7 +8,7 @@ import { flag, integer, jsonObject, list, map, object, optional, required, text 
 import { GO_DURATION_FORM } from '../../core/values/duration';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
-import { KUBELET_FIELDS } from '../configuration/kubelet-fields';
+import { KUBELET_FIELDS } from '../facts/kubelet-fields';
 import { EXISTING_FIELDS } from './props';
 
 /** The components that have a static Pod, by binary name. */

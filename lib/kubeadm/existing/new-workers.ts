@@ -3,8 +3,8 @@ import type { ClusterContext } from '../../roles/cluster-context';
 import { plannedHosts } from '../../roles/runbook-hosts';
 import type { RunbookHost } from '../../runbooks/host';
 import type { ClusterStep } from '../../topology/cluster-step';
-import { workersOf } from '../cluster-plan';
-import { waitForNodes } from '../join-steps';
+import { waitForNodes } from '../installer/join-steps';
+import { workersOf } from '../props/cluster-plan';
 import type { ExistingPlan } from './configuration';
 
 /** The workers that the program has, and the lock does not. */

@@ -3,8 +3,8 @@ import { problem } from '../../core/errors/diagnostic';
 import type { Fields } from '../../core/schema/fields-at';
 import { stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
-import { CLUSTER } from '../cluster-codes';
-import { nodeMask, podRoom, USUAL_PODS } from '../network/subnet-sizes';
+import { CLUSTER } from '../facts/codes/cluster';
+import { nodeMask, podRoom, USUAL_PODS } from '../validation/subnet-sizes';
 import type { WrittenFlag } from './documents';
 import { componentOfPod, flagsAt, lastValues } from './documents';
 

@@ -7,7 +7,7 @@ import { groupBy } from '../../core/group-by';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, omitKeys, scalarText, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
-import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
+import type { KubernetesVersion } from '../facts/kubernetes-version';
 import { KUBEADM_FILE } from './codes';
 import { COMPONENT_OF, flagsOfPod, programOfPod } from './documents';
 import { CA_FOLDERS, plannedPod } from './planned-pod';

@@ -2,8 +2,8 @@ import { FLAG_NAME, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/sch
 import type { FieldsOf } from '../../core/schema/schema';
 import { either, flag, jsonObject, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
-import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
-import { KUBERNETES_VERSION } from '../kubernetes/kubernetes-version';
+import type { KubernetesVersion } from '../facts/kubernetes-version';
+import { KUBERNETES_VERSION } from '../facts/kubernetes-version';
 import type { KubeadmNodeRegistrations } from '../runbooks/node-registration';
 import { NODE_REGISTRATIONS } from '../runbooks/node-registration';
 

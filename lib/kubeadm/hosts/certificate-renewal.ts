@@ -4,10 +4,10 @@ import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import leader from '../../runbooks/steps/leader.sh';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
-import type { ClusterPlan } from '../cluster-plan';
+import type { ClusterPlan } from '../props/cluster-plan';
 import runbook from '../runbooks/renew-certificates.sh';
 import source from './certificate-renewal.sh';
-import { ADMIN_CONFIG, FOLDER, MEMBER_MARK, STATE } from './paths';
+import { ADMIN_CONFIG, FOLDER, MEMBER_MARK, STATE } from '../facts/paths';
 
 const UNIT = 'kvorum-renew-certificates';
 const SCRIPT = `${FOLDER}/renew-certificates.sh`;

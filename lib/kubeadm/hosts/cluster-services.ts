@@ -2,11 +2,11 @@ import { withValues } from '../../core/output/bash-source';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
-import type { ClusterPlan } from '../cluster-plan';
 import { tokenConfiguration } from '../configuration/node-configuration';
-import { usesInstaller } from '../installer/installed-hosts';
+import { ADMIN_CONFIG, FOLDER, NETWORK_FILE, NETWORK_MARK, TOKEN_FILE } from '../facts/paths';
+import type { ClusterPlan } from '../props/cluster-plan';
+import { usesInstaller } from '../props/installed-hosts';
 import awaitJoins from './await-joins.sh';
-import { ADMIN_CONFIG, FOLDER, NETWORK_FILE, NETWORK_MARK, TOKEN_FILE } from './paths';
 import renewToken from './renew-token.sh';
 
 /** The unit that applies the Pod network manifest once, on the master that creates the cluster. */

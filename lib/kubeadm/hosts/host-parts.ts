@@ -9,18 +9,18 @@ import { KernelParameters } from '../../machine/parts/kernel-parameters';
 import { LoginEnvironment } from '../../machine/parts/login-environment';
 import type { PlannedHost } from '../../roles/plans';
 import type { ContainerdSettings } from '../../topology/containerd-settings';
-import { balancerServices } from '../balancers';
-import type { ClusterPlan } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
-import { hardeningParts } from '../hardening/parts';
-import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../installer/installed-hosts';
-import { POD_TRAFFIC_PARAMETERS } from '../kubernetes/kernel-parameters';
+import { POD_TRAFFIC_PARAMETERS } from '../facts/kernel-parameters';
+import { ADMIN_CONFIG } from '../facts/paths';
+import type { ClusterPlan } from '../props/cluster-plan';
+import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../props/installed-hosts';
+import { balancerServices } from './balancers';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
+import { hardeningParts } from './hardening/parts';
 import { kubeletParts } from './kubelet-parts';
 import { rebootParts } from './master-reboots';
 import { NodeFiles } from './node-files';
-import { ADMIN_CONFIG } from './paths';
 import { recordScript } from './record';
 
 /** A host's parts other than the unit that joins it to the cluster: runtime, binaries, kernel, names, files. */

@@ -3,10 +3,10 @@ import { problem } from '../../core/errors/diagnostic';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { MachineOs } from '../../machine/config/machine-os';
 import { isVersionAtLeast } from '../../machine/schema/ignition-release';
-import type { ClusterPlan } from '../cluster-plan';
-import { HOST } from '../host-codes';
-import type { FilledKubeadmProps } from '../kubeadm-props';
-import { supportedContainerd } from '../runtime/containerd-support';
+import { HOST } from '../facts/codes/hosts';
+import { supportedContainerd } from '../facts/containerd-support';
+import type { ClusterPlan } from '../props/cluster-plan';
+import type { FilledKubeadmProps } from '../props/kubeadm-props';
 import type { ImageNeed } from './image-needs';
 import { imageNeeds } from './image-needs';
 

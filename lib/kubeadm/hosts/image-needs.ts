@@ -1,9 +1,9 @@
 import type { MachineOs } from '../../machine/config/machine-os';
-import type { BalancerService } from '../balancers';
-import { balancerServices } from '../balancers';
-import type { ClusterPlan } from '../cluster-plan';
-import type { FilledKubeadmProps } from '../kubeadm-props';
-import { CRIO_PLUGINS, PLUGINS } from '../runtime/cni-paths';
+import type { ClusterPlan } from '../props/cluster-plan';
+import type { FilledKubeadmProps } from '../props/kubeadm-props';
+import { CRIO_PLUGINS, PLUGINS } from '../props/runtime/cni-paths';
+import type { BalancerService } from './balancers';
+import { balancerServices } from './balancers';
 
 /** Software that a program expects in a host image. */
 export interface ImageNeed {

@@ -1,11 +1,21 @@
 import { toPrintable } from '../../core/errors/printable';
 import { BashSource } from '../../core/output/bash-source';
-import type { ClusterPlan } from '../cluster-plan';
-import { apiUrl } from '../cluster-plan';
+import {
+  CA_FILE,
+  DISCOVERY_FILE,
+  FOLDER,
+  JOIN_FILE,
+  KUBEADM_FILE,
+  MEMBER_MARK,
+  PATCHES,
+  SEEDS,
+  STATE,
+} from '../facts/paths';
+import type { ClusterPlan } from '../props/cluster-plan';
+import { apiUrl } from '../props/cluster-plan';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from '../runbooks/steps/etcd-guard';
 import { fileCheck, retryPreflightChecks } from '../runbooks/steps/start-join';
 import source from './join.sh';
-import { CA_FILE, DISCOVERY_FILE, FOLDER, JOIN_FILE, KUBEADM_FILE, MEMBER_MARK, PATCHES, SEEDS, STATE } from './paths';
 
 /** The scripts' input. Every string except the cluster name is a name, address or path without special characters. */
 export interface ScriptInput {

@@ -7,11 +7,11 @@ import { FileText } from '../../machine/entries/file-text';
 import { KernelParameters } from '../../machine/parts/kernel-parameters';
 import type { PlannedHost } from '../../roles/plans';
 import type { NodeOptions } from '../../topology/host';
-import { CLUSTER } from '../cluster-codes';
 import { enforcedCgroups, kubeletSettings } from '../configuration/kubelet-settings';
-import type { KubeadmProps } from '../kubeadm-props';
-import { CHANGED_BY_KUBELET, KUBELET_PARAMETERS } from '../kubernetes/kernel-parameters';
-import { PATCHES } from './paths';
+import { CLUSTER } from '../facts/codes/cluster';
+import { CHANGED_BY_KUBELET, KUBELET_PARAMETERS } from '../facts/kernel-parameters';
+import { PATCHES } from '../facts/paths';
+import type { KubeadmProps } from '../props/kubeadm-props';
 
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: KUBELET_PARAMETERS });
 

@@ -4,8 +4,8 @@ import type { IMachinePart } from '../../machine/config/machine';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { RebootDay } from '../../machine/parts/update-reboots';
 import { REBOOT_DAYS, REBOOT_SETTING, rebootUnitOf, UpdateReboots } from '../../machine/parts/update-reboots';
-import { CLUSTER } from '../cluster-codes';
-import type { ClusterPlan } from '../cluster-plan';
+import { CLUSTER } from '../facts/codes/cluster';
+import type { ClusterPlan } from '../props/cluster-plan';
 
 const DAY = 24 * 60;
 const WEEK = 7 * DAY;

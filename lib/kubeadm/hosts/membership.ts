@@ -4,13 +4,13 @@ import type { PlannedHost } from '../../roles/plans';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { SystemdSections } from '../../systemd/unit-props';
-import type { ClusterPlan } from '../cluster-plan';
-import { apiUrl } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { initConfiguration, joinConfiguration } from '../configuration/node-configuration';
+import { FOLDER, JOIN_FILE, KUBEADM_FILE, MEMBER_MARK } from '../facts/paths';
+import type { ClusterPlan } from '../props/cluster-plan';
+import { apiUrl } from '../props/cluster-plan';
 import type { ScriptInput } from './join-script';
 import { initScript, joinScript } from './join-script';
-import { FOLDER, JOIN_FILE, KUBEADM_FILE, MEMBER_MARK } from './paths';
 
 const OWNER_ONLY = 0o600;
 const READABLE = 0o644;

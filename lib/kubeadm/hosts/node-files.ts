@@ -1,10 +1,10 @@
 import type { SecretValue } from '../../core/secrets/secret-value';
 import { tidyPem } from '../../core/values/saved-text';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
-import type { ClusterPlan } from '../cluster-plan';
 import type { ComponentFile } from '../configuration/component';
 import { discoveryFile } from '../configuration/node-configuration';
-import { CA_FILE, DISCOVERY_FILE, PATCHES, SEEDS } from './paths';
+import { CA_FILE, DISCOVERY_FILE, PATCHES, SEEDS } from '../facts/paths';
+import type { ClusterPlan } from '../props/cluster-plan';
 
 const OWNER_ONLY = 0o600;
 const READABLE = 0o644;

@@ -1,8 +1,7 @@
 import { BashSource } from '../../core/output/bash-source';
 import type { IMachinePart } from '../../machine/config/machine';
-import { JOIN_FILES, JOIN_UNITS } from '../changes/machine-config-effects';
+import { INIT_FILE, JOIN_FILES, JOIN_UNITS, RECORD, RECORD_SCRIPT } from '../facts/paths';
 import { DESCRIBE_FILES } from '../runbooks/host-state/describe-files';
-import { INIT_FILE, RECORD, RECORD_SCRIPT } from './paths';
 import source from './record.sh';
 
 const BASH = new BashSource(source);

@@ -1,9 +1,9 @@
 import type { SecretValue } from '../../core/secrets/secret-value';
-import type { ClusterPlan } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { initConfiguration } from '../configuration/node-configuration';
+import { INIT_FILE } from '../facts/paths';
 import { initScript } from '../hosts/join-script';
-import { INIT_FILE } from '../hosts/paths';
+import type { ClusterPlan } from '../props/cluster-plan';
 
 /** The files that `apply.sh --create-cluster` sends to the first master, by name. With a `phase`, its machine config has them. */
 export function creationFiles(

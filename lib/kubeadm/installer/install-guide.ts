@@ -1,5 +1,5 @@
 import { toPrintable } from '../../core/errors/printable';
-import type { ClusterPlan } from '../cluster-plan';
+import type { ClusterPlan } from '../props/cluster-plan';
 import { applyScriptPath } from './apply-script';
 
 /** The section of `BOOT.md` that comes before the steps by hand. */

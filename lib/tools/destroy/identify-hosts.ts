@@ -1,7 +1,7 @@
-import type { HostFacts } from '../../kubeadm/destroy/host-scripts';
-import { identifyScript, parseHostFacts } from '../../kubeadm/destroy/host-scripts';
-import type { KeyDigests } from '../../kubeadm/secrets/known-keys';
-import { isClusterCa } from '../../kubeadm/secrets/known-keys';
+import type { HostFacts } from '../../kubeadm/installer/destroy/host-scripts';
+import { identifyScript, parseHostFacts } from '../../kubeadm/installer/destroy/host-scripts';
+import type { KeyDigests } from '../../kubeadm/props/secrets/known-keys';
+import { isClusterCa } from '../../kubeadm/props/secrets/known-keys';
 import type { HostsTeardown } from '../../topology/cluster-step';
 import { keysIn } from '../accept/accept-changes';
 import type { ApplyRun } from '../apply/apply-run';

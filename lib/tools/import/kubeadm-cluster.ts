@@ -4,10 +4,10 @@ import { fieldAt, fieldsAt, omitKeys, stringAt } from '../../core/schema/fields-
 import { isPlain } from '../../core/schema/type-guards';
 import { secretsOfObject } from '../../existing/secrets/object-secrets';
 import type { SourceObject } from '../../existing/source-object';
-import { CLUSTER } from '../../kubeadm/cluster-codes';
 import { flagMap, flagsAt } from '../../kubeadm/existing/documents';
 import { findUnsupportedFolders, foldersOf } from '../../kubeadm/existing/folders';
 import { knownVersion } from '../../kubeadm/existing/validate-document';
+import { CLUSTER } from '../../kubeadm/facts/codes/cluster';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import { takePolicy } from './audit-policy';
 import type { Draft, ImportInput } from './draft';

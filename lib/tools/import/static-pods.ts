@@ -10,7 +10,7 @@ import { flagMap, flagsAt, flagsOfPod, lastValues, programOfPod } from '../../ku
 import { endpointOfPod, sectionOf } from '../../kubeadm/existing/planned-pod';
 import type { PodEdit } from '../../kubeadm/existing/pod-edits';
 import { findPodEdits, fingerprintOf, isWrittenByKubeadm } from '../../kubeadm/existing/pod-edits';
-import type { KubernetesVersion } from '../../kubeadm/kubernetes/kubernetes-version';
+import type { KubernetesVersion } from '../../kubeadm/facts/kubernetes-version';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import { placeOf } from './definitions';
 import type { Draft } from './draft';

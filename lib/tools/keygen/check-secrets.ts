@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { tidyPem } from '../../core/values/saved-text';
-import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../../kubeadm/secrets/files';
+import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../../kubeadm/props/secrets/files';
 import {
   authorityForm,
   chainForm,
@@ -12,7 +12,7 @@ import {
   parseCertificate,
   publicKeyForm,
   tokenForm,
-} from '../../kubeadm/secrets/forms';
+} from '../../kubeadm/props/secrets/forms';
 import { decodeLoosely } from '../../yaml/bytes';
 
 /** A CA that expires in fewer days than this is a problem, because replacing one takes preparation. */

@@ -13,7 +13,7 @@ import {
   ENCRYPTION_KEY,
   encryptionKeyFile,
   SERVICE_ACCOUNT,
-} from '../../kubeadm/secrets/files';
+} from '../../kubeadm/props/secrets/files';
 import { CommandError } from '../system/errors';
 import type { KeyAlgorithm } from './key-algorithms';
 import { createSelfSignedAuthority } from './self-signed';

@@ -2,9 +2,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { encryptionKeyFile } from '../../kubeadm/props/secrets/files';
+import { parseCertificate } from '../../kubeadm/props/secrets/forms';
 import { KEY_LIST_FILE } from '../../kubeadm/runbooks/encryption/snapshot-keys';
-import { encryptionKeyFile } from '../../kubeadm/secrets/files';
-import { parseCertificate } from '../../kubeadm/secrets/forms';
 import type { ClusterOutput } from '../apply/cluster-output';
 import { masterAddresses } from '../kubeconfig/api-addresses';
 import type { Snapshot } from './read-snapshot';

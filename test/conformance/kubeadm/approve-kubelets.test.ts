@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { withValues } from '../../../lib/core/output/bash-source';
-import source from '../../../lib/kubeadm/hardening/approve-kubelets.sh';
+import source from '../../../lib/kubeadm/hosts/hardening/approve-kubelets.sh';
 import { skipWithout } from '../../judges/shared';
 import { freshFolder } from '../../support/folders';
 

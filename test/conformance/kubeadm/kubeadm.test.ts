@@ -11,7 +11,7 @@ import { LoginUser, SudoRules, TimeSync } from 'kvorum/machine';
 
 import { program } from '../../../examples/kubeadm-bare-metal/main';
 import { toYaml } from '../../../lib/core/output/yaml';
-import { KUBERNETES } from '../../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { KUBERNETES } from '../../../lib/kubeadm/facts/kubernetes-facts';
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { copyWithLoader } from '../../judges/kubernetes/dynamic-loader';
 import { CI_RELEASE, RELEASES } from '../../judges/kubernetes/releases';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 
 import { KubernetesVersion } from 'kvorum/kubeadm';
 
-import { COMPONENT_FLAGS } from '../../../lib/kubeadm/kubernetes/component-flags';
-import { KUBERNETES, OLDEST_EXTERNAL_ETCD } from '../../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { COMPONENT_FLAGS } from '../../../lib/kubeadm/facts/component-flags';
+import { KUBERNETES, OLDEST_EXTERNAL_ETCD } from '../../../lib/kubeadm/facts/kubernetes-facts';
 import { inNamespaces } from '../../judges/balancer';
 import type { Section } from '../../judges/kubernetes/component-flags';
 import { acceptedNames, helpByFlag, listedNames } from '../../judges/kubernetes/component-flags';

@@ -1,5 +1,5 @@
 /** The tables of Kubernetes versions, compared with the binaries that CI has. test/deep covers the other versions. */
-import { KUBERNETES } from '../../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { KUBERNETES } from '../../../lib/kubeadm/facts/kubernetes-facts';
 import { CI_MINOR, RELEASES } from '../../judges/kubernetes/releases';
 import { describeComponents, describeKubeadm } from './kubernetes-tables';
 

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { toYaml } from '../../../lib/core/output/yaml';
-import { ETCD_FLAG_NAMES } from '../../../lib/kubeadm/configuration/etcd-flag-names';
+import { ETCD_FLAG_NAMES } from '../../../lib/kubeadm/facts/etcd-flag-names';
 import { CI_RELEASE, RELEASES } from '../../judges/kubernetes/releases';
 import { LineJudge } from '../../judges/line-judge';
 import { freePorts } from '../../judges/loopback';

@@ -12,7 +12,7 @@ import type { RegistryMirror } from 'kvorum/kubeadm';
 import { MachineOs, TrustedCa } from 'kvorum/machine';
 import type { MachineFile } from 'kvorum/machine';
 
-import { containerdFiles, crioFiles } from '../../../lib/kubeadm/runtime/runtime-files';
+import { containerdFiles, crioFiles } from '../../../lib/kubeadm/props/runtime/runtime-files';
 import { CERTIFICATE } from '../../deckhouse/certificate';
 import { TestCa } from '../../judges/certificates';
 import { must, run, until } from '../../judges/run';

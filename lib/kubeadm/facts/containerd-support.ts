@@ -1,0 +1,16 @@
+import type { KubernetesVersion } from './kubernetes-version';
+
+// From the table "Kubernetes Support" in containerd's RELEASES.md, August 2026. It had no row for 1.37.
+const SUPPORTED: Readonly<Record<number, readonly string[]>> = {
+  31: ['1.6.34', '1.7.20', '2.0.0', '2.1.0'],
+  32: ['1.6.36', '1.7.24', '2.0.1', '2.1.0'],
+  33: ['1.6.36', '1.7.24', '2.0.4', '2.1.0'],
+  34: ['1.6.39', '1.7.28', '2.0.6', '2.1.3'],
+  35: ['1.7.28', '2.1.5', '2.2.0'],
+  36: ['2.2.0', '2.3.0'],
+};
+
+/** The minimum patch release of each containerd series that upstream lists for a Kubernetes version, oldest first. Empty if unknown. */
+export function supportedContainerd({ minor }: KubernetesVersion): readonly string[] {
+  return SUPPORTED[minor] ?? [];
+}
