@@ -157,8 +157,11 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'They read props, list every value of a type, or implement IMachine: CONTRIBUTING.md says that this is not promised.',
   },
   {
-    difference: /\/renew-certificates\.sh: line \d+ " {2}(# The second attempt|if holder=\$\(take_lease )/,
-    why: 'A master that lost two races for the Lease restarted its control plane beside the winner.',
+    difference:
+      /\/renew-certificates\.sh: line \d+ "(# on HOST: | {2}# The second attempt| {2}if holder=\$\(take_lease )/,
+    why:
+      'A master that lost two races for the Lease restarted its control plane beside the winner, and one whose ' +
+      'kubelet stopped no Pod never finished its renewal.',
   },
   {
     difference:

@@ -33,7 +33,7 @@ fi
 
 # --- steps of the runbook renew-certificates
 
-# on HOST: runs the lines on standard input here. They wait without a limit of their own.
+# on HOST: runs the lines on standard input here. The limit leaves time to report a failure before systemd ends the run.
 on() { timeout 420 bash -euo pipefail -c "step() { $(cat)"$'\n}\nstep' < /dev/null; }
 
 # @hand_over@

@@ -1,7 +1,9 @@
 import { BashSource, withValues } from '../../core/output/bash-source';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
+import { staticPodPlaces } from '../../runbooks/cluster';
 // Hosts get parts of these runbooks with their comments, so any edit of those parts is a plan row on running clusters.
 import leader from '../../runbooks/steps/leader.sh';
+import { restartFunctions } from '../../runbooks/steps/static-pods';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { ClusterPlan } from '../props/cluster-plan';
@@ -67,7 +69,8 @@ export class CertificateRenewal implements IMachinePart {
     const values = {
       pods,
       pki: '/etc/kubernetes/pki',
-      stop_etcd: hasEtcd ? 'stop etcd' : '',
+      stop_etcd: hasEtcd ? 'stop_for_restart etcd' : '',
+      restart_functions: restartFunctions(staticPodPlaces()),
       hand_over: '',
       // A timer moves no file that an operator has put among the manifests.
       move_copies: '',

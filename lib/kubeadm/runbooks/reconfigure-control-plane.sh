@@ -43,16 +43,16 @@ while read -r file; do
 done < <(awk '/^ *path: / { path = $NF } /^ *type: File$/ { print path }' "$new"/kube-*.yaml)
 # @hand_over@
 mkdir -p /var/lib/kvorum/manifests-before
+# @restart_functions@
+# @set_manifest@
 # @restart_with_rollback@
 for pod in kube-scheduler kube-controller-manager kube-apiserver; do
   if has_settings "$pod"; then continue; fi
   manifest=/etc/kubernetes/manifests/$pod.yaml
-  if [ -e "$manifest" ]; then mv "$manifest" /var/lib/kvorum/manifests-before/; fi
-  # An API server takes half a minute to end its watches.
-  while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
-  install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
-  mv "/etc/kubernetes/$pod.new" "$manifest"
-  until pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
+  if [ -e "$manifest" ] && ! cmp -s "$manifest" "$new/$pod.yaml"; then cp -p "$manifest" /var/lib/kvorum/manifests-before/; fi
+  stop_for_restart "$pod"
+  set_manifest "$pod" "$new/$pod.yaml"
+  start_static_pods "$pod"
 done
 rm -f /var/lib/kvorum/confirmed-edits
 HOST

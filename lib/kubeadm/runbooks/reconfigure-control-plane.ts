@@ -10,6 +10,7 @@ import { backUp, findTools } from '../../runbooks/steps/backup';
 import { handOver } from '../../runbooks/steps/leader';
 import { checkMembers } from '../../runbooks/steps/members';
 import { checkKubectlTarget } from '../../runbooks/steps/nodes';
+import { restartFunctions, SET_MANIFEST } from '../../runbooks/steps/static-pods';
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
@@ -209,8 +210,7 @@ function applySettingsOrRollBack(
 }
 
 /**
- * Restarts a master's components with the new settings, one at a time. Its etcd is not touched. Old manifests are not
- * moved to the folder for stopped manifests, because a recovery would start the API server from them.
+ * Restarts a master's components with the new settings, one at a time. Its etcd is not touched.
  *
  * @param lines The lines that deliver files and roll back.
  */
@@ -229,6 +229,8 @@ export function applySettings(
         find_settings: findSettings,
       }),
       hand_over: handOver(cluster),
+      restart_functions: restartFunctions(cluster.places),
+      set_manifest: SET_MANIFEST,
     }),
     id: `settings-${name}`,
     title: text('The control plane of the host has the new settings'),

@@ -68,22 +68,12 @@ HOST
 do_restart_pods() {
   on "$1" << 'HOST'
 # @hand_over@
-mkdir -p /etc/kubernetes/stopped
-# stop POD...: waits until they are gone. An API server takes half a minute to end its watches.
-stop() {
-  for pod; do
-    if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
-  done
-  for pod; do while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done; done
-}
+# @restart_functions@
 # @move_copies@
 # The API server goes before the etcd that it uses, and comes after it: the kubelet may be waiting for its answer, and would start nothing.
-stop kube-apiserver kube-controller-manager kube-scheduler
+stop_for_restart kube-apiserver kube-controller-manager kube-scheduler
 # @stop_etcd@
-for pod in @pods@; do
-  mv "/etc/kubernetes/stopped/$pod.yaml" /etc/kubernetes/manifests/
-  until pgrep -f "^$pod " > /dev/null; do sleep 0.5; done
-done
+start_static_pods @pods@
 # status.sh reports an automatic renewal that is postponed or has failed.
 rm -f /var/lib/kvorum/renewal-status
 HOST

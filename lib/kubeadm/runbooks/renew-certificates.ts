@@ -11,6 +11,7 @@ import { ensureOwnKubeconfig } from '../../runbooks/steps/kubeconfig';
 import { handOver } from '../../runbooks/steps/leader';
 import { checkMembers } from '../../runbooks/steps/members';
 import { MOVE_COPIES } from '../../runbooks/steps/processes';
+import { restartFunctions } from '../../runbooks/steps/static-pods';
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
@@ -115,7 +116,8 @@ function restartPods(cluster: KubeadmRunbookCluster, machine: Machine): Step {
       pods,
       pki: cluster.pki,
       move_copies: MOVE_COPIES,
-      stop_etcd: hasEtcd ? 'stop etcd' : '',
+      stop_etcd: hasEtcd ? 'stop_for_restart etcd' : '',
+      restart_functions: restartFunctions(cluster.places),
       hand_over: handOver(cluster),
     }),
     id: stepId('restart', machine),

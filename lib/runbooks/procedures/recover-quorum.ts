@@ -85,7 +85,9 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
       findTools(survivor),
       checkQuorumStillLost(cluster),
       fence,
-      ...(hasKubernetes ? [beginRecovery(stopControlPlane(survivor)), stopEtcdOfIt] : [beginRecovery(stopEtcdOfIt)]),
+      ...(hasKubernetes
+        ? [beginRecovery(stopControlPlane(cluster, survivor)), stopEtcdOfIt]
+        : [beginRecovery(stopEtcdOfIt)]),
       salvage(cluster),
       prepareRestore(cluster, survivor, true),
       swapData(cluster, survivor),

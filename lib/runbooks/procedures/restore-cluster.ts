@@ -61,7 +61,7 @@ export function restoreCluster(
       findTools(names),
       prepareRestore(cluster, names),
       ...beforeStop,
-      ...(hasKubernetes ? [{ ...stopControlPlane(names), confirm: '$cluster' }] : []),
+      ...(hasKubernetes ? [{ ...stopControlPlane(cluster, names), confirm: '$cluster' }] : []),
       { ...stopEtcd(cluster, names), ...(hasKubernetes ? {} : { confirm: '$cluster' }) },
       swapData(cluster, names),
       startEtcd(cluster, names),

@@ -8,7 +8,8 @@ HOST
 }
 do_stop_api() {
   on "$1" << 'HOST'
-# @stop@
+# @prepare_stop@
+stop_static_pods kube-apiserver kube-controller-manager kube-scheduler
 HOST
 }
 
@@ -20,9 +21,8 @@ HOST
 }
 do_start_api() {
   on "$1" << 'HOST'
-for pod in kube-apiserver kube-controller-manager kube-scheduler; do
-  if [ -e "/etc/kubernetes/stopped/$pod.yaml" ]; then mv "/etc/kubernetes/stopped/$pod.yaml" /etc/kubernetes/manifests/; fi
-done
+# @put_back@
+put_back_manifests kube-apiserver kube-controller-manager kube-scheduler
 # The kubelet looks for manifests every 20 seconds, and when it starts.
 systemctl restart kubelet
 HOST
@@ -37,7 +37,8 @@ HOST
 }
 do_stop_etcd() {
   on "$1" << 'HOST'
-# @stop@
+# @prepare_stop@
+stop_static_pods etcd
 HOST
 }
 
@@ -56,9 +57,8 @@ HOST
 }
 do_start_etcd() {
   on "$1" << 'HOST'
-for pod in etcd; do
-  if [ -e "/etc/kubernetes/stopped/$pod.yaml" ]; then mv "/etc/kubernetes/stopped/$pod.yaml" /etc/kubernetes/manifests/; fi
-done
+# @put_back@
+put_back_manifests etcd
 # The kubelet looks for manifests every 20 seconds, and when it starts.
 systemctl restart kubelet
 HOST
@@ -83,31 +83,6 @@ do_reboot() {
 # @hand_over@
 systemd-run --quiet --on-active=1s systemctl reboot
 HOST
-}
-
-stop_static_pods() {
-  mkdir -p /etc/kubernetes/stopped
-  # @move_copies@
-  for pod in @pods@; do
-    if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
-  done
-  # The kubelet notices within 20 seconds. But if it has not reached an API server since it started, it stops nothing.
-  for ((half_seconds = 0; half_seconds <= 90; half_seconds++)); do
-    pids=$(pgrep -f '@processes@') || break
-    for pid in $pids; do
-      case $half_seconds in 70) kill "$pid" || true ;; 90) kill -KILL "$pid" || true ;; esac
-    done
-    # @while_waiting@
-    sleep 0.5
-  done
-}
-
-end_closed_api_server() {
-  # An API server that has closed its port only waits for its watches, for up to a minute. Its last requests get 3 seconds.
-  if ! listeners=$(ss -Hlntp) || [[ $listeners = *'"kube-apiserver"'* ]]; then open_at=$half_seconds; fi
-  if [ $((half_seconds - ${open_at:-0})) = 7 ]; then
-    for closed in $(pgrep -x kube-apiserver); do kill -KILL "$closed" || true; done
-  fi
 }
 
 # Lines for a host: moves copies of manifests away, so that a stopped component cannot start from one.

@@ -1,11 +1,11 @@
 import { BashFile } from '../bash-file';
 import type { EtcdPlaces, RunbookCluster } from '../cluster';
-import { dataDirPattern } from '../cluster';
 import type { Machine, Step } from '../step';
 import { stepId } from '../step';
 import { text } from '../text';
 import { handOver } from './leader';
 import source from './processes.sh';
+import { PUT_BACK_MANIFESTS, stopFunctions } from './static-pods';
 
 const BASH = new BashFile(source);
 
@@ -19,38 +19,18 @@ export const FIND_COPIES = `${BASH.definition('find_copies')}\nfind_copies`;
 /** Code for a host that prevents a stopped component from starting again from a copy of its manifest. */
 export const MOVE_COPIES = BASH.lines('move_copies', { copies: FIND_COPIES });
 
-/** Code for a loop on a host that counts `half_seconds` until an API server has exited. It shortens that wait. */
-export const END_CLOSED_API_SERVER = BASH.lines('end_closed_api_server');
-
-const API_PODS = 'kube-apiserver kube-controller-manager kube-scheduler';
-
-/** Code for a host that stops its API server and the components that use it. */
-export const STOP_API_PODS = stopStaticPods(
-  API_PODS,
-  '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler) ',
-  END_CLOSED_API_SERVER,
-);
-
-/** Code for a host that stops the static Pod of its etcd member. */
-export function stopEtcdPod({ dataDir }: EtcdPlaces): string {
-  return stopStaticPods('etcd', `^([^ ]*/)?etcd .*--data-dir=${dataDirPattern(dataDir)}( |$)`);
-}
-
-/**
- * @param processes A pattern for `pgrep -f` that matches only the processes of these Pods.
- * @param whileWaiting Code that runs every half second, until the processes have exited.
- */
-function stopStaticPods(pods: string, processes: string, whileWaiting = ''): string {
-  return BASH.lines('stop_static_pods', { move_copies: MOVE_COPIES, pods, processes, while_waiting: whileWaiting });
+/** Code for a host, before it calls `stop_static_pods`. */
+export function prepareStop(places: EtcdPlaces): string {
+  return `${stopFunctions(places)}\n${MOVE_COPIES}`;
 }
 
 /**
  * Stops the API servers of some masters, and the components that use them. The kubelet treats every file in the
  * manifests folder as a Pod, so the manifests of stopped components are kept next to that folder.
  */
-export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Step {
+export function stopControlPlane({ places }: RunbookCluster, hosts: readonly string[], id = 'stop-api'): Step {
   return {
-    ...BASH.step('stop_api', { stop: STOP_API_PODS }),
+    ...BASH.step('stop_api', { prepare_stop: prepareStop(places) }),
     id,
     title: text('The API servers on these masters are stopped'),
     hosts,
@@ -69,7 +49,7 @@ export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Ste
 /** Starts the API servers of some masters. */
 export function startControlPlane(hosts: readonly string[]): Step {
   return {
-    ...BASH.step('start_api'),
+    ...BASH.step('start_api', { put_back: PUT_BACK_MANIFESTS }),
     id: 'start-api',
     title: text('The API servers are running'),
     hosts,
@@ -85,7 +65,7 @@ export function startControlPlane(hosts: readonly string[]): Step {
 /** Stops etcd on some hosts, one at a time. A leader that stops together with all others waits 7 seconds for a successor. */
 export function stopEtcd({ unit, places }: RunbookCluster, hosts: readonly string[]): Step {
   return {
-    ...BASH.step('stop_etcd', { stop: stopEtcdPod(places) }),
+    ...BASH.step('stop_etcd', { prepare_stop: prepareStop(places) }),
     ...(unit === undefined ? {} : { commands: BASH.commandsOf('do_stop_etcd_unit', { unit }) }),
     id: 'stop-etcd',
     title: text('etcd is stopped'),
@@ -112,7 +92,7 @@ export function stopEtcd({ unit, places }: RunbookCluster, hosts: readonly strin
  */
 export function startEtcd({ unit }: RunbookCluster, hosts: readonly string[]): Step {
   return {
-    ...BASH.step('start_etcd'),
+    ...BASH.step('start_etcd', { put_back: PUT_BACK_MANIFESTS }),
     ...(unit === undefined ? {} : { commands: BASH.commandsOf('do_start_etcd_unit', { unit }) }),
     id: 'start-etcd',
     title: text('etcd is running and accepts writes'),

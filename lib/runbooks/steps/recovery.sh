@@ -86,8 +86,9 @@ HOST
 }
 do_fence() {
   on "$1" << 'HOST'
-# @stop_api@
-# @stop_etcd@
+# @prepare_stop@
+stop_static_pods kube-apiserver kube-controller-manager kube-scheduler
+stop_static_pods etcd
 HOST
 }
 

@@ -1,7 +1,7 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookCommand, Step } from '../step';
-import { STOP_API_PODS, stopEtcdPod } from './processes';
+import { prepareStop } from './processes';
 import { text } from '../text';
 import source from './recovery.sh';
 
@@ -73,7 +73,7 @@ export function checkQuorumStillLost(cluster: RunbookCluster): Step {
 /** Prevents etcd on some hosts from coming back while a new cluster is built from one copy of the data. */
 export function fence({ unit, places }: RunbookCluster): Step {
   return {
-    ...BASH.step('fence', { stop_api: STOP_API_PODS, stop_etcd: stopEtcdPod(places) }),
+    ...BASH.step('fence', { prepare_stop: prepareStop(places) }),
     ...(unit === undefined ? {} : { commands: BASH.commandsOf('do_fence_unit', { unit }) }),
     id: 'fence',
     title: text('The other reachable masters are stopped'),

@@ -87,7 +87,7 @@ describeConformance('control plane manifests', { judges: [...apiServerJudges, 'k
     // A component runs while it has a manifest, and etcd has the version of its image.
     world.override(
       'pgrep',
-      `*'-f ^kube-'*) pod=\${*: -1}; test -e "$DISK/${MANIFESTS}/\${pod//[ ^]/}.yaml" && echo 4242 ;;`,
+      `*'-f ^'*kube-*) pod=\${*: -1}; pod=\${pod#*[?]}; test -e "$DISK/${MANIFESTS}/\${pod//[ ^]/}.yaml" && echo 4242 ;;`,
     );
     world.override('ps', "'-o etimes= -p 4242') echo 0 ;;");
     world.override('curl', '*/readyz | */health*) ;;');

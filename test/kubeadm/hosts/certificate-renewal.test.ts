@@ -170,3 +170,10 @@ it('does not restart the control plane every hour if new certificates are short-
   run();
   expect(run()).toEqual({ code: 1, status: 'failed a renewed certificate expires within 90 days, too', steps: [] });
 });
+
+it('reports a component that does not start again, and leaves every manifest in place', () => {
+  createMaster(89);
+  write(at('never-starts-etcd'), '');
+  expect(run()).toMatchObject({ code: 1, status: 'failed etcd does not run' });
+  expect(readdirSync(at('etc/kubernetes/manifests'))).toHaveLength(4);
+});

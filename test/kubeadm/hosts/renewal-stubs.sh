@@ -2,7 +2,7 @@
 # The commands of a master whose disk is the folder $ROOT, by the name of the link. Files in $ROOT say what is broken.
 is() { [ -e "$ROOT/$1" ]; }
 case "${0##*/} $*" in
-  'sync '* | 'sleep '* | 'systemctl is-active '*) ;;
+  'sync '* | 'sleep '* | 'systemctl is-active '* | 'systemctl restart kubelet') ;;
   'curl '*) address=${*: -1} && address=${address#https://} && ! is "api-down-${address%:*}" ;;
   'kubeadm certs renew all')
     ! is kubeadm-fails || { echo 'cannot read ca.key' && exit 1; }
@@ -13,7 +13,8 @@ case "${0##*/} $*" in
   'pgrep -o -x etcd') exit 1 ;;
   # A component runs while its manifest is there.
   'pgrep '*)
-    pod=${*: -1} && pod=${pod//[^a-z-]/}
+    pod=${*: -1} && pod=${pod#*\?} && pod=${pod#^} && pod=${pod%% *}
+    ! is "never-starts-$pod" || exit 1
     if is "etc/kubernetes/manifests/$pod.yaml"; then echo "$pod" && exit; fi
     touch "$ROOT/restarted-$pod" && echo "stop $pod" >> "$ROOT/log" && exit 1
     ;;

@@ -63,7 +63,7 @@ beforeEach(() => {
   // A component runs while it has a manifest. The log has the file as it was when the API server stopped.
   world.override(
     'pgrep',
-    `'-f ^kube-apiserver ') [ -e "$DISK/${MANIFEST}" ] || { echo "$ADDRESS stops with $(cat "$DISK/${EDITED}")" >> "$LAB/changes"; exit 1; } ;;
+    `'-f '*'?kube-apiserver ') [ -e "$DISK/${MANIFEST}" ] || { echo "$ADDRESS stops with $(cat "$DISK/${EDITED}")" >> "$LAB/changes"; exit 1; } ;;
     '-o -f ^kube-'*) pod=\${3#^} && [ -e "$DISK/etc/kubernetes/manifests/\${pod% }.yaml" ] && echo 100 ;;`,
   );
   world.override('ps', `'-o etimes= -p 100') echo 0 ;;`);
@@ -151,7 +151,10 @@ test('a file that has become a secret gets its mode', async () => {
 });
 
 itAtLength('a step that fails twice for another reason is tried again', async () => {
-  world.override('install', `*) echo >> "$LAB/tries" && [ "$(wc -l < "$LAB/tries")" -gt 2 ] && mkdir -p "$4" ;;`);
+  world.override(
+    'install',
+    `*) echo >> "$LAB/tries" && [ "$(wc -l < "$LAB/tries")" -gt 2 ] && command -p install "$@" ;;`,
+  );
   expect(await run()).toMatchObject({ code: 0, stdout: expect.stringContaining('retrying') });
 });
 

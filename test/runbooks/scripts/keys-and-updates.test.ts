@@ -23,6 +23,7 @@ function scriptOf(plan: Plan): string {
 
 describe('rotate-encryption-key', () => {
   const CONFIG = 'etc/kubernetes/encryption/config.yaml';
+  const MANIFEST = 'etc/kubernetes/manifests/kube-apiserver.yaml';
   const [OLD, NEW] = [`+${'a'.repeat(42)}=`, `/${'b'.repeat(42)}=`];
   const config = (keys: Readonly<Record<string, string>>, resources = ['secrets']): string =>
     toYaml({
@@ -35,9 +36,7 @@ describe('rotate-encryption-key', () => {
     });
   const rotation = Operation.rotateEncryptionKey({ to: 2 });
   // The API server of a host is a copy of the file with which it was started.
-  const script = scriptOf(planOf(rotation, mastersAlone(3)))
-    .replaceAll('/proc/$pid/root$config', '$DISK/running')
-    .replaceAll('kill "$pid"', 'restart');
+  const script = scriptOf(planOf(rotation, mastersAlone(3))).replaceAll('/proc/$pid/root$config', '$DISK/running');
   const run = (...more: readonly string[]): ReturnType<StubHosts['run']> =>
     world.run(script, ['--key', world.path('key'), ...more]);
   const onAll = (what: string): readonly string[] => world.addresses.map((address) => `${address}: ${what}`);
@@ -47,12 +46,14 @@ describe('rotate-encryption-key', () => {
   beforeEach(() => {
     for (const address of world.addresses) world.write(address, CONFIG, config({ key1: OLD }));
     world.keep('key', `${NEW}\r\n`);
-    world.override('pgrep', "*'-f ^kube-apiserver ') echo none ;;");
+    for (const address of world.addresses) world.write(address, MANIFEST);
+    world.override('pgrep', `*'-f ^'*'kube-apiserver ') kubelet && [ ! -e "$DISK/exited" ] && echo none ;;`);
     // A kubelet that has already restarted the API server backs off, until it is restarted itself.
     world.override('systemctl', `'restart kubelet') rm -f "$DISK/back-off" ;;`);
     program(
-      'restart',
-      `if [ -e "$DISK/back-off" ]; then exit; fi; touch "$DISK/back-off"
+      'kubelet',
+      `if [ ! -e "$DISK/${MANIFEST}" ]; then touch "$DISK/exited"; exit; fi
+      if [ ! -e "$DISK/exited" ] || [ -e "$DISK/back-off" ]; then exit 0; fi; mv "$DISK/exited" "$DISK/back-off"
       cp "$DISK/${CONFIG}" "$DISK/running"; echo "$ADDRESS:" $(grep -o 'key[12]' "$DISK/running") >> "$LAB/changes"`,
     );
     kubectl('echo "$ADDRESS: Secrets" >> "$LAB/changes"');

@@ -18,7 +18,8 @@ HOST
 }
 do_stop_arbiter() {
   on "$1" << 'HOST'
-# @stop@
+# @prepare_stop@
+stop_static_pods etcd
 HOST
 }
 

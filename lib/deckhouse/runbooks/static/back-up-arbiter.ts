@@ -4,7 +4,7 @@ import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Step } from '../../../runbooks/step';
 import { findTools } from '../../../runbooks/steps/backup';
-import { startEtcd, stopEtcd, stopEtcdPod } from '../../../runbooks/steps/processes';
+import { prepareStop, startEtcd, stopEtcd } from '../../../runbooks/steps/processes';
 import { DATABASE, salvage, WARN_OF_LOSS } from '../../../runbooks/steps/salvage';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
@@ -66,7 +66,7 @@ function checkNoQuorum({ name }: RunbookHost): Step {
 function stopArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost): Step {
   return {
     ...stopEtcd(cluster, [name]),
-    ...BASH.step('stop_arbiter', { stop: stopEtcdPod(cluster.places) }),
+    ...BASH.step('stop_arbiter', { prepare_stop: prepareStop(cluster.places) }),
     effects: [],
   };
 }

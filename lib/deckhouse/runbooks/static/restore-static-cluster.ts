@@ -48,7 +48,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
   const isSingle = names.length === 1;
   const survivor = ['$survivor'];
   const machine = { name: '$survivor', address: '' };
-  const stopApi = stopControlPlane(isSingle ? survivor : ['$survivor', '$others']);
+  const stopApi = stopControlPlane(cluster, isSingle ? survivor : ['$survivor', '$others']);
   const whenApiAnswers = dhctl?.putBack ?? [];
   return {
     name: 'restore-cluster',

@@ -45,17 +45,11 @@ case $keys in
     write_keys "${pairs[@]}"
     ;;
 esac
+# @restart_functions@
+stop_for_restart kube-apiserver
 # Restarting the kubelet resets the back-off, which delays each start of a container longer than the last.
 systemctl restart kubelet
-if pid=$(pgrep -o -f '^kube-apiserver '); then
-  # The kubelet starts it again. A second signal from a resumed run only makes it exit sooner.
-  kill "$pid"
-  for ((half_seconds = 0; half_seconds < 60; half_seconds++)); do
-    if [ ! -e "/proc/$pid" ]; then break; fi
-    # @end_closed@
-    sleep 0.5
-  done
-fi
+start_static_pods kube-apiserver
 HOST
 }
 forget() {

@@ -9,7 +9,7 @@ import type { Step } from '../../../runbooks/step';
 import { backUp, backUpResult, findTools } from '../../../runbooks/steps/backup';
 import { handOver } from '../../../runbooks/steps/leader';
 import { checkMembers } from '../../../runbooks/steps/members';
-import { END_CLOSED_API_SERVER } from '../../../runbooks/steps/processes';
+import { restartFunctions } from '../../../runbooks/steps/static-pods';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import type { RunbookText } from '../../../runbooks/text';
 import { text } from '../../../runbooks/text';
@@ -124,7 +124,7 @@ function useKeys(
     done: lists.join("' | '"),
     forget: id === 'write' ? BASH.lines('forget') : '',
     hand_over: handOver(cluster),
-    end_closed: END_CLOSED_API_SERVER,
+    restart_functions: restartFunctions(cluster.places),
   };
   return cluster.masters.flatMap((host): readonly Step[] => [
     {

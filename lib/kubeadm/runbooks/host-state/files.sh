@@ -219,15 +219,18 @@ if grep -qE '^unset |/sysctl\.d/|/modules-load\.d/' <<< "$problems"; then
   systemctl restart systemd-modules-load.service || true
   for parameter in $(compare_parameters); do sysctl --write "$parameter"; done
 fi
-# The kubelet starts them again, and a new container gets the new files.
+# @restart_functions@
+# Only a new container gets the new files.
+outdated=()
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   while read -r path; do
-    if grep -qsF "=$path" "/etc/kubernetes/manifests/$pod.yaml" && pid=$(pgrep -o -f "^$pod "); then
+    if grep -qsF "=$path" "/etc/kubernetes/manifests/$pod.yaml" && [ -n "$(static_pod_pids "$pod")" ]; then
       # etcd reads its own certificates for each connection.
-      if [[ $pod != etcd || $path = */ca.crt ]]; then kill "$pid" && break; fi
+      if [[ $pod != etcd || $path = */ca.crt ]]; then outdated+=("$pod") && break; fi
     fi
   done < <(sed -n 's/^replaced //p' <<< "$problems")
 done
+stop_for_restart "${outdated[@]}"
 systemctl daemon-reload
 for service in "${services[@]}"; do
   case $service in
@@ -247,5 +250,6 @@ for service in "${services[@]}"; do
   fi
 done
 rm -f /var/lib/kvorum/repaired-files
+start_static_pods "${outdated[@]}"
 HOST
 }

@@ -1,5 +1,6 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
+import { restartFunctions } from '../../../runbooks/steps/static-pods';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import type { AcceptedSettings } from '../steps/accepted-settings';
@@ -95,9 +96,13 @@ export function restoreFiles(cluster: KubeadmRunbookCluster, accepted?: Accepted
 }
 
 /** The step that sets kernel parameters, starts the services, and restarts what reads a restored file. */
-export function restartServices(): Step {
+export function restartServices({ places }: KubeadmRunbookCluster): Step {
   return {
-    ...FILES.step('restart_services', { compare_host: COMPARE_HOST, find_problems: FILES.definition('find_problems') }),
+    ...FILES.step('restart_services', {
+      compare_host: COMPARE_HOST,
+      find_problems: FILES.definition('find_problems'),
+      restart_functions: restartFunctions(places),
+    }),
     ...COMMON,
     id: 'services',
     title: text('The services run with the restored files'),

@@ -99,7 +99,7 @@ export function withdraw(cluster: KubeadmRunbookCluster, host: Machine): readonl
   return [
     drain(host),
     cluster.joins === 'kubeadm' ? stopBalancerAndPods(cluster, host) : stopBalancer(host),
-    stopControlPlane([host.name], stepId('stop-api', host)),
+    stopControlPlane(cluster, [host.name], stepId('stop-api', host)),
   ];
 }
 

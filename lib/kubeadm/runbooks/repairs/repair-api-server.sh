@@ -20,9 +20,8 @@ HOST
 }
 do_replace_audit_policy() {
   on "$1" << 'HOST'
-mkdir -p /etc/kubernetes/stopped
-manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
-if [ -e "$manifest" ]; then mv "$manifest" /etc/kubernetes/stopped/; fi
+# @restart_functions@
+stop_for_restart kube-apiserver
 policy=$(sed -n 's/^ *- --audit-policy-file=//p' /etc/kubernetes/stopped/kube-apiserver.yaml)
 if [ -n "$policy" ]; then
   cp -a "$policy" "/var/lib/kvorum/refused-policy-$(date +%s).yaml"
@@ -33,8 +32,7 @@ omitStages: [RequestReceived]
 rules: [{level: Metadata}]
 END
 fi
-while pgrep -f '^kube-apiserver ' > /dev/null; do sleep 0.5; done
-mv /etc/kubernetes/stopped/kube-apiserver.yaml "$manifest"
+put_back_manifests kube-apiserver
 # Restarting the kubelet resets the back-off of crashing Pods.
 systemctl restart kubelet
 HOST

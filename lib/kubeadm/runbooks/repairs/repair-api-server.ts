@@ -1,6 +1,7 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
+import { restartFunctions } from '../../../runbooks/steps/static-pods';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
@@ -16,7 +17,11 @@ export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
     notFor: text('If etcd does not answer, fix etcd first: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
-    steps: [checkPolicyRejected(), replaceAuditPolicy(), checkMasterHealth(cluster, { name: '$master', address: '' })],
+    steps: [
+      checkPolicyRejected(),
+      replaceAuditPolicy(cluster),
+      checkMasterHealth(cluster, { name: '$master', address: '' }),
+    ],
     afterwards: text(
       '{advice} If the program has created the hosts, the original policy is in `../hosts/$master/$master.bu`.',
       {
@@ -50,9 +55,9 @@ function checkPolicyRejected(): Step {
 }
 
 /** Gives the API server a policy that every release accepts. */
-function replaceAuditPolicy(): Step {
+function replaceAuditPolicy({ places }: KubeadmRunbookCluster): Step {
   return {
-    ...BASH.step('replace_audit_policy'),
+    ...BASH.step('replace_audit_policy', { restart_functions: restartFunctions(places) }),
     id: 'policy',
     title: text('The API server on the master responds'),
     hosts: ['$master'],

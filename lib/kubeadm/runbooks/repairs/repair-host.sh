@@ -133,6 +133,8 @@ do_put_manifests_back() {
   on "$1" << 'HOST'
 # @works@
 # @planned_manifests@
+# @restart_functions@
+# @set_manifest@
 # replace_manifests POD...
 replace_manifests() {
   mkdir -p /var/lib/kvorum/before-repair
@@ -140,15 +142,11 @@ replace_manifests() {
     if [ "$pod" != "$manifest" ] && works "$pod"; then continue; fi
     file=/etc/kubernetes/manifests/$pod.yaml
     if ! is_as_planned "$pod"; then
-      if [ -e "$file" ]; then mv "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
-      # A kubelet that could not read the manifest does not notice that it is gone.
-      for ((i = 0; i < 180; i++)); do
-        if ! pgrep -f "^$pod " > /dev/null; then break; fi
-        sleep 0.5
-      done
-      install -m 600 "$new/$pod.yaml" "/etc/kubernetes/$pod.new"
+      if [ -e "$file" ]; then cp -p "$file" "/var/lib/kvorum/before-repair/$pod.yaml-$(date +%s)"; fi
       mkdir -p /etc/kubernetes/manifests
-      mv "/etc/kubernetes/$pod.new" "$file"
+      stop_for_restart "$pod"
+      set_manifest "$pod" "$new/$pod.yaml"
+      put_back_manifests "$pod"
     fi
     if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add "$file"; fi
   done

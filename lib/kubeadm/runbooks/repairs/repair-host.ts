@@ -3,6 +3,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
 import { FIND_COPIES, MOVE_COPIES } from '../../../runbooks/steps/processes';
+import { restartFunctions, SET_MANIFEST } from '../../../runbooks/steps/static-pods';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { COMPARE_FILES, COMPARE_HOST, WORKS } from '../host-state/compare';
@@ -76,7 +77,7 @@ export function repairHost(cluster: KubeadmRunbookCluster, accepted?: AcceptedSe
       ...restoreFiles(cluster, accepted),
       // Load balancers come first: the other components reach the API through them.
       ...(cluster.installer === undefined ? BALANCERS.map(restoreConfiguration) : [reinstall()]),
-      restartServices(),
+      restartServices(cluster),
       ...confirmEditsOfOthers(cluster, 'repair', BASH.lines('unless_manifests_stay', lines)),
       ...(hasEtcd ? [restoreManifests(lines, 'etcd', ['etcd'])] : []),
       restoreManifests(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
@@ -88,12 +89,13 @@ export function repairHost(cluster: KubeadmRunbookCluster, accepted?: AcceptedSe
   return withConfiguration(procedure, accepted);
 }
 
-type Lines = Readonly<Record<'works' | 'planned_manifests' | 'pods' | 'only_with_data', string>>;
+type Lines = Readonly<Record<'works' | 'planned_manifests' | 'pods' | 'only_with_data' | 'restart_functions', string>>;
 
 function linesOf(cluster: KubeadmRunbookCluster, accepted: AcceptedSettings | undefined): Lines {
   const { hasEtcd } = cluster;
   return {
     works: WORKS,
+    restart_functions: restartFunctions(cluster.places),
     only_with_data: BASH.lines('only_with_data', { data_dir: cluster.places.dataDir }),
     planned_manifests: BASH.lines('planned_manifests', {
       ...credentialLines(cluster, accepted),
@@ -133,6 +135,7 @@ function restoreManifests(lines: Lines, id: string, pods: readonly string[], nee
     compare_files: COMPARE_FILES,
     pods: pods.join(' '),
     needs,
+    set_manifest: SET_MANIFEST,
     only_with_data: isEtcd ? lines.only_with_data : '',
   };
   return {

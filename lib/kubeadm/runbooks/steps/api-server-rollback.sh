@@ -10,11 +10,7 @@ functions() {
       sleep 1
     done
   }
-  stop_api_server() {
-    rm -f "$manifest"
-    while pgrep -f '^kube-apiserver ' > /dev/null; do sleep 0.5; done
-  }
-  # put_file SOURCE TARGET [MODE]: replaces a file in one step. The kubelet ignores names that begin with a dot.
+  # put_file SOURCE TARGET [MODE]: replaces a file in one step.
   put_file() {
     local part=${2%/*}/.kvorum-part
     mkdir -p "${2%/*}"
@@ -32,12 +28,13 @@ functions() {
     local saved
     # The kubelet deletes the log with the Pod. It may quote a secret file, so it is not printed.
     (umask 077 && cat /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log > @failed_log@ 2> /dev/null) || true
-    stop_api_server
+    stop_for_restart kube-apiserver
     if [ -e @previous@/added ]; then xargs rm -f < @previous@/added; fi
     while read -r saved; do
       if [ "$saved" != "$manifest" ]; then put_file "@previous@/files$saved" "$saved"; fi
     done < <(find @previous@/files -type f -printf '/%P\n')
-    put_file "@previous@/files$manifest" "$manifest"
+    set_manifest kube-apiserver "@previous@/files$manifest"
+    put_back_manifests kube-apiserver
     # Restarting the kubelet resets the back-off of crashing Pods.
     systemctl restart kubelet
   }
@@ -52,12 +49,13 @@ restart_with_rollback() {
     install -d -m 700 @previous@
     for entry in "$manifest" "${new_files[@]}"; do save_file "${entry%%:*}"; done
     if [ -e "$manifest" ]; then cp -p "$manifest" /var/lib/kvorum/manifests-before/; fi
-    stop_api_server
+    stop_for_restart kube-apiserver
     for entry in "${new_files[@]}"; do
       IFS=: read -r file mode copy <<< "$entry"
       if [ -e "$copy" ]; then put_file "$copy" "$file" "$mode"; fi
     done
-    put_file "$new/kube-apiserver.yaml" "$manifest" 600
+    set_manifest kube-apiserver "$new/kube-apiserver.yaml"
+    put_back_manifests kube-apiserver
     start_seconds=@start_seconds@
     if ((${given_seconds:-0} > start_seconds)); then start_seconds=$given_seconds; fi
     if [ "$start_seconds" -gt @longest_start_seconds@ ]; then start_seconds=@longest_start_seconds@; fi
@@ -100,6 +98,8 @@ HOST
 }
 do_roll_back_interrupted() {
   on "$1" << 'HOST'
+# @restart_functions@
+# @set_manifest@
 # @functions@
 roll_back
 wait_until_ready @return_seconds@

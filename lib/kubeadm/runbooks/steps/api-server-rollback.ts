@@ -1,5 +1,6 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
+import { restartFunctions, SET_MANIFEST } from '../../../runbooks/steps/static-pods';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import source from './api-server-rollback.sh';
@@ -36,9 +37,13 @@ export const ROLLBACK_CHECKS = {
 };
 
 /** Brings back an API server whose master has rebooted in the middle of a change. */
-export function rollBackInterrupted({ masterNames }: KubeadmRunbookCluster): Step {
+export function rollBackInterrupted({ masterNames, places }: KubeadmRunbookCluster): Step {
   return {
-    ...BASH.step('roll_back_interrupted', WITH_FUNCTIONS),
+    ...BASH.step('roll_back_interrupted', {
+      ...WITH_FUNCTIONS,
+      restart_functions: restartFunctions(places),
+      set_manifest: SET_MANIFEST,
+    }),
     id: 'interrupted',
     title: text('No interrupted change keeps the API server down'),
     hosts: masterNames,

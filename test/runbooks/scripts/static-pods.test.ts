@@ -1,0 +1,101 @@
+/** Every step that stops a static Pod ends, whatever the kubelet does, and leaves the manifests where they belong. */
+import { Operation } from 'kvorum/operations';
+
+import { entriesOf } from '../../support/folders';
+import { planOf } from '../plan-of';
+import { hosts, kubeadmShape } from '../shapes';
+import { onlySteps } from './only-steps';
+import { StubHosts } from './stub-hosts';
+
+const AT = '10.0.0.1';
+const MANIFESTS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
+/** Above Linux's highest process ID, so that signals reach nothing. */
+const PID = 4194305;
+const SETTINGS = 'kubernetesVersion: v1.34.4';
+
+/** A component runs while it has a manifest, unless a file on the host says otherwise. */
+const PGREP = `*'-f '*)
+  [[ $* =~ etcd|kube-[a-z-]+ ]] && pod=$BASH_REMATCH || pod=kube-apiserver
+  if [ -e "$DISK/never-stops-$pod" ]; then echo ${PID} && exit; fi
+  if [ ! -e "$DISK/etc/kubernetes/manifests/$pod.yaml" ]; then : > "$DISK/restarted" && exit 1; fi
+  if [ -e "$DISK/restarted" ] && [[ -e $DISK/never-starts-$pod || -e $DISK/back-off ]]; then exit 1; fi
+  echo ${PID} ;;`;
+
+let world: StubHosts;
+beforeEach(() => {
+  world = new StubHosts(hosts(1));
+  world.addCertificates();
+  world.keep('key', `${'a'.repeat(43)}=`);
+  world.write(AT, 'etc/kubernetes/encryption/config.yaml', '  - name: key1\n    secret: old\n');
+  for (const name of MANIFESTS) world.write(AT, `etc/kubernetes/manifests/${name}`, 'old');
+  world.override('pgrep', PGREP);
+  world.override('ps', `'-o etimes= -p ${PID}') if [ -e "$DISK/restarted" ]; then echo 0; else echo 86400; fi ;;`);
+  world.override('ss', '-Hlntp) ;;');
+  world.override('curl', '*/readyz) [ -e "$DISK/restarted" ] ;;');
+  world.override('systemctl', `'restart kubelet') rm -f "$DISK/back-off" && exec "$STUBS/systemctl" "$@" ;;`);
+  world.override('kubectl', `*'get configmap kubeadm-config'*) echo '${SETTINGS}' ;;`);
+  world.override(
+    'kubeadm',
+    `'init phase '*' --dry-run '*) cd "$KUBEADM_INIT_DRYRUN_DIR" && echo new | tee ${MANIFESTS.join(' ')} ;;`,
+  );
+});
+afterEach(() => world.end());
+
+/** Runs one step, with time for one attempt. */
+function runStep(operation: Operation, id: string, ...args: readonly string[]): ReturnType<StubHosts['run']> {
+  const script = onlySteps(planOf(operation, kubeadmShape(1)).script(), new RegExp(`^${id}$`));
+  return world.run(script.replace(/^(step \S+ \S+) \d+/gm, '$1 1'), args, { after: 'Type prod', line: 'prod' });
+}
+const filesIn = (folder: string): readonly string[] => entriesOf(world.path(`disks/${AT}/etc/kubernetes/${folder}`));
+
+const RESTARTS = {
+  renewal: () => runStep(Operation.renewCertificates(), 'restart-master-1'),
+  reconfiguration: () => runStep(Operation.reconfigureControlPlane({ configuration: SETTINGS }), 'settings-master-1'),
+  rotation: () => runStep(Operation.rotateEncryptionKey({ to: 2 }), 'read-master-1', '--key', world.path('key')),
+  repair: () => runStep(Operation.repairApiServer(), 'policy', '--master', 'master-1'),
+};
+
+test.each(Object.entries(RESTARTS))('a %s gives up on an API server that does not stop', async (_, run) => {
+  world.write(AT, 'never-stops-kube-apiserver');
+  world.override('ps', `'-o etimes= -p ${PID}') echo 86400 ;;`);
+  expect(await run()).toMatchObject({ code: 20, stdout: expect.stringMatching(/still running .*: kube-apiserver\./) });
+  expect([filesIn('manifests'), filesIn('stopped')]).toEqual([MANIFESTS, []]);
+  expect(world.read(AT, 'etc/kubernetes/manifests/kube-apiserver.yaml')).toBe('old');
+});
+
+test.each([
+  ['renewal', 'etcd'],
+  ['reconfiguration', 'kube-scheduler'],
+  ['rotation', 'kube-apiserver'],
+] as const)('a %s gives up if %s does not start', async (name, pod) => {
+  world.write(AT, `never-starts-${pod}`);
+  expect(await RESTARTS[name]()).toMatchObject({ code: 20, stdout: expect.stringContaining(`${pod} has not started`) });
+  expect([filesIn('manifests'), filesIn('stopped')]).toEqual([MANIFESTS, []]);
+});
+
+test('a failure while the Pod is stopped puts its old manifest back', async () => {
+  world.override('sync', `*.next) echo 'No space left on device' >&2 && exit 1 ;; /*) ;;`);
+  expect(await RESTARTS.reconfiguration()).toMatchObject({ code: 20, stdout: expect.stringContaining('No space') });
+  expect(world.read(AT, 'etc/kubernetes/manifests/kube-apiserver.yaml')).toBe('old');
+});
+
+test.each([true, false])('the kubelet is restarted only if it backs off: %s', async (backsOff) => {
+  if (backsOff) world.write(AT, 'back-off');
+  expect(await RESTARTS.renewal()).toMatchObject({ code: 0 });
+  expect(world.changes).toEqual(backsOff ? [`${AT}: systemctl restart kubelet`] : []);
+});
+
+test('a restart that a power cut has interrupted is finished', async () => {
+  world.remove(`disks/${AT}/etc/kubernetes/manifests/etcd.yaml`);
+  world.write(AT, 'etc/kubernetes/stopped/etcd.yaml', 'old');
+  expect(await RESTARTS.renewal()).toMatchObject({ code: 0 });
+  expect([filesIn('manifests'), filesIn('stopped')]).toEqual([MANIFESTS, []]);
+});
+
+test('a restore that cannot stop one component keeps the others stopped', async () => {
+  world.write(AT, 'never-stops-kube-apiserver');
+  world.keep('snapshot.db', 'snapshot');
+  const outcome = await runStep(Operation.restoreCluster(), 'stop-api', '--snapshot', world.path('snapshot.db'));
+  expect(outcome).toMatchObject({ code: 20, stdout: expect.stringContaining('still running') });
+  expect(filesIn('manifests')).toEqual(['etcd.yaml']);
+});
