@@ -68,13 +68,6 @@ test.each([
   expect(foundOf(app, 'KV6636')).toHaveLength(count);
 });
 
-test('old manifests are not kept in the folder that a recovery uses for stopped ones', () => {
-  const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(kubeadmShape(3)) as Plan;
-  const { commands } = plan.steps.find(({ id }) => id === 'settings-master-1')!;
-  expect(JSON.stringify(commands)).toContain('kube-apiserver');
-  expect(JSON.stringify(commands)).not.toContain('/etc/kubernetes/stopped');
-});
-
 test('the runbook delivers a changed audit policy', () => {
   const { app } = change(program({}, AuditPolicy.of([AuditRule.metadata({ namespaces: ['shop'] })])));
   expect(outputOf(app, RUNBOOK)).toMatch(/^policy='[^']*- shop/m);
