@@ -33,6 +33,8 @@ export interface PlatformRules {
   readonly machineConfigEffect?: (entries: readonly string[], records: Records) => Verdict | undefined;
   /** What delivers a row, if the kind of its target does not tell. */
   readonly delivery?: (row: DraftRow, records: Records) => RowDelivery | undefined;
+  /** Whether the rows of a plan can be delivered while a worker does not answer. */
+  readonly canSkipWorkers?: (record: ClusterRecord, rows: readonly Row[]) => boolean;
   /** Why live Nodes cannot be those of a recorded cluster. Undefined if they can. */
   readonly compareNodes?: (record: ClusterRecord, nodes: readonly object[]) => string | undefined;
   /** The platform's add-ons, if the cluster rejects one until those that it depends on exist. */

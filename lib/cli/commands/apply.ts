@@ -8,7 +8,7 @@ import { idOf, synthesizeAgain, synthesizeCluster } from '../../tools/apply/clus
 import { createOrAdopt, describeCreation } from '../../tools/apply/creation/create-cluster';
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
-import { describeOpenRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
+import { describeOpenRows, describeSkippedRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
 import { validateAssumedRelease } from '../../tools/deckhouse/assumed-release';
@@ -85,8 +85,9 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const status = await reportStatus(run);
   const { rows } = run.cluster;
   const isWithheld = isWithheldIn(run);
-  const open = rows.filter((row) => row.delivery === 'deletion' || !isWithheld(row));
-  run.log.write(describeOpenRows(name, open) + describeWithheld(run.firstDeliveries));
+  const skipped = rows.filter((row) => run.skippedHosts.holdsUp(row));
+  const open = rows.filter((row) => !skipped.includes(row) && (row.delivery === 'deletion' || !isWithheld(row)));
+  run.log.write(describeOpenRows(name, open) + describeSkippedRows(skipped) + describeWithheld(run.firstDeliveries));
   if (outcome === 'created' || outcome === 'edited')
     run.log.write(`${name} is running.${run.api.describeKubeconfig()}\n`);
   if (status !== 0) return exitCodeOfStatus(status);

@@ -28,6 +28,7 @@ export const KUBEADM_RULES = {
         : needsRunbook('harden-cluster'),
     'is set when the cluster is made': needsRunbook('reconfigure-control-plane'),
   },
+  canSkipWorkers: ({ platform }, rows) => platform === 'kubeadm' && !rows.some(needsEveryNode),
   diffHosts,
   reviseFields: (rows, records) =>
     reviseNodeRows(reviseUnsavedEditsRow(reviseUpgradeRows(rows.map(withShortCa), records), records), records),
@@ -39,6 +40,11 @@ export const KUBEADM_RULES = {
     SETTINGS_FILE.test(key) && changedFields(before, after).some((field) => field.startsWith('kubeadm ')),
   delivery: (row, records) => nodeRowDelivery(row) ?? newWorkerDelivery(row, records),
 } satisfies PlatformRules;
+
+/** These runbooks change every node, and a machine is stopped only while all others run. */
+function needsEveryNode({ effect, runbook = '' }: DraftRow): boolean {
+  return effect === 'stops machines' || ['upgrade-kubernetes', 'harden-cluster', 'move-hosts'].includes(runbook);
+}
 
 /** PEM text does not fit into a row, and all certificates begin alike. */
 function withShortCa(row: DraftRow): DraftRow {

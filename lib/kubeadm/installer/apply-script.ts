@@ -26,6 +26,7 @@ import inspectHost from './inspect-host.sh';
 import join from './join.sh';
 import lockOut from './lock-out.sh';
 import runbookSteps from './runbook-steps.sh';
+import silentWorkers from './silent-workers.sh';
 import { HOST_ACCESS } from './ssh';
 import update from './update.sh';
 
@@ -48,7 +49,7 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
   const includes = [
     defineFail({ name: 'reject', code: 64 }),
     prelude('take_lock', 'runbook_command'),
-    ...[HOST_ACCESS, inspectHost, checks, renderHostChecks(plan)],
+    ...[HOST_ACCESS, inspectHost, checks, silentWorkers, renderHostChecks(plan)],
     withValues(join, {
       start_join: indent(START_JOIN),
       print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),

@@ -6,6 +6,7 @@
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
 # workers. Then it updates the hosts that have joined earlier: `maxUnavailable` workers at a time, then the masters one at a time.
 # You can interrupt it and run it again. Hosts without an installer are only checked and joined.
+# A worker that does not answer is skipped, unless you name it or create the cluster. The exit code is then 1.
 #
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
@@ -43,7 +44,7 @@ run_installer() { on "$@" ${KVORUM_WAIT:+"--wait=$KVORUM_WAIT"} < "hosts/$1/inst
 # --- the run
 
 parse_arguments() {
-  selected=() only_check=false may_create=false action=apply runbook_step=
+  selected=() names_hosts=true only_check=false may_create=false action=apply runbook_step=
   while [ $# != 0 ]; do
     case $1 in
       --create-cluster)
@@ -81,7 +82,7 @@ parse_arguments() {
   join_seconds=${KVORUM_WAIT:-900} ready_seconds=${KVORUM_WAIT:-600} healthy_seconds=${KVORUM_WAIT:-180}
   [ "$boot_seconds" = 0 ] || boot_seconds=${KVORUM_WAIT:-$boot_seconds}
   [[ ${#selected[@]} != 0 || -z $runbook_step || $runbook_step = balancers ]] || reject "the step $runbook_step needs a host"
-  [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
+  [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}") names_hosts=false
 }
 
 check_host_keys() {
@@ -95,6 +96,7 @@ check_hosts() {
   [ ${#unchecked[@]} != 0 ] || return 0
   check_host_keys
   inspect_hosts "${selected[@]}"
+  skip_silent_workers
   # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
   if [ -n "$(pending_runbooks)" ]; then
     for host in "${selected[@]}"; do check_reachable "$host" || true; done
@@ -103,6 +105,7 @@ check_hosts() {
     validate_once "${selected[@]}"
   fi
   stop_on_problems
+  fail_if_skipped
 }
 
 check_boot() {
@@ -132,6 +135,7 @@ apply() {
   done
   verify_host_keys "${used[@]}"
   inspect_hosts "${used[@]}"
+  skip_silent_workers
   for host in "${used[@]}"; do
     is_selected "$host" || continue
     check_state "$host"
@@ -151,9 +155,13 @@ apply() {
 
   [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"
   show_updates "${changed[@]}"
-  [ "${#new[@]}${#changed[@]}" != 00 ] || echo 'All hosts are up to date.'
-  ! $only_check || return 0
+  [ "${#new[@]}${#changed[@]}" != 00 ] || echo "All ${skipped:+other }hosts are up to date."
+  $only_check || change_hosts
+  fail_if_skipped
+}
 
+# Joins the hosts in `new`, and updates those in `changed`.
+change_hosts() {
   if $is_creating && [ "$phase" = none ] && [ -n "$control" ]; then apply_network; fi
   [ ${#new[@]} = 0 ] || join_hosts "${new[@]}"
   [ ${#changed[@]} = 0 ] || update_members

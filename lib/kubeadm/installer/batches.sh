@@ -1,7 +1,8 @@
 # --- which workers are updated together
 #
 # An update evicts no Pod, but a bad one can take down all Pods of a host. So the hosts of a batch never have more of a
-# PodDisruptionBudget's Pods than it allows to be down. One host is always allowed.
+# PodDisruptionBudget's Pods than it allows to be down. Skipped workers count as down, even while their Nodes are still Ready.
+# One host is always allowed.
 
 # @list_budgets@
 
@@ -17,15 +18,15 @@ list_protected_pods() {
 
 # choose_batch WORKER...: sets `batch` to the first one, and to as many others as `maxUnavailable` and the budgets allow.
 choose_batch() {
-  local pods
+  local pods limit=$((max_unavailable - ${#skipped[@]}))
   batch=("$1")
-  ((max_unavailable > 1 && $# > 1)) || return 0
+  ((limit > 1 && $# > 1)) || return 0
   if ! pods=$(list_protected_pods); then
     echo "warning: the PodDisruptionBudgets could not be read, so $1 is updated alone"
     return
   fi
-  mapfile -t batch < <(awk -v limit="$max_unavailable" -v names="$*" '
-    NF == 3 { allowed[$1] = $2; pods[$3, $1]++ }
+  mapfile -t batch < <(awk -v limit="$limit" -v names="$*" -v skipped=" ${skipped[*]} " '
+    NF == 3 { allowed[$1] = $2; pods[$3, $1]++; if (index(skipped, " " $3 " ")) down[$1]++ }
     END {
       count = split(names, worker, " ")
       for (i = 1; i <= count && size < limit; i++) {

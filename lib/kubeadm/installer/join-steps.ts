@@ -14,13 +14,26 @@ const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30s'];
 export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
   const folder = `files/${context.folder}`;
   const teardown = hostsTeardown(context, plan);
+  const added = addedHosts(context, plan);
   return [
     ...(hasApplyScript(plan)
-      ? scriptSteps(plan, folder, teardown)
-      : [{ ...bootStep(plan, folder, nodesAreReady(plan)), _teardown: teardown }]),
+      ? scriptSteps(plan, folder, teardown, added)
+      : [{ ...bootStep(plan, folder, nodesAreReady(plan, added)), _teardown: teardown }]),
     ...networkSteps(context, plan),
     applyObjectsStep(context),
   ];
+}
+
+/** The machines that a running cluster lacks. Only they have to boot, so a worker that is down holds up nothing. */
+function addedHosts({ deployed }: ClusterContext, { hosts }: ClusterPlan): readonly string[] {
+  if (deployed === undefined) return [];
+  return hosts.flatMap(({ name, address }) =>
+    Object.hasOwn(deployed.hosts, name) && deployed.hosts[name]!.address === address.ifFixed ? [] : name,
+  );
+}
+
+function everyHost(added: readonly string[]): string {
+  return added.length === 0 ? 'every host' : 'every new host';
 }
 
 /** A new cluster gets its Pod network from the first master, because no node becomes Ready without one. */
@@ -34,10 +47,15 @@ function networkSteps(
   return [{ id: 'network', title: 'Apply the Pod network', where: 'workstation', files, delivers: 'network' }];
 }
 
-function scriptSteps(plan: ClusterPlan, folder: string, teardown: Teardown): readonly ClusterStep[] {
+function scriptSteps(
+  plan: ClusterPlan,
+  folder: string,
+  teardown: Teardown,
+  added: readonly string[],
+): readonly ClusterStep[] {
   const script = { file: `${folder}/${applyScriptPath(plan)}` };
   const hasInstaller = usesInstaller(plan);
-  const booted = { title: 'every host answers over SSH', run: [script, '--check-boot'] };
+  const booted = { title: `${everyHost(added)} answers over SSH`, run: [script, '--check-boot', ...added] };
   const create: ClusterStep = {
     id: 'create',
     title: 'Create the cluster over SSH',
@@ -82,10 +100,11 @@ function bootStep({ hosts, props }: ClusterPlan, folder: string, until: StepCond
   };
 }
 
-function nodesAreReady({ hosts, props: { network } }: ClusterPlan): StepCondition {
+function nodesAreReady({ hosts, props: { network } }: ClusterPlan, added: readonly string[] = []): StepCondition {
+  const names = added.length === 0 ? hosts.map(({ name }) => name) : added;
   return network.path === undefined && network.text === undefined
     ? { title: 'every host is a node; they become Ready once you have installed a Pod network' }
-    : { title: 'every host is a node, and Ready', run: waitForNodes(hosts.map(({ name }) => name)) };
+    : { title: `${everyHost(added)} is a node, and Ready`, run: waitForNodes(names) };
 }
 
 /** The command that succeeds once these nodes are Ready. */

@@ -155,7 +155,8 @@ wait_until_ready() {
     return
   fi
   with_progress 'the nodes to become Ready' wait_for_nodes "$@"
-  if $has_coredns && ! with_progress CoreDNS spread_coredns; then
+  # A Pod on a worker that is down would hold up the rollout until it is evicted.
+  if $has_coredns && [ ${#skipped[@]} = 0 ] && ! with_progress CoreDNS spread_coredns; then
     kube --namespace kube-system get pods --selector k8s-app=kube-dns --output wide >&2 || true
     kube --namespace kube-system logs --selector k8s-app=kube-dns --tail 2 --prefix >&2 || true
     time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."

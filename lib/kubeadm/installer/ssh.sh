@@ -93,15 +93,18 @@ connect() {
 # With a jump host, the last key is that of the target.
 fingerprint() { tr -d '\r' | sed -n 's/.*Server host key: //p' | tail -n 1; }
 
-# silent_hosts HOST...: those whose sshd did not answer the last `connect`. A machine that boots, or its jump host, also refuses connections.
+# is_silent FUNCTION HOST: whether its sshd did not answer the last call. A machine that boots, or its jump host, also refuses connections.
+is_silent() {
+  ! succeeded "$1" "$2" || return 1
+  [ "$(reachability "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${address[$2]}")" = unreachable ] ||
+    grep -qE 'Connection (refused|timed out|reset)|ssh: connect to host|connect failed' "$work/$2.$1"
+}
+
+# silent_hosts HOST...: those that did not answer the last `connect`.
 silent_hosts() {
   local host
   for host; do
-    if succeeded connect "$host"; then continue; fi
-    if [ "$(reachability "$(< "$work/$host.connect.code")" "$(< "$work/$host.connect")" "${address[$host]}")" = unreachable ] ||
-      grep -qE 'Connection (refused|timed out|reset)|ssh: connect to host|connect failed' "$work/$host.connect"; then
-      echo "$host"
-    fi
+    if is_silent connect "$host"; then echo "$host"; fi
   done
 }
 

@@ -37,6 +37,7 @@ list_changes() {
       *) printf 'unseen\t%s\t%s\n' "$host" 'it has not joined yet, and gets all its files' ;;
     esac
   done
+  skip_silent_workers
   in_parallel list_entries "${members[@]}"
   for host in "${members[@]}"; do
     if succeeded list_entries "$host"; then

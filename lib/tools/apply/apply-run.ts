@@ -20,6 +20,7 @@ import { RunLog } from './run-log';
 import { prepareStepEnvironment } from './step-environment';
 import type { FirstDeliveries, Selection } from './tasks/select-tasks';
 import { NO_FIRST_DELIVERIES } from './tasks/select-tasks';
+import { SkippedHosts } from './tasks/skipped-hosts';
 import { StepCounter } from './tasks/step-counter';
 
 const DEFAULT_WAIT_SECONDS = 3600;
@@ -71,6 +72,7 @@ export class ApplyRun {
   public readonly log: RunLog;
   public readonly steps: StepCounter;
   public readonly journal: Journal;
+  public readonly skippedHosts: SkippedHosts;
   public readonly locks: MasterLocks;
   public readonly api: ApiAccess;
   /** Leads to the cluster once `api` has connected. */
@@ -95,6 +97,7 @@ export class ApplyRun {
     const { folder, wanted } = cluster;
     this.owner = readOwner(folder);
     this.journal = new Journal(cluster, command);
+    this.skippedHosts = new SkippedHosts(this.journal.unfinished, options.runsAll);
     this.releasePidFile = takePidFile(join(folder, APPLY_PID_FILE), '`kvorum apply`');
     this.log = new RunLog(join(folder, `${command}.log`), out, Object.keys(wanted.hosts));
     this.steps = new StepCounter(this.log);

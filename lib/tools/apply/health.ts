@@ -5,7 +5,7 @@ import { PLATFORMS } from '../../plan/compare-clusters';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import type { StatusFinding } from './status-findings';
-import { formatFinding, parseFindings } from './status-findings';
+import { describeFinding, formatFinding, parseFindings } from './status-findings';
 import { formatCommand } from './tasks/command-line';
 import type { Outcome } from './tasks/run-command';
 import { pause, runCommand } from './tasks/run-command';
@@ -17,6 +17,8 @@ const HARMLESS: readonly ChangeEffect[] = ['in place', 'new machines only', 'not
 const SETTLE_SECONDS = 120;
 /** The exit code of `status.sh` if everything could be checked, and there are problems. */
 const PROBLEMS_FOUND = 4;
+/** The findings about Pods that may have no other node to run on while a worker is down. */
+const LOST_PODS = ['api-service-unavailable', 'dns-down', 'webhook-unavailable'];
 
 /** The task that checks the cluster. Undefined if it has no runbooks. */
 function statusTask(cluster: ClusterOutput): Task | undefined {
@@ -39,19 +41,22 @@ export async function healthProblems(run: ApplyRun): Promise<readonly string[]> 
   const outcome = await askStatus(run, '--json');
   if (outcome === undefined || outcome.status === 0) return [];
   const findings = parseFindings(outcome.stdout);
-  if (hasOnlyBackupProblems(outcome)) {
-    run.log.write(
-      findings
-        .filter(isBackupProblem)
-        .map(({ message }) => `warning: ${message}\n`)
-        .join(''),
-    );
+  const problems = problemsIn(outcome);
+  const isTolerated = (finding: StatusFinding): boolean =>
+    isBackupProblem(finding) || isAboutSilentWorker(run, finding);
+  const replacesCapacity = addsWorker(run.cluster) && problems.some((finding) => isAboutSilentWorker(run, finding));
+  const blocking = problems.filter(
+    (finding) => !isTolerated(finding) && !(replacesCapacity && LOST_PODS.includes(finding.id ?? '')),
+  );
+  if (problems.length > 0 && blocking.length === 0) {
+    run.log.write(problems.map((finding) => `warning: ${describeFinding(finding)}\n`).join(''));
     return [];
   }
   // The first finding may be the reason of the others. A runbook checks for itself what else it needs.
-  const first = findings.find((finding) => !isBackupProblem(finding));
-  if (first !== undefined && run.cluster.rows.some((row) => repairs(row, first))) {
-    run.log.write(`The cluster is not healthy, and this change repairs it:\n  ${formatFinding(first)}\n`);
+  const causes = [findings.find((finding) => !isBackupProblem(finding)), blocking[0]];
+  const repaired = causes.find((cause) => cause !== undefined && run.cluster.rows.some((row) => repairs(row, cause)));
+  if (repaired !== undefined) {
+    run.log.write(`The cluster is not healthy, and this change repairs it:\n  ${formatFinding(repaired)}\n`);
     return [];
   }
   const advice = findings.length > 0 ? findings.map(formatFinding).join('\n') : outcome.output.trim();
@@ -71,16 +76,42 @@ function isBackupProblem({ id }: StatusFinding): boolean {
   return id === 'scheduled-backup-failed' || id === 'scheduled-backup-missed';
 }
 
-function hasOnlyBackupProblems(outcome: Outcome | undefined): boolean {
-  if (outcome?.status !== PROBLEMS_FOUND) return false;
-  const problems = parseFindings(outcome.stdout).filter(({ severity }) => severity !== 'note');
-  return problems.length > 0 && problems.every(isBackupProblem);
+/** Whether a finding is about a worker that does not answer, and that the plan can do without. */
+function isAboutSilentWorker({ cluster, skippedHosts }: ApplyRun, { id, hosts }: StatusFinding): boolean {
+  const isSkipped = hosts.length > 0 && hosts.every((host) => skippedHosts.names.includes(host));
+  return (
+    (id === 'worker-unreachable' || isSkipped) &&
+    PLATFORMS.some((platform) => platform.canSkipWorkers?.(cluster.wanted, cluster.rows))
+  );
+}
+
+function addsWorker({ deployed, wanted }: ClusterOutput): boolean {
+  return Object.entries(wanted.hosts).some(
+    ([name, { role }]) => role === 'worker' && !Object.hasOwn(deployed?.hosts ?? {}, name),
+  );
+}
+
+/** The problems in the output of `status.sh --json`. Empty unless everything could be checked. */
+function problemsIn(outcome: Outcome | undefined): readonly StatusFinding[] {
+  if (outcome?.status !== PROBLEMS_FOUND) return [];
+  return parseFindings(outcome.stdout).filter(({ severity }) => severity !== 'note');
+}
+
+/** The result of `reportStatus`. Undefined if the cluster has problems that waiting may end. */
+async function settledStatus(run: ApplyRun, { status }: Outcome): Promise<number | undefined> {
+  if (status !== PROBLEMS_FOUND) return status === 0 ? 0 : undefined;
+  const { cluster, skippedHosts } = run;
+  const problems = problemsIn(await askStatus(run, '--json'));
+  const serious = problems.filter((finding) => !isBackupProblem(finding));
+  if (problems.length === 0 || !serious.every((finding) => isAboutSilentWorker(run, finding))) return undefined;
+  return serious.length === 0 || cluster.rows.some((row) => skippedHosts.holdsUp(row)) ? 0 : PROBLEMS_FOUND;
 }
 
 /**
  * Prints the verdict of `status.sh`. After a change, the cluster gets some time to settle.
  *
- * @returns The script's exit code. 0 if the cluster has no runbooks, or if only its scheduled backups have problems.
+ * @returns The script's exit code. 0 if the cluster has no runbooks, or if the only problems are scheduled backups and
+ * skipped workers, for whose open rows the command has another code.
  */
 export async function reportStatus(run: ApplyRun): Promise<number | null> {
   const task = statusTask(run.cluster);
@@ -90,12 +121,10 @@ export async function reportStatus(run: ApplyRun): Promise<number | null> {
   const deadline = Date.now() + seconds * 1000;
   for (let attempt = 0; ; attempt++) {
     const outcome = (await askStatus(run))!;
-    const isHealthy =
-      outcome.status === 0 ||
-      (outcome.status === PROBLEMS_FOUND && hasOnlyBackupProblems(await askStatus(run, '--json')));
-    if (isHealthy || Date.now() >= deadline) {
+    const settled = await settledStatus(run, outcome);
+    if (settled !== undefined || Date.now() >= deadline) {
       run.log.write(`$ ${formatCommand(task.commands[0]!)}\n${outcome.output}`);
-      return isHealthy ? 0 : outcome.status;
+      return settled ?? outcome.status;
     }
     if (attempt === 0) run.log.write(`Waiting until the cluster has settled, for at most ${seconds} s\n`);
     await run.log.during('waiting until the cluster has settled', [], () => pause(attempt));

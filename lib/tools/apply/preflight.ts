@@ -7,7 +7,7 @@ import { kubectlCommand } from '../system/kubectl';
 import { sshCommand } from '../system/ssh';
 import type { ApplyRun } from './apply-run';
 import { formatCommand } from './tasks/command-line';
-import { lastLines, runCommand } from './tasks/run-command';
+import { runCommand } from './tasks/run-command';
 import type { Task } from './tasks/tasks';
 
 /** One line for each program that the tasks call and that is not installed. */
@@ -52,7 +52,7 @@ export async function failedChecks({ log }: ApplyRun, tasks: readonly Task[]): P
     log.write(`$ ${formatCommand(check)}\n`);
     const outcome = await log.during(`checking the step ${id}`, [], () => runCommand(check, { echo: log, asks: true }));
     if (outcome.status === 0) continue;
-    problems.push(`the check of the step ${id} has failed:\n${lastLines(outcome)}`);
+    problems.push(`the check of the step ${id} has failed: see the output of \`${formatCommand(check)}\` above`);
     if (creates === true) failedCreator = check.words[0];
   }
   return problems;

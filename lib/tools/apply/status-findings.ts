@@ -20,6 +20,11 @@ export function parseFindings(json: string): readonly StatusFinding[] {
 }
 
 /** A finding as `status.sh` prints it. */
-export function formatFinding({ hosts, message }: StatusFinding): string {
-  return `! ${hosts.length === 0 ? '' : `${hosts.join(', ')}: `}${message}`;
+export function formatFinding(finding: StatusFinding): string {
+  return `! ${describeFinding(finding)}`;
+}
+
+/** A finding's message, after its hosts. */
+export function describeFinding({ hosts, message }: StatusFinding): string {
+  return `${hosts.length === 0 ? '' : `${hosts.join(', ')}: `}${message}`;
 }

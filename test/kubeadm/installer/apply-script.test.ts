@@ -102,6 +102,41 @@ function whilePending<T>(runbook: string, run: () => T): T {
   }
 }
 
+describe('a worker that does not answer', () => {
+  const states = ['member', 'member', 'member', 'down'];
+  beforeEach(() => differ('m2', HAPROXY));
+
+  it.each(['none', 'steady', 'bootstrap'] as const)('is skipped, and the exit code says so: phase %s', (phase) => {
+    expect(apply(phase, states)).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/^warning: w1: it does not answer, so it is skipped: .*No route to host/),
+      stderr: expect.stringContaining('were skipped: w1.'),
+      steps: expect.stringContaining('gate m2, install m2, finish m2'),
+    });
+  });
+
+  it.each([
+    ['it is named', 'none', states, ['m2', 'w1']],
+    ['a master is silent too', 'none', ['member', 'member', 'down', 'down'], []],
+    ['the cluster is new', 'bootstrap', ['empty', 'empty', 'empty', 'down'], []],
+    [
+      'a creation is continued',
+      'none',
+      ['member; creation unfinished', 'empty', 'empty', 'down'],
+      ['--create-cluster'],
+    ],
+  ] as const)('stops the run if %s', (_, phase, given, args) => {
+    const stderr = expect.stringContaining('cannot run commands as root');
+    expect(apply(phase, given, ...args)).toMatchObject({ status: 1, stderr, steps: '' });
+  });
+
+  it('is not one that rejects the login', () => {
+    writeFileSync(onHost('w1', 'denies'), '');
+    const stderr = expect.stringContaining('Permission denied');
+    expect(apply('none', MEMBERS)).toMatchObject({ status: 1, stderr, steps: '' });
+  });
+});
+
 it('installs all hosts, and then joins the masters in order, and the workers', () => {
   expect(apply('bootstrap', ['empty', 'empty', 'empty', 'empty'])).toMatchObject({
     status: 0,

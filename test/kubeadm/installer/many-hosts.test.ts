@@ -143,10 +143,10 @@ it('gives up on a step that fails everywhere after ten hosts', async () => {
 
 describe('an update with maxUnavailable: 3', () => {
   /** The hosts that were updated together. The mock logs each request for the budgets, which precedes a batch. */
-  async function update(names: readonly string[]) {
+  async function update(names: readonly string[], run = () => apply(names)) {
     setState('member', [...Object.keys(MASTERS), ...names]);
     for (const name of names) put(`${ADDRESSES[name]}.diff`, '/etc/haproxy/haproxy.cfg');
-    const { code, text } = await apply(names);
+    const { code, text } = await run();
     const batches = read('log')
       .join(' ')
       .split('budgets m1')
@@ -168,6 +168,28 @@ describe('an update with maxUnavailable: 3', () => {
     put('budgets', 'shop db 3 2 3 1 ,app=db');
     put('pods', 'w1|db-0|StatefulSet||\nw2|db-1|StatefulSet||\nw3|db-2|StatefulSet||');
     expect(await update(workers(8))).toMatchObject({ code: 0, batches: ['w1 w4 w5', 'w2 w6 w7', 'w3 w8'] });
+  });
+
+  describe('and workers that do not answer', () => {
+    const folder = join(output, 'five-workers');
+    const applyToAll = () => apply([], {}, undefined, folder);
+    beforeAll(() => synth(folder, { maxUnavailable: 3 }, WORKERS.slice(0, 5)));
+
+    it('counts them as unavailable', async () => {
+      put('budgets', '');
+      expect((await update(workers(4), applyToAll)).batches).toEqual(['w1 w2', 'w3 w4']);
+    });
+
+    it('counts their Pods against a budget', async () => {
+      put('budgets', 'shop db 3 1 3 2 ,app=db');
+      put('pods', 'w1|db-0|StatefulSet||\nw2|db-1|StatefulSet||\nw5|db-2|StatefulSet||');
+      expect((await update(workers(4), applyToAll)).batches).toEqual(['w1 w3', 'w2 w4']);
+    });
+
+    it('still changes one at a time if they use up the limit', async () => {
+      await update(workers(2), applyToAll);
+      expect(read('log')).toEqual(['install w1', 'finish w1', 'install w2', 'finish w2']);
+    });
   });
 
   it('changes one worker at a time if the budgets cannot be read', async () => {

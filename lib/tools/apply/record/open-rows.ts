@@ -55,6 +55,12 @@ export function describeOpenRows(name: string, rows: readonly Row[]): string {
   return parts.map(([title, list]) => (list.length === 0 ? '' : `${title}:\n${list.map(formatRow).join('')}`)).join('');
 }
 
+/** Lists the rows that wait for skipped workers. */
+export function describeSkippedRows(rows: readonly Row[]): string {
+  if (rows.length === 0) return '';
+  return `These workers do not answer. Once they are back, run apply again:\n${rows.map(formatRow).join('')}`;
+}
+
 function formatRow(row: Row): string {
   const { command, nextCommand, fix, note } = row;
   const commands = [command, nextCommand].map((words) => words && formatCommand({ words }));

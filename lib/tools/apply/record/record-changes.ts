@@ -7,6 +7,7 @@ import { withOrigins } from '../../../changes/lock/object-origins';
 import { descendsFrom, digestOfCluster, nextRevision } from '../../../changes/lock/revision';
 import type { Row } from '../../../changes/target';
 import { takeChanges } from '../../../plan/delivered-changes';
+import { withMissedUpdates } from '../../../plan/missed-updates';
 import { keysIn } from '../../accept/accept-changes';
 import { changeLock } from '../../accept/locked-file';
 import { currentCommit, digestOfProgram } from '../../project/program-digest';
@@ -65,6 +66,13 @@ export function reviseRecord(run: ApplyRun, revise: (record: ClusterRecord) => C
     return lock._revised(formerly, revise(lock.cluster(formerly)!));
   });
   run.hasRecorded = true;
+}
+
+/** Gives hosts a row in every later plan. The journal could not: it ends with the run, and colleagues do not have it. */
+export async function recordMissedUpdates(run: ApplyRun, hosts: readonly string[]): Promise<void> {
+  if (!hosts.some((host) => Object.hasOwn(run.cluster.deployed?.hosts ?? {}, host))) return;
+  reviseRecord(run, (record) => withMissedUpdates(record, hosts));
+  await storeInCluster(run);
 }
 
 /**
@@ -130,7 +138,7 @@ export async function storeInCluster({ api, cluster, kubectl, log }: ApplyRun): 
 }
 
 /**
- * Records the rows that have been delivered, and no others.
+ * Records the rows that have been delivered, and no others. A skipped host has received nothing.
  *
  * @param accepted The evidence, if a runbook has delivered them.
  * @returns Whether there were any.
@@ -141,14 +149,15 @@ export async function recordRows(
   accepted?: Acceptance,
 ): Promise<boolean> {
   const { name, lockPath, rows } = run.cluster;
-  if (!rows.some(isDelivered)) return false;
+  const hasArrived = (row: Row): boolean => isDelivered(row) && !run.skippedHosts.holdsUp(row);
+  if (!rows.some(hasArrived)) return false;
   let recorded: readonly Row[] = [];
   changeLock(lockPath, (lock = Lock.EMPTY) => {
     const { formerly, deployed } = entryIn(lock, run.cluster);
     const { program, ...described } = recordOfProgram(run.cluster);
     // With a runbook's rows in the lock, the same program writes different output, so its digest would mislead.
     const digest = accepted === undefined && program !== undefined ? { program } : {};
-    const { record, taken, left } = takeChanges(deployed, { ...described, ...digest }, isDelivered);
+    const { record, taken, left } = takeChanges(deployed, { ...described, ...digest }, hasArrived);
     recorded = taken;
     if (taken.length === 0) return lock;
     // Only a runbook changes the keys of a running cluster.

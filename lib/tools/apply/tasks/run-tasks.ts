@@ -2,6 +2,7 @@ import type { StartupError } from '../../../changes/compare/platform-rules';
 import { PLATFORMS } from '../../../plan/compare-clusters';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
+import { recordMissedUpdates } from '../record/record-changes';
 import { elapsedSince } from '../run-log';
 import type { CommandLine } from './command-line';
 import { formatCommand } from './command-line';
@@ -63,6 +64,7 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
       await runCommands(run, task, (await hooks.commandsOf?.(task)) ?? task.commands);
     });
     await log.during(`${label}: waiting until ${task.until?.title}`, [], () => waitUntilDone(run, task));
+    await recordMissedUpdates(run, run.skippedHosts.withUnplannedWork(task));
     await hooks.after?.(task, tasks.slice(i + 1));
     journal.set('done', task.id);
     log.write(`${label}: done in ${elapsedSince(start)}\n`);
@@ -123,7 +125,8 @@ async function waitUntilDone(run: ApplyRun, task: Task): Promise<void> {
   const { title, command } = task.until ?? {};
   if (command === undefined) return;
   const deadline = Date.now() + run.waitLimit() * 1000;
-  run.log.write(`Waiting until ${title}\n`);
+  const skipped = run.skippedHosts.names.join(', ');
+  run.log.write(`Waiting until ${title}${skipped === '' ? '' : ` (without ${skipped})`}\n`);
   let shown = { reason: '', time: -Infinity };
   for (let attempt = 0; ; attempt++) {
     const outcome = await tryCondition(run, command);
@@ -153,7 +156,7 @@ async function tryCondition(run: ApplyRun, command: CommandLine): Promise<Pick<O
     if (!(e instanceof CommandError)) throw e;
     return { status: null, output: e.message };
   }
-  return runCommand(command);
+  return runCommand(run.skippedHosts.narrowCondition(command));
 }
 
 function stepError(

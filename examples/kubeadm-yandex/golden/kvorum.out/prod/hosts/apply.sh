@@ -6,6 +6,7 @@
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
 # workers. Then it updates the hosts that have joined earlier: `maxUnavailable` workers at a time, then the masters one at a time.
 # You can interrupt it and run it again. Hosts without an installer are only checked and joined.
+# A worker that does not answer is skipped, unless you name it or create the cluster. The exit code is then 1.
 #
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
@@ -435,15 +436,18 @@ connect() {
 # With a jump host, the last key is that of the target.
 fingerprint() { tr -d '\r' | sed -n 's/.*Server host key: //p' | tail -n 1; }
 
-# silent_hosts HOST...: those whose sshd did not answer the last `connect`. A machine that boots, or its jump host, also refuses connections.
+# is_silent FUNCTION HOST: whether its sshd did not answer the last call. A machine that boots, or its jump host, also refuses connections.
+is_silent() {
+  ! succeeded "$1" "$2" || return 1
+  [ "$(reachability "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${address[$2]}")" = unreachable ] ||
+    grep -qE 'Connection (refused|timed out|reset)|ssh: connect to host|connect failed' "$work/$2.$1"
+}
+
+# silent_hosts HOST...: those that did not answer the last `connect`.
 silent_hosts() {
   local host
   for host; do
-    if succeeded connect "$host"; then continue; fi
-    if [ "$(reachability "$(< "$work/$host.connect.code")" "$(< "$work/$host.connect")" "${address[$host]}")" = unreachable ] ||
-      grep -qE 'Connection (refused|timed out|reset)|ssh: connect to host|connect failed' "$work/$host.connect"; then
-      echo "$host"
-    fi
+    if is_silent connect "$host"; then echo "$host"; fi
   done
 }
 
@@ -700,6 +704,33 @@ check_version_for_join() {
     if [ "${state[$host]}" = member ] && [ "$(fact "$host" apiserver)" = "$version" ]; then return; fi
   done
   problems+=("new hosts would get Kubernetes $version, but $control runs $(fact "$control" apiserver). Run the runbook upgrade-kubernetes first, or correct the program")
+}
+
+# --- workers that do not answer
+
+skipped=()
+
+# Moves them from `selected` to `skipped`, after `inspect_hosts`. A new cluster needs every host, and so does a run that names its hosts.
+skip_silent_workers() {
+  local host answering=()
+  if $names_hosts || $may_create || [ -z "$control" ]; then return; fi
+  for host in "${selected[@]}"; do
+    if ! is_master "$host" && is_silent inspect "$host"; then
+      skipped+=("$host")
+      add_warnings "$host" <<< "it does not answer, so it is skipped: $(last_line inspect "$host")"
+    else
+      answering+=("$host")
+    fi
+  done
+  selected=("${answering[@]}")
+  # `kvorum apply` keeps their changes in the plan.
+  [ -z "${KVORUM_RUN_FOLDER-}" ] || printf '%s\n' "${skipped[@]}" > "$KVORUM_RUN_FOLDER/skipped-hosts"
+}
+
+# Without `kvorum apply`, only the exit code can keep a pipeline from accepting a change that some hosts lack.
+fail_if_skipped() {
+  [[ ${#skipped[@]} = 0 || -n ${KVORUM_RUN_FOLDER-} ]] ||
+    fail "These workers do not answer, and were skipped: ${skipped[*]}. Run the same command again once they are back."
 }
 
 declare -A check_profile=([master-0]=0 [master-1]=0 [master-2]=0 [worker-0]=1 [worker-1]=1 [worker-2]=1)
@@ -1464,7 +1495,8 @@ wait_until_ready() {
     return
   fi
   with_progress 'the nodes to become Ready' wait_for_nodes "$@"
-  if $has_coredns && ! with_progress CoreDNS spread_coredns; then
+  # A Pod on a worker that is down would hold up the rollout until it is evicted.
+  if $has_coredns && [ ${#skipped[@]} = 0 ] && ! with_progress CoreDNS spread_coredns; then
     kube --namespace kube-system get pods --selector k8s-app=kube-dns --output wide >&2 || true
     kube --namespace kube-system logs --selector k8s-app=kube-dns --tail 2 --prefix >&2 || true
     time_out "CoreDNS did not become ready within $ready_seconds s: see BOOT.md."
@@ -1557,7 +1589,8 @@ finish_creation() {
 # --- which workers are updated together
 #
 # An update evicts no Pod, but a bad one can take down all Pods of a host. So the hosts of a batch never have more of a
-# PodDisruptionBudget's Pods than it allows to be down. One host is always allowed.
+# PodDisruptionBudget's Pods than it allows to be down. Skipped workers count as down, even while their Nodes are still Ready.
+# One host is always allowed.
 
 # list_budgets OPTION...: namespace, name, expected, required and healthy Pods, allowed disruptions, and the label selector.
 # shellcheck disable=SC2016 # Go templates have variables of their own
@@ -1592,15 +1625,15 @@ list_protected_pods() {
 
 # choose_batch WORKER...: sets `batch` to the first one, and to as many others as `maxUnavailable` and the budgets allow.
 choose_batch() {
-  local pods
+  local pods limit=$((max_unavailable - ${#skipped[@]}))
   batch=("$1")
-  ((max_unavailable > 1 && $# > 1)) || return 0
+  ((limit > 1 && $# > 1)) || return 0
   if ! pods=$(list_protected_pods); then
     echo "warning: the PodDisruptionBudgets could not be read, so $1 is updated alone"
     return
   fi
-  mapfile -t batch < <(awk -v limit="$max_unavailable" -v names="$*" '
-    NF == 3 { allowed[$1] = $2; pods[$3, $1]++ }
+  mapfile -t batch < <(awk -v limit="$limit" -v names="$*" -v skipped=" ${skipped[*]} " '
+    NF == 3 { allowed[$1] = $2; pods[$3, $1]++; if (index(skipped, " " $3 " ")) down[$1]++ }
     END {
       count = split(names, worker, " ")
       for (i = 1; i <= count && size < limit; i++) {
@@ -1717,6 +1750,7 @@ list_changes() {
       *) printf 'unseen\t%s\t%s\n' "$host" 'it has not joined yet, and gets all its files' ;;
     esac
   done
+  skip_silent_workers
   in_parallel list_entries "${members[@]}"
   for host in "${members[@]}"; do
     if succeeded list_entries "$host"; then
@@ -2002,7 +2036,7 @@ step_kubelet() { upgrade_binaries kubelet kubectl; }
 # --- the run
 
 parse_arguments() {
-  selected=() only_check=false may_create=false action=apply runbook_step=
+  selected=() names_hosts=true only_check=false may_create=false action=apply runbook_step=
   while [ $# != 0 ]; do
     case $1 in
       --create-cluster)
@@ -2040,7 +2074,7 @@ parse_arguments() {
   join_seconds=${KVORUM_WAIT:-900} ready_seconds=${KVORUM_WAIT:-600} healthy_seconds=${KVORUM_WAIT:-180}
   [ "$boot_seconds" = 0 ] || boot_seconds=${KVORUM_WAIT:-$boot_seconds}
   [[ ${#selected[@]} != 0 || -z $runbook_step || $runbook_step = balancers ]] || reject "the step $runbook_step needs a host"
-  [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}")
+  [ ${#selected[@]} != 0 ] || selected=("${hosts[@]}") names_hosts=false
 }
 
 check_host_keys() {
@@ -2054,6 +2088,7 @@ check_hosts() {
   [ ${#unchecked[@]} != 0 ] || return 0
   check_host_keys
   inspect_hosts "${selected[@]}"
+  skip_silent_workers
   # A runbook checks the hosts that it adds, and removes what an earlier installation has left.
   if [ -n "$(pending_runbooks)" ]; then
     for host in "${selected[@]}"; do check_reachable "$host" || true; done
@@ -2062,6 +2097,7 @@ check_hosts() {
     validate_once "${selected[@]}"
   fi
   stop_on_problems
+  fail_if_skipped
 }
 
 check_boot() {
@@ -2091,6 +2127,7 @@ apply() {
   done
   verify_host_keys "${used[@]}"
   inspect_hosts "${used[@]}"
+  skip_silent_workers
   for host in "${used[@]}"; do
     is_selected "$host" || continue
     check_state "$host"
@@ -2110,9 +2147,13 @@ apply() {
 
   [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"
   show_updates "${changed[@]}"
-  [ "${#new[@]}${#changed[@]}" != 00 ] || echo 'All hosts are up to date.'
-  ! $only_check || return 0
+  [ "${#new[@]}${#changed[@]}" != 00 ] || echo "All ${skipped:+other }hosts are up to date."
+  $only_check || change_hosts
+  fail_if_skipped
+}
 
+# Joins the hosts in `new`, and updates those in `changed`.
+change_hosts() {
   if $is_creating && [ "$phase" = none ] && [ -n "$control" ]; then apply_network; fi
   [ ${#new[@]} = 0 ] || join_hosts "${new[@]}"
   [ ${#changed[@]} = 0 ] || update_members
