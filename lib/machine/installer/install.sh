@@ -29,6 +29,7 @@ apt_lock_seconds=600 installer_lock_seconds=900
 only=() skip=() loose=() paths=() shows_entries=false entry=
 
 # @originals@
+# @images@
 # @config@
 
 # @prelude@
@@ -236,7 +237,7 @@ list_unfinished() {
     while IFS= read -r item; do ! is_selected "$item" || print_item "$item"; done < "$PENDING"
   fi
   for unit in "${enabled_units[@]}"; do
-    if is_selected "unit $unit" && ! is_running "$unit"; then print_item "unit $unit"; fi
+    if is_selected "unit $unit" && { ! is_running "$unit" || [ -n "$(new_archives "$unit")" ]; }; then print_item "unit $unit"; fi
   done
   for unit in "${disabled_units[@]}"; do
     if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then print_item "unit $unit"; fi
@@ -254,7 +255,15 @@ start_units() {
       # A restart would take the disk away from the services that use it.
       is_selected "unit $unit" || continue
       action=start
+    elif [ -n "${archives[$unit]:-}" ]; then
+      # A restart would also restart the services that need the images.
+      is_selected "unit $unit" || continue
+      load_archives "$unit"
+      action=start
     elif has_changed "/etc/systemd/system/$unit"; then
+      action=restart
+    elif matches "$unit" containerd.service crio.service && has_changed /usr/local/share/ca-certificates/; then
+      # A runtime reads the system's CAs only once. Its containers keep running.
       action=restart
     elif has_changed "/etc/(kvorum/)?$name/|/etc/systemd/${name#systemd-}\.conf"; then
       action=reload-or-restart
@@ -314,7 +323,7 @@ main() {
   retire_old_files
   # The login may need a group until its new sudo rule is there.
   revoke_grants "${!wanted_groups[@]}"
-  [ "$mode" = install ] || { list_unfinished; return; }
+  [ "$mode" = install ] || { list_unfinished; unpin_old_images; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then
     systemctl daemon-reload
@@ -323,6 +332,7 @@ main() {
     if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi
   fi
   start_units
+  unpin_old_images
   if [ -e "$PENDING" ]; then echo "$(sort -u "$PENDING" | wc -l) files changed"; fi
   rm -f "$PENDING"
 }

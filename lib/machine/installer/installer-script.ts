@@ -8,6 +8,7 @@ import { renderDiskCommands } from './disks';
 import diskFunctions from './disks.sh';
 import formerUsers from './former-users.sh';
 import grants from './grants.sh';
+import images from './images.sh';
 import source from './install.sh';
 import login from './login.sh';
 import originals from './originals.sh';
@@ -32,7 +33,7 @@ const UNITS = '/etc/systemd/system';
 export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserData: boolean): string {
   const { files = [], directories = [], links = [] } = config.storage ?? {};
   const units = config.systemd?.units ?? [];
-  const { packages, downloads, alternatives, proxy, privatePaths } = readRequests(files);
+  const { packages, downloads, alternatives, proxy, privatePaths, imageArchives } = readRequests(files);
   const isCertificate = ({ path }: ButaneFile): boolean => path.startsWith(`${CA_DIRECTORY}/`);
   const isSudoRule = ({ path }: { readonly path: string }): boolean => /^\/etc\/sudoers(?:\.d\/[^/]+)?$/.test(path);
   const unitNames = (enabled: boolean): readonly string[] =>
@@ -43,6 +44,9 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
     bashArray('packages', packages),
     bashArray('enabled_units', unitNames(true)),
     bashArray('disabled_units', unitNames(false)),
+    ...imageArchives.map(({ unit, store, archives }) =>
+      ['add_archives', unit, store, ...archives].map(quoteBashWord).join(' '),
+    ),
     renderFunction('choose_alternatives', alternatives.map(renderAlternative)),
     renderHostSetup(config),
     renderFunction('put_certificates', files.filter(isCertificate).map(renderFile)),
@@ -67,6 +71,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
   return source
     .replace('# @prelude@', () => `${defineFail()}\n\n${prelude('take_lock')}`)
     .replace('# @originals@', () => originals)
+    .replace('# @images@', () => images)
     .replace('@title@', () => title)
     .replace('# @config@', () => lines.join('\n'));
 }

@@ -1,12 +1,14 @@
 import type { ButaneFile } from '../butane/config';
 import { INSTALLER } from '../codes/installer';
 import type { IMachine } from '../config/machine';
+import type { ImageStore } from '../config/machine-os';
 
 // A part requests installer-only work by adding a small file, because a machine config has no entries for such work.
 // The lock and the plan then track the request like any other file, and the host keeps a record of it.
 const PACKAGES = '/etc/kvorum/installer/packages/';
 const DOWNLOADS = '/etc/kvorum/installer/downloads/';
 const ALTERNATIVES = '/etc/kvorum/installer/alternatives/';
+const IMAGES = '/etc/kvorum/installer/images/';
 const PROXY = '/etc/kvorum/installer/proxy.json';
 const PRIVATE = '/etc/kvorum/installer/private.json';
 
@@ -51,6 +53,14 @@ export interface Alternative {
   readonly otherwise: readonly string[];
 }
 
+/** Image archives that the installer loads whenever they change. */
+export interface ArchiveRequest {
+  /** The unit that other units wait for. The installer does its work, and never restarts it. */
+  readonly unit: string;
+  readonly store: ImageStore;
+  readonly archives: readonly string[];
+}
+
 /** What the parts of a machine request from its installer. */
 export interface InstallerRequests {
   readonly packages: readonly string[];
@@ -58,6 +68,7 @@ export interface InstallerRequests {
   readonly alternatives: readonly Alternative[];
   readonly proxy: InstallerProxy | undefined;
   readonly privatePaths: PrivatePaths;
+  readonly imageArchives: readonly ArchiveRequest[];
 }
 
 /**
@@ -95,6 +106,11 @@ export function requestPrivatePaths(machine: IMachine, paths: PrivatePaths): voi
   if (machine.os.setup === 'installer') addJson(machine, PRIVATE, paths);
 }
 
+/** Keeps image archives loaded. It does nothing on a system without an installer. */
+export function requestArchives(machine: IMachine, request: ArchiveRequest): void {
+  if (machine.os.setup === 'installer') addJson(machine, `${IMAGES}${request.unit}.json`, request);
+}
+
 /** Collects the requests from the files of a machine config. */
 export function readRequests(files: readonly ButaneFile[]): InstallerRequests {
   const below = (prefix: string): readonly ButaneFile[] => files.filter(({ path }) => path.startsWith(prefix));
@@ -105,6 +121,7 @@ export function readRequests(files: readonly ButaneFile[]): InstallerRequests {
       (parse(file) as readonly Download[]).map((download) => ({ ...download, request: file.path })),
     ),
     alternatives: below(ALTERNATIVES).map((file) => parse(file) as Alternative),
+    imageArchives: below(IMAGES).map((file) => parse(file) as ArchiveRequest),
     proxy: below(PROXY).map((file) => parse(file) as InstallerProxy)[0],
     privatePaths: below(PRIVATE).map((file) => parse(file) as PrivatePaths)[0] ?? { units: [], directories: [] },
   };

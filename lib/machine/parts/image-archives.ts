@@ -8,6 +8,7 @@ import { SystemdUnit } from '../../systemd/unit';
 import { PARTS } from '../codes/parts';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { ImageStore } from '../config/machine-os';
+import { requestArchives } from '../installer/requests';
 
 /** Props of `ImageArchives`. */
 export interface ImageArchivesProps {
@@ -65,7 +66,15 @@ const LOADERS: Readonly<Record<ImageStore, Loader>> = {
   },
 };
 
-/** Container images that are loaded from archives at first boot, for machines without a registry. */
+/** Before the kubelet's first start, containerd has no image that was pulled for a Pod. */
+const PIN_ALL_IMAGES =
+  'ctr --namespace k8s.io images list --quiet | xargs -I NAME ctr --namespace k8s.io images label NAME io.cri-containerd.pinned=pinned';
+
+/**
+ * Container images that are loaded from archives, for machines without a registry. That happens at the first boot, and on
+ * Debian and Ubuntu also whenever the installer finds a new or changed archive. In containerd the images are pinned, so
+ * that the kubelet does not delete them.
+ */
 export class ImageArchives implements IMachinePart {
   /** The name of the part. */
   public readonly name: string;
@@ -82,11 +91,15 @@ export class ImageArchives implements IMachinePart {
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
     const { archives, before } = this.props;
-    const { binary, args, store, service } = LOADERS[this.props.store ?? machine.os.images];
+    const loader = this.props.store ?? machine.os.images;
+    const { binary, args, store, service } = LOADERS[loader];
+    const hasInstaller = machine.os.setup === 'installer';
+    const pins = loader === 'containerd' && !hasInstaller ? [SystemdCommand.of(['/bin/sh', '-c', PIN_ALL_IMAGES])] : [];
     // On Debian and Ubuntu the binary can also be a download in /usr/local/bin, which systemd searches first.
-    const program = machine.os.setup === 'installer' ? binary : `/usr/bin/${binary}`;
+    const program = hasInstaller ? binary : `/usr/bin/${binary}`;
     // Loading them again would take minutes at every boot.
     const done = `/var/lib/${this.name}.done`;
+    requestArchives(machine, { unit: `${this.name}.service`, store: loader, archives });
     machine.addUnit(
       new SystemdUnit({
         name: `${this.name}.service`,
@@ -102,7 +115,7 @@ export class ImageArchives implements IMachinePart {
           Type: 'oneshot',
           RemainAfterExit: true,
           ExecStart: archives.map((archive) => SystemdCommand.of([program, ...args, archive])),
-          ExecStartPost: [SystemdCommand.of(['/usr/bin/touch', done])],
+          ExecStartPost: [...pins, SystemdCommand.of(['/usr/bin/touch', done])],
           TimeoutStartSec: '30min',
         },
         install: { RequiredBy: before },

@@ -33,7 +33,8 @@ const STORES = {
 
 /**
  * Makes the software on a machine, such as the container runtime, curl and updates, trust a CA, for example your
- * company's. Pods have their own trust stores, and so does Ignition, which runs earlier.
+ * company's. Pods have their own trust stores, and so does Ignition, which runs earlier. On Debian and Ubuntu, a new,
+ * changed or removed CA restarts containerd or CRI-O.
  */
 export class TrustedCa implements IMachinePart {
   /** The name of the part. */
