@@ -111,6 +111,7 @@ export function digestsOfFiles(
     'runbooks/',
     'create/',
     'BOOT.md',
+    'mark-nodes.sh',
     'shape.json',
     'plan.json',
     'keys.json',

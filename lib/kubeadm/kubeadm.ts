@@ -18,6 +18,7 @@ import { mayLackAnonymousLimit, SETS_ANONYMOUS_LIMIT, withAnonymousLimit } from 
 import { changedFiles } from './changes/changed-files';
 import { changePlans, clusterRunbooks } from './changes/cluster-runbooks';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
+import { addMarkNodes } from './changes/mark-nodes';
 import { limitsAnonymous } from './configuration/authentication';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
@@ -100,7 +101,7 @@ export class Kubeadm implements IDistribution {
     return {
       machines: this.machines(context, plan, controlPlane),
       ca,
-      steps: joinSteps(context, plan),
+      steps: joinSteps(context, plan, addMarkNodes(context, plan)),
       isRunning: this.props.phase === 'steady',
       ...(input.etcd?.external === undefined && { etcdQuota: etcdQuota(this.props.extraArgs?.etcd ?? {}) }),
     };

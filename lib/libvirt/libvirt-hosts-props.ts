@@ -73,7 +73,7 @@ export interface Hypervisor {
   readonly state?: 'active' | 'leaving' | 'lost';
 }
 
-/** The settings of nodes. Labels and taints apply only when a node joins. */
+/** The settings of nodes. */
 export interface LibvirtNodeOptions extends NodeOptions {
   /**
    * Labels of the node.

@@ -109,7 +109,7 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
     ({ effect, delivery }) =>
       ORDINARY.has(effect) &&
       delivery !== 'network' &&
-      (isUpdate || !['person', 'host update', 'interactive'].includes(delivery)),
+      (isUpdate || !['person', 'host update', 'node', 'interactive'].includes(delivery)),
   );
 }
 

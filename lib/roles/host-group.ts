@@ -5,7 +5,7 @@ import type { NodeOptions, SshAccess } from '../topology/host';
 /** Options for all hosts of a group in a `Kubeadm` cluster. A host's own options add to them, and its values win. */
 export interface KubeadmHostGroup extends NodeOptions {
   /**
-   * Labels of the nodes. A node gets them when it joins; for a running one, `kvorum apply` prints the kubectl command.
+   * Labels of the nodes. `kvorum apply` also changes them on running nodes.
    *
    * @default - none
    */

@@ -35,11 +35,13 @@ export interface StepCondition {
  * The changes that a step delivers to a running cluster.
  * - `stack`: machines and other resources of the infrastructure.
  * - `host update`: new hosts, and the software and settings of existing ones.
+ * - `node`: labels and taints of Nodes. If the step has `hosts`, it also follows every change of machines. It runs whenever its
+ *   `listChanges` prints `changed`. A line `unsent` needs the operator's consent, which it gets as `--overwrite HOST`.
  * - `manifest`: Kubernetes objects.
  * - `network`: the objects of the Pod network. Without a command, the step's `files` are applied on the server side.
  * - `interactive`: changes whose prompts the operator answers. Without a terminal, the step is left out.
  */
-export type StepDelivery = 'stack' | 'host update' | 'manifest' | 'network' | 'interactive';
+export type StepDelivery = 'stack' | 'host update' | 'node' | 'manifest' | 'network' | 'interactive';
 
 /**
  * kubeadm hosts that stay, and from which the cluster is removed.

@@ -7,7 +7,7 @@ import type { HostTaint } from './taints';
 export type HostRole = 'master' | 'worker' | 'arbiter';
 
 /**
- * The settings of a node in a `Kubeadm` cluster. On Debian and Ubuntu, `kvorum apply` delivers a change, except to taints.
+ * The settings of a node in a `Kubeadm` cluster. `kvorum apply` delivers changed taints, and on Debian and Ubuntu the rest.
  * Otherwise it applies only to new machines.
  */
 export interface NodeOptions {

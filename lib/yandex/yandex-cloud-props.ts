@@ -85,7 +85,7 @@ export interface YandexMachines extends NodeOptions {
    */
   readonly serviceAccountId?: string;
   /**
-   * Labels of the Kubernetes nodes. A node gets them when it joins.
+   * Labels of the Kubernetes nodes.
    *
    * @default - none
    */

@@ -30,6 +30,7 @@ export function deliveryProblems(from: ProgramOutput, to: ProgramOutput): readon
       manifest: isChanged(MANIFEST),
       deletion: isChanged(MANIFEST) && !Object.hasOwn(to.record.objects, row.target.name),
       'host update': paths.some((path) => path.includes(`/hosts/${host}/`) || path.includes('/runbooks/add-nodes.')),
+      node: isChanged(/\/mark-nodes\.sh$/),
       network: isChanged(/\/network\.yaml$|\/hosts\//),
       stack: isChanged(STACK),
       runbook: runbooksIn(rows).includes(row.runbook ?? ''),

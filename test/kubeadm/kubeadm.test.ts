@@ -188,9 +188,13 @@ describe('a cluster is rejected', () => {
     ],
     ['with an external etcd and no certificate', kubeadm(), { etcd: { external } }, ['KV6613 distribution.etcdClient']],
     [
-      'with a label that a kubelet may not set',
+      'with a worker that has the label of masters',
       kubeadm(),
-      { infrastructure: hosts({ workers: [{ ...WORKERS[0]!, labels: { 'node-role.kubernetes.io/worker': '' } }] }) },
+      {
+        infrastructure: hosts({
+          workers: [{ ...WORKERS[0]!, labels: { 'node-role.kubernetes.io/control-plane': '' } }],
+        }),
+      },
       ['KV6614 infrastructure'],
     ],
     [

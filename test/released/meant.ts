@@ -174,6 +174,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'On WebDAV, the folder `latest` kept the first copy.',
   },
   {
+    difference: /\.load-images\.service\.contents line \d+ "ExecStartPost=.* -> "ExecStartPost=\/bin\/sh /,
+    why: 'The images were not pinned, so the kubelet could delete their only copy.',
+  },
+  {
     difference: /\/encryption-keys 600: new$/,
     why: 'A restore gives the masters the keys that an older snapshot needs.',
   },

@@ -69,7 +69,7 @@ function takeHostFiles(path: string, text: string) {
 }
 
 /** The library's own programs and pages, which any release may rewrite. scripts.ts checks the flags of those that people run. */
-const OWN_FILES = /(?:^|\/)(?:apply|bootstrap|prepare-hypervisor|init|join|scale-masters)\.sh$|\/BOOT\.md$/;
+const OWN_FILES = /(?:^|\/)(?:apply|bootstrap|prepare-hypervisor|init|join|mark-nodes|scale-masters)\.sh$|\/BOOT\.md$/;
 /** The same for the script of a container. Its settings are in the container's variables, which are compared. */
 const OWN_COMMANDS = /^( +)- -c\n\1- \|-?\n((?:\1 .*\n|\n)+)/gm;
 

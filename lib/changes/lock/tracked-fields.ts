@@ -60,7 +60,7 @@ const ALWAYS_TRACKED: TrackedFields = {
     'oidc',
     'unsavedEdits',
   ],
-  machine: ['containerd', 'labels', 'taints'],
+  machine: ['containerd', 'labels', 'mastersSchedulable', 'taints'],
 };
 
 /** Fields that are tracked only if a record lists them. Some releases left out secrets without saying so. */

@@ -8,6 +8,7 @@ import { idOf, synthesizeAgain, synthesizeCluster } from '../../tools/apply/clus
 import { createOrAdopt, describeCreation } from '../../tools/apply/creation/create-cluster';
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
+import { recordNodeFields } from '../../tools/apply/record/node-fields';
 import { describeOpenRows, describeSkippedRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
@@ -78,6 +79,7 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const outcome = deployed === undefined ? await createOrAdopt(run, DECKHOUSE_CHECKS) : 'known';
   if (outcome === 'adopted' || outcome === 'edited') await run.synthesize();
   if (outcome !== 'created') await changeCluster(run, DECKHOUSE_CHECKS);
+  await recordNodeFields(run);
   run.journal.remove();
   if (run.hasRecorded) await run.synthesize();
   if (await recordWorkOfPeople(run)) await run.synthesize();

@@ -16,7 +16,6 @@ import { createRejection, isRefusal } from '../../runbooks/refusal';
 import { safeClusterName } from '../../topology/cluster-name';
 import { limitsAnonymous } from '../configuration/authentication';
 import { clusterConfiguration, controlPlaneOf } from '../configuration/cluster-configuration';
-import { labelsAndTaints } from '../configuration/node-configuration';
 import { KubernetesVersion } from '../facts/kubernetes-version';
 import { PATCHES } from '../facts/paths';
 import { balancersOfMasters } from '../hosts/balancers';
@@ -37,6 +36,7 @@ import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './anonymous-requests';
 import { changedFiles } from './changed-files';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './describe-cluster';
 import { hostsInOtherZones } from './moved-hosts';
+import { acceptedMarks, wantedMarks } from './node-settings';
 
 /**
  * The runbooks of a cluster. An external etcd has its own runbooks.
@@ -301,7 +301,11 @@ function runbooksOf(plan: ClusterPlan, deployed: ClusterRecord | undefined): Kub
   const runbooks = new KubeadmRunbooks({
     ...commonRunbookProps(plan, props.kubernetesVersion, deployed),
     joins: 'boot',
-    labelsAndTaints: Object.fromEntries(hosts.map((host) => [host.name, labelsAndTaints(plan, host)])),
+    labelsAndTaints: Object.fromEntries(
+      hosts.map((host) => [host.name, acceptedMarks(plan, host, deployed) ?? wantedMarks(plan, host)]),
+    ),
+    prunesLabelsAndTaints: props.extraArgs?.kubelet?.['register-with-taints'] === undefined,
+    hasImageArchives: props.imageArchives !== undefined,
     ...(usesInstaller(plan) && { installer: applyScriptPath(plan) }),
     tokenExpires: props.phase !== 'bootstrap' && props.acceptJoins !== true,
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? props.encryptionKeyNumber ?? 1,

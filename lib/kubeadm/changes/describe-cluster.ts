@@ -50,7 +50,7 @@ export function describeCluster(plan: ClusterPlan, deployed: ClusterRecord | und
       ...ofSchema.fields,
       ...hardeningFields(plan),
       ...fileContentFields(plan, deployed),
-      ...nodeFields(plan, deployed),
+      ...nodeFields(plan),
     },
     _network: recordedNetwork(network),
   };

@@ -1,6 +1,7 @@
 import { toYaml } from '../../core/output/yaml';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { PlannedHost } from '../../roles/plans';
+import { isReservedLabel, MASTER_ROLE, ZONE_LABEL } from '../facts/node-labels';
 import { DISCOVERY_FILE, PATCHES } from '../facts/paths';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { API_SERVER_PORT, apiUrl } from '../props/cluster-plan';
@@ -94,7 +95,7 @@ function tokenOf(token: string): Document {
 function nodeRegistration({ props }: ClusterPlan, host: PlannedHost): Document {
   const { runtime, mastersSchedulable = false, extraArgs } = props;
   const address = host.address.ifFixed;
-  const labels = labelsOf(host);
+  const labels = labelsOf(host).filter((label) => !isReservedLabel(label));
   return {
     name: host.name,
     criSocket: runtime.socket,
@@ -111,19 +112,11 @@ function labelsOf({ labels, zone }: PlannedHost): readonly string[] {
   return Object.entries({ ...labels, ...(zone && { [ZONE_LABEL]: zone }) }).map(([key, value]) => `${key}=${value}`);
 }
 
-/** The labels and taints with which a host registers, as `KEY=VALUE` and `KEY=VALUE:EFFECT`. */
-export function labelsAndTaints({ props }: ClusterPlan, host: PlannedHost): readonly string[] {
-  const isReserved = host.role === 'master' && props.mastersSchedulable !== true;
-  const taints = (host.taints ?? []).map(({ key, value = '', effect }) => `${key}=${value}:${effect}`);
-  const ofRole = isReserved && !hasMasterTaint(host) ? [`${MASTER_TAINT.key}=:${MASTER_TAINT.effect}`] : [];
-  return [...labelsOf(host), ...ofRole, ...taints];
-}
-
 function hasMasterTaint({ taints = [] }: PlannedHost): boolean {
   return taints.some(({ key, effect }) => key === MASTER_TAINT.key && effect === MASTER_TAINT.effect);
 }
 
-const MASTER_TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
+const MASTER_TAINT = { key: MASTER_ROLE, effect: 'NoSchedule' };
 
 /** kubeadm adds its default master taint only if there is no taint list at all. */
 function taintsOf(host: PlannedHost, mastersSchedulable: boolean): Document {
@@ -132,6 +125,3 @@ function taintsOf(host: PlannedHost, mastersSchedulable: boolean): Document {
   if (taints.length === 0) return {};
   return { taints: role === 'master' && !hasMasterTaint(host) ? [MASTER_TAINT, ...taints] : taints };
 }
-
-/** The label by which the scheduler spreads Pods. */
-const ZONE_LABEL = 'topology.kubernetes.io/zone';

@@ -118,6 +118,7 @@ function imageVariables(props: ClusterPlan['props']): readonly string[] {
   ];
   return [
     `pulls_images=${String(imageArchives === undefined)}`,
+    `image_archives=${array(imageArchives ?? [])}`,
     `pull_options=${array(options)}`,
     `worker_images=${array(images.filter((image) => ofWorkers.some((name) => image.includes(`/${name}:`))))}`,
   ];

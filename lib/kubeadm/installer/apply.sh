@@ -18,7 +18,7 @@
 #   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
 #   --wait SECONDS       how long a host may take to boot (300), join (900), become Ready (600), or work after an update (180).
 #                        KVORUM_WAIT does the same
-#   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
+#   --runbook-step NAME  for runbooks: join, balancers, repair, images, kubeadm or kubelet
 #
 # It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
 # KVORUM_SSH='ssh -l ops -J jump.example.org'.

@@ -11,7 +11,11 @@ import { hostsTeardown } from './teardown';
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30s'];
 
 /** The steps that create the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
-export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
+export function joinSteps(
+  context: ClusterContext,
+  plan: ClusterPlan,
+  afterJoin: readonly ClusterStep[],
+): readonly ClusterStep[] {
   const folder = `files/${context.folder}`;
   const teardown = hostsTeardown(context, plan);
   const added = addedHosts(context, plan);
@@ -19,6 +23,7 @@ export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly 
     ...(hasApplyScript(plan)
       ? scriptSteps(plan, folder, teardown, added)
       : [{ ...bootStep(plan, folder, nodesAreReady(plan, added)), _teardown: teardown }]),
+    ...afterJoin,
     ...networkSteps(context, plan),
     applyObjectsStep(context),
   ];

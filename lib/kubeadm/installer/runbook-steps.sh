@@ -3,7 +3,7 @@
 # A runbook has checked the quorum and holds the lock, so these steps do neither. They check only the hosts that they use. With
 # --check they print a line `HOST: ITEM` for each difference.
 
-readonly RUNBOOK_STEPS=(join balancers repair kubeadm kubelet)
+readonly RUNBOOK_STEPS=(join balancers repair images kubeadm kubelet)
 
 deliver() { run_installer "$1" install "${selection[@]}"; }
 
@@ -93,6 +93,14 @@ step_repair() {
     compare_hosts "$host"
     deliver_in_turn "${changed[@]}"
   done
+}
+
+# The images of the running version stay pinned until a plain run.
+step_images() {
+  selection=('--only='{'unit ',/etc/systemd/system/}kvorum-images.service "${image_archives[@]/#/--only=}")
+  require_members
+  compare_hosts "${selected[@]}"
+  deliver_in_turn "${changed[@]}"
 }
 
 # upgrade_binaries NAME...: the runbook checks the versions, and restarts the kubelet.

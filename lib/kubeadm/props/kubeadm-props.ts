@@ -224,7 +224,7 @@ export interface KubeadmProps {
    */
   readonly acceptJoins?: boolean;
   /**
-   * Whether ordinary Pods can run on the masters.
+   * Whether ordinary Pods can run on the masters. Then the load balancers of Services use them, too.
    *
    * @default false
    */

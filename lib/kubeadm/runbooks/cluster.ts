@@ -51,11 +51,23 @@ export interface KubeadmRunbooksProps {
   readonly workers?: readonly RunbookHost[];
   /**
    * The labels (`KEY=VALUE`) and taints (`KEY=VALUE:EFFECT`) that nodes must have, by node name. The value may be empty.
-   * `status.sh` reports missing ones, and `repair-host` restores them.
+   * `status.sh` reports missing ones, and `repair-host` restores them. It also removes those given as `KEY-` or `KEY:EFFECT-`.
    *
    * @default - only the control plane label of the masters
    */
   readonly labelsAndTaints?: Readonly<Record<string, readonly string[]>>;
+  /**
+   * Whether `repair-host` removes the labels and taints that a kubelet registers with, unless they are in `labelsAndTaints`.
+   *
+   * @default false
+   */
+  readonly prunesLabelsAndTaints?: boolean;
+  /**
+   * With `installer`: whether the hosts load image archives before an upgrade.
+   *
+   * @default false
+   */
+  readonly hasImageArchives?: boolean;
   /**
    * How a new host becomes a member. `kubeadm`: the runbook runs `kubeadm join` on it. `boot`: it joins automatically
    * when it boots, as hosts of the class `Kubeadm` do.
@@ -167,10 +179,17 @@ const PROPS = object<KubeadmRunbooksProps>({
   workers: optional(HOSTS),
   labelsAndTaints: optional(
     map(
-      list(text({ pattern: /^[\w./-]+=[\w.-]*(?::[A-Za-z]+)?$/, form: 'KEY=VALUE or KEY=VALUE:EFFECT' })),
+      list(
+        text({
+          pattern: /^[\w./-]+(?:=[\w.-]*(?::[A-Za-z]+)?|(?::[A-Za-z]+)?-)$/,
+          form: 'KEY=VALUE, KEY=VALUE:EFFECT, KEY- or KEY:EFFECT-',
+        }),
+      ),
       SUBDOMAIN_PATTERN,
     ),
   ),
+  prunesLabelsAndTaints: optional(flag()),
+  hasImageArchives: optional(flag()),
   joins: optional(oneOf(['kubeadm', 'boot'])),
   nodeRegistration: optional(NODE_REGISTRATIONS),
   patches: optional(text(PLAIN_PATH_PATTERN)),
@@ -215,6 +234,10 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly updatesByRunbook: boolean;
   /** The labels and taints that its nodes must have. */
   public readonly marks: PlannedMarks;
+  /** Whether a repair removes the other labels and taints of a host's join. */
+  public readonly prunesMarks: boolean;
+  /** Whether its installer loads image archives. */
+  public readonly hasImageArchives: boolean;
 
   /** @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for etcd. */
   public constructor(props: KubeadmRunbooksProps) {
@@ -237,6 +260,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;
     this.updatesByRunbook = given.updatesByRunbook ?? false;
     this.marks = given.labelsAndTaints ?? {};
+    this.prunesMarks = given.prunesLabelsAndTaints ?? false;
+    this.hasImageArchives = given.hasImageArchives ?? false;
   }
 
   /** The folder of its certificates. */

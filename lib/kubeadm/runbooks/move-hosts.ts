@@ -18,6 +18,7 @@ import { checkMasterHealth } from '../../runbooks/steps/works';
 import { joinNames, text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import { withdraw } from './masters/change-masters';
+import { markNewNode } from './host-state/node';
 import source from './move-hosts.sh';
 import { takeOutNode } from './remove-nodes';
 import { updateBalancers } from './steps/installer-steps';
@@ -78,6 +79,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
         ...takeOutNode(move.host).map((step) => whileThere({ ...step, outage: 'cutoff' }, 'until_no_node')),
         newPlace(move),
         { ...startWorker(cluster, move.host), id: stepId('join', move.host) },
+        ...markNewNode(cluster.marks, move.host),
       ]),
       ...updateBalancers(cluster),
     ],

@@ -28,7 +28,7 @@ import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from 
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from './steps/etcd-guard';
 import { raiseEtcdPatch } from './steps/etcd-patch-release';
 import { ensureRaftSnapshot } from './steps/raft-snapshot';
-import { downloadCommands } from './steps/installer-steps';
+import { downloadCommands, loadImageArchives } from './steps/installer-steps';
 import { addLaterFiles } from './steps/later-files';
 import { confirmEditsBeforeUpgrade } from './steps/manual-edits';
 import { nameUnlistedNodes } from './steps/unlisted-nodes';
@@ -97,6 +97,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
       nameUnlistedNodes(cluster),
+      ...loadImageArchives(cluster),
       ...(configuration === undefined ? [] : saveSettingsSteps(cluster)),
       ...confirmEditsBeforeUpgrade(cluster, kubernetes.patches),
       ...(newEtcd === undefined ? [] : raiseEtcdPatch(cluster, newEtcd, keepLeader(cluster))),

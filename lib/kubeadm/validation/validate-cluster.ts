@@ -19,6 +19,7 @@ import { validateFlag } from '../configuration/owned-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { CLUSTER } from '../facts/codes/cluster';
 import { OLDEST_EXTERNAL_ETCD } from '../facts/kubernetes-facts';
+import { MASTER_ROLE } from '../facts/node-labels';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { validateGroups } from '../props/host-groups';
 import { validateInstalledHosts } from '../props/installed-hosts';
@@ -175,19 +176,10 @@ function validateFile({ apiServer }: ControlPlane): readonly Diagnostic[] {
   );
 }
 
-// Labels below these domains decide what runs on a node. A kubelet may set only some of them on itself.
-const RESERVED = /(?:^|\.)(?:kubernetes|k8s)\.io\//;
-const OPEN =
-  /^(?:(?:[^/]+\.)?(?:kubelet|node)\.kubernetes\.io\/|topology\.kubernetes\.io\/(?:region|zone)$|kubernetes\.io\/(?:hostname|arch|os)$)/;
-
 function validateLabel({ name, labels = {} }: PlannedHost): readonly Diagnostic[] {
-  return Object.keys(labels)
-    .filter((key) => RESERVED.test(key) && !OPEN.test(key))
-    .map((key) =>
-      problem(CLUSTER.badLabel, 'infrastructure', `the kubelet of ${name} is not allowed to set the label ${key}`, {
-        given: key,
-      }),
-    );
+  if (!Object.hasOwn(labels, MASTER_ROLE)) return [];
+  const message = `${name} has a label that only kubeadm may set`;
+  return [problem(CLUSTER.badLabel, 'infrastructure', message, { given: MASTER_ROLE, allowed: 'any other label' })];
 }
 
 /** The name of a host becomes the label kubernetes.io/hostname of its node. */

@@ -160,9 +160,11 @@ describe('in a running cluster', () => {
       void debianCluster(app, { phase: 'steady', hostsFile: 'masters' }, change);
   const change = (to: Partial<ExistingHostsProps>, from = withGroup(GPU)) =>
     changed(program(to), adopted(program(from), folder()));
-  const commandsOf = ({ app }: { readonly app: ClusterApp }): readonly string[] => {
-    const { changes } = JSON.parse(outputOf(app, 'lab/plan.json')) as { changes: { command?: string[] }[] };
-    return changes.flatMap(({ command }) => command?.join(' ') ?? []);
+  const nodeRows = ({ app }: { readonly app: ClusterApp }): readonly string[] => {
+    const { changes } = JSON.parse(outputOf(app, 'lab/plan.json')) as { changes: Record<string, string>[] };
+    return changes
+      .filter(({ delivery }) => delivery === 'node')
+      .map(({ subject, property, before, after }) => `${subject} ${property}: ${before} -> ${after}`);
   };
 
   test('apply.sh delivers kubelet settings, packages and runtimes to the hosts of the group', () => {
@@ -172,29 +174,41 @@ describe('in a running cluster', () => {
     expect(text).not.toMatch(/w1|m1|kubectl/);
   });
 
-  test('labels and taints are left to kubectl', () => {
-    const result = change(withGroup({ ...GPU, labels: { accelerator: 'a100' }, taints: [] }));
-    expect(result.text).toMatch(/gpu-0 +labels .*a running node needs kubectl/);
-    expect(commandsOf(result)).toEqual([
-      'kubectl label node gpu-0 --overwrite accelerator=a100 gpu-',
-      'kubectl taint node gpu-0 --overwrite gpu:NoSchedule-',
-    ]);
+  test('labels and taints are delivered to the Node', () => {
+    const result = change(withGroup({ ...GPU, labels: { accelerator: 'a100' } }));
+    expect(nodeRows(result)).toEqual(['machine gpu-0 labels: gpu=a100 -> accelerator=a100']);
+  });
+
+  test('so are those of a host outside a group', () => {
+    const alone = change(
+      { workers: [{ ...PLAIN, labels: { tier: 'gold' } }] },
+      { workers: [{ ...PLAIN, taints: [{ key: 'reserved', effect: 'NoSchedule' }] }] },
+    );
+    expect(nodeRows(alone)).toEqual(['machine w1 labels:  -> tier=gold', 'machine w1 taints: reserved:NoSchedule -> ']);
+  });
+
+  test.each([
+    ['NoExecute', true],
+    ['NoSchedule', false],
+  ] as const)('the plan says whether a new taint evicts Pods: %s', (effect, evicts) => {
+    const { text } = change(withGroup({ ...GPU, taints: [{ key: 'new', effect }] }));
+    expect(text.includes(`Pods that do not tolerate new:${effect} are evicted`)).toBe(evicts);
   });
 
   test('a host that leaves its group keeps its own labels', () => {
     const labels = { rack: 'a' };
     const result = change({ workers: [PLAIN, { ...MEMBER, labels }] }, withGroup({ labels: GPU.labels }, { labels }));
-    expect(commandsOf(result)).toEqual(['kubectl label node gpu-0 --overwrite gpu-']);
+    expect(nodeRows(result)).toEqual(['machine gpu-0 labels: gpu=a100,rack=a -> rack=a']);
   });
 
   test('a running host that enters a group needs its labels', () => {
     const result = change(withGroup({ labels: GPU.labels }), { workers: [PLAIN, MEMBER] });
-    expect(commandsOf(result)).toEqual(['kubectl label node gpu-0 --overwrite gpu=a100']);
+    expect(nodeRows(result)).toEqual(['machine gpu-0 labels:  -> gpu=a100']);
   });
 
   test('a new host gets everything when it joins', () => {
     const result = change(withGroup(GPU), { workers: [PLAIN] });
-    expect([result.code, commandsOf(result)]).toEqual([2, []]);
+    expect([result.code, nodeRows(result)]).toEqual([2, []]);
   });
 
   test.each([

@@ -82,6 +82,26 @@ it('a kubelet setting on hosts with Ignition reaches only new machines', () => {
   expect([text.includes('existing machines are not changed'), text.includes('apply.sh')]).toEqual([true, false]);
 });
 
+it('an upgrade loads the image archives on all hosts before it changes one', () => {
+  const { app } = changed(
+    program({ kubernetesVersion: KubernetesVersion.of('1.34.4'), imageArchives: ['/opt/new.tar'] }),
+    lock,
+  );
+  const script = outputOf(app, 'lab/runbooks/upgrade-kubernetes.sh');
+  expect(script).toMatch(/^step images .*m1 m2 m3 w1[^]*^step kubeadm /m);
+});
+
+it('status.sh expects the accepted labels, and a new master gets those that need the API', () => {
+  const labels = { 'node-role.kubernetes.io/pending': '' };
+  const pending = changed(program({}, { workers: [{ ...worker, labels }] }), lock).app;
+  expect(outputOf(pending, 'lab/runbooks/status.sh')).not.toContain('io/pending');
+  expect(outputOf(pending, 'lab/runbooks/replace-master.sh')).not.toContain('do_mark_node');
+  const labeled = program({ mastersSchedulable: true }, { workers: [{ ...worker, labels }] });
+  const accepted = changed(labeled, adopted(labeled, folder())).app;
+  expect(outputOf(accepted, 'lab/runbooks/status.sh')).toContain('io/pending');
+  expect(outputOf(accepted, 'lab/runbooks/replace-master.sh')).toContain('do_mark_node');
+});
+
 it('an upgrade downloads the binaries, and apply.sh finds the runbook in the plan', () => {
   const { app } = changed(program({ kubernetesVersion: KubernetesVersion.of('1.34.4') }), lock);
   const script = outputOf(app, 'lab/runbooks/upgrade-kubernetes.sh');

@@ -168,6 +168,7 @@ export const KUBEADM: RunbookCatalogue = {
     'Подготовьте машину с чистой операционной системой и тем же пользователем SSH.',
   'The load balancers on all hosts list the current masters':
     'В балансировщиках всех хостов указаны актуальные master-узлы',
+  'The host has loaded its image archives': 'Хост загрузил архивы образов',
   'The host has its packages, files and services': 'На хосте есть нужные пакеты, файлы и службы',
   'No differences are listed.': 'Список различий пуст.',
   'the previous files are in /var/lib/kvorum/replaced': 'прежние файлы находятся в /var/lib/kvorum/replaced',

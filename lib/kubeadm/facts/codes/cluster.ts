@@ -126,12 +126,11 @@ export const CLUSTER = {
   badLabel: defineFinding('kubeadm', {
     code: 'KV6614',
     level: 'error',
-    title: 'a kubelet cannot set this label on its own node',
+    title: 'a host has the label of the control plane',
     explanation:
-      'The API server rejects labels below kubernetes.io and k8s.io that decide what runs on a node, and the ' +
-      'kubelet does not start with them.',
-    fix: 'set the label with kubectl when the node exists, or use your own prefix',
-    source: 'kubelet, NodeRestriction',
+      'kubeadm gives this label to the masters. Upgrades, backups and runbooks treat every node that has it as a master.',
+    fix: 'remove the label',
+    source: 'kubeadm',
   }),
   addressOfOneHost: defineFinding('kubeadm', {
     code: 'KV6636',

@@ -1,36 +1,30 @@
 # The Node of a host, with its labels and taints.
 
-missing_marks() {
-  # planned_marks NODE: labels as KEY=VALUE, and taints as KEY=VALUE:EFFECT.
-  planned_marks() {
-    case " $masters " in *" $* "*) printf '%s ' node-role.kubernetes.io/control-plane= ;; esac
-    case $* in
-      # @planned@
-      *) ;;
-    esac
-  }
-  # missing_marks NODE LABELS TAINTS
-  missing_marks() {
-    local name=$1 labels=$2 taints=$3 mark
-    for mark in $(planned_marks "$name"); do
-      case $mark in
-        # A controller removes such a taint once the node is set up.
-        *not-ready*:* | *uninitialized*:* | *unregistered*:* | *startup*:*) ;;
-        *:*) [[ " $taints " = *" $mark "* ]] || echo "$mark" ;;
-        node-role.kubernetes.io/control-plane=) [[ $labels = *"\"${mark%=}\":"* ]] || echo "$mark" ;;
-        *) [[ $labels = *"\"${mark%%=*}\":\"${mark#*=}\""* ]] || echo "$mark" ;;
-      esac
-    done
-  }
+# planned_marks NODE: its marks, in the form that kubectl takes.
+planned_marks() {
+  case " ${masters-} " in *" $* "*) printf '%s ' node-role.kubernetes.io/control-plane= ;; esac
+  case $* in
+    # @planned@
+    *) ;;
+  esac
 }
 
-# Sets marks to the line of the node, which is empty if there is none, and missing to what it lacks.
+# A kubelet registers again with the labels and taints of its join, which the program may no longer have.
+read_join_marks() {
+  join_marks=$(on "$1" << 'HOST'
+{ grep -soE -e '--(node-labels|register-with-taints)=[^ "]*' /var/lib/kubelet/kubeadm-flags.env || true; } |
+  cut -d = -f 2- | tr , '\n' | sed '/=/!s/:/=:/' | xargs
+HOST
+  )
+}
+
+# Sets missing to the marks that the node needs.
 read_marks() {
-  # @missing_marks@
+  # @functions@
   all=$(kubectl get nodes --request-timeout=10s -o 'jsonpath=@marks@')
   marks=$(grep -F "marks $its_name|" <<< "$all" || true)
   IFS='|' read -r _ labels taints <<< "$marks"
-  missing=$(missing_marks "$its_name" "$labels" "$taints" | xargs)
+  missing=$(mark_changes "$(planned_marks "$its_name")" "$labels" "$taints" "${join_marks-}" | xargs)
 }
 
 # The host is registered as a Node
@@ -49,26 +43,21 @@ HOST
 
 # The Node has its labels and taints
 is_mark_node() {
+  # @read_join_marks@
   on serving << 'HOST'
 # @read_marks@
-if [ -z "$missing" ]; then echo yes; else echo "no: it lacks $missing"; fi
+if [ -z "$missing" ]; then echo yes; else echo "no: it needs $missing"; fi
 HOST
 }
 do_mark_node() {
   on serving << 'HOST'
 # @read_marks@
 role='node-role.kubernetes.io/control-plane'
-if [[ " $missing " = *" $role= "* ]]; then
-  # The Node was registered again. It gets what kubeadm gives to a master, and the taint if the other masters have it.
-  missing="node.kubernetes.io/exclude-from-external-load-balancers= $missing"
-  if [[ $all = *"$role=:NoSchedule"* ]]; then missing="$role=:NoSchedule $missing"; fi
+# A master that was registered again gets the taint if the others have it, unless its own marks decide that.
+if [[ " $missing " = *" $role= "* && $all = *"$role=:NoSchedule"* && ! $(planned_marks "$its_name") =~ ${role}[^\ ]*:NoSchedule ]]; then
+  missing="$role=:NoSchedule $missing"
 fi
-for mark in $missing; do
-  case $mark in
-    *:*) kubectl taint node "$its_name" --overwrite "${mark/=:/:}" ;;
-    *) kubectl label node "$its_name" --overwrite "$mark" ;;
-  esac
-done
+set_marks "$missing" "$its_name"
 HOST
 }
 

@@ -46,7 +46,7 @@ check_marks() {
   for host in $masters $workers; do
     if [ -z "${nodes[$host]-}" ]; then continue; fi
     IFS='|' read -r _ _ _ labels taints _ <<< "${nodes[$host]}"
-    missing=$(missing_marks "$host" "$labels" "$taints" | xargs)
+    missing=$(missing_marks "$(planned_marks "$host")" "$labels" "$taints" | xargs)
     if [[ $missing = *node-role.kubernetes.io/control-plane* ]]; then
       found master-role-missing "$RANK_NODE" problem "$host" 'its Node has lost the role of a master: it lacks %s. Ordinary Pods may be scheduled next to the keys of the CAs. Restore it: %s' "$missing" "$(repair 'kubeadm init phase mark-control-plane')"
     elif [ -n "$missing" ]; then

@@ -83,7 +83,7 @@ export function repairHost(cluster: KubeadmRunbookCluster, accepted?: AcceptedSe
       restoreManifests(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
       restoreManifests(lines, 'controllers', ['kube-controller-manager', 'kube-scheduler'], 'kube-apiserver'),
       hostAnswers(lines),
-      ...restoreNode(cluster.marks),
+      ...restoreNode(cluster.marks, cluster.prunesMarks),
     ],
   };
   return withConfiguration(procedure, accepted);

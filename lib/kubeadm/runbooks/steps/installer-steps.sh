@@ -34,6 +34,15 @@ do_reinstall() {
   "$installer" --runbook-step repair "$1"
 }
 
+# The host has loaded its image archives
+is_load_images() {
+  differences=$("$installer" --check --runbook-step images "$1")
+  if [ -z "$differences" ]; then echo yes; else echo "no: ${differences%%$'\n'*}"; fi
+}
+do_load_images() {
+  "$installer" --runbook-step images "$1"
+}
+
 do_download() {
   "$installer" --runbook-step @name@ "$1"
 }

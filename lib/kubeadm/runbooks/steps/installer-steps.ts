@@ -48,6 +48,28 @@ export function updateBalancers({ installer }: KubeadmRunbookCluster, id = 'bala
   ];
 }
 
+/** Loads the program's image archives on all hosts. There is no step without archives, or without an installer. */
+export function loadImageArchives({
+  installer,
+  hasImageArchives,
+  masters,
+  workers,
+}: KubeadmRunbookCluster): readonly Step[] {
+  if (installer === undefined || !hasImageArchives) return [];
+  return [
+    {
+      ...BASH.step('load_images'),
+      id: 'images',
+      title: text('The host has loaded its image archives'),
+      hosts: [...masters, ...workers].map(({ name }) => name),
+      expect: text('No differences are listed.'),
+      seconds: 1800,
+      back: text('the previous files are in /var/lib/kvorum/replaced'),
+      effects: [],
+    },
+  ];
+}
+
 /** The installer restores what is missing, changed or stopped on the host `$node`. */
 export function reinstall(): Step {
   return {

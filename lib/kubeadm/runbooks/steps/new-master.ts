@@ -9,6 +9,7 @@ import type { KubeadmRunbookCluster } from '../cluster';
 import { certificatesFlag } from '../cluster';
 import { copyExtraFiles } from '../extra-files/copy';
 import { KEPT_FILES, RESTORE_EXTRA_FILES, saveExtraFiles, startExtraPods } from '../extra-files/keep';
+import { markNewNode } from '../host-state/node';
 import { joinMaster } from './join';
 import source from './new-master.sh';
 import { FORGET_POD_SUBNET } from './pod-subnet';
@@ -28,7 +29,11 @@ export function newMaster(
   machine: Machine,
   machineStep = newMachine(cluster, machine),
 ): readonly Step[] {
-  const join = [checkMembersBeforeJoin(cluster, machine), joinMaster(cluster, machine)];
+  const join = [
+    checkMembersBeforeJoin(cluster, machine),
+    joinMaster(cluster, machine),
+    ...markNewNode(cluster.marks, machine),
+  ];
   // Its machine config has all that such a host needs.
   if (cluster.joins === 'boot') return [machineStep, clearHost(cluster, machine), ...join];
   return [

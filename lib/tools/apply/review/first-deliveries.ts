@@ -1,7 +1,7 @@
 import { formatRows } from '../../../changes/change-report';
-import { kindOf } from '../../../changes/lock/object-keys';
+import { kindOf, nameOf } from '../../../changes/lock/object-keys';
 import { mainObjectsOf } from '../../../changes/rows/pod-network';
-import type { DraftRow } from '../../../changes/target';
+import type { DraftRow, Row } from '../../../changes/target';
 import { startObjectRow } from '../../../changes/target';
 import { groupBy } from '../../../core/group-by';
 import { section, shortened } from '../../system/section';
@@ -15,6 +15,7 @@ import { tasksOf } from '../tasks/tasks';
 import { approveImported } from './imported-objects';
 import type { LiveChanges } from './live-changes';
 import { unplannedChanges } from './live-changes';
+import { nodeKey } from './node-changes';
 
 /**
  * Decides about each object that `apply` has never sent. One that exists and differs may have been edited by hand, so it
@@ -91,11 +92,15 @@ function mayOverwrite(run: ApplyRun, key: string, changes: readonly DraftRow[] |
 }
 
 /** Makes a test for the rows about withheld objects. A patch can rename an object, and then only its kind is certain. */
-export function isWithheldIn({ cluster, firstDeliveries }: ApplyRun): (row: DraftRow) => boolean {
+export function isWithheldIn({ cluster, firstDeliveries }: ApplyRun): (row: Row) => boolean {
   const { withheld } = firstDeliveries;
   const kinds = new Set([...withheld].map(kindOf));
   const written = keysOf(tasksOf(cluster));
-  return ({ target: { name } }) => withheld.has(name) || (kinds.has(kindOf(name)) && !written.has(name));
+  return ({ target: { name }, delivery, before }) => {
+    // A value that the lock did not have is recorded with the host's machine config. Its Node still needs the consent.
+    if (delivery === 'node') return before !== undefined && withheld.has(nodeKey(nameOf(name)));
+    return withheld.has(name) || (kinds.has(kindOf(name)) && !written.has(name));
+  };
 }
 
 /** Lists the objects that a run has left as they are. */

@@ -20,6 +20,7 @@ import { findHostChanges } from './host-changes';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
 import { findLostChanges, NOTHING_LOST } from './lost-changes';
 import { validateMasterCount } from './master-count';
+import { findNodeChanges, reviewNodes } from './node-changes';
 import type { PlatformChecks, PlatformReview } from './platform-review';
 import { findRejectedObjects } from './rejected-objects';
 import { rejectStaleLock } from './stale-lock';
@@ -99,9 +100,10 @@ async function reviewWithCluster(
     [...keysOf([task])].some((key) => lost.objects.includes(key) || platform.damaged.includes(key)) ? task.id : [],
   );
   const hasFirstDeliveries = live.changes.some(({ target }) => unsent.has(target.name));
-  const hasWork = allTasks(ofPlan).length > 0 || repeated.length > 0 || hasFirstDeliveries;
+  const nodes = await findNodeChanges(run);
+  const hasWork = nodes.length > 0 || allTasks(ofPlan).length > 0 || repeated.length > 0 || hasFirstDeliveries;
   log.write(describePlan(cluster, hasWork, log.style) + lost.description);
-  run.firstDeliveries = reviewFirstDeliveries(run, live);
+  run.firstDeliveries = reviewNodes(run, nodes, reviewFirstDeliveries(run, live));
   const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
   const { changes } = allowed;
   const planned = schedule(
@@ -157,7 +159,8 @@ async function riskProblems(
     tasks.some(({ delivers }) => delivers === delivery) || (delivery === 'runbook' && planned.runbook !== undefined);
   // A half-made change is often the reason for the findings, and its scripts check each host before they go on.
   const isResumed = tasks.some(
-    (task) => !deliversObjects(task) && !waitsForJoin(task) && journal.unfinished.includes(task.id),
+    (task) =>
+      !deliversObjects(task) && task.delivers !== 'node' && !waitsForJoin(task) && journal.unfinished.includes(task.id),
   );
   const changes = [
     ...cluster.rows.filter(isDelivered),

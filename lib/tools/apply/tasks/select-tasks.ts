@@ -16,6 +16,8 @@ export interface FirstDeliveries {
   readonly withheld: ReadonlySet<string>;
   /** Imported objects that match. They are not sent, and still need consent once they differ. */
   readonly untouched: ReadonlySet<string>;
+  /** The hosts whose Nodes get other labels or taints, without consent and with it. Undefined if they were not compared. */
+  readonly nodes?: { readonly changed: readonly string[]; readonly overwritten: readonly string[] };
 }
 
 export const NO_FIRST_DELIVERIES: FirstDeliveries = {
@@ -77,12 +79,14 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
   const changesMachines =
     deliveries.has('stack') ||
     deliveries.has('host update') ||
-    tasks.some((task) => isNeeded(task) && !deliversObjects(task));
-  const { approved, withheld } = selection.firstDeliveries ?? NO_FIRST_DELIVERIES;
+    tasks.some((task) => isNeeded(task) && !deliversObjects(task) && task.delivers !== 'node');
+  const { approved, withheld, nodes } = selection.firstDeliveries ?? NO_FIRST_DELIVERIES;
   const namespaces = cluster.deployed?.namespaces;
   const imported = new Set(cluster.wanted.imported);
   const maySend = (key: string): boolean => (imported.has(key) ? approved.has(key) : !withheld.has(key));
   return tasks.flatMap((task) => {
+    if (task.delivers === 'node')
+      return forNodes(task, nodes, isNeeded(task) || (changesMachines && task.hosts.length > 0));
     if (isNeeded(task)) return narrowTask(task, namespaces, maySend) ?? [];
     if (task.manifests.length > 0) return narrowTask(task, namespaces, (key) => approved.has(key)) ?? [];
     return changesMachines && accompanies(task) ? task : [];
@@ -113,6 +117,16 @@ function newHostsOfManifests({ rows, deployed }: ClusterOutput): readonly string
   return rows
     .flatMap(({ target, delivery }) => (delivery === 'manifest' ? (hostOfTarget(target, PLATFORMS) ?? []) : []))
     .filter((host) => !Object.hasOwn(deployed?.hosts ?? {}, host));
+}
+
+/** A task for Nodes runs if the plan needs it or a Node differs, and gets the operator's consent as arguments. */
+function forNodes(task: Task, nodes: FirstDeliveries['nodes'], isPlanned: boolean): readonly Task[] {
+  const { changed = [], overwritten = [] } = nodes ?? {};
+  if (!isPlanned && changed.length + overwritten.length === 0) return [];
+  const consent = overwritten.flatMap((host) => ['--overwrite', host]);
+  const commands = task.commands.map((command) => ({ ...command, words: [...command.words, ...consent] }));
+  // The review has already listed its changes.
+  return [{ ...task, commands, listChanges: undefined }];
 }
 
 function accompanies(task: Task): boolean {

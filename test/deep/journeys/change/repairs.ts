@@ -47,6 +47,21 @@ export function repairHosts(journey: Journey, step: Step): void {
     });
   }
 
+  step('a worker that registers again gets back a label that its kubelet may not set', async () => {
+    const [name, role] = ["name: 'worker-0',", 'node-role.kubernetes.io/worker'];
+    const labeled = `${name} labels: { '${role}': '' },`;
+    const listWorkers = async () => (await journey.kubectl(`get nodes --selector ${role} -o name`)).trim();
+    journey.edit([name, labeled]);
+    await journey.apply();
+    await journey.kubectl('delete node worker-0');
+    await journey.runbook('repair-host --node worker-0');
+    expect(await listWorkers()).toBe('node/worker-0');
+    await healthy();
+    journey.edit([labeled, name]);
+    await journey.apply();
+    expect(await listWorkers()).toBe('');
+  });
+
   step('administrators regain their access without a kubeconfig on the master', async () => {
     await master.exec('kubectl delete clusterrolebinding kubeadm:cluster-admins; rm /etc/kubernetes/*admin.conf');
     await journey.runbook('restore-admin-access');

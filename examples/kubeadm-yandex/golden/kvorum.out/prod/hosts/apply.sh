@@ -18,7 +18,7 @@
 #   --accept-host-keys   trust the SSH keys of new hosts without asking. KVORUM_ACCEPT_HOST_KEYS=1 does the same
 #   --wait SECONDS       how long a host may take to boot (300), join (900), become Ready (600), or work after an update (180).
 #                        KVORUM_WAIT does the same
-#   --runbook-step NAME  for runbooks: join, balancers, repair, kubeadm or kubelet
+#   --runbook-step NAME  for runbooks: join, balancers, repair, images, kubeadm or kubelet
 #
 # It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
 # KVORUM_SSH='ssh -l ops -J jump.example.org'.
@@ -40,6 +40,7 @@ kubeadm_files=(/etc/kvorum/kubeadm.yaml /etc/kvorum/join.yaml /etc/kvorum/init.y
 swap_patch=/etc/kvorum/patches/kubeletconfiguration-os+merge.json
 max_unavailable=1
 pulls_images=true
+image_archives=()
 pull_options=(--kubernetes-version=v1.34.3 --image-repository=registry.k8s.io --cri-socket=unix:///var/run/containerd/containerd.sock)
 worker_images=(registry.k8s.io/kube-proxy:v1.34.3 registry.k8s.io/pause:3.10.1)
 version=v1.34.3
@@ -1932,7 +1933,7 @@ update_members() {
 # A runbook has checked the quorum and holds the lock, so these steps do neither. They check only the hosts that they use. With
 # --check they print a line `HOST: ITEM` for each difference.
 
-readonly RUNBOOK_STEPS=(join balancers repair kubeadm kubelet)
+readonly RUNBOOK_STEPS=(join balancers repair images kubeadm kubelet)
 
 deliver() { run_installer "$1" install "${selection[@]}"; }
 
@@ -2022,6 +2023,14 @@ step_repair() {
     compare_hosts "$host"
     deliver_in_turn "${changed[@]}"
   done
+}
+
+# The images of the running version stay pinned until a plain run.
+step_images() {
+  selection=('--only='{'unit ',/etc/systemd/system/}kvorum-images.service "${image_archives[@]/#/--only=}")
+  require_members
+  compare_hosts "${selected[@]}"
+  deliver_in_turn "${changed[@]}"
 }
 
 # upgrade_binaries NAME...: the runbook checks the versions, and restarts the kubelet.

@@ -145,6 +145,97 @@ retire_old_files() {
   done < <(printf '%s\n' "${!origins[@]}" | grep -vxFf <(printf '%s\n' "${paths[@]}") | sort)
 }
 
+# --- image archives
+
+# A file for each archive that was loaded: its size and time, and then the names of its images in containerd.
+readonly LOADED=/var/lib/kvorum/loaded-archives
+# The images that this installer has pinned. The kubelet's garbage collection skips pinned images.
+readonly PINNED=/var/lib/kvorum/pinned-images PIN_LABEL=io.cri-containerd.pinned
+# By the unit that loads them at the first boot. The paths have no spaces.
+declare -A archives=() image_stores=()
+
+# add_archives UNIT STORE PATH...
+add_archives() { image_stores[$1]=$2 archives[$1]=${*:3}; }
+
+archive_record() { echo "$LOADED/$(sha256sum <<< "$1 $2" | cut -c 1-32)"; }
+
+archive_stamp() { stat --dereference --format '%s %.9Y' "$1"; }
+
+# new_archives UNIT: the archives that are new or have changed. One that was deleted after it was loaded is not needed again.
+new_archives() {
+  local archive record
+  for archive in ${archives[$1]:-}; do
+    record=$(archive_record "$1" "$archive")
+    if [ ! -e "$record" ] || { [ -e "$archive" ] && [ "$(head -n 1 "$record")" != "$(archive_stamp "$archive")" ]; }; then echo "$archive"; fi
+  done
+}
+
+ctr_images() { ctr --namespace k8s.io images "$@"; }
+
+# import_and_pin ARCHIVE: prints the names of its images.
+import_and_pin() {
+  local options=() names name
+  # containerd 2 prints whole names only with this option, which 1.6 does not have.
+  [[ $(ctr_images import --help) != *--local* ]] || options=(--local)
+  names=$(ctr_images import "${options[@]}" "$1" | awk '$1 == "unpacking" { print $2 }') || return
+  for name in $names; do
+    echo "$name" | tee -a "$PINNED" && ctr_images label "$name" "$PIN_LABEL=pinned" > /dev/null || return
+  done
+}
+
+# was_loaded_by_unit UNIT ARCHIVE: up to 0.4.0 only the unit loaded archives, and its mark is empty.
+was_loaded_by_unit() {
+  local file=/etc/systemd/system/$1 mark=/var/lib/${1%.service}.done
+  if has_changed "$file"; then file=$REPLACED$file; fi
+  [[ -e $mark && ! -s $mark && -e $file && $(< "$file") = *" $2"$'\n'* ]]
+}
+
+# load_archives UNIT
+load_archives() {
+  local store=${image_stores[$1]} archive record stamp names
+  mkdir -p "$LOADED"
+  for archive in $(new_archives "$1"); do
+    record=$(archive_record "$1" "$archive") stamp=deleted names=
+    if [ -e "$archive" ]; then
+      echo "loading $archive"
+      stamp=$(archive_stamp "$archive")
+      [ "$store" = podman ] || systemctl start "$store.service"
+      case $store in
+        containerd) names=$(import_and_pin "$archive") ;;
+        *) "$store" load --quiet --input "$archive" > /dev/null ;;
+      esac || fail "cannot load the image archive $archive"
+    elif was_loaded_by_unit "$1" "$archive"; then
+      warn "the image archive $archive is gone, so its images cannot be pinned"
+    else
+      fail "the image archive $archive does not exist: copy it to the host, or remove it from the program"
+    fi
+    printf '%s\n' "$stamp" "$names" > "$record.new"
+    mv "$record.new" "$record"
+  done
+  # The unit has nothing left to do.
+  echo installer > "/var/lib/${1%.service}.done"
+}
+
+# Lets the kubelet delete the images that are in none of the program's archives any more.
+unpin_old_images() {
+  local unit archive record name records=() old existing
+  [ -d "$LOADED" ] && is_selected "$PINNED" || return 0
+  for unit in "${!archives[@]}"; do
+    for archive in ${archives[$unit]}; do records+=("$(archive_record "$unit" "$archive")"); done
+  done
+  old=$(grep -svxFf <(cat "${records[@]}" 2> /dev/null) "$PINNED" | sort -u) || true
+  if [ "$mode" = diff ]; then [ -z "$old" ] || print_item "$PINNED" && return; fi
+  # The records go first, so that an archive that returns after an interruption is pinned again.
+  for record in "$LOADED"/*; do matches "$record" "${records[@]}" || rm -f "$record"; done
+  [ -n "$old" ] || return 0
+  existing=$(ctr_images list --quiet)
+  for name in $old; do
+    if grep -qxF -- "$name" <<< "$existing"; then ctr_images label "$name" "$PIN_LABEL=" > /dev/null; fi
+  done
+  grep -vxF -- "$old" "$PINNED" > "$PINNED.new" || [ $? = 1 ]
+  mv "$PINNED.new" "$PINNED"
+}
+
 has_own_user_data=true
 packages=(systemd-timesyncd haproxy containerd containernetworking-plugins ca-certificates curl openssl conntrack iptables)
 enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service chrony.service haproxy.service containerd.service kvorum-join.service)
@@ -1442,7 +1533,7 @@ list_unfinished() {
     while IFS= read -r item; do ! is_selected "$item" || print_item "$item"; done < "$PENDING"
   fi
   for unit in "${enabled_units[@]}"; do
-    if is_selected "unit $unit" && ! is_running "$unit"; then print_item "unit $unit"; fi
+    if is_selected "unit $unit" && { ! is_running "$unit" || [ -n "$(new_archives "$unit")" ]; }; then print_item "unit $unit"; fi
   done
   for unit in "${disabled_units[@]}"; do
     if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then print_item "unit $unit"; fi
@@ -1460,7 +1551,15 @@ start_units() {
       # A restart would take the disk away from the services that use it.
       is_selected "unit $unit" || continue
       action=start
+    elif [ -n "${archives[$unit]:-}" ]; then
+      # A restart would also restart the services that need the images.
+      is_selected "unit $unit" || continue
+      load_archives "$unit"
+      action=start
     elif has_changed "/etc/systemd/system/$unit"; then
+      action=restart
+    elif matches "$unit" containerd.service crio.service && has_changed /usr/local/share/ca-certificates/; then
+      # A runtime reads the system's CAs only once. Its containers keep running.
       action=restart
     elif has_changed "/etc/(kvorum/)?$name/|/etc/systemd/${name#systemd-}\.conf"; then
       action=reload-or-restart
@@ -1520,7 +1619,7 @@ main() {
   retire_old_files
   # The login may need a group until its new sudo rule is there.
   revoke_grants "${!wanted_groups[@]}"
-  [ "$mode" = install ] || { list_unfinished; return; }
+  [ "$mode" = install ] || { list_unfinished; unpin_old_images; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then
     systemctl daemon-reload
@@ -1529,6 +1628,7 @@ main() {
     if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi
   fi
   start_units
+  unpin_old_images
   if [ -e "$PENDING" ]; then echo "$(sort -u "$PENDING" | wc -l) files changed"; fi
   rm -f "$PENDING"
 }
