@@ -16,15 +16,18 @@ import { SWAP_PATCH } from '../hosts/kubelet-parts';
 import type { ClusterLayout, ClusterPlan } from '../props/cluster-plan';
 import { workersOf } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
-import { PRINT_JOIN_FAILURE, printDiscovery, START_JOIN } from '../runbooks/steps/start-join';
+import { FORGET_POD_SUBNET } from '../runbooks/steps/pod-subnet';
+import { PRINT_JOIN_FAILURE, printDiscovery, START_JOIN, STOP_JOINING } from '../runbooks/steps/start-join';
 import source from './apply.sh';
 import batches from './batches.sh';
 import checks from './checks.sh';
 import create from './create.sh';
+import { cleanupScript } from './destroy/host-scripts';
 import { renderHostChecks } from './host-checks/host-checks';
 import inspectHost from './inspect-host.sh';
 import join from './join.sh';
 import lockOut from './lock-out.sh';
+import resetHosts from './reset-hosts.sh';
 import runbookSteps from './runbook-steps.sh';
 import silentWorkers from './silent-workers.sh';
 import { HOST_ACCESS } from './ssh';
@@ -50,6 +53,7 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
     defineFail({ name: 'reject', code: 64 }),
     prelude('take_lock', 'runbook_command'),
     ...[HOST_ACCESS, inspectHost, checks, silentWorkers, renderHostChecks(plan)],
+    renderResetHosts(plan),
     withValues(join, {
       start_join: indent(START_JOIN),
       print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),
@@ -61,6 +65,15 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
     .replace('# @includes@\n', () => includes.join('\n'))
     .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
     .replace('@title@', () => title);
+}
+
+function renderResetHosts(plan: ClusterPlan): string {
+  const software = { binaries: plan.props.programs.directory, criSocket: plan.props.runtime.socket };
+  return withValues(resetHosts, {
+    cleanup: usesInstaller(plan) ? cleanupScript(software, endpointServices(plan)).trimEnd() : '',
+    stop_joining: indent(STOP_JOINING),
+    forget_pod_subnet: indent(FORGET_POD_SUBNET),
+  });
 }
 
 function indent(lines: string): string {

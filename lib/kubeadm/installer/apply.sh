@@ -19,6 +19,7 @@
 #   --wait SECONDS       how long a host may take to boot (300), join (900), become Ready (600), or work after an update (180).
 #                        KVORUM_WAIT does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, images, kubeadm or kubelet
+#   --print-cleanup      for runbooks: only print the script that cleans a host which leaves the cluster
 #
 # It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
 # KVORUM_SSH='ssh -l ops -J jump.example.org'.
@@ -55,6 +56,10 @@ parse_arguments() {
       --list-changes)
         $has_installer || reject '--list-changes is only for hosts with an installer'
         action=list_changes
+        ;;
+      --print-cleanup)
+        $has_installer || reject '--print-cleanup is only for hosts with an installer'
+        action=print_cleanup
         ;;
       --check-hosts) action=check_hosts ;;
       --check-host-keys) action=check_host_keys ;;

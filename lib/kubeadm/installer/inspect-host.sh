@@ -2,7 +2,7 @@
 # `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
 #   joining   an earlier run has begun to join it
-#   empty     it has nothing of a cluster
+#   empty     it has nothing of a cluster. With the fact `reset`, it still has what `kubeadm reset` leaves
 #   foreign   it has the remains of another cluster
 inspect_host() {
   local has_installer=$1 found size
@@ -19,7 +19,16 @@ inspect_host() {
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
   [ -e /run/systemd/resolve/resolv.conf ] || echo 'systemd-resolved absent'
 
-  if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
+  has_any() { [ -n "$(find "$@" -maxdepth 0 2> /dev/null)" ]; }
+  # A member that has lost only some of these files is damaged, and can be repaired. A join begins with the CA alone.
+  local marks=(/var/lib/kvorum/{member,begun-*}) node_files=(
+    /etc/kubernetes/{{kubelet,admin}.conf,manifests/kube-apiserver.yaml} /var/lib/etcd/member
+    /var/lib/kubelet/{config.yaml,pki/kubelet-client-current.pem}
+  )
+  [ -e /var/lib/kvorum/member ] || node_files+=(/etc/kubernetes/pki/ca.crt)
+  if has_any "${marks[@]}" && ! has_any "${node_files[@]}"; then
+    echo 'reset yes'
+  elif has_any "${marks[@]}"; then
     found=$(cat /etc/kvorum/pki/ca.crt 2> /dev/null || cat /etc/kubernetes/pki/ca.crt)
     echo "ca $(tr -d '[:space:]' <<< "$found" | sha256sum | cut -d ' ' -f 1)"
     [ -e /var/lib/kvorum/member ] || { echo 'state joining' && return; }

@@ -100,6 +100,7 @@ install_hosts() {
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
 join_hosts() {
   local host token new_workers=() scope=own
+  clean_reset_hosts "$@"
   if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
     create_cluster "$@"

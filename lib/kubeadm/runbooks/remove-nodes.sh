@@ -17,10 +17,16 @@ HOST
   if [ "$here" = "$known" ]; then echo yes; else echo "no: another machine answers at $its_address"; fi
 }
 
+# Lines for a host. They end a check with no after an interrupted cleanup.
+unless_cleaned() {
+  if [ -e @last_file@ ]; then echo no && return; fi
+}
+
 # The host is no longer a worker
 is_leave() {
 # @unless_done@
   on "$1" << 'HOST'
+# @unless_cleaned@
 if [ -e /etc/kubernetes/kubelet.conf ]; then echo no; else echo yes; fi
 HOST
 }

@@ -11,6 +11,7 @@ import { checkKubectlTarget, drain, forgetWorker } from '../../runbooks/steps/no
 import { joinNames, text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './remove-nodes.sh';
+import { CLEAN_HOST, LAST_CLEANED } from './steps/installer-steps';
 
 const BASH = new BashFile(source);
 const UNLESS_GONE = BASH.lines('unless_gone');
@@ -39,7 +40,11 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
     ),
     options:
       nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker to remove') }] : [],
-    steps: [checkMembers(cluster), checkKubectlTarget(), ...machines.flatMap(takeOutNode)],
+    steps: [
+      checkMembers(cluster),
+      checkKubectlTarget(),
+      ...machines.flatMap((machine) => takeOutNode(machine, cluster.installer !== undefined)),
+    ],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterApply: text('Done.'),
     afterwards: text(
@@ -63,9 +68,26 @@ function checkWorkerRemoval(
   return createRejection(OPERATIONS.unknownHost, 'the cluster has no workers with addresses', 'name them in `workers`');
 }
 
-/** Drains a worker, then removes it from the cluster. */
-export function takeOutNode(machine: Machine): readonly Step[] {
-  return [isWorker(machine), drain(machine), resetWorker(machine, UNLESS_GONE), forgetWorker(machine)];
+/**
+ * Drains a worker, then removes it from the cluster.
+ *
+ * @param cleans Whether the installer cleans the host. Otherwise kubeadm only resets it.
+ */
+export function takeOutNode(machine: Machine, cleans = false): readonly Step[] {
+  const leave = cleans ? cleanWorker(machine) : resetWorker(machine, UNLESS_GONE);
+  return [isWorker(machine), drain(machine), leave, forgetWorker(machine)];
+}
+
+function cleanWorker(machine: Machine): Step {
+  return {
+    ...resetWorker(machine, UNLESS_GONE),
+    question: BASH.lines('is_leave', {
+      unless_done: UNLESS_GONE,
+      unless_cleaned: BASH.lines('unless_cleaned', { last_file: LAST_CLEANED }),
+    }),
+    commands: CLEAN_HOST,
+    seconds: 600,
+  };
 }
 
 /** Checks that the host is a worker and the same machine as its Node, because the following steps wipe it. */
@@ -88,7 +110,7 @@ function isWorker(machine: Machine): Step {
 /** Takes the host out of the cluster and stops its kubelet, which would otherwise register the node again. */
 export function resetWorker(machine: Machine, unlessDone: string): Step {
   return {
-    ...BASH.step('leave', { unless_done: unlessDone }),
+    ...BASH.step('leave', { unless_done: unlessDone, unless_cleaned: '' }),
     id: stepId('leave', machine),
     title: text('The host is no longer a worker'),
     hosts: [machine.name],

@@ -96,11 +96,11 @@ export function describeInventory(
     [`- ${cluster.folder}`, 'the journals, which are renamed'],
   ];
   const staying = [
-    "the backups in ~/.kvorum, and the program's secrets",
+    "the backups and the kubeconfig in ~/.kvorum, and the program's secrets",
     'off-cluster backups, until you delete them from their storage',
     ...(machines === undefined
       ? [
-          'persistent volumes, packages and users on the hosts',
+          'persistent volumes, audit logs, packages, users and system settings on the hosts',
           'files in /etc/kubernetes that neither kvorum nor kubeadm has written',
           'scheduled backups on the masters, which move to a subfolder destroyed-DATE',
           ...skipped.map((host) => `everything on ${host.name}: reinstall it before it runs again`),

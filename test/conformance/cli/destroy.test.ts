@@ -4,6 +4,7 @@ import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, syml
 import { join } from 'node:path';
 
 import { Lock } from '../../../lib/changes/lock/lock';
+import { cleanupScript } from '../../../lib/kubeadm/installer/destroy/host-scripts';
 import { packRecord } from '../../../lib/tools/apply/record/applied-record';
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { describeConformance, judge } from '../../judges/shared';
@@ -197,6 +198,48 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     expect(out).toContain('warning: m1: /etc/kubernetes/manifests/own.yaml stays. Move it');
     expect(out).toContain('warning: m1: /etc/kubernetes/pki/webhook.key stays, and has a key');
     expect(out).toMatch(/These stay:[^]*off-cluster backups[^]*toy is destroyed/);
+  });
+
+  test('names the file that blocks updates, and etcd data that was set aside', async () => {
+    const paths = ['etc/apt/apt.conf.d/52kvorum-unattended-upgrades', 'var/lib/etcd-old/1/snap/db'];
+    for (const path of paths) put('m1', path);
+    expect((await destroy()).out.match(/note: .* stays/g)).toEqual([
+      'note: m1: /var/lib/etcd-old stays',
+      `note: m1: /${paths[0]} stays`,
+    ]);
+  });
+
+  test("a single host's cleanup keeps its etcd data, volumes and backups, while a runbook has its lock", () => {
+    const services = ['haproxy', 'keepalived'].map((name) => ({
+      host: 'm2',
+      unit: `${name}.service`,
+      files: [`/etc/${name}.cfg`],
+    }));
+    const input = cleanupScript({ binaries: '/usr/local/bin', criSocket: 'unix:///run/none.sock' }, services);
+    const options = { input, env: { ...process.env, MASTERS: toy.at('masters') }, stdio: 'pipe' } as const;
+    const clean = () => execFileSync(env.KVORUM_SSH, ['192.0.2.1', 'bash -s'], options);
+    const kept = [
+      'volume/data',
+      'var/lib/kvorum/pinned-images',
+      'var/lib/kvorum/backups/etcd-20260101T000000Z/snapshot.db',
+    ];
+    const gone = ['etc/kvorum/pki/ca.key', 'etc/kubernetes/pki/ca.key', 'var/lib/etcd/replaced-1/snap/db'];
+    for (const path of [...kept, ...gone]) put('m1', path);
+    put('m1', 'etc/systemd/system/keepalived.service', '[Unit]\n');
+    put('m1', 'var/lib/kvorum/installed-files', '/etc/haproxy.cfg\n');
+    put(
+      'm1',
+      'boot',
+      'mount --mkdir --bind volume /var/lib/kubelet/pods/1/volumes/local; exec 5> /run/kvorum.lock; flock 5',
+    );
+
+    clean();
+    expect(toy.read(on('m1', 'stopped'))).toBe(`${UNITS.join('\n')}\n`);
+    clean();
+    const others = [DB, KUBELET_CONF, 'etc/kvorum', 'var/lib/kvorum/member'];
+    expect([...kept, ...gone, ...others].filter((path) => has('m1', path))).toEqual(kept);
+    const aside = pathsBelow(toy.at(on('m1', 'var/lib/etcd-old'))).map((path) => path.replace(/^\d+-/, ''));
+    expect(aside).toEqual(['member/snap/db', 'replaced-1/snap/db']);
   });
 
   test('stops if the lock or an unfinished creation has none of the masters of the program', async () => {

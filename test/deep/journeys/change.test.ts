@@ -45,7 +45,9 @@ describeJourney('change', {}, (journey, step) => {
     journey.edit(['replicas: 3', 'replicas: 1'], [OTHERS, '']);
     await scale('remove-master-1');
     await expectMasters(['master-0']);
+    await journey.expectNoLeftovers(MASTERS.slice(1));
     for (const host of MASTERS.slice(1).map((name) => lab.host(name))) {
+      await host.exec('test -s /var/lib/etcd-old/*-member/snap/db');
       await lab.ssh.forgetKey(host);
       await host.destroy();
     }

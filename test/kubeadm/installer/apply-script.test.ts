@@ -137,6 +137,16 @@ describe('a worker that does not answer', () => {
   });
 });
 
+it.each([
+  ['none', 'v1.34.3', 'cleanup w1, install w1'],
+  ['ignition', 'v1.36.3', 'forget w1'],
+] as const)('joins a host again that was reset: %s', (phase, version, first) => {
+  expect(apply(phase, [`member; apiserver ${version}`, 'member', 'member', 'empty; reset yes'])).toMatchObject({
+    status: 0,
+    steps: `${first}, token m1, join w1, revoke m1, wait m1`,
+  });
+});
+
 it('installs all hosts, and then joins the masters in order, and the workers', () => {
   expect(apply('bootstrap', ['empty', 'empty', 'empty', 'empty'])).toMatchObject({
     status: 0,

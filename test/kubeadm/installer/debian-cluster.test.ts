@@ -7,7 +7,7 @@ import { ClusterApp } from 'kvorum';
 import { ClusterNetwork, ContainerRuntime, KubernetesPrograms } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
-import selectConfig from '../../../lib/kubeadm/installer/select-containerd-config.sh';
+import selectConfig from '../../../lib/kubeadm/props/runtime/select-containerd-config.sh';
 import { freshFolder } from '../../support/folders';
 import { debianCluster } from '../debian-cluster';
 

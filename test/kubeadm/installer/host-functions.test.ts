@@ -34,10 +34,40 @@ function run(name: string, ...args: readonly string[]) {
     readFileSync(join(output, 'lab/apply.sh'), 'utf8'),
   )!;
   const script = [`set -euo pipefail; ${definition}`, `${name} "$@"`].join('\n');
-  const inRoot = (text: string) => text.replace(/\/(?:etc|var)\//g, (path) => `${root()}${path}`);
+  const inRoot = (text: string) => text.replace(/\/(?:etc|var|run\/flannel)\//g, (path) => `${root()}${path}`);
   const env = { PATH: `${root()}/bin:${process.env.PATH}` };
   return spawnSync('bash', ['--norc', '-c', inRoot(script), name, ...args.map(inRoot)], { env, encoding: 'utf8' });
 }
+
+describe("a host's state", () => {
+  const [BEGUN, MEMBER] = ['var/lib/kvorum/begun-join', 'var/lib/kvorum/member'];
+  const CA = 'etc/kubernetes/pki/ca.crt';
+
+  it.each([
+    ['a member after `kubeadm reset`', [BEGUN, MEMBER], 'reset yes, state empty'],
+    ['one that has got its CA back', [MEMBER, CA], 'reset yes, state empty'],
+    ['a failed join after `kubeadm reset`', [BEGUN], 'reset yes, state empty'],
+    ['a join that has just begun', [BEGUN, CA], 'ca, state joining'],
+    ['a member that has lost /etc/kubernetes', [MEMBER, 'var/lib/kubelet/config.yaml'], 'ca, state member'],
+    ['a member that has lost /var/lib/kubelet', [MEMBER, 'etc/kubernetes/kubelet.conf'], 'ca, state member'],
+    ['a master that has only its etcd data', [MEMBER, 'var/lib/etcd/member/snap/db'], 'ca, state member'],
+    ['a new host', [], 'state empty'],
+  ])('of %s', (_, files, facts) => {
+    for (const path of ['etc/kvorum/pki/ca.crt', ...files]) put(path);
+    for (const name of ['cloud-init', 'kubeadm', 'kubelet', 'kubectl']) stub(name, '');
+    const { stdout } = run('inspect_host', 'true', '60');
+    expect(stdout.match(/^(?:(?:reset|state) .*|ca\b)/gm)!.join(', ')).toBe(facts);
+  });
+
+  it('is forgotten without an installer, but its machine config stays', () => {
+    const files = [BEGUN, MEMBER, 'run/flannel/subnet.env', 'etc/kvorum/pki/ca.crt'];
+    for (const path of files) put(path);
+    stub('ip', '');
+    expect(run('forget_membership')).toMatchObject({ status: 0, stderr: '' });
+    expect([...files, CA].filter((path) => existsSync(join(root(), path)))).toEqual(['etc/kvorum/pki/ca.crt', CA]);
+    expect(calls()).toContain('ip link delete cni0');
+  });
+});
 
 describe('a join', () => {
   const JOURNAL = `printf '%s\\n' 'E1230 10:15:02.123456    812 checks.go:35] no answer' '[preflight] Some fatal errors occurred:' '[ERROR ImagePull]: 403 Forbidden' 'To see the stack trace, use --v=5' \\

@@ -1,4 +1,6 @@
 /** A worker of kubeadm leaves: Pods first, then the kubelet, then its node. */
+import { rmSync } from 'node:fs';
+
 import { Operation } from 'kvorum/operations';
 
 import { planOf } from '../plan-of';
@@ -28,6 +30,32 @@ test('a node is drained first, and a second run changes nothing', async () => {
   expect(world.changes).toEqual(done);
   expect(await world.run(script)).toMatchObject({ code: 0, stderr: '' });
   expect(world.changes).toEqual(done);
+});
+
+test.each([
+  ['a member', () => undefined],
+  ['an interrupted cleanup', () => rmSync(world.path(`disks/${AT}/etc/kubernetes/kubelet.conf`))],
+])('the installer cleans a host that it has set up: %s', async (_, prepare) => {
+  const shape = kubeadmShape(3, { workers, joins: 'boot', installer: 'apply.sh' });
+  const withInstaller = withOwnIds(planOf(Operation.removeNodes({ nodes: ['worker-1'] }), shape).script())
+    .replace(/^installer=.*/m, `installer=${world.path('apply.sh')}`)
+    .replaceAll('-e /etc/kvorum/pki/', '-e $DISK/etc/kvorum/pki/');
+  const cleanup = 'cd "$DISK" && rm -r etc/kubernetes etc/kvorum && echo cleaned >> "$LAB/changes"';
+  world.keep('apply.sh', `#!/bin/bash\n[ "$*" = --print-cleanup ] && echo '${cleanup}'`, 0o755);
+  for (const path of ['etc/kvorum/pki/ca.crt', 'run/utmp']) world.write(AT, path);
+  prepare();
+  expect(await world.run(withInstaller)).toMatchObject({ code: 0, stderr: '' });
+  expect(world.changes).toEqual(['drain worker-1', 'cleaned', 'delete worker-1']);
+});
+
+test.each([
+  ['apply.sh', 'removed', true],
+  ['apply.sh', 'workers', false],
+  [undefined, 'removed', false],
+] as const)('with the installer %s and former: %s, masters get the same cleanup: %s', (installer, former, cleans) => {
+  const shape = kubeadmShape(3, { joins: 'boot', installer });
+  const scale = planOf(Operation.scaleMasters({ to: hosts(1), former }), shape).script();
+  expect([scale.includes('--print-cleanup'), scale.includes('kubeadm reset')]).toEqual([cleans, !cleans]);
 });
 
 test('a permanently lost host counts as removed once its node is deleted', async () => {

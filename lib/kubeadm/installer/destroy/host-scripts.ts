@@ -2,8 +2,11 @@ import type { ClusterRecord } from '../../../changes/lock/cluster-record';
 import { withValues } from '../../../core/output/bash-source';
 import { bashArray, quoteBashWord } from '../../../core/output/bash-word';
 import { defineFail, prelude } from '../../../core/output/prelude';
+import type { EndpointService } from '../../../roles/plans';
 import { hostIdentity } from '../../../runbooks/script/identity';
+import { removeUnusedFunctions } from '../../../runbooks/script/link';
 import type { HostsTeardown } from '../../../topology/cluster-step';
+import cleanHost from './clean-host.sh';
 import identifyHost from './identify-host.sh';
 import resetHost from './reset-host.sh';
 
@@ -84,6 +87,24 @@ export function resetScript(
   return renderScript(teardown, [defineFail(), prelude('take_lock'), withValues(resetHost, { config })], phase);
 }
 
+/** The script that cleans a single host with an installer. Unlike `resetScript`, it keeps the host's etcd data. */
+export function cleanupScript(
+  software: Pick<HostsTeardown, 'binaries' | 'criSocket'>,
+  services: readonly EndpointService[],
+): string {
+  const endpointFiles = services.flatMap(({ unit, files }) =>
+    unit === undefined ? [] : `${unit} ${files[0] ?? `/etc/systemd/system/${unit}`}`,
+  );
+  const config = [
+    `cri_socket=${quoteBashWord(software.criSocket)}`,
+    'endpoint_units=() config_entries=()',
+    bashArray('endpoint_files', [...new Set(endpointFiles)]),
+  ].join('\n');
+  const shared = withValues(resetHost, { config });
+  const script = renderScript(software, [defineFail(), shared, cleanHost], 'clean_host');
+  return removeUnusedFunctions(script, [shared]).replace(/\n{3,}/g, '\n\n');
+}
+
 /** What a host reports about something that stays. */
 export interface HostNotice {
   readonly level: 'note' | 'warning';
@@ -96,7 +117,11 @@ export function parseNotices(output: string): readonly HostNotice[] {
 }
 
 /** The call is last, so nothing runs unless the whole script has arrived. */
-function renderScript({ binaries }: HostsTeardown, definitions: readonly string[], call: string): string {
+function renderScript(
+  { binaries }: Pick<HostsTeardown, 'binaries'>,
+  definitions: readonly string[],
+  call: string,
+): string {
   return [
     'set -euo pipefail',
     `export LC_ALL=C PATH=${quoteBashWord(binaries)}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,

@@ -4,8 +4,8 @@ declare cri_socket endpoint_units backup_folders config_entries
 # @config@
 shopt -s nullglob dotglob
 
-# The installer needs these to update or restore the files and users that stay.
-readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,changed-files,file-origins,originals,users,ssh-keys})
+# The installer needs these to update or restore the files, users and images that stay.
+readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,changed-files,file-origins,originals,users,ssh-keys,loaded-archives,pinned-images})
 # It shows whose host this is, so it is deleted last.
 readonly CA_FILE=/etc/kvorum/pki/ca.crt
 readonly POD_GRACE_SECONDS=15
@@ -14,23 +14,35 @@ readonly KUBEADM_FAILURE='Failed to remove containers'
 
 # It runs on all hosts before any is reset, while the Pods that serve their network volumes are still running.
 release_volumes() {
-  local volumes=(/var/lib/kubelet/pods/*/volumes/kubernetes.io~{csi,nfs,iscsi,fc}/*)
   lock_host
   touch /var/lib/kvorum/destroying 2> /dev/null || true
+  stop_volume_users
+}
+
+reset_host() {
+  lock_host
+  stop_everything
+  set_backups_aside
+  delete_cluster
+}
+
+stop_volume_users() {
+  local volumes=(/var/lib/kubelet/pods/*/volumes/kubernetes.io~{csi,nfs,iscsi,fc}/*)
   stop_units 'kvorum-*' kubelet.service
   stop_pods "${volumes[@]%/volumes/*}"
   unmount_volumes
 }
 
-reset_host() {
-  lock_host
+stop_everything() {
   stop_pods /var/lib/kubelet/pods/*
   unmount_volumes
   remove_pods
   stop_idle_shims
   if [ ${#endpoint_units[@]} != 0 ]; then stop_units "${endpoint_units[@]}"; fi
   remove_pod_network
-  set_backups_aside
+}
+
+delete_cluster() {
   delete_files
   report_kept_files
   remove_units
@@ -237,6 +249,9 @@ report_kept_files() {
       echo "note $shown stays: neither kvorum nor kubeadm has written it"
     fi
   done < <(find -H /etc/kubernetes -xdev -name 'etcd-*T*Z' -prune -o ! -type d -print0 2> /dev/null | sort -z)
+  [ ! -d /var/lib/etcd-old ] || echo 'note /var/lib/etcd-old stays: it has the etcd data that was set aside when the host left a cluster'
+  path=/etc/apt/apt.conf.d/52kvorum-unattended-upgrades
+  [ ! -e "$path" ] || echo "note $path stays, and blocks automatic updates of containerd, runc, haproxy and keepalived"
 }
 
 delete_files() {

@@ -17,7 +17,7 @@ import { stopExtraPods, unlessExtraPodsRun } from '../extra-files/keep';
 import { resetWorker } from '../remove-nodes';
 import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
 import { joinWorker, startWorker } from '../steps/join';
-import { clearHost, newMachine, newMaster } from '../steps/new-master';
+import { cleanFormerMaster, clearHost, newMachine, newMaster } from '../steps/new-master';
 import source from './change-masters.sh';
 
 const BASH = new BashFile(source);
@@ -77,7 +77,7 @@ export function scaleMasters(
       ...withdraw(cluster, host).map(whileMember),
       removeMember(cluster, host),
       forgetNode(host),
-      clearHost(cluster, host),
+      (former === 'workers' ? clearHost : cleanFormerMaster)(cluster, host),
       ...(former === 'workers' ? [(installer === undefined ? joinWorker : startWorker)(cluster, host)] : []),
     ],
   });

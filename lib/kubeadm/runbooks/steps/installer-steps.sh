@@ -14,6 +14,15 @@ do_install_and_join() {
   "$installer" --runbook-step join "$1"
 }
 
+do_clean_host() {
+  "$installer" --print-cleanup > "$work/cleanup.sh"
+  send "$work/cleanup.sh" "$1" /run/kvorum-cleanup.sh
+  on "$1" << 'HOST'
+bash /run/kvorum-cleanup.sh
+rm /run/kvorum-cleanup.sh
+HOST
+}
+
 # The load balancers on all hosts list the current masters
 is_update_balancers() {
   differences=$("$installer" --check --runbook-step balancers 2> "$work/skipped") || { cat "$work/skipped" >&2 && return 1; }

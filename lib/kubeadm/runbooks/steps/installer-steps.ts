@@ -2,6 +2,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
+import { SEEDS } from '../../facts/paths';
 import type { KubeadmRunbookCluster } from '../cluster';
 import source from './installer-steps.sh';
 
@@ -24,6 +25,12 @@ export function withInstaller({ installer }: KubeadmRunbookCluster, procedure: P
 
 /** The commands that check a host, install it and join it. */
 export const INSTALL_AND_JOIN = BASH.commandsOf('do_install_and_join');
+
+/** The commands that clean a host as `kvorum destroy` does, but set its etcd data aside. */
+export const CLEAN_HOST = BASH.commandsOf('do_clean_host');
+
+/** The file that `CLEAN_HOST` deletes last. */
+export const LAST_CLEANED = `${SEEDS}/ca.crt`;
 
 /** The commands that download a binary of the program's Kubernetes version to a host. */
 export function downloadCommands(name: 'kubeadm' | 'kubelet'): Step['commands'] {

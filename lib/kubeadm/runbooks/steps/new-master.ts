@@ -10,6 +10,7 @@ import { certificatesFlag } from '../cluster';
 import { copyExtraFiles } from '../extra-files/copy';
 import { KEPT_FILES, RESTORE_EXTRA_FILES, saveExtraFiles, startExtraPods } from '../extra-files/keep';
 import { markNewNode } from '../host-state/node';
+import { CLEAN_HOST, LAST_CLEANED } from './installer-steps';
 import { joinMaster } from './join';
 import source from './new-master.sh';
 import { FORGET_POD_SUBNET } from './pod-subnet';
@@ -61,6 +62,14 @@ export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine:
 /** Sets aside what is left from the host's earlier membership. etcd data is moved, never deleted. */
 export function clearHost(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   return clearStep(cluster, machine, {});
+}
+
+/** Like `clearHost`, for a master that does not join again. With an installer, it also loses its keys and services. */
+export function cleanFormerMaster(cluster: KubeadmRunbookCluster, machine: Machine): Step {
+  if (cluster.installer === undefined) return clearHost(cluster, machine);
+  const { takes: _takes, ...step } = clearStep(cluster, machine, { marks: `/var/lib/kvorum/member ${LAST_CLEANED}` });
+  // The record of the host's files is deleted with them.
+  return { ...step, kind: 'clean_host', commands: CLEAN_HOST, seconds: 600, changesHost: false };
 }
 
 /** Like `clearHost`, but keeps the static Pods and files that kubeadm has not written. */

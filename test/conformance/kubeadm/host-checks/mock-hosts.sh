@@ -38,7 +38,11 @@ listen() {
 }
 
 # make_member HOST: it has joined the cluster, as far as apply.sh can tell.
-make_member() { put "$1" /var/lib/kvorum/member && put "$1" /etc/kvorum/pki/ca.crt "$(< "$folder/out/lab/ca.crt")"; }
+make_member() {
+  put "$1" /var/lib/kvorum/member
+  put "$1" /etc/kubernetes/kubelet.conf
+  put "$1" /etc/kvorum/pki/ca.crt "$(< "$folder/out/lab/ca.crt")"
+}
 
 check_hosts() { PATH=$folder/bin:$PATH "$folder/out/lab/apply.sh" --check-hosts "$@"; }
 

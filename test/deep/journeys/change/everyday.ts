@@ -14,6 +14,7 @@ import { LIST_TOKENS } from './creation';
 
 const NODES = ['master-0', 'worker-0'];
 const MORE_NODES = [...NODES, 'worker-1'];
+const SECOND_WORKER = "{ name: 'worker-1',";
 const KUBELET = 'kubelet: { maxPods: 50 }';
 const FLAG = "extraArgs: { apiServer: { 'event-ttl': '2h' } }";
 
@@ -138,7 +139,35 @@ export function makeChanges(journey: Journey, step: Step): void {
     expect(succeeded).toContain('master-0 -> worker-0');
   });
 
-  step('removes a worker', async () => {
+  step('removes a worker, which is then clean, but has the data of its volume', async () => {
+    const worker = lab.host('worker-1');
+    await worker.exec(`set -e; mkdir -p /srv/volume /var/lib/kubelet/pods/1/volumes/local; echo precious > /srv/volume/data
+      mount --bind /srv/volume /var/lib/kubelet/pods/1/volumes/local`);
+    journey.edit([SECOND_WORKER, `// ${SECOND_WORKER}`]);
+    await journey.apply();
+    await journey.expectWorking(NODES);
+    await journey.expectNoLeftovers(['worker-1']);
+    expect(await worker.exec('cat /srv/volume/data')).toBe('precious\n');
+  });
+
+  step('the removed worker returns', async () => {
+    journey.edit([`// ${SECOND_WORKER}`, SECOND_WORKER]);
+    await journey.apply();
+    await journey.expectWorking(MORE_NODES);
+  });
+
+  step('it also returns after `kubeadm reset`', async () => {
+    await journey.kubectl('drain worker-1 --ignore-daemonsets --delete-emptydir-data');
+    await lab.host('worker-1').exec('kubeadm reset --force');
+    await journey.kubectl('delete node worker-1');
+    // Its old Pods would otherwise still look ready on the new Node.
+    await journey.kubectl('delete pods --all-namespaces --field-selector spec.nodeName=worker-1 --force');
+    expect(await journey.reader.type('kvorum.out/prod/apply.sh worker-1')).toContain('worker-1: cleaned');
+    await journey.reader.type('npx kvorum apply');
+    await journey.expectWorking(MORE_NODES);
+  });
+
+  step('removes it again', async () => {
     journey.edit([/.*name: 'worker-1'.*\n/, '']);
     await journey.apply();
     await journey.expectWorking(NODES);

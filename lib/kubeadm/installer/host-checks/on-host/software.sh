@@ -33,7 +33,8 @@ examine_leftovers() {
   # Once a host has begun to join, the rest may belong to its own Pod network.
   [[ $host_state != member && $host_state != joining ]] || return 0
   examine_cni_configs
-  if ip link show dev cni0 &> /dev/null; then
+  # A host that was reset still has this mark, and loses the bridge before it joins.
+  if [ ! -e /var/lib/kvorum/member ] && ip link show dev cni0 &> /dev/null; then
     report warn 'it has the bridge cni0 of an earlier Pod network, whose subnet may differ. Run: ip link delete cni0'
   fi
 }

@@ -19,6 +19,7 @@
 #   --wait SECONDS       how long a host may take to boot (300), join (900), become Ready (600), or work after an update (180).
 #                        KVORUM_WAIT does the same
 #   --runbook-step NAME  for runbooks: join, balancers, repair, images, kubeadm or kubelet
+#   --print-cleanup      for runbooks: only print the script that cleans a host which leaves the cluster
 #
 # It logs in with the program's `login`, and needs root or sudo without a password. KVORUM_SSH replaces that login, for example
 # KVORUM_SSH='ssh -l ops -J jump.example.org'.
@@ -493,7 +494,7 @@ verify_host_keys() {
 # `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
 #   joining   an earlier run has begun to join it
-#   empty     it has nothing of a cluster
+#   empty     it has nothing of a cluster. With the fact `reset`, it still has what `kubeadm reset` leaves
 #   foreign   it has the remains of another cluster
 inspect_host() {
   local has_installer=$1 found size
@@ -510,7 +511,16 @@ inspect_host() {
   if [ -e /etc/systemd/system/kvorum-join.service.d/create.conf ]; then echo 'creation unfinished'; fi
   [ -e /run/systemd/resolve/resolv.conf ] || echo 'systemd-resolved absent'
 
-  if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
+  has_any() { [ -n "$(find "$@" -maxdepth 0 2> /dev/null)" ]; }
+  # A member that has lost only some of these files is damaged, and can be repaired. A join begins with the CA alone.
+  local marks=(/var/lib/kvorum/{member,begun-*}) node_files=(
+    /etc/kubernetes/{{kubelet,admin}.conf,manifests/kube-apiserver.yaml} /var/lib/etcd/member
+    /var/lib/kubelet/{config.yaml,pki/kubelet-client-current.pem}
+  )
+  [ -e /var/lib/kvorum/member ] || node_files+=(/etc/kubernetes/pki/ca.crt)
+  if has_any "${marks[@]}" && ! has_any "${node_files[@]}"; then
+    echo 'reset yes'
+  elif has_any "${marks[@]}"; then
     found=$(cat /etc/kvorum/pki/ca.crt 2> /dev/null || cat /etc/kubernetes/pki/ca.crt)
     echo "ca $(tr -d '[:space:]' <<< "$found" | sha256sum | cut -d ' ' -f 1)"
     [ -e /var/lib/kvorum/member ] || { echo 'state joining' && return; }
@@ -988,7 +998,8 @@ examine_leftovers() {
   # Once a host has begun to join, the rest may belong to its own Pod network.
   [[ $host_state != member && $host_state != joining ]] || return 0
   examine_cni_configs
-  if ip link show dev cni0 &> /dev/null; then
+  # A host that was reset still has this mark, and loses the bridge before it joins.
+  if [ ! -e /var/lib/kvorum/member ] && ip link show dev cni0 &> /dev/null; then
     report warn 'it has the bridge cni0 of an earlier Pod network, whose subnet may differ. Run: ip link delete cni0'
   fi
 }
@@ -1318,6 +1329,332 @@ report_virtual_ip() {
   add_finding "$1" "$level" virtual-ip "the virtual IP $virtual_ip is already used by $3. Set \`virtualIp\` to a free address, or remove it there"
 }
 
+# --- hosts that have left a cluster
+
+print_cleanup() {
+  cat << 'CLEANUP'
+set -euo pipefail
+export LC_ALL=C PATH=/usr/local/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+# Removes a cluster from a host. Packages, users, disks and network settings stay. Every step can be repeated.
+
+declare cri_socket endpoint_units backup_folders config_entries
+cri_socket=unix:///var/run/containerd/containerd.sock
+endpoint_units=() config_entries=()
+endpoint_files=('haproxy.service /etc/haproxy/haproxy.cfg')
+shopt -s nullglob dotglob
+
+# The installer needs these to update or restore the files, users and images that stay.
+readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,changed-files,file-origins,originals,users,ssh-keys,loaded-archives,pinned-images})
+# It shows whose host this is, so it is deleted last.
+readonly CA_FILE=/etc/kvorum/pki/ca.crt
+readonly POD_GRACE_SECONDS=15
+# kubeadm prints this, and exits with 0.
+readonly KUBEADM_FAILURE='Failed to remove containers'
+
+stop_volume_users() {
+  local volumes=(/var/lib/kubelet/pods/*/volumes/kubernetes.io~{csi,nfs,iscsi,fc}/*)
+  stop_units 'kvorum-*' kubelet.service
+  stop_pods "${volumes[@]%/volumes/*}"
+  unmount_volumes
+}
+
+stop_everything() {
+  stop_pods /var/lib/kubelet/pods/*
+  unmount_volumes
+  remove_pods
+  stop_idle_shims
+  if [ ${#endpoint_units[@]} != 0 ]; then stop_units "${endpoint_units[@]}"; fi
+  remove_pod_network
+}
+
+delete_cluster() {
+  delete_files
+  report_kept_files
+  remove_units
+  # A plain `sync` would wait for a volume whose server is gone.
+  sync --file-system /etc /var/lib /var/lib/{etcd,kubelet}*
+  rm -f "$CA_FILE"
+  rmdir "${CA_FILE%/*}" /etc/kvorum 2> /dev/null || true
+}
+
+# --- services and Pods
+
+# stop_units PATTERN...: services go last, because a timer that starts one would cancel its stop.
+stop_units() {
+  local types unit errors
+  for types in timer,path service; do
+    while read -r unit _; do
+      errors=$(systemctl disable --now "$unit" 2>&1) || fail "cannot stop $unit: ${errors##*$'\n'}"
+      systemctl reset-failed "$unit" 2> /dev/null || true
+    done < <(systemctl list-unit-files --no-legend --type="$types" "$@")
+  done
+}
+
+remove_units() {
+  local file
+  rm -f /etc/systemd/system/kvorum-*.{service,timer,path} /etc/systemd/system/kvorum-*.d/*.conf
+  for file in /etc/systemd/system/*.service.d/*.conf; do
+    if grep -qE '/etc/kvorum/|kvorum-[a-z-]+\.service' "$file"; then rm "$file"; fi
+  done
+  systemctl daemon-reload
+}
+
+# pod_processes POD_FOLDER...: a Pod's cgroup is named after its UID, in which systemd replaces the hyphens.
+pod_processes() {
+  local uid files=(/proc/[0-9]*/cgroup)
+  for uid; do
+    uid=${uid##*/}
+    echo "kubepods.*pod${uid//-/[-_]}"
+  done | grep -lsf - "${files[@]}" | cut -d / -f 3 || true
+}
+
+# stop_pods POD_FOLDER...: databases get time to close the files in their volumes.
+stop_pods() {
+  local signal deadline
+  for signal in TERM KILL; do
+    pod_processes "$@" | xargs --no-run-if-empty kill "-$signal" 2> /dev/null || true
+    deadline=$((SECONDS + POD_GRACE_SECONDS))
+    while [ -n "$(pod_processes "$@")" ] && ((SECONDS < deadline)); do sleep 0.5; done
+  done
+}
+
+# kubeadm is the only client of the container runtime that every host has. It would also delete files
+# across mounts, so it only sees empty folders.
+remove_pods() {
+  local output folders=(/var/lib/kubelet /etc/kubernetes)
+  [ -d /var/lib/kubelet/pods ] || return 0
+  mkdir -p "${folders[@]}"
+  # shellcheck disable=SC2016 # the inner shell expands them
+  output=$(timeout 300 unshare --mount bash -ec '
+    for folder; do mount -t tmpfs empty "$folder"; done
+    kubeadm reset phase cleanup-node --cri-socket="$0"' "$cri_socket" "${folders[@]}" 2>&1) || output=$KUBEADM_FAILURE
+  if [[ $output = *"$KUBEADM_FAILURE"* ]]; then
+    echo 'warning the container runtime may still list the stopped Pods. The next kubelet removes them'
+  fi
+}
+
+# A containerd that restarts can lose track of a Pod's shim, which then stays until a reboot. Shims ignore SIGTERM.
+stop_idle_shims() {
+  local pid socket
+  socket=$(realpath -m "${cri_socket#unix://}")
+  for pid in $(pgrep --full "^[^ ]*containerd-shim[^ ]* -namespace k8s\.io .*-address $socket( |\$)"); do
+    pgrep --parent "$pid" > /dev/null || kill -KILL "$pid" 2> /dev/null || true
+  done
+}
+
+# --- the Pod network
+
+remove_pod_network() {
+  local subnet name tool rules
+  subnet=$(sed -n 's/^FLANNEL_NETWORK=//p' /run/flannel/subnet.env 2> /dev/null || true)
+  if [ -n "$subnet" ]; then ip route flush root "$subnet"; fi
+  for name in cni0 flannel.1 kube-ipvs0; do ip link delete "$name" 2> /dev/null || true; done
+  for name in 'ip kube-proxy' 'ip6 kube-proxy' 'ip flannel-ipv4' 'ip6 flannel-ipv6'; do nft "delete table $name" 2> /dev/null || true; done
+  local ours='(^:|^-A | -[jg] )(KUBE-|FLANNEL-|CNI-(HOSTPORT|DN)-)'
+  for tool in ip{,6}tables-{legacy,nft}; do
+    rules=$("$tool-save" 2> /dev/null) || continue
+    grep -qE "$ours" <<< "$rules" || continue
+    grep -vE "$ours" <<< "$rules" | "$tool-restore" || echo "warning the cluster's rules stay in $tool until a reboot"
+  done
+  for name in /etc/cni/net.d/*.{conf,conflist}; do
+    case $name in
+      *podman* | *nerdctl* | *crio* | *loopback*) continue ;;
+      *flannel*) ;;
+      *) echo "warning reboot it to clear the interfaces and rules of the Pod network in ${name##*/}" ;;
+    esac
+    rm "$name"
+  done
+  rm -f /run/flannel/subnet.env
+}
+
+# --- files
+
+# read_mounts: sets `mounts` to all mount points, the newest first.
+read_mounts() {
+  local path
+  mounts=()
+  while read -r _ _ _ _ path _; do
+    # The kernel writes white space as octal escapes.
+    printf -v path %b "${path//\\/\\0}"
+    mounts=("$path" "${mounts[@]}")
+  done < /proc/self/mountinfo
+}
+
+unmount_volumes() {
+  local root path mounts
+  root=$(realpath -m /var/lib/kubelet)
+  read_mounts
+  for path in "${mounts[@]}"; do
+    [[ $path = "$root"/pods/*/* || $path = "$root"/plugins/*/* ]] || continue
+    # A server that is gone must not block this. A volume that stays mounted is skipped later.
+    timeout -s KILL 30 umount --no-canonicalize "$path" 2> /dev/null || umount --no-canonicalize --lazy "$path" 2> /dev/null || true
+  done
+}
+
+# delete_tree PATH: deletes everything there except mounts and the paths in `kept`. `rm --one-file-system` alone would enter
+# a bind mount of the same filesystem.
+delete_tree() {
+  local path other child has_exceptions=false
+  [[ -e $1 || -L $1 ]] || return 0
+  path=$(realpath "${1%/*}")/${1##*/}
+  for other in "${kept[@]}"; do
+    if [ "$other" = "$path" ]; then return; fi
+    if [[ $other = "$path"/* ]]; then has_exceptions=true; fi
+  done
+  for other in "${mounts[@]}"; do
+    if [ "$other" = "$path" ]; then echo "warning $path is a mount point, so its files stay" && return; fi
+    if [[ $other = "$path"/* ]]; then has_exceptions=true; fi
+  done
+  if $has_exceptions; then
+    for child in "$path"/*; do delete_tree "$child"; done
+  else
+    rm -rf --one-file-system -- "$path"
+  fi
+}
+
+# list_written_files: the files of kubeadm, the runbooks and the program, in the folders that other tools use too.
+list_written_files() {
+  local component
+  printf '/etc/kubernetes/%s\n' {admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf pki/sa.{key,pub} \
+    pki/{ca,apiserver{,-kubelet-client,-etcd-client},front-proxy-{ca,client},etcd/{ca,server,peer,healthcheck-client}}.{crt,key} \
+    encryption/config.yaml authentication/{config,oidc}.yaml kept-manifests/.skipped
+  for component in etcd kube-{apiserver,controller-manager,scheduler}; do
+    printf '/etc/kubernetes/%s\n' "manifests/$component.yaml" "stopped/$component".{yaml,next} "$component.new"
+  done
+  # The join unit copies /etc/kvorum/pki.
+  printf '%s\n' "${config_entries[@]}" | cat - /var/lib/kvorum/{installed,changed}-files 2> /dev/null |
+    sed -nE 's#^/etc/kvorum/pki/#/etc/kubernetes/pki/#; \#^/(etc/kubernetes|var/lib/kubelet)/#p' || true
+}
+
+is_mount_point() {
+  local mount path
+  path=$(realpath "$1")
+  for mount in "${mounts[@]}"; do
+    if [ "$mount" = "$path" ]; then return 0; fi
+  done
+  return 1
+}
+
+# delete_empty_folders PARENT
+delete_empty_folders() {
+  local path
+  for path in "$1"/*; do
+    if [[ -L $path || ! -d $path ]]; then continue; fi
+    if is_mount_point "$path"; then echo "warning $path is a mount point, so other files in it stay" && continue; fi
+    delete_empty_folders "$path"
+    rmdir --ignore-fail-on-non-empty "$path"
+  done
+}
+
+report_kept_files() {
+  local path shown
+  while IFS= read -r -d '' path; do
+    printf -v shown %q "$path"
+    if [[ -f $path ]] && grep -qE 'PRIVATE KEY-----|client-key-data|kind: EncryptionConfiguration' "$path"; then
+      echo "warning $shown stays, and has a key. Delete it unless you need it"
+    elif [[ $path = /etc/kubernetes/manifests/*.yaml ]]; then
+      echo "warning $shown stays. Move it away before you create a new cluster"
+    else
+      echo "note $shown stays: neither kvorum nor kubeadm has written it"
+    fi
+  done < <(find -H /etc/kubernetes -xdev -name 'etcd-*T*Z' -prune -o ! -type d -print0 2> /dev/null | sort -z)
+  [ ! -d /var/lib/etcd-old ] || echo 'note /var/lib/etcd-old stays: it has the etcd data that was set aside when the host left a cluster'
+  path=/etc/apt/apt.conf.d/52kvorum-unattended-upgrades
+  [ ! -e "$path" ] || echo "note $path stays, and blocks automatic updates of containerd, runc, haproxy and keepalived"
+}
+
+delete_files() {
+  local path copy mounts kept
+  local cluster_files=(
+    /var/lib/etcd/{member,part-*,restored-*,replaced-*}
+    # Not its folder `plugins`, where a storage driver may keep volumes.
+    /var/lib/kubelet/{pods/*,pki,{,instance-}config.yaml,kubeadm-flags.env,*_state,device-plugins,plugins_registry,pod-resources}
+    /var/lib/cni/{flannel,networks/cbr0} /var/log/{pods,containers}/* /run/kvorum-{join,kubelet,addon}
+    /etc/kubernetes/tmp/kubeadm-* /var/lib/kvorum/* /etc/kvorum/*
+  )
+  read_mounts
+  mapfile -d '' kept < <(
+    realpath -mz "$CA_FILE" "${INSTALLER_RECORDS[@]}"
+    # The program may have put its scheduled backups into one of these folders.
+    find -H /etc/kubernetes /etc/kvorum /var/lib/kvorum -xdev -type d -name 'etcd-*T*Z' -exec realpath -z {} + 2> /dev/null
+  )
+  while IFS= read -r path; do
+    # Runbooks keep a copy while a master joins again, and an interrupted write leaves its temporary file.
+    for copy in {,/etc/kubernetes/kept-files}{"$path"{,.new,.part,.kvorum-new},"${path%/*}/.kvorum-part"}; do
+      # The program may have created a folder that others have filled.
+      if [[ -L $copy || ! -d $copy || $copy = */.kvorum-part ]]; then delete_tree "$copy"; fi
+    done
+  done < <(list_written_files)
+  for path in "${cluster_files[@]}"; do delete_tree "$path"; done
+  delete_empty_folders /etc/kubernetes
+  for path in /etc/hosts /etc/cloud/templates/hosts.debian.tmpl; do
+    if grep -qs ' # kvorum$' "$path"; then sed -i --follow-symlinks '/ # kvorum$/d' "$path"; fi
+  done
+}
+
+# Removes one host from a cluster that goes on. It takes no lock, because a runbook may hold it.
+clean_host() {
+  find_endpoint_units
+  stop_volume_users
+  stop_everything
+  set_etcd_data_aside
+  delete_cluster
+}
+
+# The program no longer says which role the host had, so its files do. Another keepalived keeps running.
+find_endpoint_units() {
+  local entry
+  # shellcheck disable=SC2154 # the script's header sets it
+  for entry in "${endpoint_files[@]}"; do
+    if grep -qsxF "${entry#* }" /var/lib/kvorum/{installed,changed}-files; then endpoint_units+=("${entry%% *}"); fi
+  done
+}
+
+# It may be the last copy, and so may the data that a restore has replaced.
+set_etcd_data_aside() {
+  local folder target
+  for folder in /var/lib/etcd/{member,replaced-*}; do
+    [ -e "$folder" ] || continue
+    target=/var/lib/etcd-old/$(date +%s)-${folder##*/}
+    mkdir -p "${target%/*}"
+    mv --no-target-directory "$folder" "$target"
+  done
+}
+
+{ clean_host < /dev/null; }
+CLEANUP
+}
+
+# forget_membership: runs on a host without an installer, which has to keep the files of its machine config.
+forget_membership() {
+  local unit link
+  for unit in kvorum-init kvorum-join; do if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi; done
+  for link in cni0 flannel.1; do
+    if ip link show "$link" > /dev/null 2>&1; then ip link delete "$link"; fi
+  done
+  rm -f /run/flannel/subnet.env
+  mkdir -p /etc/kubernetes/pki
+  cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/
+  rm -f /var/lib/kvorum/{begun-*,member}
+}
+
+clean() { if $has_installer; then print_cleanup | on "$1"; else call "$1" forget_membership; fi; }
+
+was_reset() { [ -n "$(fact "$1" reset)" ]; }
+
+# clean_reset_hosts HOST...: `kubeadm reset` leaves the marks that keep a host from joining, and the bridge of its old Pod subnet.
+clean_reset_hosts() {
+  local host reset=()
+  for host; do
+    if was_reset "$host"; then reset+=("$host"); fi
+  done
+  run_step clean cleaned "${reset[@]}"
+}
+
 # --- new hosts
 
 # The items that the installer leaves out on new hosts.
@@ -1441,6 +1778,7 @@ install_hosts() {
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
 join_hosts() {
   local host token new_workers=() scope=own
+  clean_reset_hosts "$@"
   if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
     create_cluster "$@"
@@ -2056,6 +2394,10 @@ parse_arguments() {
       --list-changes)
         $has_installer || reject '--list-changes is only for hosts with an installer'
         action=list_changes
+        ;;
+      --print-cleanup)
+        $has_installer || reject '--print-cleanup is only for hosts with an installer'
+        action=print_cleanup
         ;;
       --check-hosts) action=check_hosts ;;
       --check-host-keys) action=check_host_keys ;;
