@@ -56,6 +56,7 @@ export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/lab'),
       network: ClusterNetwork.flannel(),
+      drainWatches: true,
       masterReboots: 'runbook',
     }),
     infrastructure: new ExistingHosts({

@@ -59,6 +59,7 @@ export function program(app: ClusterApp, hosts = machines, secrets = '~/.kvorum/
       secrets: ClusterSecrets.fromDirectory(secrets),
       runtime: ContainerRuntime.crio({ storageDriver: 'btrfs' }),
       network: ClusterNetwork.flannel(),
+      drainWatches: true,
     }),
     endpoint: new KeepalivedEndpoint({
       name: 'api.lab.internal',

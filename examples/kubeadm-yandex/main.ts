@@ -28,6 +28,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
       kubernetesVersion: KubernetesVersion.of('1.34.3'),
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/prod'),
       network: ClusterNetwork.flannel(),
+      drainWatches: true,
     }),
     infrastructure: new YandexCloud({
       folderId: 'b1g4c2a3g6vkffp3qacq',

@@ -80,6 +80,7 @@ const KUBEADM: Readonly<Record<keyof KubeadmProps, Partial<KubeadmProps>>> = {
   acceptJoins: { acceptJoins: true },
   mastersSchedulable: { mastersSchedulable: true },
   encryption: { encryption: 'none' },
+  drainWatches: { drainWatches: true },
   nodeFailure: { nodeFailure: { evictAfter: '30s' } },
   files: { files: [{ path: '/etc/kubernetes/webhook.yaml', content: 'x' }] },
   extraArgs: { extraArgs: { apiServer: { 'max-requests-inflight': '800' } } },

@@ -95,6 +95,7 @@ describe('changes that are not accepted', () => {
       files: [{ flag: 'token-auth-file', path: '/etc/kubernetes/tokens.csv', content: 'a,b,c' }],
       folders: ['/etc/kubernetes/extra'],
       kubeProxy: false,
+      drainWatches: true,
       nodeFailure: { grace: '50s' },
     },
     [],

@@ -32,6 +32,7 @@ export function kubeadm(change: Partial<KubeadmProps> = {}): Kubeadm {
     programs: KubernetesPrograms.inImage(),
     runtime: ContainerRuntime.crio(),
     network: ClusterNetwork.manifest('/usr/share/k8s/flannel/kube-flannel.yml', { podSubnet: '10.244.0.0/16' }),
+    drainWatches: false,
     ...change,
   });
 }

@@ -37,6 +37,7 @@ export function debianCluster(
       programs: KubernetesPrograms.release(),
       runtime: ContainerRuntime.containerdPackage(),
       network: ClusterNetwork.flannel(),
+      drainWatches: false,
       ...props,
     }),
     infrastructure: new ExistingHosts({

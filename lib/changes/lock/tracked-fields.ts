@@ -53,6 +53,7 @@ const ALWAYS_TRACKED: TrackedFields = {
     'anonymousRequests',
     'auditLog',
     'certSANs',
+    'drainWatches',
     'encryptionKeyNumber',
     'fileContents',
     'folders',

@@ -91,6 +91,7 @@ function acceptedPlan(plan: ClusterPlan, deployed: ClusterRecord): ClusterPlan {
 const RECORDED_PROPS: readonly (keyof KubeadmProps)[] = [
   'auditLog',
   'certSANs',
+  'drainWatches',
   'encryption',
   'extraArgs',
   'featureGates',

@@ -147,7 +147,7 @@ export function upgradePlans(
  * new machines.
  */
 const IN_MANIFESTS =
-  /^kubeadm (audit|auditLog|certSANs|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
+  /^kubeadm (audit|auditLog|certSANs|drainWatches|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
 
 /** Settings that reach running masters through the API server's files. */
 const IN_FILES = /^kubeadm (files|fileContents|oidc)\b/;

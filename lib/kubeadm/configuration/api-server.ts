@@ -1,4 +1,7 @@
 import { digestOf } from '../../core/digest';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import { CLUSTER } from '../facts/codes/cluster';
 import type { ClusterPlan } from '../props/cluster-plan';
 import type { KubeadmProps } from '../props/kubeadm-props';
 import { checkedContent } from './api-server-files';
@@ -9,6 +12,9 @@ import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
 /** Longer than two load balancer checks, so that the balancer stops sending requests before the server closes its port. */
 const DRAIN = '10s';
+const WATCH_FLAG = 'shutdown-watch-termination-grace-period';
+/** Together with `DRAIN`, it is below the 30 seconds after which the kubelet kills the server. */
+const WATCH_DRAIN = '5s';
 const DEFAULT_EVICTION = '5m';
 
 /** The API server's flags and volumes, and the files that they refer to. */
@@ -18,7 +24,11 @@ export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
   const { audit } = input;
   const authentication = authenticationFile(props);
   return mergeSettings([
-    plainFlags({ 'shutdown-delay-duration': DRAIN, ...tolerations(nodeFailure?.evictAfter) }),
+    plainFlags({
+      'shutdown-delay-duration': DRAIN,
+      ...(props.drainWatches === true && !hasWatchFlag(props) && { [WATCH_FLAG]: WATCH_DRAIN }),
+      ...tolerations(nodeFailure?.evictAfter),
+    }),
     ...(audit === undefined ? [] : [auditSettings(audit.forApiServer(auditLog))]),
     ...(encryption === 'none'
       ? []
@@ -28,6 +38,23 @@ export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
       : [fileFlag(AUTHENTICATION_FLAG, 'authentication', authentication.path, authentication.content)]),
     ownSettings(props),
   ]);
+}
+
+/** Warns unless the program has decided how a stopping API server treats its watches. */
+export function shutdownAdvice(props: KubeadmProps): readonly Diagnostic[] {
+  if (props.drainWatches !== undefined || hasWatchFlag(props)) return [];
+  return [
+    problem(
+      CLUSTER.slowShutdown,
+      'distribution.drainWatches',
+      'a stopping API server waits up to a minute for its watches',
+    ),
+  ];
+}
+
+/** The program's own value takes precedence. */
+function hasWatchFlag({ extraArgs }: KubeadmProps): boolean {
+  return extraArgs?.apiServer?.[WATCH_FLAG] !== undefined;
 }
 
 /** The API server files that a cluster lacks if it was created with an earlier Kubernetes version. */

@@ -249,6 +249,13 @@ export interface KubeadmProps {
    */
   readonly nodeFailure?: NodeFailure;
   /**
+   * Whether a stopping API server ends its watches within 5 seconds, with `shutdown-watch-termination-grace-period`. Otherwise it
+   * waits for them for a minute, or until it is killed. A change restarts the API servers, one at a time.
+   *
+   * @default - false, with the warning KV6642. `kvorum init` sets true
+   */
+  readonly drainWatches?: boolean;
+  /**
    * Additional files for the API server: admission, authentication, authorization, and the kubeconfigs of their webhooks.
    * In a running cluster, `kvorum apply` delivers a change to one master at a time, except to encryption configs and the cluster's
    * keys and CAs.
@@ -415,6 +422,7 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
     platformDefault: '1',
     change: 'rotates the encryption key',
   }),
+  drainWatches: optional(flag(), { ...SET_ONCE, platformDefault: 'false' }),
   nodeFailure: optional(
     object<NodeFailure>({ grace: optional(text(SPAN)), evictAfter: optional(text(SPAN)) }),
     SET_ONCE,

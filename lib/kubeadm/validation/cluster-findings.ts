@@ -6,6 +6,7 @@ import type { Finding } from '../../core/errors/finding';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
 import { MachineConfig } from '../../machine/config/machine-config';
+import { shutdownAdvice } from '../configuration/api-server';
 import { findUnmountedFiles } from '../configuration/api-server-files';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
@@ -42,6 +43,7 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
     ...imageAdvice(plan),
     ...containerdAdvice(plan.props),
     ...versionAdvice(plan.props),
+    ...shutdownAdvice(plan.props),
     ...hardeningAdvice(plan),
     ...findPossiblyNewNames(plan),
     ...findUnmountedFiles(plan.props, apiServer),

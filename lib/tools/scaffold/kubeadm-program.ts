@@ -61,6 +61,8 @@ function distribution({ release, os }: Choices): Part {
   hardening: true,
   // /etc/hosts lists only the masters and the host itself, so a new worker changes no other worker.
   hostsFile: 'masters',
+  // A stopping API server ends its watches, instead of waiting a minute for them.
+  drainWatches: true,
 ${props}}),
 // A snapshot every six hours, on the masters. Add offCluster to copy them to another place, too.
 // A backup must leave 17 % of the disk free, because the kubelet evicts Pods below 15 %.

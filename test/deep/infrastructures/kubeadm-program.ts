@@ -41,6 +41,7 @@ export function writeKubeadmProgram(
         kubernetesVersion: KubernetesVersion.of('1.34.3'),
         secrets: ClusterSecrets.fromDirectory('secrets'),
         network: ClusterNetwork.flannel(),
+        drainWatches: false,
         ${software},
       }),
       infrastructure: new ${type}({ ...${JSON.stringify(props)}, os: ${os}, parts }),

@@ -45,6 +45,7 @@ new MultiMasterCluster(app, 'stacked', {
     dnsDomain: 'prod.local',
     kubeProxy: 'nftables',
     encryption: 'secretbox',
+    drainWatches: true,
     nodeFailure: { grace: '50s', evictAfter: '2m' },
     files: [
       {

@@ -11,6 +11,8 @@ import { askEachApiServer } from './api-servers';
 export function rotateAndRestore(journey: Journey, step: Step): void {
   const read = (path: string) => readFileSync(join(journey.reader.project, path), 'utf8');
   const usesNewKey = (snapshot: string) => readFileSync(snapshot).includes('k8s:enc:secretbox:v1:key2:');
+  /** When each node last became Ready or NotReady. Unlike an event, this cannot be lost while an API server restarts. */
+  const readReadiness = () => journey.ofNodes('status.conditions[?(@.type=="Ready")].lastTransitionTime');
 
   async function expectNewKeyAlone(runbook: string): Promise<void> {
     const [oldKey, key] = ['encryption-key', 'encryption-key-2'].map((name) => read(`secrets/${name}`).trim());
@@ -22,15 +24,17 @@ export function rotateAndRestore(journey: Journey, step: Step): void {
     await journey.expectWorking();
   }
 
-  step('rotates the encryption key, although apply is killed', async () => {
+  step('rotates the encryption key, although apply is killed, and no master becomes NotReady', async () => {
     for (const namespace of ['default', 'kube-public']) {
       await journey.kubectl(`-n ${namespace} create secret generic old --from-literal=word=kept`);
     }
     await journey.kubectl(`patch secret old -p '{"immutable":true}'`);
     await journey.reader.type('npx kvorum secrets init secrets --encryption-key 2');
     journey.addProps('encryptionKeyNumber: 2');
+    const before = await readReadiness();
     await journey.killAt('rotate-encryption-key', 'write-master-1');
     await journey.apply();
+    expect(await readReadiness()).toEqual(before);
     expect(usesNewKey(journey.snapshots().at(-1)!)).toBe(true);
     await expectNewKeyAlone('rotate-encryption-key');
   });

@@ -47,6 +47,8 @@ apiServer:
   extraArgs:
     - name: shutdown-delay-duration
       value: 10s
+    - name: shutdown-watch-termination-grace-period
+      value: 5s
     - name: encryption-provider-config
       value: /etc/kubernetes/encryption/config.yaml
     - name: authentication-config

@@ -46,6 +46,8 @@ apiServer:
   extraArgs:
     - name: shutdown-delay-duration
       value: 10s
+    - name: shutdown-watch-termination-grace-period
+      value: 5s
     - name: audit-policy-file
       value: /etc/kubernetes/audit/policy.yaml
     - name: audit-log-path
