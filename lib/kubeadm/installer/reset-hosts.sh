@@ -1,6 +1,7 @@
 # --- hosts that have left a cluster
 
 print_cleanup() {
+  declare -f fail
   cat << 'CLEANUP'
 # @cleanup@
 CLEANUP

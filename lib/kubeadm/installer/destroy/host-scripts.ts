@@ -87,7 +87,7 @@ export function resetScript(
   return renderScript(teardown, [defineFail(), prelude('take_lock'), withValues(resetHost, { config })], phase);
 }
 
-/** The script that cleans a single host with an installer. Unlike `resetScript`, it keeps the host's etcd data. */
+/** The script that cleans a single host with an installer, and keeps its etcd data. The caller defines `fail`. */
 export function cleanupScript(
   software: Pick<HostsTeardown, 'binaries' | 'criSocket'>,
   services: readonly EndpointService[],
@@ -101,7 +101,7 @@ export function cleanupScript(
     bashArray('endpoint_files', [...new Set(endpointFiles)]),
   ].join('\n');
   const shared = withValues(resetHost, { config });
-  const script = renderScript(software, [defineFail(), shared, cleanHost], 'clean_host');
+  const script = renderScript(software, [shared, cleanHost], 'clean_host');
   return removeUnusedFunctions(script, [shared]).replace(/\n{3,}/g, '\n\n');
 }
 

@@ -1332,13 +1332,10 @@ report_virtual_ip() {
 # --- hosts that have left a cluster
 
 print_cleanup() {
+  declare -f fail
   cat << 'CLEANUP'
 set -euo pipefail
 export LC_ALL=C PATH=/usr/local/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-fail() {
-  echo "$*" >&2
-  exit 1
-}
 # Removes a cluster from a host. Packages, users, disks and network settings stay. Every step can be repeated.
 
 declare cri_socket endpoint_units backup_folders config_entries
