@@ -45,8 +45,9 @@ export class ToyCluster {
 
   public async addMaster(index: number): Promise<void> {
     const metadata = { name: `m${index}`, labels: { 'node-role.kubernetes.io/control-plane': '' } };
+    const spec = { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] };
     const status = { addresses: [{ type: 'InternalIP', address: `192.0.2.${index + 1}` }] };
-    await this.admin('create -f -', { apiVersion: 'v1', kind: 'Node', metadata, status });
+    await this.admin('create -f -', { apiVersion: 'v1', kind: 'Node', metadata, spec, status });
   }
 
   /** The values of the program's ConfigMaps. */
