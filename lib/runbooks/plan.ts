@@ -127,6 +127,7 @@ export class Plan {
       steps,
       hash: this.hash,
       afterApply: this.procedure.afterApply,
+      ifUnchanged: this.procedure.ifUnchanged,
       ...(afterwards === undefined ? {} : { afterwards }),
     });
   }

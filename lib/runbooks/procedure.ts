@@ -92,6 +92,12 @@ export interface Procedure {
    */
   readonly afterApply?: RunbookText;
   /**
+   * Replaces `afterwards` after a repair that had nothing to do: what to look at next.
+   *
+   * @default - `afterwards`
+   */
+  readonly ifUnchanged?: RunbookText;
+  /**
    * Whether it is only for a cluster whose etcd has lost its quorum.
    *
    * @default false

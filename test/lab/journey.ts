@@ -255,7 +255,7 @@ export class Journey {
   }
 
   /**
-   * Waits for a DNS Pod that starts again on a replaced machine, for as long as `kvorum status` tells the user to.
+   * Waits for a DNS Pod that starts again after a power cut or a restore, for as long as `kvorum status` tells the user to.
    * The traffic check does not, because the other Pod answers.
    */
   public async waitForDnsPods(): Promise<void> {
@@ -281,7 +281,6 @@ export class Journey {
   public async expectWorking(nodes: readonly string[] = NODES): Promise<void> {
     expect(await this.ofNodes('metadata.name')).toEqual(nodes);
     await this.waitForTraffic(nodes);
-    await this.waitForDnsPods();
     expect(await this.reader.type('npx kvorum plan')).toContain('nothing changes');
     expect(await this.reader.type('kvorum.out/prod/apply.sh --check')).toContain('All hosts are up to date.');
     expect(await this.reader.type('npx kvorum status')).toContain('No problems found');

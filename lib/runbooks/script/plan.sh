@@ -16,6 +16,7 @@ note "END $plan"
 # Under `kvorum apply`, this would read as the result of the whole run.
 if [ -z "$changed" ] && ! is_under_apply; then tell 'Nothing in the cluster had to be changed.'; fi
 last_message=@last@
+# @last_if_unchanged@
 # @last_under_apply@
 say "$(in_language "$last_message")"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

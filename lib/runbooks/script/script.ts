@@ -59,6 +59,8 @@ export interface ScriptInput {
   readonly afterwards?: RunbookText;
   /** Replaces it under `kvorum apply`. @default - `afterwards` */
   readonly afterApply?: RunbookText | undefined;
+  /** Replaces it if no step had anything to do. @default - `afterwards` */
+  readonly ifUnchanged?: RunbookText | undefined;
 }
 
 /** A part of a script, with its placeholders filled in. */
@@ -68,7 +70,7 @@ export function part(text: string, values?: Readonly<Record<string, string>>): s
 
 /** Renders a runbook as a single bash file. */
 export function renderScript(input: ScriptInput): string {
-  const { cluster, steps, afterwards = text('Done.'), afterApply = afterwards } = input;
+  const { cluster, steps, afterwards = text('Done.'), afterApply = afterwards, ifUnchanged = afterwards } = input;
   // Steps of one kind have the same commands. See stepsProblem.
   const kinds = [...new Map(steps.map((step) => [step.kind, step])).values()];
   const identityMessages = Object.values(identityChecks(cluster, input.options, input.usesKubectl)).flatMap(
@@ -92,6 +94,7 @@ export function renderScript(input: ScriptInput): string {
       ...extractBashMessages(hosts + run + stepsPart + optionsPart + planPart),
       afterwards,
       afterApply,
+      ifUnchanged,
     ]),
     part(run, {
       prelude: prelude('ask_to_type', 'take_lock', 'with_progress', 'runbook_command', 'show_path'),
@@ -111,6 +114,10 @@ export function renderScript(input: ScriptInput): string {
       all_steps: `all_steps() {\n${steps.map(stepCall).join('\n')}\n}`,
       warning,
       last: formatMessage(afterwards.en),
+      last_if_unchanged:
+        ifUnchanged === afterwards
+          ? ''
+          : `if [ -z "$changed" ]; then last_message=${formatMessage(ifUnchanged.en)}; fi`,
       last_under_apply:
         afterApply === afterwards ? '' : `if is_under_apply; then last_message=${formatMessage(afterApply.en)}; fi`,
     }),

@@ -12,7 +12,8 @@ import { freshFolder } from '../../support/folders';
 import { AT_LENGTH } from '../../support/seed';
 
 const CERTIFICATES = ['apiserver', 'apiserver-etcd-client', 'front-proxy-client', 'etcd/peer', 'etcd/server'];
-const script = runbooksOf(kubeadmShape(1))
+const ENDPOINT = 'api.example.org:8443';
+const script = runbooksOf(kubeadmShape(1, { endpoint: ENDPOINT }))
   .find(({ name }) => name === 'repair-host.sh')!
   .text();
 
@@ -48,7 +49,11 @@ for (const kubeadm of AT_LENGTH ? (['kubeadm-1.31', 'kubeadm-1.34'] as const) : 
       const settings = join(folder(), 'var/lib/kvorum/delivered/ClusterConfiguration.yaml');
       const fields = ['apiVersion: kubeadm.k8s.io/v1beta4', 'kind: ClusterConfiguration', `certificatesDir: ${pki}`];
       const version = (await must(judge(kubeadm), ['version', '-o', 'short'])).trim();
-      write(settings, [...fields, `kubernetesVersion: ${version}`, 'encryptionAlgorithm: ECDSA-P256', ''].join('\n'));
+      const endpoint = `controlPlaneEndpoint: ${ENDPOINT}`;
+      write(
+        settings,
+        [...fields, endpoint, `kubernetesVersion: ${version}`, 'encryptionAlgorithm: ECDSA-P256', ''].join('\n'),
+      );
       const init = join(folder(), 'init.yaml');
       const host = `${fields[0]}\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: 192.0.2.1}\n`;
       write(init, `${readFileSync(settings, 'utf8')}---\n${host}`);
@@ -69,6 +74,14 @@ for (const kubeadm of AT_LENGTH ? (['kubeadm-1.31', 'kubeadm-1.34'] as const) : 
       await call('do_recreate_credentials');
       expect(await call('is_recreate_credentials')).toBe('yes');
       expect(readFileSync(join(pki, 'etcd/server.crt'), 'utf8')).toBe(intact);
+
+      // Without the cluster's settings, kubeadm leaves out the endpoint's name.
+      for (const end of ['crt', 'key']) rmSync(join(pki, `apiserver.${end}`));
+      write(init, readFileSync(init, 'utf8').replace(endpoint, ''));
+      await must(judge(kubeadm), ['init', 'phase', 'certs', 'apiserver', `--config=${init}`]);
+      expect(await call('is_recreate_credentials')).toBe('no: missing or damaged: apiserver.crt');
+      await call('do_recreate_credentials');
+      expect(await call('is_recreate_credentials')).toBe('yes');
     });
   });
 }

@@ -47,7 +47,6 @@ describeJourney('adopt', { releases: [OLD_RELEASE, CI_RELEASE] }, (journey, step
       const read = `--server https://${host.address}:6443 get secret old -o 'jsonpath={.data.password}'`;
       expect(await journey.kubectl(read)).toBe(btoa(PASSWORD));
     }
-    await journey.waitForDnsPods();
     expect(await journey.reader.type('npx kvorum plan')).toContain('nothing changes');
     expect(await journey.reader.type('npx kvorum status')).toContain('No problems found');
   }

@@ -2,6 +2,7 @@
 import { describeJourney } from '../../lab/describe-journey';
 import { onCall } from '../../lab/on-call';
 import { INIT_RELEASE } from '../../lab/releases';
+import { breakApiContact } from './faults/api-contact';
 import { failOver } from './faults/failover';
 import { breakHosts } from './faults/hosts';
 import { breakMasters } from './faults/masters';
@@ -14,6 +15,7 @@ describeJourney('faults', { releases: [INIT_RELEASE] }, (journey, step) => {
     expect((await journey.run('npx kvorum status')).stdout).not.toMatch(/^! |delivered|not compared|was edited/m);
   });
 
+  breakApiContact(journey, step);
   breakWorkloads(journey, step);
   breakHosts(journey, step);
   failOver(journey, step);

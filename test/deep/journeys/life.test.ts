@@ -40,6 +40,7 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
 
   async function expectRecovered(): Promise<void> {
     await journey.kubectl('delete pods --selector app=echo');
+    await journey.waitForDnsPods();
     await journey.expectWorking();
     await expectShopOpen(journey);
     await journey.expectNoAnonymousAccess();

@@ -1,5 +1,7 @@
 /** Every step that stops a static Pod ends, whatever the kubelet does, and leaves the manifests where they belong. */
-import { Operation } from 'kvorum/operations';
+import { utimesSync } from 'node:fs';
+
+import { Operation, runbooksOf } from 'kvorum/operations';
 
 import { entriesOf } from '../../support/folders';
 import { planOf } from '../plan-of';
@@ -42,9 +44,21 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 /** Runs one step, with time for one attempt. */
-function runStep(operation: Operation, id: string, ...args: readonly string[]): ReturnType<StubHosts['run']> {
-  const script = onlySteps(planOf(operation, kubeadmShape(1)).script(), new RegExp(`^${id}$`));
-  return world.run(script.replace(/^(step \S+ \S+) \d+/gm, '$1 1'), args, { after: 'Type prod', line: 'prod' });
+function runStep(runbook: Operation | string, id: string, ...args: readonly string[]): ReturnType<StubHosts['run']> {
+  const shape = kubeadmShape(1);
+  const whole =
+    typeof runbook === 'string'
+      ? runbooksOf(shape)
+          .find(({ name }) => name === runbook)!
+          .text()
+      : planOf(runbook, shape).script();
+  const script = onlySteps(whole, new RegExp(`^${id}$`));
+  return world.run(
+    script.replaceAll('find /var/log/', 'find $DISK/var/log/').replace(/^(step \S+ \S+) \d+/gm, '$1 1'),
+    args,
+    { after: 'Type prod', line: 'prod' },
+    { TZ: 'UTC' },
+  );
 }
 const filesIn = (folder: string): readonly string[] => entriesOf(world.path(`disks/${AT}/etc/kubernetes/${folder}`));
 
@@ -99,3 +113,29 @@ test('a restore that cannot stop one component keeps the others stopped', async 
   expect(outcome).toMatchObject({ code: 20, stdout: expect.stringContaining('still running') });
   expect(filesIn('manifests')).toEqual(['etcd.yaml']);
 });
+
+test.each([
+  { log: 'Unauthorized', age: 86400, restarts: true },
+  { log: 'connection refused', age: 86400, restarts: false },
+  { log: 'Unauthorized', age: 0, restarts: false },
+])(
+  'repair-host restarts a rejected scheduler that is older than its kubeconfig: %j',
+  async ({ log, age, restarts }) => {
+    const path = `disks/${AT}/var/log/pods/kube-system_kube-scheduler-master-1_1/kube-scheduler/0.log`;
+    // A time in the future stays recent, however slow the test is.
+    const time = new Date(Date.now() + 86_400_000);
+    world.keep(
+      path,
+      `${time.toISOString()} stderr F E0102 reflector.go:205] "Failed to watch" err="${log}"\n`.repeat(2),
+    );
+    utimesSync(world.path(path), time, time);
+    world.write(AT, 'etc/kubernetes/scheduler.conf');
+    const kubeconfig = world.path(`disks/${AT}/etc/kubernetes/scheduler.conf`);
+    world.write(AT, 'etc/kubernetes/manifests/kube-scheduler.yaml', `- --kubeconfig=${kubeconfig}`);
+    world.override('curl', '*/readyz | */health*) ;;');
+    world.override('ps', `'-o etimes= -p ${PID}') if [ -e "$DISK/restarted" ]; then echo 0; else echo ${age}; fi ;;`);
+    const { code, stdout } = await runStep('repair-host.sh', 'services', '--node', 'master-1');
+    expect([code, world.read(AT, 'restarted') !== undefined, filesIn('manifests')]).toEqual([0, restarts, MANIFESTS]);
+    expect(stdout).toMatch(restarts ? /^Done\.$/m : /had to be changed\.\nIf the problem remains.* on master-1\./);
+  },
+);

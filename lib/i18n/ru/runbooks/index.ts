@@ -12,6 +12,7 @@ import { JUMP_HOST } from './jump-host';
 import { KUBEADM } from './kubeadm';
 import { LIBVIRT } from './libvirt';
 import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
+import { REPAIRS } from './repairs';
 import { SCHEDULED_BACKUP } from './scheduled-backup';
 import { SNAPSHOTS } from './snapshots';
 import { STATUS } from './status';
@@ -20,6 +21,7 @@ import { UPGRADES } from './upgrades';
 /** All runbook sentences in Russian. */
 export const RU: RunbookCatalogue = {
   ...COMMON,
+  ...REPAIRS,
   ...SNAPSHOTS,
   ...IDENTITY,
   ...STATUS,

@@ -105,6 +105,15 @@ credentials() {
     for name in "${@:2}"; do exec {file}< <(printf '%s\n' "${certificate_of[$name]}") && files+=("/dev/fd/$file"); done
     openssl verify -partial_chain -no_check_time -CAfile "$pki/${signer[0]}.crt" "${signer[@]:1}" "${files[@]}" > /dev/null 2>&1
   )
+  # find_missing_name: prints the endpoint's name if the host's own clients use it, and the API server's certificate lacks it.
+  find_missing_name() {
+    local url='https://@endpoint@' name check=-checkhost
+    name=${url#https://} && name=${name%:*}
+    if [[ $name != *[a-z]* ]]; then check=-checkip; fi
+    if ! grep -qsF "server: $url" /etc/kubernetes/admin.conf; then return 0; fi
+    if grep -qs -e tls-server-name -e insecure-skip-tls-verify -e --tls-sni-cert-key /etc/kubernetes/{admin.conf,manifests/kube-apiserver.yaml}; then return 0; fi
+    if [[ $(openssl x509 -noout "$check" "$name" -in "$pki/apiserver.crt" 2> /dev/null) = *'does NOT match'* ]]; then echo "$name"; fi
+  }
   # A cluster may use other files than kubeadm's.
   collect_certificates() {
     local name ca manifests options certificate key
@@ -114,6 +123,7 @@ credentials() {
       case $name in front-proxy-client) ca=front-proxy-ca ;; *etcd*) ca=etcd/ca ;; *) ca=ca ;; esac
       case $name in apiserver | etcd/server | etcd/peer) if [[ $address != *[a-z]* ]]; then options=(-verify_ip "$address"); fi ;; esac
       if ! can_verify "$ca" || [ ! -e "$pki/$ca.key" ] || [[ $name != etcd/healthcheck-client && $manifests != *"=$pki/$name.crt"* ]]; then continue; fi
+      if [[ $name = apiserver && -n $(find_missing_name) ]]; then echo "$name.crt" && continue; fi
       read_text certificate "$pki/$name.crt"
       read_text key "$pki/$name.key"
       collect "$name.crt" "$certificate" "$key" "$ca" "${options[@]}"

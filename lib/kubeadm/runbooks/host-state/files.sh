@@ -196,15 +196,29 @@ find_problems() {
   problems=$(
     compare_services
     compare_parameters | sed 's/^/unset /'
+    find_outdated_kubeconfigs | sed 's/^/outdated /'
     sed 's/^/replaced /' /var/lib/kvorum/repaired-files 2> /dev/null || true
     if grep -qs '^size:.*/kubelet$' "$record/list" && pid=$(pgrep -o -x kubelet) && [[ $(readlink "/proc/$pid/exe") = *' (deleted)' ]]; then echo 'replaced kubelet'; fi
   )
+}
+
+# find_outdated_kubeconfigs: prints those that have changed since their component started, if the API rejects that component.
+find_outdated_kubeconfigs() {
+  local name pid running changed
+  for name in $(read_failing_requests | sed -n 's/^rejected-kube-\([a-z-]*\) .*/\1/p'); do
+    pid=$(pgrep -o -f "^kube-$name ") || continue
+    running=$(ps -o etimes= -p "$pid") || continue
+    # A file that was moved into place keeps its modification time.
+    changed=$(stat -c %Z "/etc/kubernetes/$name.conf") || continue
+    if [ "$running" -gt $(($(date +%s) - changed)) ]; then echo "/etc/kubernetes/$name.conf"; fi
+  done
 }
 
 # The services run with the restored files
 is_restart_services() {
   on "$1" << 'HOST'
 # @compare_host@
+# @find_outdated@
 # @find_problems@
 find_problems
 if [ -z "$problems" ]; then echo yes; else echo "no: ${problems//$'\n'/, }"; fi
@@ -213,6 +227,7 @@ HOST
 do_restart_services() {
   on "$1" << 'HOST'
 # @compare_host@
+# @find_outdated@
 # @find_problems@
 find_problems
 if grep -qE '^unset |/sysctl\.d/|/modules-load\.d/' <<< "$problems"; then
@@ -228,7 +243,7 @@ for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
       # etcd reads its own certificates for each connection.
       if [[ $pod != etcd || $path = */ca.crt ]]; then outdated+=("$pod") && break; fi
     fi
-  done < <(sed -n 's/^replaced //p' <<< "$problems")
+  done < <(sed -nE 's/^(replaced|outdated) //p' <<< "$problems")
 done
 stop_for_restart "${outdated[@]}"
 systemctl daemon-reload

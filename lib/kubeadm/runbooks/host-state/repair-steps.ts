@@ -1,4 +1,5 @@
 import { BashFile } from '../../../runbooks/bash-file';
+import { READ_FAILING_REQUESTS } from '../../../runbooks/status/questions/api-contact';
 import type { Step } from '../../../runbooks/step';
 import { restartFunctions } from '../../../runbooks/steps/static-pods';
 import { text } from '../../../runbooks/text';
@@ -100,6 +101,7 @@ export function restartServices({ places }: KubeadmRunbookCluster): Step {
   return {
     ...FILES.step('restart_services', {
       compare_host: COMPARE_HOST,
+      find_outdated: `${READ_FAILING_REQUESTS}\n${FILES.definition('find_outdated_kubeconfigs')}`,
       find_problems: FILES.definition('find_problems'),
       restart_functions: restartFunctions(places),
     }),

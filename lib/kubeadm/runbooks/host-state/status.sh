@@ -6,6 +6,7 @@ ask() {
 # @compare_host@
 # @credentials@
 # @works@
+    if can_verify ca; then find_missing_name | sed 's/.*/missing-name &/'; fi
     if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /var/lib/kvorum/member ]; then
       echo 'joined yes'
       if has_record; then echo 'record yes'; elif [ -e "$record/before" ]; then echo 'record changing'; else echo 'record none'; fi

@@ -19,6 +19,7 @@ import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
 import { joinWorker, startWorker } from '../steps/join';
 import { cleanFormerMaster, clearHost, newMachine, newMaster } from '../steps/new-master';
 import source from './change-masters.sh';
+import { waitForDns } from './dns-pods';
 
 const BASH = new BashFile(source);
 
@@ -31,6 +32,7 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
       ...newMaster(cluster, host),
       checkMasterHealth(cluster, host),
       ...updateBalancers(cluster),
+      waitForDns(host),
     ],
   });
 }
@@ -45,6 +47,7 @@ export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refu
     ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
     checkMasterHealth(cluster, host, true),
     ...updateBalancers(cluster, `balancers-${host.name}`),
+    waitForDns(host),
   ]);
 }
 

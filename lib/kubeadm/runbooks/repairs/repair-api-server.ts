@@ -30,6 +30,9 @@ export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
         ),
       },
     ),
+    ifUnchanged: text(
+      'The API server already responds, and this run has not touched its policy. If /var/lib/kvorum on $master has a `refused-policy` file, an earlier run has. For other problems, run `kvorum status`.',
+    ),
     cases: cluster.masterNames.map((name) => ({ binding: { $master: [name] }, lost: [] })),
   };
 }

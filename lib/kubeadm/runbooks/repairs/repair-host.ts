@@ -85,6 +85,9 @@ export function repairHost(cluster: KubeadmRunbookCluster, accepted?: AcceptedSe
       hostAnswers(lines),
       ...restoreNode(cluster.marks, cluster.prunesMarks),
     ],
+    ifUnchanged: text(
+      'If the problem remains, look for its cause in `journalctl -u kubelet` and /var/log/containers on $node. For expired certificates, run `renew-certificates`.',
+    ),
   };
   return withConfiguration(procedure, accepted);
 }

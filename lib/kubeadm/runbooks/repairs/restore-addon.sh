@@ -55,25 +55,58 @@ do_restore_objects() {
   on "$1" << 'HOST'
 # @planned_objects@
 put_back "$new/objects"
-while read -r workload namespace; do kubectl -n "$namespace" rollout status --timeout=90s "$workload" || true; done < "$new/workloads"
+# keeps_crashing WORKLOAD NAMESPACE: whether a Pod of its last restart has already exited twice.
+keeps_crashing() {
+  local annotation='metadata.annotations.kubectl\.kubernetes\.io/restartedAt' restarted
+  restarted=$(kubectl -n "$2" get "$1" -o "jsonpath={.spec.template.$annotation}") || return 1
+  kubectl -n "$2" get pods -o "jsonpath={range .items[*]}{.$annotation} {.status.containerStatuses[0].restartCount}{'\n'}{end}" |
+    awk -v restarted="$restarted" '$1 == restarted && $2 >= 2 { found = 1 } END { exit !found }'
+}
+while read -r workload namespace; do
+  for _ in {1..18}; do
+    if kubectl -n "$namespace" rollout status --timeout=5s "$workload" || keeps_crashing "$workload" "$namespace"; then break; fi
+  done
+done < "$new/workloads"
 # @list_versions@
 list_versions > "$new/restored-$addon"
 HOST
+}
+
+# blame_settings REASON: ends a check, and lists what replacing the ConfigMap would change. If that is nothing, the step only waits.
+blame_settings() {
+  local file=/run/kvorum-addon/settings template live planned
+  # shellcheck disable=SC2016 # the variables are the template's
+  template='{{define "data"}}{{range $key, $text := .data}}ConfigMap {{$.metadata.name}}, {{$key}}:{{"\n"}}{{$text}}{{"\n"}}{{end}}{{end}}'
+  template+='{{range .items}}{{template "data" .}}{{else}}{{template "data" .}}{{end}}'
+  live=$(kubectl get --ignore-not-found -f "$file" -o "go-template=$template") || exit
+  planned=$(kubectl create --dry-run=client --validate=false -f "$file" -o "go-template=$template") || exit
+  if [ "$live" = "$planned" ]; then
+    echo "$1, although its ConfigMap is as planned. If that lasts, read the logs of its Pods" >&2 && exit 1
+  fi
+  echo "no: $1. Replacing its ConfigMap removes the lines with -, and adds those with +:"
+  diff -U 0 -F '^ConfigMap ' <(echo "$live") <(echo "$planned") | sed -E -e 1,2d -e 's/^@@.*@@ ?//' -e 's/((@secret_words@)[a-z_-]*[ =:]+).*/\1.../I' || true
+  exit 0
 }
 
 # The Pods of the add-on are ready, and DNS answers
 is_addon_works() {
   on "$1" << 'HOST'
 if [ ! -e /run/kvorum-addon/workloads ]; then echo no && return; fi
+# @blame_settings@
 while read -r workload namespace; do
-  if ! kubectl -n "$namespace" rollout status --timeout=10s "$workload" > /dev/null 2>&1; then echo "no: $workload is not ready" && return; fi
+  if ! kubectl -n "$namespace" rollout status --timeout=10s "$workload" > /dev/null 2>&1; then blame_settings "$workload is not ready"; fi
 done < /run/kvorum-addon/workloads
 set +e
 # A Pod is Ready even if it cannot reach the API.
 while read -r workload namespace; do
   error=$(kubectl -n "$namespace" logs --since=1m "$workload" 2> /dev/null | grep -E 'Failed to (watch|retrieve node)' | tail -n +3 | tail -n 1)
-  if [ -n "$error" ]; then echo "no: $workload cannot read from the API" && return; fi
+  if [ -n "$error" ]; then blame_settings "$workload cannot read from the API"; fi
 done < /run/kvorum-addon/workloads
+# @find_proxy_failure@
+if [ "$addon" = kube-proxy ]; then
+  error=$(find_proxy_failure)
+  if [ -n "$error" ]; then blame_settings "kube-proxy cannot read from the API: $error"; fi
+fi
 # A CoreDNS failure must not cause another add-on's settings to be replaced.
 failure='^[^o]'
 if [ "$addon" != coredns ]; then
@@ -87,12 +120,14 @@ for _ in 1 2 3 4 5; do
   if [ -z "$result" ]; then echo yes && return; fi
   sleep 1
 done
-echo "no: the DNS Service at $dns_address gives: $result"
+blame_settings "the DNS Service at $dns_address gives: $result"
 HOST
 }
 do_addon_works() {
   on "$1" << 'HOST'
 # @planned_objects@
+# If this is interrupted before the Pods restart, the next run restarts them.
+rm -f "$new/restored-$addon"
 put_back "$new/settings"
 # @list_versions@
 list_versions > "$new/restored-$addon"

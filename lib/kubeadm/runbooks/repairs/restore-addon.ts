@@ -1,6 +1,8 @@
+import { SECRET_WORDS } from '../../../core/secrets/secret-names';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import { ONLY_ACCESS } from '../../../runbooks/procedure';
+import { FIND_PROXY_FAILURE } from '../../../runbooks/status/questions/api-contact';
 import { DNS_QUESTIONS } from '../../../runbooks/status/questions/questions';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
@@ -36,6 +38,9 @@ export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
     opening: BASH.lines('check_option'),
     steps: [restoreObjects(planned), restoreSettings(planned)],
     afterwards: text('Done. The previous objects are in /var/lib/kvorum/before-repair on $master.'),
+    ifUnchanged: text(
+      'If the problem remains, look for its cause in the events and the logs of the Pods: `kubectl get pods -A -o wide` lists them.',
+    ),
     cases: masterNames.map((name) => ({ binding: { $master: [name] }, lost: [] })),
     isForAnyLoss: true,
   };
@@ -59,7 +64,13 @@ function restoreObjects(planned: string): Step {
 /** A ConfigMap often has the operator's own settings, so it is replaced only if nothing else has helped. */
 function restoreSettings(planned: string): Step {
   return {
-    ...BASH.step('addon_works', { planned_objects: planned, list_versions: LIST_VERSIONS, dns: DNS_QUESTIONS }),
+    ...BASH.step('addon_works', {
+      planned_objects: planned,
+      list_versions: LIST_VERSIONS,
+      dns: DNS_QUESTIONS,
+      find_proxy_failure: FIND_PROXY_FAILURE,
+      blame_settings: BASH.definition('blame_settings', { secret_words: SECRET_WORDS }),
+    }),
     id: 'works',
     title: text('The Pods of the add-on are ready, and DNS answers'),
     hosts: ['$master'],

@@ -66,7 +66,13 @@ repairs() {
           found file-added "$rank" problem "$host" '%s changes a service, but was not delivered. Move it away: %s' "$item" "$repair"
           offer_to_accept "$item"
           ;;
-        damaged) found credential-damaged "$rank" problem "$host" '%s or its key is missing or damaged, or does not belong to this host and cluster. Recreate it: %s' "$item" "$repair" ;;
+        damaged)
+          if [[ $item = */apiserver.crt && -n ${answers[$host missing-name]-} ]]; then
+            found api-certificate-name-missing "$rank" problem "$host" '%s lacks the name %s, so requests through the endpoint fail whenever they reach this master. Recreate it: %s' "$item" "${answers[$host missing-name]}" "$repair"
+          else
+            found credential-damaged "$rank" problem "$host" '%s or its key is missing or damaged, or does not belong to this host and cluster. Recreate it: %s' "$item" "$repair"
+          fi
+          ;;
         parameter) found kernel-parameter-changed "$rank" problem "$host" 'the kernel parameter %s is no longer set. If that comes back after a reboot, a file in /etc/sysctl.d overrides it. Set it: %s' "$item" "$repair" ;;
         edited)
           found manifest-changed "$RANK_COMPONENT_STATE" problem "$host" 'the manifest of %s differs from what was delivered. Restore it: %s' "$item" "$(restore_manifest "$item")"

@@ -28,6 +28,9 @@ at() {
 repair() {
   if has_repair_failed; then
     tell 'repair-host has failed there, so replace the host. %s' "$(replace_host)"
+  elif [ -z "${2-}" ] && has_repair_changed_nothing; then
+    tell 'repair-host has found nothing to change there, so look for the cause with %s. If the problem is newer than that run: %s' \
+      "$(at "$host" "$1")" "$(tagged_runbook repair-host "--node $host")"
   else
     runbook repair-host "--node $host${2:+ $2}" "$(at "$host" "$1")"
   fi
@@ -38,6 +41,14 @@ has_repair_failed() {
     $2 == "repair-host" { is_this_host = index($0 " ", " --node " host " "); has_failed = 0 }
     $2 == "fails" { has_failed = is_this_host }
     END { exit !has_failed }' "$folder/repair-host.journal"
+}
+# Whether the last repair, in the last half hour, was of this host and had nothing to do. A resumed run counts with its earlier part.
+has_repair_changed_nothing() {
+  ! grep -qs '^differs ' "$work/$host" && [ -n "$(find "$folder/repair-host.journal" -mmin -30 2> /dev/null)" ] && awk -v host="$host" '
+    $2 == "repair-host" { is_this_host = index($0 " ", " --node " host " "); was_idle = 0 }
+    $2 == "begins" { has_acted = 1 }
+    /^END / { was_idle = is_this_host && !has_acted; has_acted = 0 }
+    END { exit !was_idle }' "$folder/repair-host.journal"
 }
 replace_host() {
   case " $masters " in *" $host "*) replace_master ;; *) lost_worker ;; esac

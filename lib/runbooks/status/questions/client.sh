@@ -105,34 +105,11 @@ clients() {
   in_background show_age kube-apiserver
 }
 
-# A component whose own requests fail keeps running, and stays healthy. Only its log shows it. Errors that have just begun, or have stopped, do not count.
+# A component whose own requests fail keeps running, and stays healthy.
 failing_requests() {
-  read_logs() {
-    local now recent earlier
-    printf -v now '%(%s)T' -1
-    printf -v recent '%(%FT%T)T' $((now - 40))
-    printf -v earlier '%(%FT%T)T' $((now - 150))
-    find /var/log/pods/kube-{system,flannel}_* -name '*.log' -mmin -1 -exec tail -v -n 200 {} + | awk -v recent="$recent" -v earlier="$earlier" '
-      function count(key) {
-        if ($1 > recent) { new[key]++; last[key] = $0 } else if ($1 > earlier) old[key]++
-      }
-      /^==> / { depth = split($2, folders, "/"); program = folders[depth - 1]; sub(/kube-flannel/, "flannel", program); next }
-      program ~ /^kube-(controller-manager|scheduler)$/ {
-        if (/ [EW][0-9]+ .*(is forbidden: User \\?"system:(kube-|serviceaccount:kube-system:)|Unauthorized|x509: )/) count("rejected-" program)
-        if (/([Ll]ease|lock|[Bb]inding).*denied (the )?request/) count("blocked-write")
-      }
-      program == "kube-apiserver" && /failing closed/ { count("blocked-write") }
-      program == "kube-apiserver" && /unexpected ListAndWatch error/ { count("unreadable") }
-      program ~ /^(kube-proxy|coredns|flannel)$/ && /Failed to watch/ { count("cannot-watch-" program) }
-      END {
-        for (key in new) {
-          if (key ~ /^cannot-watch/ ? !old[key] : new[key] < 2) continue
-          line = last[key]
-          sub(/^.*\.go:[0-9]+\] /, "", line)
-          gsub(/\\/, "", line)
-          print key, substr(line, 1, 400)
-        }
-      }'
+  check_api_contact() {
+    read_failing_requests
+    find_proxy_failure | sed 's/.*/cannot-watch-kube-proxy &/'
   }
-  in_background read_logs
+  in_background check_api_contact
 }

@@ -167,6 +167,7 @@ system_pods() {
 }
 
 # Most outages follow a change. These are the newest writes to objects that affect the whole cluster, except those of the cluster's own programs.
+# Runbooks write kubeadm-config, which no running component reads.
 recent_changes() {
   # shellcheck disable=SC2016 # the variables are the template's
   template='{{range .items}}{{$object := .}}{{range .metadata.managedFields}}{{if not .subresource}}{{.time}} {{urlquery .manager}} {{$object.kind}} {{urlquery $object.metadata.name}} {{with $object.metadata.namespace}}{{.}}{{end}}{{"\n"}}{{end}}{{end}}{{end}}'
@@ -176,7 +177,7 @@ recent_changes() {
     own get "$kinds,configmaps,daemonsets,deployments" -n kube-system --show-managed-fields -o "go-template=$template"
     own get configmaps,daemonsets -n kube-flannel --show-managed-fields -o "go-template=$template"
   } | awk -v since="$(date -u -d '1 day ago' +%FT%TZ)" '$1 > since && $2 !~ /^(kube-|kubectl-rollout|kubeadm|kubelet|flannel|api-priority|clusterrole-aggr|deckhouse|bashible)/' |
-    sort -r | awk '!seen[$3, $4]++ && ++count <= 3' | while read -r time manager kind name namespace; do
+    sort -r | awk '$4 != "kubeadm-config" && !seen[$3, $4]++ && ++count <= 3' | while read -r time manager kind name namespace; do
     echo "recent-change $((($(date +%s) - $(date -d "$time" +%s)) / 60)) $manager ${kind,,}/${name//%3A/:} $namespace"
   done
 }

@@ -5,6 +5,7 @@ import { certificatesOf } from '../../cluster';
 import jobFailure from '../../scheduled-backup/job-failure.sh';
 import { UNUSED_SPACE } from '../../script/unused-space';
 import { COPIES } from '../../steps/processes';
+import { FIND_PROXY_FAILURE, READ_FAILING_REQUESTS } from './api-contact';
 import backupSource from './backup.sh';
 import clientQuestions from './client.sh';
 import clusterSource from './cluster.sh';
@@ -75,6 +76,8 @@ export function hostQuestions(cluster: RunbookCluster): string {
   const nodeQuestions = [
     NETWORK.lines('services'),
     NETWORK.lines('new_pods'),
+    READ_FAILING_REQUESTS,
+    FIND_PROXY_FAILURE,
     CLIENT.lines('failing_requests'),
     parts.status.workerQuestions ?? '',
   ];

@@ -27,12 +27,14 @@ check_clients() {
     esac
     return
   fi
-  if has_failed through-endpoint && [ -z "${answers[$host stopped-haproxy]-}" ]; then
+  if is_name_missing_behind through-endpoint || is_name_missing_behind through-public; then
+    : # The master with that certificate has its own finding.
+  elif has_failed through-endpoint && [ -z "${answers[$host stopped-haproxy]-}" ]; then
     found endpoint-failed "$RANK_NODE_PREREQUISITES" problem "$host" 'its API server works, but a request through the endpoint %s fails: %s. %s' "${answers[$host endpoint]-}" "$error" "$(unblock_or "$(repair "$(show_balancer)")" "$host")"
   elif has_failed through-public && ! has_problem_before "$RANK_NODE"; then
     found virtual-ip-failed "$RANK_NODE" problem "$host" 'a request through the virtual address fails: %s. %s' "$error" "$(restore_virtual_address)"
   fi
-  if has_failed token || { ! has_failed through-endpoint && has_failed token-through-endpoint; }; then report_request "$(tell 'a service account cannot authenticate')"; fi
+  if has_failed token || { ! has_failed through-endpoint && has_failed token-through-endpoint && ! is_name_missing_behind token-through-endpoint; }; then report_request "$(tell 'a service account cannot authenticate')"; fi
   if has_failed discovery; then report_discovery; fi
   if has_failed pod; then report_write "$(tell 'Pods cannot be created')" "${answers[$admin_master copy]-ok}"; fi
   if has_failed logs && grep -q "^node $host|True|" "$work/$host" && grep -q "^connects $(address_of "$host") 10250 ok" "$work/$host"; then
@@ -52,9 +54,18 @@ check_clients() {
     if ! has_failed "rejected-$program" || [ "${answers[$host age-kube-apiserver]:-60}" -lt 60 ]; then continue; fi
     case $error in
       *forbidden*) found component-forbidden "$RANK_PERMISSIONS" problem "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_default_roles)" ;;
+      *Unauthorized*) found component-rejected "$RANK_PERMISSIONS" problem "$host" 'the API rejects the certificate of %s, so %s. After a renewal, it uses the old one until it is restarted: %s' "$program" "$(lost_work "$program")" "$(restore_host)" ;;
       *) found component-rejected "$RANK_PERMISSIONS" problem "$host" 'the API rejects requests of %s: %s. %s' "$program" "$error" "$(restore_host)" ;;
     esac
   done
+}
+# lost_work PROGRAM
+lost_work() {
+  if [ "$1" = kube-scheduler ]; then tell 'it schedules no Pod'; else tell 'it creates and replaces no Pod'; fi
+}
+# is_name_missing_behind KEY: whether a load balancer has sent the request to a master whose certificate is known to be wrong.
+is_name_missing_behind() {
+  has_failed "$1" && [[ $error = *'subject name'* ]] && grep -qs '^differs .*/apiserver.crt$' "$work"/*
 }
 # If a host has the virtual IP, the problem is on that host.
 restore_virtual_address() {

@@ -69,6 +69,7 @@ const CASES: readonly Case[] = [
       world.write(FIRST, CERTIFICATE, 'ends 2020-01-01 12:30 UTC\n');
       world.write(FIRST, 'var/lib/kubelet/pki/kubelet-client-current.pem', 'ends 2021-01-01 12:30 UTC\n');
       world.write(FIRST, 'var/lib/kvorum/renewal-status', 'failed openssl is not installed\n');
+      world.write(FIRST, 'var/lib/kvorum/renewal-unfinished.tar');
       world.write(FIRST, 'units', unit('kvorum-renew-certificates.timer', 'inactive'));
       world.write(FIRST, 'etc/systemd/system/timers.target.wants/kvorum-token.timer');
       world.write(FIRST, 'clock', '-30');
@@ -77,7 +78,7 @@ const CASES: readonly Case[] = [
     answers: [
       ...[`expired /${CERTIFICATE} 2020-01-01 12:30 UTC`, 'kubelet-expired 2021-01-01 12:30 UTC'],
       ...['renewal failed openssl is not installed', 'timer-off kvorum-renew-certificates.timer stopped'],
-      ...['renews-token yes', 'clock {now -30}', 'virtual-ip 10.0.0.100/32 dev eth0'],
+      ...['renewal-begun yes', 'renews-token yes', 'clock {now -30}', 'virtual-ip 10.0.0.100/32 dev eth0'],
     ],
   },
   {
@@ -156,6 +157,7 @@ const CASES: readonly Case[] = [
         world.write(FIRST, `var/log/pods/kube-system_${program}-a_1/${program}/0.log`, text);
       const unreadable = 'unexpected ListAndWatch error: unable to transform key "/registry/secrets/shop/key"';
       log('kube-apiserver', (line(unreadable) + line('failing closed')).repeat(2));
+      log('kube-scheduler', line('Unauthorized').repeat(2));
       log('kube-proxy', line('Failed to watch', -45) + line('Failed to watch'));
       world.keep('stored-secret', 'k8s:enc:aescbc:v1:key1:data');
       world.write(
@@ -167,6 +169,7 @@ const CASES: readonly Case[] = [
     answers: [
       'blocked-write failing closed',
       'cannot-watch-kube-proxy Failed to watch',
+      'rejected-kube-scheduler Unauthorized',
       'no-sandbox shop/web no image',
     ],
   },
@@ -282,7 +285,7 @@ test('these runs produce every kind of stored answer that stub hosts can compute
       'node-has',
       'open-node',
     ],
-    ...['pending', 'unscheduled', 'webhook', 'extra-file', 'direct'],
+    ...['pending', 'unscheduled', 'webhook', 'extra-file', 'direct', 'missing-name'],
   ];
   expect([...new Set(stored.flatMap(kindsOf))].filter((kind) => !produced.has(kind)).sort()).toEqual(given.sort());
 });

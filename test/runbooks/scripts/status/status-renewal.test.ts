@@ -10,6 +10,7 @@ afterEach(() => world.end());
 test('a postponed or failed certificate renewal is a note with its reason', async () => {
   await world.expectVerdict(0, []);
   world.write('10.0.0.1', 'var/lib/kvorum/renewal-status', 'postponed the API server of master-3 is not ready\n');
+  world.answer('10.0.0.1', 'days 89');
   world.write('10.0.0.2', 'var/lib/kvorum/renewal-status', 'failed openssl is not installed\n');
   await world.expectVerdict(0, [
     [
@@ -17,5 +18,14 @@ test('a postponed or failed certificate renewal is a note with its reason', asyn
       './renew-certificates.sh',
     ],
     ['master-2: the automatic certificate renewal has failed: openssl is not installed', './renew-certificates.sh'],
+  ]);
+});
+
+test('a postponement does not count once no certificate is due, unless the renewal has begun', async () => {
+  world.write('10.0.0.1', 'var/lib/kvorum/renewal-status', 'postponed the kubelet is not running\n');
+  await world.expectVerdict(0, []);
+  world.write('10.0.0.1', 'var/lib/kvorum/renewal-unfinished.tar');
+  await world.expectVerdict(0, [
+    ['master-1: the automatic certificate renewal is postponed', './renew-certificates.sh'],
   ]);
 });

@@ -53,7 +53,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=cb1f0e92f70ab021
+plan=4383aed7bd24cc57
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -599,6 +599,8 @@ in_russian() {
     'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
     'investigate this master before you touch another one: journalctl -u kubelet, ls /var/log/containers') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, ls /var/log/containers' ;;
+    'The DNS Pods are ready') printf '%s\n' 'Поды DNS готовы' ;;
+    'the master works and stays. kvorum status shows what is wrong with DNS') printf '%s\n' 'master-узел работает и остаётся в кластере. Что не так с DNS, покажет kvorum status' ;;
     'kubectl leads to another cluster: its identity is %s, but the lock has %s. Switch the context, or run: %s') printf '%s\n' 'kubectl обращается к другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Переключите контекст или выполните: %s' ;;
     '%s belongs to another cluster: its identity is %s, but the lock has %s. Check your network and the planned addresses. If the cluster was rebuilt on purpose, set %s') printf '%s\n' '%s принадлежит другому кластеру: его идентификатор — %s, а в lock-файле записан %s. Проверьте сеть и адреса в программе. Если кластер пересоздан намеренно, задайте %s' ;;
     'warning: the etcd database has %s MB, and %s percent of it is unused. A new member copies all of it, and may time out. To shrink it first, stop this script and run %s. While a master is lost, run "etcdctl defrag" on one member at a time instead: it pauses that member.') printf '%s\n' 'предупреждение: база etcd занимает %s МБ, из них не используется (в процентах): %s. Новый участник копирует её целиком и может не успеть. Чтобы сначала уменьшить её, остановите этот скрипт и запустите %s. Пока один из master-узлов потерян, вместо этого выполните «etcdctl defrag» на участниках по очереди: на это время участник перестаёт отвечать.' ;;
@@ -1395,6 +1397,26 @@ verify_members "${coming-}"
 HOST
 }
 
+# The DNS Pods are ready
+is_dns_ready() {
+about "$1"
+on "$1" << 'HOST'
+ready='{.status.conditions[?(@.type=="Ready")].status}'
+nodes=$(kubectl get nodes -o "jsonpath={range .items[*]} {.metadata.name}=$ready{end}")
+pods=$(kubectl -n kube-system get pods -l k8s-app=kube-dns --field-selector=status.phase!=Failed,status.phase!=Succeeded \
+  -o "jsonpath={range .items[*]}{.metadata.name}|{.spec.nodeName}|$ready|{.metadata.deletionTimestamp}{'\n'}{end}")
+if [ -z "$pods" ]; then echo 'yes: the cluster has none' && return; fi
+result='no: no DNS Pod is ready'
+while IFS='|' read -r pod node is_ready deleted; do
+  # Another node may be down, too. Its Pod is replaced only after minutes.
+  if [[ -n $deleted || $nodes != *" $node=True"* ]]; then continue; fi
+  if [ "$is_ready" != True ]; then echo "no: $pod on $node is not ready" && return; fi
+  result=yes
+done <<< "$pods"
+echo "$result"
+HOST
+}
+
 
 # --- options
 
@@ -1456,7 +1478,7 @@ for one in ${powered_off//,/ }; do
   if [[ " $masters " != *" $one "* ]]; then refuse "--powered-off: $one is not one of $masters"; fi
 done
 journal=${0%.sh}.journal log=${0%.sh}.log
-ids='others tools backup kubectl silence remove node machine clear others-wait join works'
+ids='others tools backup kubectl silence remove node machine clear others-wait join works dns'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. The steps are: $ids"; fi
 trap 'give_up 30 "The script was interrupted."' INT TERM
 # Only prompts read the operator's input, from descriptor 7.
@@ -1601,6 +1623,7 @@ step clear clear_host 180 "$dead" 'The host has no leftovers from a previous ins
 step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
 step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'
 step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'investigate this master before you touch another one: journalctl -u kubelet, ls /var/log/containers'
+step dns dns_ready 300 "$dead" 'The DNS Pods are ready' 'the master works and stays. kvorum status shows what is wrong with DNS'
 }
 set_progress "$(tell 'reading the state of the cluster')"
 unused=$(on serving 2> /dev/null << 'HOST' || true
