@@ -101,6 +101,6 @@ test.each([
 ])('with a moved folder, an etcd with %s is the member: %s', (flag, isMember) => {
   const program = byHand({ localEtcd: { dataDir: '/data/etcd' } });
   const script = outputOf(changed(program, adopted(program, folder())).app, 'prod/runbooks/restore-cluster.sh');
-  const patterns = [...new Set(script.match(/[^'\n]*etcd \.\*--data-dir[^']*/g))];
+  const patterns = [...new Set(script.match(/[^'\n]*\.\*--data-dir[^']*/g))];
   expect(patterns.map((pattern) => new RegExp(pattern).test(`etcd ${flag}`))).toEqual([isMember, isMember]);
 });

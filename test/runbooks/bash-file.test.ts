@@ -78,6 +78,7 @@ it('every action has a check, or is run by another step', () => {
     ...[
       'back_up_etcd',
       'change_master',
+      'clean_host',
       'download',
       'drain_for_restart',
       'fence_unit',

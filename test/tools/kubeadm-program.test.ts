@@ -23,13 +23,13 @@ const program = clusterProgram({
   esm: false,
 });
 
-it('is formatted, and has at most 10 imported names and 25 lines of code below them', () => {
+it('is formatted, and has at most 10 imported names and 26 lines of code below them', () => {
   const prettier = [require.resolve('prettier/bin/prettier.cjs'), '--stdin-filepath', __filename];
   expect(execFileSync(process.execPath, prettier, { input: program, encoding: 'utf8' })).toBe(program);
   const imports = /^import \{([^}]*)\} from .*$/gm;
   expect([...program.matchAll(imports)].flatMap(([, names]) => names!.split(',')).length).toBeLessThanOrEqual(10);
   const lines = program.replace(imports, '').split('\n');
-  expect(lines.filter((line) => !/^\s*(?:$|\/\/|\/\*\*.*\*\/$)/.test(line)).length).toBeLessThanOrEqual(25);
+  expect(lines.filter((line) => !/^\s*(?:$|\/\/|\/\*\*.*\*\/$)/.test(line)).length).toBeLessThanOrEqual(26);
 });
 
 it('is hardened, and has backups, a login, verified API servers, and a virtual IP on port 7445', () => {

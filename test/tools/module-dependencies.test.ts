@@ -34,6 +34,7 @@ function apply(
     journal: new Map(),
     steps: { begin: () => 'apply' },
     locks: {},
+    skippedHosts: { withUnplannedWork: () => [] },
     cluster: {},
     options: { invocation: {} },
     checkOutput: jest.fn(),
