@@ -29,6 +29,7 @@ apt_lock_seconds=600 installer_lock_seconds=900
 only=() skip=() loose=() paths=() shows_entries=false entry=
 
 # @originals@
+# @former_settings@
 # @images@
 # @config@
 
@@ -218,7 +219,11 @@ changed_files() {
 load_kernel_settings() {
   local file
   while read -r file; do xargs --no-run-if-empty modprobe --all < "$file"; done < <(changed_files '^/etc/modules-load\.d/.*\.conf$')
-  while read -r file; do sysctl --quiet --load="$file"; done < <(changed_files '^/etc/sysctl\.d/.*\.conf$')
+  while read -r file; do
+    save_system_parameters "$file"
+    sysctl --quiet --load="$file"
+  done < <(changed_files '^/etc/sysctl\.d/.*\.conf$')
+  restore_system_parameters
 }
 
 # is_running UNIT: a one-shot service, and a unit whose condition is not met, count as running.
@@ -327,6 +332,7 @@ main() {
   record_installed_files
   if [ -e "$PENDING" ]; then
     systemctl daemon-reload
+    retire_services
     load_kernel_settings
     if has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
     if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi

@@ -1,3 +1,4 @@
+import formerSettings from './former-settings.sh';
 import { bashArray, quoteBashWord, singleQuote } from '../../core/output/bash-word';
 import { defineFail, prelude } from '../../core/output/prelude';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneLink, ButaneOwner, ButaneUnit } from '../butane/config';
@@ -71,6 +72,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
   return source
     .replace('# @prelude@', () => `${defineFail()}\n\n${prelude('take_lock')}`)
     .replace('# @originals@', () => originals)
+    .replace('# @former_settings@', () => formerSettings)
     .replace('# @images@', () => images)
     .replace('@title@', () => title)
     .replace('# @config@', () => lines.join('\n'));

@@ -145,6 +145,52 @@ retire_old_files() {
   done < <(printf '%s\n' "${!origins[@]}" | grep -vxFf <(printf '%s\n' "${paths[@]}") | sort)
 }
 
+# --- what keeps running after its file has left the program
+
+# Lines `NAME=VALUE`: what the kernel had before the program first set a parameter.
+readonly SYSTEM_PARAMETERS=/var/lib/kvorum/system-parameters
+
+# parameter_names FILE...
+parameter_names() { sed -nE 's/^ *([a-z][^ =*]*) *=.*/\1/p' "$@" 2> /dev/null || true; }
+
+# save_system_parameters FILE: call it before the file is loaded.
+save_system_parameters() {
+  local name value
+  for name in $(parameter_names "$1" | grep -vxFf <(parameter_names "$SYSTEM_PARAMETERS")); do
+    if value=$(sysctl --values "$name" 2> /dev/null); then printf '%s=%s\n' "$name" "$value" >> "$SYSTEM_PARAMETERS"; fi
+  done
+}
+
+# Puts back the parameters that no file sets any more.
+restore_system_parameters() {
+  local names line
+  [ -e "$SYSTEM_PARAMETERS" ] && has_changed /etc/sysctl.d/ || return 0
+  names=$(parameter_names /etc/sysctl.d/*.conf)
+  while IFS= read -r line; do
+    if grep -qxF -- "${line%%=*}" <<< "$names"; then
+      printf '%s\n' "$line"
+    else
+      sysctl --quiet --write "$line" >&2 || warn "${line%%=*} has left the program, but keeps its value until the next boot"
+    fi
+  done < "$SYSTEM_PARAMETERS" > "$SYSTEM_PARAMETERS.new"
+  mv "$SYSTEM_PARAMETERS.new" "$SYSTEM_PARAMETERS"
+}
+
+# A packaged service stops if the program had both its package and a drop-in, and has neither now: keepalived would keep its
+# address. A time service goes on with the system's settings.
+retire_services() {
+  local request name
+  while read -r request; do
+    name=${request##*/}
+    if [ -e "$request" ] || matches "$name.service" "${enabled_units[@]}"; then continue; fi
+    if has_changed "/etc/systemd/system/$name\.service\.d/"; then systemctl disable --quiet --now "$name.service"; fi
+  done < <(grep '^/etc/kvorum/installer/packages/' "$PENDING")
+  for name in chrony systemd-timesyncd; do
+    if matches "$name.service" "${enabled_units[@]}" || ! has_changed "/etc/$name/|/etc/systemd/${name#systemd-}\.conf"; then continue; fi
+    if systemctl is-active --quiet "$name.service"; then systemctl restart "$name.service"; fi
+  done
+}
+
 # --- image archives
 
 # A file for each archive that was loaded: its size and time, and then the names of its images in containerd.
@@ -1343,7 +1389,11 @@ changed_files() {
 load_kernel_settings() {
   local file
   while read -r file; do xargs --no-run-if-empty modprobe --all < "$file"; done < <(changed_files '^/etc/modules-load\.d/.*\.conf$')
-  while read -r file; do sysctl --quiet --load="$file"; done < <(changed_files '^/etc/sysctl\.d/.*\.conf$')
+  while read -r file; do
+    save_system_parameters "$file"
+    sysctl --quiet --load="$file"
+  done < <(changed_files '^/etc/sysctl\.d/.*\.conf$')
+  restore_system_parameters
 }
 
 # is_running UNIT: a one-shot service, and a unit whose condition is not met, count as running.
@@ -1452,6 +1502,7 @@ main() {
   record_installed_files
   if [ -e "$PENDING" ]; then
     systemctl daemon-reload
+    retire_services
     load_kernel_settings
     if has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
     if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi
