@@ -30,6 +30,7 @@ export const KEYWORDS = {
     'how many count number grow shrink ha single five witness · сколько количество пять один три расширить',
   'how-to/replace':
     'restart rolling patch resize cpu ram downtime move migrate ip address shutdown · рестарт патч память ресурсы простой поменять перенести адрес выключить',
+  'how-to/revert': 'ctrl-c undo rollback drift manual edit · отменить откатить прервать ручная правка',
   'how-to/settings':
     'configure custom extra arguments args feature gates admission sysctl eviction timeout reserved · настроить параметры аргументы лейблы тейнты включить лимит',
   'how-to/upgrade': 'version rolling downtime skip newer · версия простоя новая поднять',

@@ -52,7 +52,8 @@ export const CHANGES = {
     level: 'warning',
     title: 'a runbook was started but not finished',
     explanation:
-      'Its script is kept as it was when the run started, even if the program has changed: a new script might do the remaining steps differently.',
+      'Its script is kept as it was when the run started, even if the program has changed: a new script might do the remaining steps differently. ' +
+      'Only reconfigure-control-plane of `Kubeadm` follows the program, so it also rolls back a change that you have reverted.',
     fix: 'run the same script again until it finishes',
     source: 'kvorum',
   }),

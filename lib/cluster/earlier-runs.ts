@@ -1,12 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, isAbsolute, join } from 'node:path';
 
-import type { WrittenPlan } from '../changes/written-plan';
 import { openRuns, runbookFiles } from '../changes/journal';
-import { OWNER_EXTENSION, readOwner, serializeOwner } from '../changes/owner';
-import type { RunbookFile } from '../runbooks/file';
-import type { ClusterContext } from '../roles/cluster-context';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { contradicts, OWNER_EXTENSION, ownerOf, readOwner, serializeOwner } from '../changes/owner';
+import type { WrittenPlan } from '../changes/written-plan';
 import { planOf } from '../changes/written-plan';
+import type { ClusterContext } from '../roles/cluster-context';
+import type { RunbookFile } from '../runbooks/file';
 
 /**
  * Runbook runs that were started from an earlier synth's output. Their journals are the only record of them, so the new
@@ -27,17 +28,20 @@ export class EarlierRuns {
     this.open = this.folder === undefined ? [] : openRuns(this.folder);
   }
 
-  /** The scripts and documents of the unfinished runs, and a file for each that says which cluster it is for. */
-  public get openFiles(): readonly RunbookFile[] {
-    return this.open.flatMap((runbook) => {
-      const kept = this.files().filter((name) => /\.(?:sh|md)$/.test(name) && name.startsWith(`${runbook}.`));
-      if (kept.length === 0) return [];
-      const owner = serializeOwner(readOwner(this.folder!, runbook));
-      return [
-        ...kept.map((name) => ({ name, text: () => this.read(name) })),
-        { name: runbook + OWNER_EXTENSION, text: () => owner },
-      ];
-    });
+  /** The script and the documents of an unfinished run, and a file that says which cluster it is for. */
+  public filesOf(runbook: string): readonly RunbookFile[] {
+    const kept = this.files().filter((name) => /\.(?:sh|md)$/.test(name) && name.startsWith(`${runbook}.`));
+    if (kept.length === 0) return [];
+    const owner = serializeOwner(readOwner(this.folder!, runbook));
+    return [
+      ...kept.map((name) => ({ name, text: () => this.read(name) })),
+      { name: runbook + OWNER_EXTENSION, text: () => owner },
+    ];
+  }
+
+  /** Whether an unfinished run is for this cluster, and not for another one with the same output folder. */
+  public isFor(runbook: string, deployed: ClusterRecord | undefined): boolean {
+    return deployed !== undefined && !contradicts(readOwner(this.folder!, runbook), ownerOf(deployed));
   }
 
   /** The text of a file in the runbook folder. */

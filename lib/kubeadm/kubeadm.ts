@@ -15,7 +15,7 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import { mayLackAnonymousLimit, SETS_ANONYMOUS_LIMIT, withAnonymousLimit } from './changes/anonymous-requests';
-import { changedFiles } from './changes/changed-files';
+import { deliveredFiles } from './changes/changed-files';
 import { changePlans, clusterRunbooks } from './changes/cluster-runbooks';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { addMarkNodes } from './changes/mark-nodes';
@@ -174,7 +174,7 @@ export class Kubeadm implements IDistribution {
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
     }
     for (const [i, { source, content }] of (
-      (context.deployed && changedFiles(plan, context.deployed)) ??
+      (context.deployed && deliveredFiles(plan, context.deployed)) ??
       []
     ).entries()) {
       // The runbook reconfigure-control-plane copies it to the masters. Even plain text may hold credentials.

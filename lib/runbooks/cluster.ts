@@ -44,6 +44,8 @@ export function certificatesOf({ places }: Pick<RunbookCluster, 'places'>): stri
 export interface StatusParts {
   /** The extra table columns, between the etcd columns and the days until certificates expire. */
   readonly columns: readonly string[];
+  /** Shell variables for the questions. Their values may be any text. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** Code that runs on a host. Each line prints a key and its value. */
   readonly questions: string;
   /** Code that evaluates each host's results. */

@@ -4,4 +4,10 @@ export interface RunbookFile {
   readonly name: string;
   /** Renders its text. */
   readonly text: () => string;
+  /**
+   * Whether it replaces the file of an unfinished run, which the synth keeps otherwise.
+   *
+   * @internal
+   */
+  readonly _takesOver?: boolean;
 }

@@ -90,7 +90,8 @@ export class Plan {
       name: `${this.operation}${language === 'en' ? '' : `.${language}`}.md`,
       text: () => this.markdown(language),
     }));
-    return [{ name: `${this.operation}.sh`, text: () => this.script() }, ...documents];
+    const script = { name: `${this.operation}.sh`, text: (): string => this.script() };
+    return [this.procedure.takesOver === true ? { ...script, _takesOver: true } : script, ...documents];
   }
 
   /** The document, in Markdown. */

@@ -46,6 +46,8 @@ export interface Procedure {
    * @default - none
    */
   readonly variables?: readonly string[];
+  /** Whether it reaches its goal from wherever an earlier run has stopped, even one for another change. */
+  readonly takesOver?: boolean;
   /**
    * Whether a host has to run a temporary second etcd, and therefore needs the binary outside its container.
    *

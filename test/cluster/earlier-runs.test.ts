@@ -7,6 +7,7 @@ import { ClusterApp } from 'kvorum';
 import { EarlierRuns } from '../../lib/cluster/earlier-runs';
 import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
+import { debianCluster } from '../kubeadm/debian-cluster';
 import { stderrOf } from '../support/stderr';
 import type { Program } from './changed-programs';
 import { adopted, edit } from './changed-programs';
@@ -80,6 +81,32 @@ describe('a runbook started before a library update', () => {
     writeFileSync(runbook('scale-masters.journal'), '');
     synth(ofKubeadm(1), lock);
     expect(existsSync(runbook('scale-masters.sh'))).toBe(false);
+  });
+});
+
+describe('an interrupted change of the control plane', () => {
+  const withTtl =
+    (ttl: string): Program =>
+    (app) =>
+      void debianCluster(app, { phase: 'steady', extraArgs: { apiServer: { 'event-ttl': ttl } } });
+  const script = (): string => readFileSync(runbook('reconfigure-control-plane.sh'), 'utf8');
+  let lock: string;
+
+  beforeEach(() => {
+    lock = adopted(withTtl('11h'), folder());
+    synth(withTtl('22h'), lock);
+    writeFileSync(runbook('reconfigure-control-plane.journal'), 'now begins configuration\n');
+  });
+
+  it.each(['11h', '33h'])('gets the script for the program, which now has %s', (ttl) => {
+    expect(synth(withTtl(ttl), lock)).toContain('rolls it back if you have reverted');
+    expect([script().includes(ttl), script().includes('22h')]).toEqual([true, false]);
+  });
+
+  it("keeps the script of another cluster's run", () => {
+    edit(runbook('identity.txt'), () => 'masters 192.0.2.1\n');
+    expect(synth(withTtl('11h'), lock)).toContain('its script is kept unchanged');
+    expect(script()).toContain('22h');
   });
 });
 

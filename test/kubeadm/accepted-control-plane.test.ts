@@ -75,7 +75,7 @@ describe('a lock of release 0.3', () => {
     const flag = changed(larger, lock);
     expect(flag.text).toMatch(/anonymousRequests .* reconfigure-control-plane; sets --authentication-config/);
     expect(outputOf(flag.app, 'lab/runbooks/reconfigure-control-plane.sh')).toContain(
-      'kind: AuthenticationConfiguration',
+      'the new content of /etc/kubernetes/authentication/config.yaml',
     );
     accept(flag, lock);
     expect(changed(larger, lock).text).toContain('nothing changes');

@@ -1,5 +1,5 @@
 /** `oidc` and `files`: what a new cluster gets, and how a running one gets a change. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, SecretValue } from 'kvorum';
@@ -85,7 +85,12 @@ test.each<readonly [string, Props, Props, readonly string[]]>([
     { files: [SECRET] },
     [TOKENS.path, AUTHENTICATION],
   ],
-  ['only a flag changes', { oidc, files: [TOKENS], certSANs: ['a.example.org'] }, { oidc, files: [TOKENS] }, []],
+  [
+    'only a flag changes',
+    { oidc, files: [TOKENS], certSANs: ['a.example.org'] },
+    { oidc, files: [TOKENS] },
+    [AUTHENTICATION, TOKENS.path],
+  ],
 ])('%s: one runbook delivers it, and can be recorded alone', (_, to, from, paths) => {
   const lock = adopted(program(from), folder());
   const result = changed(program(to), lock);
@@ -107,9 +112,9 @@ test("a file's content is only in a private file, and in neither the runbook, th
   expect([readFileSync(file, 'utf8'), statSync(file).mode & 0o777]).toEqual([TOKENS.content, 0o600]);
 });
 
-test('an unchanged program has no copies of its files', () => {
-  const { code, app } = change({ oidc, files: [SECRET] }, { oidc, files: [SECRET] });
-  expect([code, readdirSync(join(app.kvorumOutdir, 'lab/hosts/m1')).includes('api-server-files')]).toEqual([0, false]);
+test('an unchanged program has the runbook that puts all its files back', () => {
+  const result = change({ oidc, files: [SECRET] }, { oidc, files: [SECRET] });
+  expect([result.code, delivered(result)]).toEqual([0, [AUTHENTICATION, TOKENS.path]]);
 });
 
 describe('files with keys are left to the operator', () => {

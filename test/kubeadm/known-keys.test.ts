@@ -77,7 +77,8 @@ describe.each<readonly [string, (text: string) => string]>([
     );
     jest.replaceProperty(process, 'env', { ...process.env, ...Object.fromEntries(variables) });
     const { kvorumOutdir } = synth(ClusterSecrets.fromEnv('LAB'));
-    expect(textsBelow(join(kvorumOutdir, 'lab/hosts'))).toEqual(textsBelow(at('1/kvorum.out/lab/hosts')));
+    // With a lock, there are also the files for a rollback.
+    expect(textsBelow(join(kvorumOutdir, 'lab/hosts'))).toMatchObject(textsBelow(at('1/kvorum.out/lab/hosts')));
     expect(kvorum('plan', '--lock', at('kvorum.lock.json'), '--output', kvorumOutdir)).toMatchObject({ code: 0 });
   });
 

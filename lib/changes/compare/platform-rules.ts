@@ -35,10 +35,20 @@ export interface PlatformRules {
   readonly delivery?: (row: DraftRow, records: Records) => RowDelivery | undefined;
   /** Whether the rows of a plan can be delivered while a worker does not answer. */
   readonly canSkipWorkers?: (record: ClusterRecord, rows: readonly Row[]) => boolean;
+  /** What follows an interrupted runbook whose change has left the program. */
+  readonly interruptions?: (record: ClusterRecord) => InterruptionRules | undefined;
   /** Why live Nodes cannot be those of a recorded cluster. Undefined if they can. */
   readonly compareNodes?: (record: ClusterRecord, nodes: readonly object[]) => string | undefined;
   /** The platform's add-ons, if the cluster rejects one until those that it depends on exist. */
   readonly addOns?: AddOnRules;
+}
+
+/** Runbooks, by what `kvorum apply` does if their change is reverted halfway. */
+export interface InterruptionRules {
+  /** The runbook that the synth also writes for the lock's own settings, so that it runs again. */
+  readonly rollsBack: string;
+  /** The runbooks that stop `apply` until their change is back in the program. */
+  readonly mustFinish: readonly string[];
 }
 
 /** An error of kubectl that ends when something in the cluster has started. */

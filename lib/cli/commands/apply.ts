@@ -11,6 +11,7 @@ import { Journal } from '../../tools/apply/journal';
 import { recordNodeFields } from '../../tools/apply/record/node-fields';
 import { describeOpenRows, describeSkippedRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
+import { describeRollback, plannedRollback, rejectAbandonedRuns } from '../../tools/apply/review/unfinished-changes';
 import { describePlan, describeSteps, schedule } from '../../tools/apply/tasks/schedule';
 import { validateAssumedRelease } from '../../tools/deckhouse/assumed-release';
 import { DECKHOUSE_CHECKS } from '../../tools/deckhouse/checks';
@@ -100,12 +101,15 @@ async function applyCluster(run: ApplyRun): Promise<number> {
 
 function describeRun(cluster: ClusterOutput, options: ApplyOptions, style: TerminalStyle): string {
   if (cluster.deployed === undefined) return describeCreation(cluster, options.skipsManifests);
+  rejectAbandonedRuns(cluster);
   const { unfinished } = new Journal(cluster);
+  const task = plannedRollback(cluster, unfinished);
   const undelivered = ['deletion', 'person', ...(options.ask === undefined ? ['interactive'] : [])];
   const manual = cluster.rows.filter(({ delivery }) => undelivered.includes(delivery));
   const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
   return (
-    describePlan(cluster, steps !== '', style) +
+    (task === undefined ? '' : `${describeRollback(cluster, { task, differences: [] })}\n`) +
+    describePlan(cluster, steps !== '' || task !== undefined, style) +
     describeUnsent(cluster, options.skipsManifests) +
     section('apply stops unless the cluster already runs this release:', validateAssumedRelease(cluster)) +
     steps +

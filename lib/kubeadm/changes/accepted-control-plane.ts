@@ -1,4 +1,5 @@
 import { AuditPolicy } from '../../audit/policy';
+import { changedFields } from '../../changes/compare/recorded-fields';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { STORED } from '../../changes/lock/stored-values';
 import { toYaml } from '../../core/output/yaml';
@@ -12,8 +13,9 @@ import { KubernetesVersion } from '../facts/kubernetes-version';
 import { PATCHES } from '../facts/paths';
 import type { ClusterPlan } from '../props/cluster-plan';
 import type { KubeadmProps } from '../props/kubeadm-props';
-import type { AcceptedSettings, InstalledControlPlane } from '../runbooks/steps/accepted-settings';
-import { HARDENING_FIELD, recordedServers } from './describe-cluster';
+import type { AcceptedSettings, InstalledControlPlane } from '../runbooks/settings/accepted';
+import { ANONYMOUS_FIELD } from './anonymous-requests';
+import { describeCluster, HARDENING_FIELD, recordedServers } from './describe-cluster';
 import { recordedFiles, recordedProp } from './recorded-props';
 
 /**
@@ -28,7 +30,21 @@ export function installedControlPlane(plan: ClusterPlan, deployed: ClusterRecord
     accepted: settingsOf(accepted, deployed, filesOfLaterVersions(accepted.props)),
     upgraded: settingsOf(upgraded, deployed, []),
     laterFiles: laterFiles(upgraded.props),
+    state: stateOf(plan, deployed),
   };
+}
+
+function stateOf(plan: ClusterPlan, deployed: ClusterRecord | undefined): InstalledControlPlane['state'] {
+  if (deployed === undefined) return 'not locked';
+  return changedProps(plan, deployed).length === 0 ? 'accepted' : 'changing';
+}
+
+/** The keys of the fields of `Kubeadm` that differ from the lock. */
+export function changedProps(plan: ClusterPlan, deployed: ClusterRecord): readonly string[] {
+  const { fields = {}, tracked } = describeCluster(plan, deployed);
+  return changedFields(deployed, { fields, tracked }).filter(
+    (key) => key.startsWith('kubeadm ') && key !== ANONYMOUS_FIELD,
+  );
 }
 
 function settingsOf(

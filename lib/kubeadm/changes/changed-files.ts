@@ -1,19 +1,18 @@
 import { basename } from 'node:path/posix';
 
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
-import { isSame } from '../../changes/lock/lock-text';
 import { entryDigest } from '../../changes/rows/machine-configs';
 import { digestOf } from '../../core/digest';
 import { propertyPath } from '../../core/errors/format';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import { checkedContent } from '../configuration/api-server-files';
 import { authenticationFile } from '../configuration/authentication';
+import { KubernetesVersion } from '../facts/kubernetes-version';
 import { componentFileMode } from '../hosts/node-files';
 import type { ClusterPlan } from '../props/cluster-plan';
 import type { ApiServerFile } from '../props/kubeadm-props';
-import type { OidcOptions } from '../props/oidc';
 import type { NewFile } from '../runbooks/steps/new-files';
-import { recordedFiles, recordedProp } from './recorded-props';
+import { recordedFiles } from './recorded-props';
 
 /**
  * The flags for keys and for the CAs of the cluster's own components. An API server with other ones still becomes ready,
@@ -72,35 +71,35 @@ function isSameEntry({ path, flag, revision }: ApiServerFile, deployed: ClusterR
   return recordedFiles(deployed).some((one) => one.path === path && one.flag === flag && one.revision === revision);
 }
 
-/** A file that running masters lack, or have with other content. */
-export interface ChangedFile extends NewFile {
+/** A file that running masters may lack, or have with other content. */
+export interface DeliveredFile extends NewFile {
   readonly content: string | SecretValue;
 }
 
-/** The files that `reconfigure-control-plane` delivers. Undefined if a file with keys has changed, which is left to the operator. */
-export function changedFiles(plan: ClusterPlan, deployed: ClusterRecord): readonly ChangedFile[] | undefined {
-  const { files = [] } = plan.props;
+/**
+ * The files that `reconfigure-control-plane` delivers, the changed ones first. A reverted change may have replaced the others.
+ * Undefined if a file with keys has changed, which is left to the operator.
+ */
+export function deliveredFiles(plan: ClusterPlan, deployed: ClusterRecord): readonly DeliveredFile[] | undefined {
+  const { files = [], kubernetesVersion } = plan.props;
   const digests = fileContentFields(plan, deployed);
   const isEdited = (file: ApiServerFile): boolean =>
     digests[contentKey(file)]?.value !== deployed.fields[contentKey(file)]?.value;
   const changed = files.filter((file) => !isSameEntry(file, deployed) || isEdited(file));
   const removed = recordedFiles(deployed).filter(({ path }) => !files.some((file) => file.path === path));
   if ([...changed, ...removed].some((file) => holdsKeys(file, plan))) return undefined;
-  // Our own file may also take the place of one of the program.
-  const authentication =
-    changed.length + removed.length > 0 || hasOtherOidc(plan, deployed) ? authenticationFile(plan.props) : undefined;
-  return [...changed, ...(authentication === undefined ? [] : [authentication])].map((file: ApiServerFile) => {
-    const name = `${digestOf(`${file.path} ${contentDigest(file)} ${file.revision}`, 8)}-${basename(file.path)}`;
-    return {
-      path: file.path,
-      content: checkedContent(file),
-      mode: componentFileMode(file.content),
-      source: `hosts/${plan.firstMaster.name}/api-server-files/${name}`,
-    };
-  });
-}
-
-function hasOtherOidc({ props }: ClusterPlan, deployed: ClusterRecord): boolean {
-  const recorded = recordedProp(deployed, 'oidc') as OidcOptions | undefined;
-  return !isSame(authenticationFile({ ...props, oidc: recorded }), authenticationFile(props));
+  const unchanged = files.filter((file) => !changed.includes(file) && !holdsKeys(file, plan));
+  const running = KubernetesVersion.of(deployed.version ?? kubernetesVersion.version);
+  const authentication = authenticationFile({ ...plan.props, kubernetesVersion: running });
+  return [...changed, ...(authentication === undefined ? [] : [authentication]), ...unchanged].map(
+    (file: ApiServerFile) => {
+      const name = `${digestOf(`${file.path} ${contentDigest(file)} ${file.revision}`, 8)}-${basename(file.path)}`;
+      return {
+        path: file.path,
+        content: checkedContent(file),
+        mode: componentFileMode(file.content),
+        source: `hosts/${plan.firstMaster.name}/api-server-files/${name}`,
+      };
+    },
+  );
 }

@@ -30,10 +30,10 @@ import type { UpgradeKubernetesProps } from '../runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from '../runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from '../runbooks/reconfigure-control-plane';
 import type { NewFile } from '../runbooks/steps/new-files';
-import { installedControlPlane } from './accepted-control-plane';
+import { changedProps, installedControlPlane } from './accepted-control-plane';
 import { adoptionOf } from './adopt-hardening';
 import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './anonymous-requests';
-import { changedFiles } from './changed-files';
+import { deliveredFiles } from './changed-files';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './describe-cluster';
 import { hostsInOtherZones } from './moved-hosts';
 import { acceptedMarks, wantedMarks } from './node-settings';
@@ -44,7 +44,29 @@ import { acceptedMarks, wantedMarks } from './node-settings';
  * @param deployed The cluster as recorded in the lock, which the runbooks describe until a change is accepted.
  */
 export function clusterRunbooks(plan: ClusterPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
-  return runbooksOf(plan, deployed).files();
+  const runbooks = runbooksOf(plan, deployed);
+  const rollback = deployed && rollbackPlan(plan, deployed, runbooks);
+  return [...runbooks.files(), ...(rollback === undefined || isRefusal(rollback) ? [] : rollback.files())];
+}
+
+/** The changes whose runbooks can follow a rollback, because they change none of the files and settings that it needs. */
+const AFTER_ROLLBACK = /^kubeadm (kubernetesVersion|encryptionKeyNumber)$/;
+
+/**
+ * The runbook that gives the control plane the settings of the lock, for example after an interrupted change was reverted.
+ * Undefined if the program has other settings, because only the program has the contents of files.
+ */
+function rollbackPlan(
+  plan: ClusterPlan,
+  deployed: ClusterRecord,
+  runbooks: KubeadmRunbooks,
+): Plan | Refusal | undefined {
+  if (!changedProps(plan, deployed).every((key) => AFTER_ROLLBACK.test(key))) return undefined;
+  const { configuration } = runbooks._cluster.controlPlane!.accepted;
+  return runbooks._reconfigureWithFiles(
+    { ...programSettings(plan), configuration },
+    deliveredFiles(plan, deployed) ?? [],
+  );
 }
 
 /**
@@ -74,7 +96,9 @@ export function changePlans(
     limitsAnonymous(plan.props) &&
     mayLackAnonymousLimit(deployed) &&
     changedSettings(describeCluster(plan, deployed), deployed).length === 0;
-  return addsFlag ? [runbooks.reconfigureControlPlane(programSettings(plan))] : plans;
+  return addsFlag
+    ? [runbooks._reconfigureWithFiles(programSettings(plan), deliveredFiles(plan, deployed) ?? [])]
+    : plans;
 }
 
 /** The runbooks for changed masters, etcd servers and zones, and for removed workers. */
@@ -147,7 +171,7 @@ export function upgradePlans(
  * new machines.
  */
 const IN_MANIFESTS =
-  /^kubeadm (audit|auditLog|certSANs|drainWatches|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
+  /^kubeadm (audit|auditLog|certSANs|drainWatches|endpointNames|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
 
 /** Settings that reach running masters through the API server's files. */
 const IN_FILES = /^kubeadm (files|fileContents|oidc)\b/;
@@ -163,7 +187,7 @@ function settingsPlans(
     programSettings(plan),
     deployed,
     runbooks,
-    changedFiles(plan, deployed),
+    deliveredFiles(plan, deployed),
   );
 }
 
@@ -226,7 +250,7 @@ export function reconfigurePlans(
   if (etcdPlans(plan, deployed, runbooks).length > 0) return [];
   return [
     runbooks._reconfigureWithFiles(
-      { ...settings, newCertificates: changed.some((key) => key.endsWith('certSANs')) },
+      { ...settings, newCertificates: changed.some((key) => /(?:certSANs|endpointNames)$/.test(key)) },
       files ?? [],
     ),
   ];
@@ -298,7 +322,7 @@ export function commonRunbookProps(
 
 function runbooksOf(plan: ClusterPlan, deployed: ClusterRecord | undefined): KubeadmRunbooks {
   const { props, hosts } = plan;
-  const runbooks = new KubeadmRunbooks({
+  const cluster: KubeadmRunbooksProps = {
     ...commonRunbookProps(plan, props.kubernetesVersion, deployed),
     joins: 'boot',
     labelsAndTaints: Object.fromEntries(
@@ -311,7 +335,6 @@ function runbooksOf(plan: ClusterPlan, deployed: ClusterRecord | undefined): Kub
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? props.encryptionKeyNumber ?? 1,
     updatesByRunbook: isUpdatedByRunbook(plan),
     ...(typeof props.kubeProxy === 'string' && { kubeProxyMode: props.kubeProxy }),
-  });
-  runbooks._controlPlane = installedControlPlane(plan, deployed);
-  return runbooks;
+  };
+  return new KubeadmRunbooks(cluster, {}, installedControlPlane(plan, deployed));
 }

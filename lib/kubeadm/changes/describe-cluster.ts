@@ -46,8 +46,10 @@ export function describeCluster(plan: ClusterPlan, deployed: ClusterRecord | und
   const ofSchema = describeBySchema(plan, KUBEADM_PROPS, given);
   const description = {
     ...ofSchema,
+    tracked: { kubeadm: [...(ofSchema.tracked?.kubeadm ?? []), 'endpointNames'] },
     fields: {
       ...ofSchema.fields,
+      ...endpointFields(plan),
       ...hardeningFields(plan),
       ...fileContentFields(plan, deployed),
       ...nodeFields(plan),
@@ -57,9 +59,15 @@ export function describeCluster(plan: ClusterPlan, deployed: ClusterRecord | und
   if (!usesInstaller(plan)) return description;
   return {
     ...description,
-    tracked: { kubeadm: [...(description.tracked?.kubeadm ?? []), 'installer'] },
+    tracked: { kubeadm: [...description.tracked.kubeadm, 'installer'] },
     fields: { ...description.fields, [INSTALLER_FIELD]: { value: true, change: 'new machines only' } },
   };
+}
+
+/** The other names that the endpoint needs in the API servers' certificates, such as a virtual IP. */
+function endpointFields({ endpoint }: ClusterPlan): Readonly<Record<string, RecordedField>> {
+  const value = endpoint.certSans.filter((name) => name !== endpoint.host && name !== '127.0.0.1').sort();
+  return value.length === 0 ? {} : { 'kubeadm endpointNames': { value, change: 'is set when the cluster is made' } };
 }
 
 /** The key of the option `hardening` in a record. */

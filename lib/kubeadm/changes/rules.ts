@@ -1,5 +1,5 @@
 import { needsRunbook } from '../../changes/compare/field-effects';
-import type { PlatformRules, Records, RowDelivery } from '../../changes/compare/platform-rules';
+import type { InterruptionRules, PlatformRules, Records, RowDelivery } from '../../changes/compare/platform-rules';
 import { changedFields } from '../../changes/compare/recorded-fields';
 import { kindOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
@@ -9,6 +9,7 @@ import { startHostRow } from '../../changes/target';
 import { digestOf } from '../../core/digest';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { machineConfigEffect } from './machine-config-effects';
+import { withManualAdvice } from './manual-settings';
 import { hostsInOtherZones } from './moved-hosts';
 import { nodeRowDelivery, reviseNodeRows } from './node-settings';
 import { reviseUnsavedEditsRow } from './unsaved-edits';
@@ -16,6 +17,19 @@ import { reviseUpgradeRows } from './upgrade-rows';
 
 /** The ClusterConfiguration and the audit policy of an `ExistingKubeadm`. */
 const SETTINGS_FILE = /^file\/.*\/kubeadm\/(?:kubeadm-config\.yaml$|masters\/)/;
+
+const INTERRUPTIONS: InterruptionRules = {
+  rollsBack: 'reconfigure-control-plane',
+  mustFinish: [
+    'upgrade-kubernetes',
+    'rotate-encryption-key',
+    'harden-cluster',
+    'scale-masters',
+    'change-etcd-servers',
+    'move-hosts',
+    'remove-nodes',
+  ],
+};
 
 /** How a kubeadm cluster reacts to changes. */
 export const KUBEADM_RULES = {
@@ -29,9 +43,13 @@ export const KUBEADM_RULES = {
     'is set when the cluster is made': needsRunbook('reconfigure-control-plane'),
   },
   canSkipWorkers: ({ platform }, rows) => platform === 'kubeadm' && !rows.some(needsEveryNode),
+  interruptions: ({ platform }) => (platform === 'kubeadm' ? INTERRUPTIONS : undefined),
   diffHosts,
   reviseFields: (rows, records) =>
-    reviseNodeRows(reviseUnsavedEditsRow(reviseUpgradeRows(rows.map(withShortCa), records), records), records),
+    reviseNodeRows(
+      reviseUnsavedEditsRow(reviseUpgradeRows(rows.map(withShortCa).map(withManualAdvice), records), records),
+      records,
+    ),
   presenceEffect: (key, { after }) =>
     kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
   machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),

@@ -17,9 +17,11 @@ import type { PlannedMarks } from './host-state/node';
 import { hostStatus } from './host-state/status';
 import type { KubeadmNodeRegistrations } from './node-registration';
 import { NODE_REGISTRATIONS } from './node-registration';
-import repairs from './status/repairs.sh';
-import renewalSource from './status/renewal.sh';
+import type { InstalledControlPlane } from './settings/accepted';
+import { withSettingsCheck } from './settings/status';
 import source from './status/checks.sh';
+import renewalSource from './status/renewal.sh';
+import repairs from './status/repairs.sh';
 
 /** Props of `KubeadmRunbooks`. */
 export interface KubeadmRunbooksProps {
@@ -238,18 +240,22 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly prunesMarks: boolean;
   /** Whether its installer loads image archives. */
   public readonly hasImageArchives: boolean;
+  /** Set for a cluster that the library installs. Other clusters keep the settings in their ConfigMap. */
+  public readonly controlPlane: InstalledControlPlane | undefined;
 
   /** @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for etcd. */
-  public constructor(props: KubeadmRunbooksProps) {
+  public constructor(props: KubeadmRunbooksProps, controlPlane?: InstalledControlPlane) {
     const given = checkProps('', PROPS, props, ({ masters, externalEtcd, workers = [] }) => [
       ...(externalEtcd === undefined || masters.length === 0 ? validateCount(masters, 'masters') : []),
       ...validateHost([...masters, ...workers]),
     ]);
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
-    const parts = buildScriptParts(given);
+    const { status, ...others } = buildScriptParts(given);
+    const parts = { ...others, status: withSettingsCheck(status, kubernetes, controlPlane) };
     const { certificatesDir, etcdDataDir } = given;
     super({ name, etcd, masters, workers, places: staticPodPlaces(certificatesDir, etcdDataDir), etcdServers, parts });
     this.kubernetes = kubernetes;
+    this.controlPlane = controlPlane;
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
     this.nodeRegistration = given.nodeRegistration ?? {};

@@ -42,12 +42,12 @@ import { repairHost } from './repairs/repair-host';
 import { restoreAddon } from './repairs/restore-addon';
 import { restoreAdminAccess } from './repairs/restore-admin-access';
 import { saveSettings } from './save-settings';
-import type { InstalledControlPlane } from './steps/accepted-settings';
-import type { NewFile } from './steps/new-files';
+import type { InstalledControlPlane } from './settings/accepted';
 import { withAcceptedSettings } from './steps/accepted-settings';
 import { withInstaller } from './steps/installer-steps';
 import { withEditsConfirmed } from './steps/manual-edits';
 import { withoutMembers } from './steps/masters-alone';
+import type { NewFile } from './steps/new-files';
 import { renewKubelets } from './steps/renew-kubelets';
 import { resetPodSubnets, verifyRestoredData } from './steps/restored-data';
 import { upgradeKubernetes } from './upgrade-kubernetes';
@@ -161,12 +161,6 @@ const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDO
 export class KubeadmRunbooks extends Runbooks {
   /** @internal */
   declare public readonly _cluster: KubeadmRunbookCluster;
-  /**
-   * Set for a cluster that the library installs. Other clusters keep the settings in their ConfigMap.
-   *
-   * @internal
-   */
-  public _controlPlane: InstalledControlPlane | undefined;
 
   /**
    * @param props The cluster.
@@ -174,8 +168,11 @@ export class KubeadmRunbooks extends Runbooks {
    * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for
    * etcd.
    */
-  public constructor(props: KubeadmRunbooksProps, observed: Observed = {}) {
-    super(new KubeadmRunbookCluster(props), observed);
+  public constructor(props: KubeadmRunbooksProps, observed?: Observed);
+  /** @internal */
+  public constructor(props: KubeadmRunbooksProps, observed: Observed, controlPlane: InstalledControlPlane);
+  public constructor(props: KubeadmRunbooksProps, observed: Observed = {}, controlPlane?: InstalledControlPlane) {
+    super(new KubeadmRunbookCluster(props, controlPlane), observed);
   }
 
   /** Changes the masters, one at a time: adds the new ones first, then removes the others. */
@@ -230,7 +227,7 @@ export class KubeadmRunbooks extends Runbooks {
         patches,
         maxUnavailable,
         configuration,
-        controlPlane: this._controlPlane,
+        controlPlane: this._cluster.controlPlane,
       }),
     );
   }
@@ -249,17 +246,12 @@ export class KubeadmRunbooks extends Runbooks {
   }
 
   /**
-   * Like `reconfigureControlPlane`, with new or edited files of the API server.
+   * Like `reconfigureControlPlane`, with the files of the API server.
    *
    * @internal
    */
-  public _reconfigureWithFiles(props: ReconfigureControlPlaneProps, changed: readonly NewFile[]): Plan | Refusal {
-    return this._plan(
-      reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), {
-        later: this._controlPlane?.laterFiles ?? [],
-        changed,
-      }),
-    );
+  public _reconfigureWithFiles(props: ReconfigureControlPlaneProps, files: readonly NewFile[]): Plan | Refusal {
+    return this._plan(reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), files));
   }
 
   /**
@@ -303,7 +295,7 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Restores a host's broken files to their planned content. */
   public repairHost(): Plan | Refusal {
-    return this._plan(repairHost(this._cluster, this._controlPlane?.accepted));
+    return this._plan(repairHost(this._cluster, this._cluster.controlPlane?.accepted));
   }
 
   /** Regains administrator access with the CA on the masters. */
@@ -344,7 +336,7 @@ export class KubeadmRunbooks extends Runbooks {
       const cluster = this._cluster;
       const beforeApi = [verifyRestoredData(cluster), resetPodSubnets(cluster)];
       const restore = restoreCluster(cluster, (host) => checkMasterHealth(cluster, host), { beforeApi });
-      return withSnapshotKeys(cluster, withAcceptedSettings(cluster, restore, this._controlPlane?.accepted));
+      return withSnapshotKeys(cluster, withAcceptedSettings(cluster, restore, this._cluster.controlPlane?.accepted));
     });
   }
 

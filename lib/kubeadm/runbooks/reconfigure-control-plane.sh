@@ -41,6 +41,7 @@ while read -r file; do
   if [ -e "$file" ] || [[ " ${new_files[*]-}" = *" $file:"* ]]; then continue; fi
   echo "$host lacks $file, which the new manifests mount. Restore the file first" >&2 && exit 1
 done < <(awk '/^ *path: / { path = $NF } /^ *type: File$/ { print path }' "$new"/kube-*.yaml)
+# @mark_unfinished@
 # @hand_over@
 mkdir -p /var/lib/kvorum/manifests-before
 # @restart_functions@
@@ -75,6 +76,7 @@ abandon_change() {
     kube replace -f - <<< "$old" >> "$log" || return 1
     tell '      The ConfigMap kubeadm-config has its previous settings again.'
   fi
+  # @unmark@
   # Other runbooks have changed more than the API server by now.
   if [ "$operation" = reconfigure-control-plane ]; then note 'END rolled-back'; fi
   return 1
@@ -104,6 +106,7 @@ new_manifests() {
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
   # kubeadm 1.31 writes them to a subfolder.
   find "$new" -mindepth 2 -name 'kube-*.yaml' -exec mv {} "$new" ';'
+  # @keep_accepted_edits@
   # @new_files@
   # has_settings POD: whether it runs with the new manifest, and has started since its mounted files last changed.
   has_settings() {
@@ -124,6 +127,7 @@ find_stored_settings() {
 # The API server presents a certificate with the new names
 is_certificate_names() {
   on "$1" << 'HOST'
+# @unless_issued_here@
 # @new_certificate@
 names() { openssl x509 -noout -ext subjectAltName | tr -d ' ' | tr , '\n' | sort -u; }
 wanted=$(names < "$new/apiserver.crt")
@@ -140,11 +144,16 @@ tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
 cd @pki@
 install -m 600 "$new/apiserver.key" apiserver.key.new
 install -m 644 "$new/apiserver.crt" apiserver.crt.new
+cp apiserver.crt.new /var/lib/kvorum/issued-apiserver.crt
 sync apiserver.key.new apiserver.crt.new
 # The API server reloads them as soon as the key and the certificate match.
 mv apiserver.key.new apiserver.key
 mv apiserver.crt.new apiserver.crt
 HOST
+}
+# A reverted change may have left a certificate with other names. One that somebody else has issued stays.
+unless_issued_here() {
+  if ! cmp -s @pki@/apiserver.crt /var/lib/kvorum/issued-apiserver.crt; then echo 'yes: the names do not change' && return; fi
 }
 
 # `kubeadm certs renew` would keep the old names. kubeadm uses the configured ones only in a folder without a certificate.

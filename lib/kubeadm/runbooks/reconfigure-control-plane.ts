@@ -16,6 +16,8 @@ import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import { CLUSTER_CONFIGURATION } from './cluster';
 import source from './reconfigure-control-plane.sh';
+import { keepAcceptedEdits } from './settings/origins';
+import { finishSettings, MARK_UNFINISHED, UNMARK_THIS_RUN, withMark } from './settings/unfinished';
 import {
   ROLLBACK_CHECKS,
   ROLLBACK_SECONDS,
@@ -23,9 +25,7 @@ import {
   rollBackInterrupted,
   WITHOUT_ROLLBACK,
 } from './steps/api-server-rollback';
-import type { LaterFile } from './steps/later-files';
-import { addLaterFiles } from './steps/later-files';
-import { FIND_WANTED, printInitConfiguration } from './steps/manifest-settings';
+import { defineComparison, FIND_WANTED, printInitConfiguration } from './steps/manifest-settings';
 import { confirmEditsBeforeSettings } from './steps/manual-edits';
 import type { NewFile } from './steps/new-files';
 import { copyNewFiles, WAITING_FILES, waitingPath } from './steps/new-files';
@@ -87,23 +87,14 @@ export interface Reconfiguration {
   readonly restarts: readonly Step[];
 }
 
-/** The API server files that a reconfiguration delivers. */
-export interface ReconfiguredFiles {
-  /** Those that masters may lack after an upgrade. */
-  readonly later: readonly LaterFile[];
-  /** Those that the program adds or edits. */
-  readonly changed: readonly NewFile[];
-}
-
 /** Changes the control plane settings of a kubeadm cluster, one master at a time. */
 export function reconfigureControlPlane(
   cluster: KubeadmRunbookCluster,
   props: ReconfigureControlPlaneProps,
-  { later, changed }: ReconfiguredFiles,
+  files: readonly NewFile[],
 ): Procedure {
-  const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props, changed);
-  const unchanged = later.filter(({ path }) => !changed.some((file) => file.path === path));
-  const copies = copyNewFiles(cluster, changed);
+  const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props, files);
+  const copies = copyNewFiles(cluster, files);
   return {
     name: 'reconfigure-control-plane',
     purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
@@ -112,7 +103,8 @@ export function reconfigureControlPlane(
     options: copies.options,
     opening: `${opening}\n${copies.opening}`.trimEnd(),
     variables,
-    steps: [...checks, ...addLaterFiles(cluster, unchanged), ...copies.steps, store, ...restarts],
+    takesOver: cluster.controlPlane !== undefined,
+    steps: [...checks, ...copies.steps, store, ...restarts],
   };
 }
 
@@ -122,13 +114,18 @@ export function reconfigurationOf(
   { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
   files: readonly NewFile[] = [],
 ): Reconfiguration {
+  const accepted = cluster.controlPlane?.accepted;
+  const values = Object.entries({
+    configuration,
+    ...(accepted && { accepted_configuration: accepted.configuration }),
+    ...(auditPolicy && { policy: auditPolicy.content }),
+  });
   return {
     opening: [
       BASH.lines('opening'),
-      `configuration=${quoteBashWord(configuration.trimEnd())}`,
-      ...(auditPolicy === undefined ? [] : [`policy=${quoteBashWord(auditPolicy.content.trimEnd())}`]),
+      ...values.map(([name, value]) => `${name}=${quoteBashWord(value.trimEnd())}`),
     ].join('\n'),
-    variables: ['configuration', 'replaced', 'run_id', ...(auditPolicy === undefined ? [] : ['policy'])],
+    variables: [...values.map(([name]) => name), 'replaced', 'run_id', 'plan'],
     checks: [
       // The other checks need an API server.
       ...(cluster.masters.length === 1 ? [rollBackInterrupted(cluster)] : []),
@@ -136,15 +133,18 @@ export function reconfigurationOf(
       findTools(['serving']),
       backUp(cluster),
       checkKubectlTarget(),
-      ...confirmEditsBeforeSettings(cluster, patches),
+      ...confirmEditsBeforeSettings(cluster, patches, accepted),
     ],
-    store: keepConfiguration(),
-    restarts: cluster.masters.flatMap((host) => [
-      checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
-      applySettingsOrRollBack(cluster, host, { auditPolicy, patches }, files),
-      ...(newCertificates ? [certificateNames(cluster, host)] : []),
-      checkMasterHealth(cluster, host),
-    ]),
+    store: accepted === undefined ? keepConfiguration() : withMark(keepConfiguration()),
+    restarts: [
+      ...cluster.masters.flatMap((host) => [
+        checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
+        applySettingsOrRollBack(cluster, host, { auditPolicy, patches }, files),
+        ...(newCertificates || accepted !== undefined ? [certificateNames(cluster, host, newCertificates)] : []),
+        checkMasterHealth(cluster, host),
+      ]),
+      ...(accepted === undefined ? [] : [finishSettings(cluster.masterNames, WAITING_FILES)]),
+    ],
   };
 }
 
@@ -185,12 +185,17 @@ function applySettingsOrRollBack(
 ): Step {
   const policy = auditPolicy && { path: auditPolicy.path, mode: 0o600, source: 'audit-policy' };
   const ofPolicy = policy && { path: policy.path, copy: waitingPath(policy), folder: WAITING_FILES };
+  const accepted = cluster.controlPlane?.accepted;
   const step = applySettings(
     cluster,
     host,
     { patches },
     {
       ...rollbackLines(policy === undefined ? files : [...files, policy]),
+      ...(accepted && {
+        mark_unfinished: MARK_UNFINISHED,
+        keep_accepted_edits: keepAcceptedEdits(accepted, defineComparison(cluster, { patches, hasEtcd: false })),
+      }),
       write_policy: ofPolicy === undefined ? '' : BASH.lines('write_policy', ofPolicy),
       unless_policy: ofPolicy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
     },
@@ -198,7 +203,10 @@ function applySettingsOrRollBack(
   return {
     ...step,
     seconds: step.seconds + ROLLBACK_SECONDS,
-    fallback: BASH.lines('abandon_change', ROLLBACK_CHECKS),
+    fallback: BASH.lines('abandon_change', {
+      ...ROLLBACK_CHECKS,
+      unmark: accepted === undefined ? '' : UNMARK_THIS_RUN,
+    }),
     messages: [
       text('      The ConfigMap kubeadm-config has its previous settings again.'),
       text('      Masters that were done before this one keep the new settings.'),
@@ -209,17 +217,26 @@ function applySettingsOrRollBack(
   };
 }
 
+const ONLY_MANIFESTS = {
+  ...WITHOUT_ROLLBACK,
+  write_policy: '',
+  unless_policy: '',
+  mark_unfinished: '',
+  keep_accepted_edits: '',
+};
+
 /**
  * Restarts a master's components with the new settings, one at a time. Its etcd is not touched.
  *
- * @param lines The lines that deliver files and roll back.
+ * @param more The lines that deliver files, keep edits and roll back.
  */
 export function applySettings(
   cluster: KubeadmRunbookCluster,
   { name }: RunbookHost,
   { patches, findSettings = BASH.lines('find_stored_settings') }: ManifestSources,
-  lines = { ...WITHOUT_ROLLBACK, write_policy: '', unless_policy: '' },
+  more: Partial<typeof ONLY_MANIFESTS> = {},
 ): Step {
+  const lines = { ...ONLY_MANIFESTS, ...more };
   return {
     ...BASH.step('apply_settings', {
       ...lines,
@@ -250,11 +267,12 @@ export function applySettings(
 }
 
 /** The API server reads a new certificate without a restart. */
-function certificateNames(cluster: KubeadmRunbookCluster, { name }: RunbookHost): Step {
+function certificateNames(cluster: KubeadmRunbookCluster, { name }: RunbookHost, hasNewNames: boolean): Step {
   const { pki } = cluster;
   return {
     ...BASH.step('certificate_names', {
       pki,
+      unless_issued_here: hasNewNames ? '' : BASH.lines('unless_issued_here', { pki }),
       new_certificate: BASH.lines('new_certificate', { pki, this_host: printInitConfiguration(cluster) }),
     }),
     id: `certificate-${name}`,

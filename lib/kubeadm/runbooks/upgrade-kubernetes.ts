@@ -23,14 +23,14 @@ import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import { saveSettingsSteps } from './save-settings';
-import type { InstalledControlPlane } from './steps/accepted-settings';
+import type { InstalledControlPlane } from './settings/accepted';
 import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from './steps/accepted-settings';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from './steps/etcd-guard';
 import { raiseEtcdPatch } from './steps/etcd-patch-release';
-import { ensureRaftSnapshot } from './steps/raft-snapshot';
 import { downloadCommands, loadImageArchives } from './steps/installer-steps';
 import { addLaterFiles } from './steps/later-files';
 import { confirmEditsBeforeUpgrade } from './steps/manual-edits';
+import { ensureRaftSnapshot } from './steps/raft-snapshot';
 import { nameUnlistedNodes } from './steps/unlisted-nodes';
 import source from './upgrade-kubernetes.sh';
 

@@ -75,6 +75,8 @@ verdicts() {
     declare -A values=()
     # The delivery record is better evidence than a vote: the majority may be what has changed.
     if grep -qxE "differs [a-z]+ ${5:-$3}" "${compared[@]}"; then return; fi
+    # So is the accepted program.
+    if [ -n "${5-}" ] && [ "$(cat "${compared[@]}" | grep -cx 'settings-compared yes')" = "${#compared[@]}" ]; then return; fi
     for answer_file in "${compared[@]}"; do
       if [ -n "${5-}" ] && ! grep -q "^flag $5 " "$answer_file"; then continue; fi
       if [ -n "${5-}" ] || grep -q -e "$4" "$answer_file"; then values[${answer_file##*/}]=$({ grep -e "$4" "$answer_file" || true; } | cksum); fi

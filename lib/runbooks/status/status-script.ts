@@ -16,20 +16,17 @@ import { missingKeys } from '../steps/backup';
 import { HAS_EXPIRED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
 import { extractBashMessages } from '../text';
-import advice from './output/advice.sh';
-import asking from './questions/asking.sh';
-import clientVerdicts from './verdicts/client.sh';
-import clusterVerdicts from './verdicts/cluster.sh';
-import etcdMembers from './verdicts/etcd-members.sh';
-import etcdViews from './verdicts/etcd-views.sh';
 import findings from './findings.sh';
-import hostVerdicts from './verdicts/host.sh';
-import jsonOutput from './output/json.sh';
 import main from './main.sh';
-import networkRules from './verdicts/network-rules.sh';
-import networkVerdicts from './verdicts/network.sh';
 import { NODES } from './nodes';
 import options from './options.sh';
+import advice from './output/advice.sh';
+import jsonOutput from './output/json.sh';
+import redact from './output/redact.sh';
+import report from './output/report.sh';
+import terminal from './output/terminal.sh';
+import textOutput from './output/text.sh';
+import asking from './questions/asking.sh';
 import {
   clusterQuestions,
   etcdCredentials,
@@ -38,21 +35,25 @@ import {
   questionFunctions,
   RECENT_CHANGES,
 } from './questions/questions';
-import quorum from './verdicts/quorum.sh';
 import ranks from './ranks.sh';
-import records from './verdicts/records.sh';
-import redact from './output/redact.sh';
-import report from './output/report.sh';
 import sharedState from './shared-state.sh';
+import clientVerdicts from './verdicts/client.sh';
+import clusterVerdicts from './verdicts/cluster.sh';
+import etcdMembers from './verdicts/etcd-members.sh';
+import etcdViews from './verdicts/etcd-views.sh';
+import hostVerdicts from './verdicts/host.sh';
+import networkVerdicts from './verdicts/network.sh';
+import networkRules from './verdicts/network-rules.sh';
+import quorum from './verdicts/quorum.sh';
+import records from './verdicts/records.sh';
 import storedObjects from './verdicts/stored-objects.sh';
-import terminal from './output/terminal.sh';
-import textOutput from './output/text.sh';
 
 const SHARED_STATE = new BashFile(sharedState);
 
 /** The read-only script that reports the status of a cluster. */
 export function statusScript(cluster: RunbookCluster): string {
   const { name, parts } = cluster;
+  const { variables = {} } = parts.status;
   const header = [
     `Checks the cluster ${name} and changes nothing.`,
     ...(parts.notice === undefined ? [] : [parts.notice.en]),
@@ -80,7 +81,8 @@ export function statusScript(cluster: RunbookCluster): string {
       loadIdentity(name),
       identityQuestion(cluster),
       addresses(cluster, []),
-      "shared='addresses KVORUM_NAMES slow_etcd_ms'",
+      ...Object.entries(variables).map(([variable, value]) => `${variable}=${quoteBashWord(value)}`),
+      `shared='${['addresses KVORUM_NAMES slow_etcd_ms', ...Object.keys(variables)].join(' ')}'`,
       hostFunctions(cluster, isAsked ? ['is_known'] : []),
     ].join('\n'),
     part(transport, { remote: remoteFunction(cluster) }),

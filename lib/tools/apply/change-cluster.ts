@@ -5,7 +5,7 @@ import type { Row } from '../../changes/target';
 import { archiveJournal } from '../accept/accept-changes';
 import { CommandError } from '../system/errors';
 import type { ApplyRun } from './apply-run';
-import { withStatusTask } from './health';
+import { reportStatus, withStatusTask } from './health';
 import { AppliedSecret } from './record/applied-record';
 import { isNewlyTracked } from './record/newly-tracked';
 import {
@@ -32,7 +32,7 @@ import type { Task } from './tasks/tasks';
  */
 export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Promise<void> {
   const { options, journal } = run;
-  const { planned, repeated, isRecordBehind, platform, survey } = await reviewChange(run, checks);
+  const { planned, rollback, repeated, isRecordBehind, platform, survey } = await reviewChange(run, checks);
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();
@@ -40,6 +40,13 @@ export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Prom
     // Masters whose addresses are unknown are not locked, so a colleague may have applied during the prompt.
     if (!options.yes) rejectStaleLock(run, AppliedSecret.read(run.kubectl)?.applied);
     await run.locks.mark('created');
+  }
+  if (rollback !== undefined) {
+    await runTasks(run, [rollback]);
+    archiveJournal(join(run.cluster.folder, 'runbooks', `${rollback.id}.journal`));
+    // A risky change would otherwise stop at components that have just restarted.
+    if (run.cluster.rows.length > 0) await reportStatus(run);
+    return changeCluster(run, checks);
   }
   const taken = new Set([...keysOf(allTasks(planned)), ...run.firstDeliveries.matching]);
   survey?.takeOver(taken, (origins) => recordOrigins(run, origins));

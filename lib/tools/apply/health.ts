@@ -37,9 +37,22 @@ export function isRisky({ effect, delivery }: Pick<Row, 'effect' | 'delivery'>):
   return !HARMLESS.includes(effect) && !(effect === 'adds or removes nodes' && delivery === 'host update');
 }
 
+const firstStatus = new WeakMap<ApplyRun, Outcome | undefined>();
+
+/** The script takes seconds, so the checks before a run's first step share one result. */
+async function statusBeforeChange(run: ApplyRun): Promise<Outcome | undefined> {
+  if (run.hasStarted || !firstStatus.has(run)) firstStatus.set(run, await askStatus(run, '--json'));
+  return firstStatus.get(run);
+}
+
+/** The findings of `status.sh`. Empty if the cluster has no runbooks. */
+export async function findingsBeforeChange(run: ApplyRun): Promise<readonly StatusFinding[]> {
+  return parseFindings((await statusBeforeChange(run))?.stdout ?? '');
+}
+
 /** The findings of `status.sh` as a problem, unless the cluster is healthy or the plan repairs it. */
 export async function healthProblems(run: ApplyRun): Promise<readonly string[]> {
-  const outcome = await askStatus(run, '--json');
+  const outcome = await statusBeforeChange(run);
   if (outcome === undefined || outcome.status === 0) return [];
   const findings = parseFindings(outcome.stdout);
   const problems = problemsIn(outcome);
@@ -66,7 +79,8 @@ export async function healthProblems(run: ApplyRun): Promise<readonly string[]> 
   ];
 }
 
-function repairs({ runbook, target, effect }: Row, { repair, hosts }: StatusFinding): boolean {
+/** Whether the runbook of a row ends a finding. */
+export function repairs({ runbook, target, effect }: Row, { repair, hosts }: StatusFinding): boolean {
   if (runbook === undefined || effect !== 'needs a runbook') return false;
   const host = hostOfTarget(target, PLATFORMS);
   return repair?.runbooks.includes(runbook) === true || (hosts.length === 1 && hosts[0] === host);

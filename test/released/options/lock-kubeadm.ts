@@ -89,11 +89,13 @@ new MultiMasterCluster(app, 'external', {
     ...common,
     secrets: ClusterSecrets.fromDirectory('secrets/external'),
     kubeProxy: false,
+    coreDns: false,
+    imageRepository: 'registry.example.org/k8s',
     encryption: 'none',
     oidc: { issuerUrl: 'https://sso.example.org', audiences: ['cli', 'dashboard'] },
     etcdClient: { ca: SecretValue.fromEnv('CA'), certificate: SecretValue.fromEnv('CRT'), key: SecretValue.fromEnv('KEY') },
   }),
   infrastructure: hosts('10.0.1'),
-  endpoint: new ExternalEndpoint({ name: 'lb.example.org', port: 6443 }),
+  endpoint: new ExternalEndpoint({ name: 'lb.example.org', port: 6443, address: '10.0.1.100' }),
 });
 app.synth();

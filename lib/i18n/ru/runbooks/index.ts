@@ -14,6 +14,7 @@ import { LIBVIRT } from './libvirt';
 import { MEMBERS_AND_RENEWAL } from './members-and-renewal';
 import { REPAIRS } from './repairs';
 import { SCHEDULED_BACKUP } from './scheduled-backup';
+import { SETTINGS } from './settings';
 import { SNAPSHOTS } from './snapshots';
 import { STATUS } from './status';
 import { UPGRADES } from './upgrades';
@@ -34,6 +35,7 @@ export const RU: RunbookCatalogue = {
   ...HOST_STATE,
   ...EXTRA_FILES,
   ...HARDENING,
+  ...SETTINGS,
   ...UPGRADES,
   ...ETCD,
   ...LIBVIRT,

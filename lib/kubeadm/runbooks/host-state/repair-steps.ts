@@ -3,10 +3,10 @@ import { READ_FAILING_REQUESTS } from '../../../runbooks/status/questions/api-co
 import type { Step } from '../../../runbooks/step';
 import { restartFunctions } from '../../../runbooks/steps/static-pods';
 import { text } from '../../../runbooks/text';
+import { kubeadmApi } from '../../facts/kubeadm-api';
 import type { KubeadmRunbookCluster } from '../cluster';
-import type { AcceptedSettings } from '../steps/accepted-settings';
-import { useAcceptedSettings } from '../steps/accepted-settings';
-import { kubeadmApi } from '../steps/join';
+import type { AcceptedSettings } from '../settings/accepted';
+import { useAcceptedSettings } from '../settings/accepted';
 import { printInitConfiguration } from '../steps/manifest-settings';
 import { checkCredentials, COMPARE_FILES, COMPARE_HOST } from './compare';
 import credentialsSource from './credentials.sh';

@@ -9,11 +9,11 @@ import type { KubeadmRunbookCluster } from '../cluster';
 import { COMPARE_FILES, COMPARE_HOST, WORKS } from '../host-state/compare';
 import { restoreNode } from '../host-state/node';
 import { credentialLines, findAgreedFiles, restartServices, restoreFiles } from '../host-state/repair-steps';
-import source from './repair-host.sh';
-import type { AcceptedSettings } from '../steps/accepted-settings';
+import type { AcceptedSettings } from '../settings/accepted';
 import { withConfiguration } from '../steps/accepted-settings';
 import { reinstall } from '../steps/installer-steps';
 import { confirmEditsOfOthers } from '../steps/manual-edits';
+import source from './repair-host.sh';
 
 const BASH = new BashFile(source);
 const KEPT = text('the old files are in /var/lib/kvorum/before-repair');

@@ -6,8 +6,8 @@ import { FIND_PROXY_FAILURE } from '../../../runbooks/status/questions/api-conta
 import { DNS_QUESTIONS } from '../../../runbooks/status/questions/questions';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
+import { kubeadmApi } from '../../facts/kubeadm-api';
 import type { KubeadmRunbookCluster } from '../cluster';
-import { kubeadmApi } from '../steps/join';
 import source from './restore-addon.sh';
 
 const BASH = new BashFile(source);

@@ -6,36 +6,11 @@ import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { applySettings } from '../reconfigure-control-plane';
+import type { AcceptedSettings } from '../settings/accepted';
+import { findAccepted } from '../settings/accepted';
 import source from './accepted-settings.sh';
-import type { LaterFile } from './later-files';
 
 const BASH = new BashFile(source);
-
-/** The control plane with which a runbook ends, on a cluster that the library installs. */
-export interface AcceptedSettings {
-  /** The kubeadm `ClusterConfiguration`, as YAML. */
-  readonly configuration: string;
-  /** The folder on the masters with kubeadm patches. */
-  readonly patches: string;
-  /** The paths of files whose flags and volumes count only if the running cluster already uses them. */
-  readonly optionalFiles: readonly string[];
-}
-
-/** What the runbooks know about the control plane of a cluster that the library installs. */
-export interface InstalledControlPlane {
-  /** Its settings according to the lock. */
-  readonly accepted: AcceptedSettings;
-  /** The same with the program's Kubernetes version. */
-  readonly upgraded: AcceptedSettings;
-  /** The files of that version which older masters lack. */
-  readonly laterFiles: readonly LaterFile[];
-}
-
-/** Code for a master that replaces `$settings` with the accepted ones. The procedure needs `withConfiguration`. */
-export function useAcceptedSettings({ optionalFiles }: AcceptedSettings): string {
-  const paths = optionalFiles.map((path) => quoteBashWord(path)).join(' ');
-  return BASH.lines('use_accepted', { drop_unused: paths === '' ? '' : BASH.lines('drop_unused', { paths }) });
-}
 
 /** Passes the settings to the hosts of a procedure. */
 export function withConfiguration(
@@ -49,10 +24,6 @@ export function withConfiguration(
     opening: `configuration=${quoteBashWord(settings.configuration.trimEnd())}\n${opening}`.trimEnd(),
     variables: [...variables, 'configuration'],
   };
-}
-
-function findAccepted(settings: AcceptedSettings): string {
-  return `${BASH.lines('find_images')}\n${useAcceptedSettings(settings)}`;
 }
 
 /** Stores the settings where joins and upgrades read them. It needs no kubeconfig on the operator's machine. */

@@ -4,6 +4,7 @@ import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { IS_MASTER } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
+import { kubeadmApi } from '../../facts/kubeadm-api';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { renderRegistration } from '../node-registration';
 import { INSTALL_AND_JOIN } from './installer-steps';
@@ -16,14 +17,6 @@ const BASH = new BashFile(source);
 function leftoversOf({ pki, places }: KubeadmRunbookCluster): readonly string[] {
   const credentials = [`${pki}/ca.crt`, '/etc/kubernetes/kubelet.conf', '/etc/kubernetes/bootstrap-kubelet.conf'];
   return [...retryPreflightChecks(places.dataDir), ...credentials.map(fileCheck)];
-}
-
-/** The first Kubernetes minor version whose kubeadm supports v1beta4. */
-const FIRST_WITH_V1BETA4 = 31;
-
-/** The API version in which this cluster's kubeadm reads its configuration. */
-export function kubeadmApi({ kubernetes }: KubeadmRunbookCluster): string {
-  return Number(kubernetes.split('.')[1]) >= FIRST_WITH_V1BETA4 ? 'v1beta4' : 'v1beta3';
 }
 
 const CONTROL_PLANE =

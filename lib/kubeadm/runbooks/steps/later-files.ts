@@ -5,15 +5,10 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import type { LaterFile } from '../settings/accepted';
 import source from './later-files.sh';
 
 const BASH = new BashFile(source);
-
-/** An API server file that a master lacks if it joined with an earlier Kubernetes version. It has no secrets. */
-export interface LaterFile {
-  readonly path: string;
-  readonly content: string;
-}
 
 /** Adds the missing files, before a manifest mounts them. */
 export function addLaterFiles({ masterNames }: KubeadmRunbookCluster, files: readonly LaterFile[]): readonly Step[] {

@@ -1,6 +1,6 @@
 import { BashFile } from '../../../runbooks/bash-file';
-import type { KubeadmRunbookCluster } from '../cluster';
-import { kubeadmApi } from './join';
+import type { ClusterVersion } from '../../facts/kubeadm-api';
+import { kubeadmApi } from '../../facts/kubeadm-api';
 import source from './manifest-settings.sh';
 
 const BASH = new BashFile(source);
@@ -14,13 +14,13 @@ export interface ManifestScope {
 }
 
 /** Lines for a master that print its `InitConfiguration`, as the next document after a `ClusterConfiguration`. */
-export function printInitConfiguration(cluster: KubeadmRunbookCluster, patches?: string): string {
+export function printInitConfiguration(cluster: ClusterVersion, patches?: string): string {
   const ofHost = BASH.lines('this_host', { api: kubeadmApi(cluster) });
   return patches === undefined ? ofHost : `${ofHost}\n${BASH.lines('with_patches', { folder: patches })}`;
 }
 
 /** Lines for a master that list the settings of its manifests in `$scratch/running`, set `stored`, and define `list_planned`. */
-export function defineComparison(cluster: KubeadmRunbookCluster, { patches, hasEtcd }: ManifestScope): string {
+export function defineComparison(cluster: ClusterVersion, { patches, hasEtcd }: ManifestScope): string {
   return BASH.lines('define_comparison', {
     pods: `kube-apiserver kube-controller-manager kube-scheduler${hasEtcd ? ' etcd' : ''}`,
     this_host: printInitConfiguration(cluster, patches),

@@ -43,6 +43,7 @@ keep_data_folder() {
 find_edits() {
   # @define_comparison@
   # @list_planned@
+  # @list_known@
   sort -u "$scratch/old" "$scratch/new" | comm -23 "$scratch/running" - > "$scratch/edits"
   # @add_removals@
   # Another minor version of kubeadm has other defaults, which would look like edits.

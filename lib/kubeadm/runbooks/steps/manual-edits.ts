@@ -4,6 +4,8 @@ import type { Step } from '../../../runbooks/step';
 import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import { extractBashMessages, text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import type { AcceptedSettings } from '../settings/accepted';
+import { listKnownSettings } from '../settings/origins';
 import type { ManifestScope } from './manifest-settings';
 import { defineComparison, FIND_WANTED } from './manifest-settings';
 import source from './manual-edits.sh';
@@ -16,11 +18,17 @@ interface Rewrite extends ManifestScope {
   readonly operation: 'reconfigure' | 'upgrade' | 'join' | 'repair';
   /** Lines that end the question with yes if the edits on a master do not matter. */
   readonly unlessUnaffected?: string;
+  /** Set if the new manifests keep the accepted edits. */
+  readonly accepted?: AcceptedSettings | undefined;
 }
 
 /** Stops at the manual edits that new settings would remove. The procedure sets `configuration` and `replaced`. */
-export function confirmEditsBeforeSettings(cluster: KubeadmRunbookCluster, patches?: string): readonly Step[] {
-  return confirmEdits(cluster, { operation: 'reconfigure', patches, hasEtcd: false });
+export function confirmEditsBeforeSettings(
+  cluster: KubeadmRunbookCluster,
+  patches?: string,
+  accepted?: AcceptedSettings,
+): readonly Step[] {
+  return confirmEdits(cluster, { operation: 'reconfigure', patches, hasEtcd: false, accepted });
 }
 
 /** Stops at the manual edits that an upgrade would remove. Masters that the library installs have a record of their edits instead. */
@@ -56,7 +64,7 @@ export function withEditsConfirmed(cluster: KubeadmRunbookCluster, { steps }: Pr
 }
 
 function confirmEdits(cluster: KubeadmRunbookCluster, rewrite: Rewrite): readonly Step[] {
-  const { operation, unlessUnaffected = '' } = rewrite;
+  const { operation, unlessUnaffected = '', accepted } = rewrite;
   const hasNewSettings = operation === 'reconfigure';
   const waysToSave = cluster.configuration === undefined ? 'advise_config_map' : 'advise_saving';
   const work = BASH.step('confirm_edits', {
@@ -67,6 +75,7 @@ function confirmEdits(cluster: KubeadmRunbookCluster, rewrite: Rewrite): readonl
     find_edits: BASH.lines('find_edits', {
       define_comparison: defineComparison(cluster, rewrite),
       list_planned: BASH.lines(hasNewSettings ? 'list_stored_and_wanted' : 'list_stored', { find_wanted: FIND_WANTED }),
+      list_known: accepted === undefined ? '' : listKnownSettings(accepted),
       add_removals: cluster.joins === 'kubeadm' ? BASH.lines('add_removals') : '',
     }),
   });

@@ -1,8 +1,8 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import { renewKubelets as renewBy } from '../../../runbooks/procedures/renew-kubelets';
+import { kubeadmApi } from '../../facts/kubeadm-api';
 import type { KubeadmRunbookCluster } from '../cluster';
-import { kubeadmApi } from './join';
 import source from './renew-kubelets.sh';
 
 const BASH = new BashFile(source);

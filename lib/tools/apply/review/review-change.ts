@@ -14,6 +14,7 @@ import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
 import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
+import type { Task } from '../tasks/tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
 import { reviewFirstDeliveries } from './first-deliveries';
 import { findHostChanges } from './host-changes';
@@ -24,10 +25,13 @@ import { findNodeChanges, reviewNodes } from './node-changes';
 import type { PlatformChecks, PlatformReview } from './platform-review';
 import { findRejectedObjects } from './rejected-objects';
 import { rejectStaleLock } from './stale-lock';
+import { describeRollback, findRollback, rejectAbandonedRuns } from './unfinished-changes';
 
 /** A change that has passed the checks, and has been shown. */
 export interface ReviewedChange {
   readonly planned: Schedule;
+  /** Set if the control plane must return to the lock first. Nothing else has been reviewed then. */
+  readonly rollback?: Task;
   /** The IDs of the steps that bring back what the cluster has lost. */
   readonly repeated: readonly string[];
   /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
@@ -46,6 +50,7 @@ export interface ReviewedChange {
  */
 export async function reviewChange(run: ApplyRun, checks: PlatformChecks): Promise<ReviewedChange> {
   const { cluster, log } = run;
+  rejectAbandonedRuns(cluster);
   const planned = schedule(cluster, run.selection);
   const isIdle = allTasks(planned).length === 0;
   const problems = isIdle ? [] : await accessProblems(run, planned);
@@ -80,6 +85,14 @@ async function reviewWithCluster(
   const secret = AppliedSecret.read(run.kubectl);
   if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
   rejectStaleLock(run, secret?.applied);
+
+  const rollback = run.hasStarted ? undefined : await findRollback(run);
+  if (rollback !== undefined) {
+    log.write(describeRollback(run.cluster, rollback));
+    const only = { first: [], runbook: undefined, last: [rollback.task] };
+    stopOnProblems(allTasks(ofPlan).length === 0 ? await accessProblems(run, only) : problems);
+    return { planned: only, rollback: rollback.task, repeated: [], isRecordBehind: false };
+  }
 
   const platform = checks.review(run);
   if (platform === 'lock revised') {

@@ -1,0 +1,44 @@
+import { quoteBashWord } from '../../../core/output/bash-word';
+import { BashFile } from '../../../runbooks/bash-file';
+import source from './accepted.sh';
+
+const BASH = new BashFile(source);
+
+/** An API server file that a master lacks if it joined with an earlier Kubernetes version. It has no secrets. */
+export interface LaterFile {
+  readonly path: string;
+  readonly content: string;
+}
+
+/** The control plane with which a runbook ends, on a cluster that the library installs. */
+export interface AcceptedSettings {
+  /** The kubeadm `ClusterConfiguration`, as YAML. */
+  readonly configuration: string;
+  /** The folder on the masters with kubeadm patches. */
+  readonly patches: string;
+  /** The paths of files whose flags and volumes count only if the running cluster already uses them. */
+  readonly optionalFiles: readonly string[];
+}
+
+/** What the runbooks know about the control plane of a cluster that the library installs. */
+export interface InstalledControlPlane {
+  /** Its settings according to the lock. */
+  readonly accepted: AcceptedSettings;
+  /** The same with the program's Kubernetes version. */
+  readonly upgraded: AcceptedSettings;
+  /** The files of that version which older masters lack. */
+  readonly laterFiles: readonly LaterFile[];
+  /** Whether there is a lock, and whether the program has the control plane of that lock. */
+  readonly state: 'not locked' | 'accepted' | 'changing';
+}
+
+/** Code for a master that replaces `$settings` with the accepted ones. The procedure needs `withConfiguration`. */
+export function useAcceptedSettings({ optionalFiles }: AcceptedSettings): string {
+  const paths = optionalFiles.map((path) => quoteBashWord(path)).join(' ');
+  return BASH.lines('use_accepted', { drop_unused: paths === '' ? '' : BASH.lines('drop_unused', { paths }) });
+}
+
+/** Code for a master that sets `$settings` to the accepted ones, with the version and the registry that it runs. */
+export function findAccepted(settings: AcceptedSettings): string {
+  return `${BASH.lines('find_images')}\n${useAcceptedSettings(settings)}`;
+}

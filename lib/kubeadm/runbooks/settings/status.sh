@@ -1,0 +1,56 @@
+# What status.sh asks and concludes about the control plane and the accepted program. Only the names of settings leave a host.
+
+ask() {
+  # It ends at the first failure, and then reports no difference.
+  compare_settings() (
+    set -e
+    if compgen -G '@unfinished@/*.yaml' > /dev/null; then echo 'settings-unfinished yes'; fi
+# @define_origins@
+    if ! has_recorded_manifests || [ -e @record@/before ]; then return; fi
+    # In an upgrade, kubeadm has other defaults than the manifests.
+    if [ "$(kubeadm version -o short)" != v@version@ ] || ! grep -qE 'kube-apiserver:v@version@\b' /etc/kubernetes/manifests/kube-apiserver.yaml; then return; fi
+    kubectl() { command kubectl --kubeconfig=/etc/kubernetes/admin.conf "--server=https://$address:6443" --request-timeout=5s "$@"; }
+# @define_comparison@
+    find_origins
+    # The comparison with the record reports what was edited since.
+    differing_names accepted recorded | comm -23 - "$scratch/manual" | sed 's/^/settings-differ /'
+    sed 's/^/settings-edited /' "$scratch/manual"
+    echo 'settings-compared yes'
+    list_planned "$stored" > "$scratch/stored"
+    differing_names accepted stored | sed 's/^/settings-stored /'
+  )
+  in_background compare_settings 2> /dev/null
+}
+
+check() {
+  # setting_names HOST KEY
+  setting_names() { lines_of "$1" "$2" | sed 's/: / /' | paste -s -d , - | sed 's/,/, /g'; }
+  check_settings() {
+    local severity=@severity@ begun='' in_config_map='' names advice
+    if [ -n "$lock_holder$unfinished" ]; then severity=note; fi
+    advice=$(runbook reconfigure-control-plane '' "$(as_command 'npx kvorum apply')")
+    for host in $masters; do
+      # The runbook needs every master, so a lost one must be repaired first.
+      if [ -z "${answers[$host end]-}" ] || [ "${answers[$host etcd]-}" = silent ]; then return; fi
+      begun+=${answers[$host settings-unfinished]-}
+    done
+    for host in $masters; do
+      names=$(setting_names "$host" settings-differ)
+      if [ -n "$names" ]; then
+        found control-plane-differs "$RANK_LATENT" "$severity" "$host" 'the control plane differs from the accepted program in: %s. Apply the settings of the program: %s' "$names" "$advice"
+      fi
+      names=$(setting_names "$host" settings-edited)
+      if [ -n "$names" ]; then
+        found control-plane-edited "$RANK_DIFFERENCE" note "$host" 'these accepted edits are not in the program, so an upgrade, a restore or a new machine loses them: %s. Add them to the program, or drop them: %s' "$names" "$(restore_manifest "${names%% *}")"
+      fi
+      in_config_map=${in_config_map:-$(setting_names "$host" settings-stored)}
+    done
+    if [ -n "$in_config_map" ]; then
+      found kubeadm-config-differs "$RANK_LATENT" "$severity" '' 'the ConfigMap kubeadm-config, which new masters read, differs from the accepted program in: %s. Apply the settings of the program: %s' "$in_config_map" "$advice"
+    fi
+    if [ -n "$begun" ] && [ "$unfinished" != reconfigure-control-plane ]; then
+      found control-plane-unfinished "$RANK_LATENT" "$severity" '' 'a change of the control plane was started and has not finished. Apply the settings of the program: %s' "$advice"
+    fi
+  }
+  check_settings
+}

@@ -1,0 +1,93 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { runbooksIn } from '../../../changes/change-report';
+import type { InterruptionRules } from '../../../changes/compare/platform-rules';
+import { firstResult } from '../../../changes/compare/platform-rules';
+import { openRuns } from '../../../changes/journal';
+import { OWNER_EXTENSION } from '../../../changes/owner';
+import { PLATFORMS } from '../../../plan/compare-clusters';
+import { CommandError } from '../../system/errors';
+import type { ApplyRun } from '../apply-run';
+import type { ClusterOutput } from '../cluster-output';
+import { findingsBeforeChange, repairs, withStatusTask } from '../health';
+import { formatFinding } from '../status-findings';
+import type { StatusFinding } from '../status-findings';
+import { formatTasks } from '../tasks/run-tasks';
+import type { Task } from '../tasks/tasks';
+import { runbookTask } from '../tasks/tasks';
+
+/** The findings about manual edits of the control plane that nobody has accepted. */
+const EDITS = ['control-plane-differs', 'kubeadm-config-differs'];
+
+/** What brings a control plane back to the lock. */
+export interface Rollback {
+  readonly task: Task;
+  /** The differences that `status.sh` has found. */
+  readonly differences: readonly StatusFinding[];
+}
+
+function rulesOf({ wanted }: ClusterOutput): InterruptionRules | undefined {
+  return firstResult(PLATFORMS, (platform) => platform.interruptions?.(wanted));
+}
+
+/** @throws CommandError if a change that cannot be rolled back has begun, and the program no longer has it. */
+export function rejectAbandonedRuns(cluster: ClusterOutput): void {
+  const planned = runbooksIn(cluster.rows);
+  const name = openRuns(cluster.folder).find(
+    (one) => rulesOf(cluster)?.mustFinish.includes(one) === true && !planned.includes(one),
+  );
+  if (name === undefined) return;
+  throw new CommandError(
+    `nothing was changed: ${name} was started, cannot be rolled back, and must be finished first. ` +
+      'Put that change back into the program, and run `kvorum apply`. Make the next change afterwards.\n' +
+      `If you have finished or undone its steps by hand, remove ${join(cluster.folder, 'runbooks', `${name}.journal`)}`,
+  );
+}
+
+/** Undefined if the plan needs that runbook anyway, or if its script is not for the lock's settings. */
+function rollbackTask(cluster: ClusterOutput): Task | undefined {
+  const name = rulesOf(cluster)?.rollsBack;
+  if (name === undefined || runbooksIn(cluster.rows).includes(name)) return undefined;
+  const isKept = existsSync(join(cluster.folder, 'runbooks', name + OWNER_EXTENSION));
+  return isKept ? undefined : runbookTask(cluster, name, 'Give the control plane the settings of the program');
+}
+
+/**
+ * The rollback that the journals call for, without a look at the cluster.
+ *
+ * @param unfinished The steps that an earlier `apply` has left unfinished.
+ */
+export function plannedRollback(cluster: ClusterOutput, unfinished: readonly string[]): Task | undefined {
+  const task = rollbackTask(cluster);
+  return task !== undefined && [...unfinished, ...openRuns(cluster.folder)].includes(task.id) ? task : undefined;
+}
+
+/** Compares the control plane with the lock. Undefined if this run leaves it as it is. */
+export async function findRollback(run: ApplyRun): Promise<Rollback | undefined> {
+  const { cluster, journal, options } = run;
+  const task = rollbackTask(cluster);
+  if (task === undefined) return undefined;
+  const findings = await findingsBeforeChange(run);
+  const differences = findings.filter(({ id = '' }) => EDITS.includes(id));
+  // The runbook needs every master, so a repair comes first.
+  const others = findings.filter((finding) => finding.severity !== 'note' && !differences.includes(finding));
+  if (others.some((finding) => cluster.rows.some((row) => repairs(row, finding)))) return undefined;
+  const isUnfinished =
+    plannedRollback(cluster, journal.unfinished) !== undefined ||
+    findings.some(({ id }) => id === 'control-plane-unfinished');
+  // The runbook asks before it overwrites an edit. A pipeline cannot answer, so there the final check only reports it.
+  const mayOverwrite =
+    options.ask !== undefined && !options.yes && differences.some(({ severity }) => severity === 'problem');
+  return isUnfinished || mayOverwrite ? { task, differences } : undefined;
+}
+
+/** Says why a run begins with a rollback, and lists its steps. */
+export function describeRollback(cluster: ClusterOutput, { task, differences }: Rollback): string {
+  return [
+    `${cluster.name}: the control plane may have settings that are not in the program, as after an interrupted change.\n`,
+    ...differences.map((finding) => `  ${formatFinding(finding)}\n`),
+    `Only components that differ are restarted.${cluster.rows.length > 0 ? ' The plan follows afterwards.' : ''}\n`,
+    `\nSteps:\n${formatTasks(withStatusTask(cluster, [task]))}`,
+  ].join('');
+}

@@ -1,0 +1,221 @@
+/** `kvorum apply` and apply.sh together, with a real API server and a mock of ssh. */
+import { createHash } from 'node:crypto';
+import { copyFileSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { describeConformance } from '../../judges/shared';
+import { newFolder, removeFolder } from '../../support/folders';
+import { LOCK, ToyCluster } from './toy-cluster';
+import type { ToyProject } from './toy-project';
+
+const ADDRESSES = { m0: '192.0.2.1', w1: '192.0.2.11', w2: '192.0.2.12', w3: '192.0.2.13' };
+type Name = keyof typeof ADDRESSES;
+const MEMBER = ['kubeadm v1.34.3', 'kubelet v1.34.3', 'kubectl works', 'apiserver v1.34.3', 'api ready'];
+const FLAG = { extraArgs: { apiServer: { 'event-ttl': '2h' } } };
+const saying = (text: string) => expect.stringContaining(text);
+
+// apply.sh has a mock of its own, and is the only caller that runs in the cluster's folder.
+const SSH = `#!/bin/bash
+[ ! -e apply.sh ] || exec '${join(__dirname, '../../kubeadm/installer/ssh')}' -o StrictHostKeyChecking=yes "$@"
+exec "$HOSTS/../ssh" "$@"`;
+
+describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges, 'sops'] }, () => {
+  const secrets = newFolder();
+  let cluster: ToyCluster;
+  let toy: ToyProject;
+  let lock: string | undefined;
+  const ca = (): string => readFileSync(join(secrets, 'pki/ca.crt'), 'utf8');
+  const kvorum = (line: string, input = '') =>
+    toy.kvorum(line, { SECRETS: secrets, HOSTS: toy.at('hosts'), KVORUM_SSH: toy.at('hosts/ssh') }, input);
+
+  /** A member always has a file that differs, so it is updated whenever apply.sh reaches it. */
+  async function powerOn(name: Name, state = 'member'): Promise<void> {
+    const digest = createHash('sha256').update(ca().replace(/\s/g, '')).digest('hex');
+    toy.write(`hosts/${ADDRESSES[name]}`, [`state ${state}`, `ca ${digest}`, ...MEMBER, ''].join('\n'));
+    toy.write(`hosts/${ADDRESSES[name]}.diff`, '/etc/motd\n');
+    await setReady(name, 'True');
+    if (name === 'w1') toy.on('status');
+  }
+
+  async function powerOff(...otherFindings: readonly string[]): Promise<void> {
+    rmSync(toy.at(`hosts/${ADDRESSES.w1}`));
+    await setReady('w1', 'Unknown');
+    const ids = ['worker-unreachable', ...otherFindings];
+    const findings = ids.map((id) => ({ id, severity: 'problem', hosts: [], message: id }));
+    toy.on('status', `echo '${JSON.stringify({ findings })}'; exit 4`);
+  }
+
+  async function setReady(name: Name, status: string): Promise<void> {
+    const patch = JSON.stringify({ status: { conditions: [{ type: 'Ready', status }] } });
+    await cluster.admin(`patch node ${name} --subresource=status --patch ${patch}`);
+  }
+
+  /** The outcome, the hosts whose installers ran, and the subjects of the rows that are left. */
+  async function apply(options = '') {
+    toy.write('hosts/log', '');
+    const ended = await kvorum(`apply --yes ${options}`.trim());
+    const log = toy.read('hosts/log');
+    const installed = Object.entries(ADDRESSES).flatMap(([name, at]) => (log.includes(`install ${at}\n`) ? name : []));
+    const { changes } = JSON.parse(toy.read('kvorum.out/toy/plan.json') || '{"changes":[]}');
+    return { ...ended, installed, open: changes.map(({ subject }: { subject: string }) => subject) };
+  }
+
+  async function expectCatchUp(): Promise<void> {
+    await powerOn('w1');
+    expect(await apply()).toMatchObject({ code: 0, installed: expect.arrayContaining(['w1']), open: [] });
+  }
+
+  async function adopt(): Promise<string> {
+    await kvorum('apply --dry-run');
+    await kvorum('accept --adopt');
+    await cluster.admin(`apply --server-side --filename ${toy.at('kvorum.out/toy/create/network.yaml')}`);
+    expect(await apply('--overwrite-edits')).toMatchObject({ code: 0 });
+    return toy.read(LOCK);
+  }
+
+  beforeAll(async () => {
+    initSecrets(secrets, 'ECDSA-P256');
+    cluster = await ToyCluster.start();
+    const metadata = { name: 'kube-root-ca.crt', namespace: 'kube-system' };
+    await cluster.admin('replace -f -', { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'ca.crt': ca() } });
+    for (const name of ['w1', 'w2', 'w3']) {
+      await cluster.admin('create -f -', { apiVersion: 'v1', kind: 'Node', metadata: { name } });
+    }
+  });
+  afterAll(async () => {
+    await cluster.stop();
+    removeFolder(secrets);
+  });
+  beforeEach(async () => {
+    toy = cluster.checkout();
+    copyFileSync(join(__dirname, 'workers-program.cjs'), toy.at('main.cjs'));
+    toy.write('hosts/ssh', SSH);
+    for (const name of ['m0', 'w1', 'w2'] as const) await powerOn(name);
+    toy.write(LOCK, (lock ??= await adopt()));
+  });
+  afterEach(() => cluster.reset());
+
+  describe('a worker that does not answer', () => {
+    it('keeps its row through a new worker, a flag, a file and kubelet settings, and then catches up', async () => {
+      await powerOff();
+      await powerOn('w3', 'empty');
+      toy.edit({ workers: [1, 2, 3] });
+      const skipping = { code: 2, installed: ['m0', 'w2', 'w3'], open: [saying('w1')] };
+      const added = await apply();
+      expect(added).toMatchObject(skipping);
+      expect(added.out.match(/w1: it does not answer/g)).toHaveLength(1);
+      expect(added.out).toMatch(/Once they are back, run apply again:\n.*w1/);
+      expect(added.out).not.toMatch(/has settled|kvorum accept/);
+      await powerOn('w3');
+      toy.edit({ ...FLAG, motd: 'hello', kubelet: { maxPods: 50 } });
+      toy.on('reconfigure-control-plane', 'touch kvorum.out/toy/runbooks/$1.journal');
+      expect(await apply()).toMatchObject(skipping);
+      expect(toy.ran()).toContain('reconfigure-control-plane');
+      await expectCatchUp();
+    });
+
+    it('has nothing to catch up on after a revert, and is still reported', async () => {
+      await powerOff();
+      toy.edit({ motd: 'hello' });
+      expect(await apply()).toMatchObject({ code: 2 });
+      toy.edit({ motd: undefined });
+      expect(await apply()).toMatchObject({ code: 4, installed: ['m0', 'w2'], open: [] });
+    });
+
+    it('catches up on the revert of a change that it got from an unfinished run', async () => {
+      toy.edit({ motd: 'hello' });
+      toy.write(`hosts/${ADDRESSES.w2}.finish-fails`, '');
+      expect(await apply()).toMatchObject({ code: 1, installed: ['w1', 'w2'] });
+      rmSync(toy.at(`hosts/${ADDRESSES.w2}.finish-fails`));
+      await powerOff();
+      toy.edit({ motd: undefined });
+      expect(await apply()).toMatchObject({ code: 2, out: saying('a missed update'), open: [saying('w1')] });
+      await expectCatchUp();
+      expect(toy.read(LOCK)).not.toContain('a missed update');
+    });
+
+    it.each([
+      ['an upgrade', { version: '1.34.4' }, []],
+      ['a new worker, if the cluster has another problem', { workers: [1, 2, 3] }, ['disk-full']],
+      ['a new file, if a webhook has no Pod', { motd: 'hello' }, ['webhook-unavailable']],
+    ])('stops %s', async (_, change, findings) => {
+      await powerOff(...findings);
+      toy.edit(change);
+      expect(await apply()).toMatchObject({ code: 1, err: saying('the cluster is not healthy'), installed: [] });
+    });
+
+    it('does not stop the new worker that the Pod of a webhook needs', async () => {
+      await powerOff('webhook-unavailable');
+      await powerOn('w3', 'empty');
+      toy.write('hosts/join.hook', 'rm "$HOSTS/../on-status"');
+      toy.edit({ workers: [1, 2, 3] });
+      expect(await apply()).toMatchObject({ code: 2, installed: ['m0', 'w2', 'w3'] });
+    });
+
+    it('is not recorded if it is new', async () => {
+      toy.edit({ workers: [1, 2, 3] });
+      expect(await apply()).toMatchObject({ code: 2, open: [saying('w3')] });
+      expect(Object.keys(JSON.parse(toy.read(LOCK)).clusters.toy.hosts)).toEqual(['m0', 'w1', 'w2']);
+    });
+
+    it('differs from a master, which stops the run, and is reported once', async () => {
+      rmSync(toy.at(`hosts/${ADDRESSES.m0}`));
+      toy.edit({ motd: 'hello' });
+      const { code, out, err, installed } = await apply();
+      expect([code, installed, (out + err).match(/m0: cannot run commands/g)?.length]).toEqual([1, [], 1]);
+    });
+  });
+
+  describe('the control plane', () => {
+    const RUNBOOK = 'reconfigure-control-plane';
+    const journal = (name: string) => `kvorum.out/toy/runbooks/${name}.journal`;
+    const hasRolledBack = () => toy.ran().some((step) => step.startsWith(RUNBOOK));
+
+    async function interrupt(change: object, runbook: string): Promise<void> {
+      toy.edit(change);
+      toy.on(runbook, `echo 'now begins configuration' > ${journal(runbook)}; exit 30`);
+      expect(await apply()).toMatchObject({ code: 1, err: saying('exited with 30') });
+      toy.edit(Object.fromEntries(Object.keys(change).map((key) => [key, undefined])));
+      toy.ran();
+    }
+
+    /** status.sh has this finding until the runbook has run. */
+    function report(id: string): void {
+      const findings = [{ id, severity: 'problem', hosts: [], message: id }];
+      toy.on('status', `echo '${JSON.stringify({ findings })}'; exit 4`);
+      toy.on(RUNBOOK, `echo END plan > ${journal(RUNBOOK)}; rm on-status`);
+      toy.ran();
+    }
+
+    it('is rolled back once after a revert, before the next change', async () => {
+      await interrupt(FLAG, RUNBOOK);
+      expect((await kvorum('apply --dry-run')).out).toContain(`${RUNBOOK}.sh`);
+      report('component-starting');
+      toy.edit({ motd: 'hello' });
+      expect(await apply()).toMatchObject({ code: 0, installed: ['m0', 'w1', 'w2'], open: [] });
+      expect(hasRolledBack()).toBe(true);
+      expect([(await apply()).code, hasRolledBack()]).toEqual([0, false]);
+    });
+
+    it('is rolled back from a checkout that has no journal', async () => {
+      report('control-plane-unfinished');
+      expect([(await apply()).code, hasRolledBack()]).toEqual([0, true]);
+    });
+
+    it('loses manual edits only on a terminal', async () => {
+      report('control-plane-differs');
+      expect([(await apply()).code, hasRolledBack()]).toEqual([4, false]);
+      toy.hasTerminal = true;
+      expect([(await kvorum('apply', 'yes\n')).code, hasRolledBack()]).toEqual([0, true]);
+    });
+
+    it('must finish an upgrade that has begun', async () => {
+      await interrupt({ version: '1.34.4' }, 'upgrade-kubernetes');
+      expect(await apply()).toMatchObject({ code: 1, err: saying('must be finished first') });
+      toy.edit({ version: '1.34.4' });
+      expect(await apply()).toMatchObject({ err: saying('exited with 30') });
+    });
+  });
+});
