@@ -40,6 +40,7 @@ const SLOW = [
   'app/secrets',
   'changes/rows',
   'kubeadm/hardening/hardening',
+  'kubeadm/law/plans',
   'cli/(plan-of-update|adopt)',
   'plan/(ordinary|delivered)-changes',
   'cluster/(many-hosts|mistakes|changes|held-changes|migrated-cloud|foreign-strategies|step-order)',

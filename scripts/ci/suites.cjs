@@ -36,6 +36,7 @@ const listSuites = (definitions) =>
 const PARTS = listSuites({
   life: { tests: ['deep/journeys/life'], judges: BEFORE_UPGRADE },
   change: { tests: ['deep/journeys/change'] },
+  walk: { tests: ['deep/journeys/walk'] },
   upkeep: { tests: ['deep/journeys/upkeep'], judges: INIT_KUBERNETES },
   faults: { tests: ['deep/journeys/faults'], judges: INIT_KUBERNETES },
   adopt: { tests: ['deep/journeys/adopt'], judges: BEFORE_UPGRADE },

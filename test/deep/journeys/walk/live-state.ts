@@ -1,0 +1,93 @@
+/** Compares a running cluster with its program. It reads processes and objects itself, and trusts no script of the library. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { load, loadAll } from 'js-yaml';
+
+import { propsOf } from '../../../kubeadm/law/changes';
+import type { Settings } from '../../../kubeadm/law/changes';
+import { write } from '../../../lab/files';
+import { MASTERS, NODES } from '../../../lab/journey';
+import type { Journey } from '../../../lab/journey';
+
+const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+const MASTER_ROLE = 'node-role.kubernetes.io/control-plane';
+const NO_LOAD_BALANCERS = 'node.kubernetes.io/exclude-from-external-load-balancers';
+
+async function readNode(journey: Journey, name: string) {
+  const { metadata, spec } = JSON.parse(await journey.kubectl(`get node ${name} -o json`));
+  const { kubeletconfig } = JSON.parse(await journey.kubectl(`get --raw /api/v1/nodes/${name}/proxy/configz`));
+  return { labels: metadata.labels, taints: spec.taints ?? [], kubelet: kubeletconfig };
+}
+
+const createdNodes = ({ lab }: Journey) => join(lab.home, 'created-nodes.json');
+
+/** Remembers the nodes of the program without settings, as its creation has left them. */
+export async function saveCreatedNodes(journey: Journey): Promise<void> {
+  write(createdNodes(journey), JSON.stringify(await Promise.all(NODES.map((name) => readNode(journey, name)))));
+}
+
+async function expectNodes(journey: Journey, settings: Settings): Promise<void> {
+  const { kubelet, mastersSchedulable } = propsOf(settings, 'Kubeadm');
+  const byKey = (taints) => taints.toSorted((a, b) => a.key.localeCompare(b.key));
+  for (const [i, created] of JSON.parse(readFileSync(createdNodes(journey), 'utf8')).entries()) {
+    const name = NODES[i];
+    const owners = { 'master-1': ['master'], 'worker-0': ['group', 'worker'] }[name] ?? [];
+    const options = owners.map((owner) => propsOf(settings, owner));
+    const labels = Object.assign(
+      created.labels,
+      ...options.map((one) => ({ ...one.labels, 'topology.kubernetes.io/zone': one.zone })),
+    );
+    const taints = [...created.taints, ...options.flatMap((one) => one.taints ?? [])];
+    const live = await readNode(journey, name);
+    expect({ name, ...live, taints: byKey(live.taints) }).toEqual({
+      name,
+      labels: { ...labels, ...(mastersSchedulable && { [NO_LOAD_BALANCERS]: undefined }) },
+      taints: byKey(taints.filter(({ key }) => !mastersSchedulable || key !== MASTER_ROLE)),
+      kubelet: Object.assign(created.kubelet, kubelet, ...options.map((one) => one.kubelet)),
+    });
+  }
+}
+
+/** The reference is what kubeadm writes from the configuration that would create the cluster today. */
+async function expectControlPlane(journey: Journey, settings: Settings): Promise<void> {
+  const [init, wanted] = loadAll(
+    readFileSync(join(journey.reader.project, 'kvorum.out/prod/create/init.yaml'), 'utf8'),
+  );
+  const stored = load(
+    await journey.kubectl("-n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'"),
+  );
+  const essentials = ({ certSANs, extraArgs, extraVolumes }) => [
+    certSANs,
+    extraArgs,
+    extraVolumes?.map(({ hostPath }) => hostPath),
+  ];
+  for (const section of ['apiServer', 'controllerManager', 'scheduler']) {
+    expect(essentials(stored[section])).toEqual(essentials(wanted[section]));
+  }
+
+  for (const host of MASTERS.map((name) => journey.lab.host(name))) {
+    const documents = [{ ...init, localAPIEndpoint: { advertiseAddress: host.address } }, wanted];
+    write(join(host.disk, 'root/reference/init.conf'), documents.map((one) => JSON.stringify(one)).join('\n---\n'));
+    await host.exec(
+      'KUBEADM_INIT_DRYRUN_DIR=/root/reference kubeadm init phase control-plane all --dry-run --config /root/reference/init.conf',
+    );
+    for (const component of COMPONENTS) {
+      const [{ command }] = load(await host.exec(`cat /root/reference/${component}.yaml`)).spec.containers;
+      const running = await host.exec(`tr '\\0' '\\n' < /proc/$(pgrep -f '^${component} ')/cmdline`);
+      expect([host.name, ...running.trim().split('\n')]).toEqual([host.name, ...command]);
+    }
+    const names = await host.exec(
+      'openssl s_client -connect 127.0.0.1:6443 < /dev/null 2> /dev/null | openssl x509 -noout -ext subjectAltName',
+    );
+    expect(names.includes('tunnel.example.org')).toBe('Kubeadm.certSANs' in settings);
+    expect(existsSync(join(host.disk, 'etc/kubernetes/webhook/notes.yaml'))).toBe('Kubeadm.files' in settings);
+  }
+}
+
+export async function expectProgram(journey: Journey, settings: Settings): Promise<void> {
+  await expectControlPlane(journey, settings);
+  await expectNodes(journey, settings);
+  const listeners = await journey.lab.execOn(MASTERS, 'ss -Hltn sport = :8499');
+  expect(listeners.map(Boolean)).toEqual(MASTERS.map(() => 'NodeLocalEndpoint.healthPort' in settings));
+}

@@ -1,0 +1,100 @@
+/** What the plan does with each change of the table. test/conformance/kubeadm/law delivers them to mock hosts. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+
+import { loadAll } from 'js-yaml';
+
+import { textsBelow } from '../../support/folders';
+import { CHANGES } from './changes';
+import type { Change, Outcome } from './changes';
+import { useProject } from './project';
+import type { Output } from './project';
+
+const synth = useProject();
+const API = join(__dirname, '../../../docs/api');
+const REPORTS = Object.values(textsBelow(API)).join('');
+
+function propsOfInterface(name: string): readonly string[] {
+  const [, parents, body] = new RegExp(`^export interface ${name}(?: extends (.+))? \\{$([^]*?)^\\}`, 'm').exec(
+    REPORTS,
+  )!;
+  return [...(parents?.split(', ').flatMap(propsOfInterface) ?? []), ...(body.match(/(?<=^ {4}readonly )\w+/gm) ?? [])];
+}
+
+/** The classes of a subpath that implement an interface, each with the type of its props. */
+function classesOf(subpath: string, role: string): readonly (readonly string[])[] {
+  const pattern = new RegExp(`^export class (\\w+) implements ${role}.*\\n(?: +constructor\\(props: (\\w+))?`, 'gm');
+  return [...readFileSync(join(API, `${subpath}.api.md`), 'utf8').matchAll(pattern)].map((match) => match.slice(1));
+}
+
+test.each([
+  ['Kubeadm', 'KubeadmProps'],
+  ['ExistingHosts', 'ExistingHostsProps'],
+  ['master', 'ExistingHost'],
+  ['worker', 'ExistingWorker'],
+  ['group', 'KubeadmHostGroup'],
+  ...classesOf('balancer', 'IApiEndpoint'),
+  ...classesOf('machine', 'IMachinePart'),
+])('the table has a change for every prop of %s', (owner, props) => {
+  const isRefused = CHANGES.some(({ key, outcome }) => key === owner && outcome === 'refused');
+  const needed = isRefused || props === undefined ? [owner] : propsOfInterface(props).map((prop) => `${owner}.${prop}`);
+  expect(needed.filter((key) => !CHANGES.some((change) => change.key === key))).toEqual([]);
+});
+
+const withOutcome = (...outcomes: readonly Outcome[]) => CHANGES.filter(({ outcome }) => outcomes.includes(outcome));
+
+/** The rows that `kvorum apply` leaves in the plan. */
+function openRows({ rows, read }: Output) {
+  const { runbooks } = JSON.parse(read('plan.json'));
+  return rows.filter(({ delivery, runbook }) => delivery === 'person' || runbooks[runbook!] === null);
+}
+
+/** What kubeadm reads only when it creates the cluster. */
+const clusterSettings = ({ read }: Output) => loadAll(read('create/init.yaml')).slice(1);
+
+/** What kubeadm reads only when a host joins. */
+const registration = ({ folder, read }: Output, host: string) =>
+  existsSync(join(folder, 'hosts', host)) && loadAll(read(`hosts/${host}/kubeadm.yaml`))[0].nodeRegistration;
+
+test.each(withOutcome('refused'))('$title is refused', ({ before, after }) => {
+  const deployed = synth(before);
+  // Other codes would mean that the table has an invalid value.
+  expect(() => synth(after, deployed)).toThrow(/KV(?:8511|8516|5650|5652|2002) /);
+});
+
+test.each(withOutcome('manual'))('$title keeps a row that says what to do', ({ before, after }) => {
+  for (const [from, to] of [
+    [before, after],
+    [after, before],
+  ]) {
+    const advice = openRows(synth(to, synth(from))).map(({ fix, note }) => fix ?? note);
+    expect(advice).not.toEqual([]);
+    expect(advice).not.toContain(undefined);
+  }
+});
+
+function expectSteps({ before, after }: Change): void {
+  const deployed = synth(before);
+  const changed = synth(after, deployed);
+  const deliveries = changed.rows.map(({ delivery }) => delivery);
+  expect(openRows(changed)).toEqual([]);
+  if (!('Kubeadm.phase' in after) && !isDeepStrictEqual(clusterSettings(deployed), clusterSettings(changed))) {
+    expect(deliveries).toContain('runbook');
+  }
+  const isReplaced = 'worker.name' in after || 'worker.address' in after;
+  for (const host of isReplaced ? [] : ['master-0', 'worker-0']) {
+    if (!isDeepStrictEqual(registration(deployed, host), registration(changed, host)))
+      expect(deliveries).toContain('node');
+  }
+}
+
+const isZone = ({ key }: Change) => key.endsWith('.zone');
+
+test.each(withOutcome('delivered').filter((change) => !isZone(change)))(
+  '$title has a step for all that it changes',
+  expectSteps,
+);
+
+// Only the comparison with the live Nodes finds a new zone, and a restarting kubelet puts back the one that it joined with.
+test.failing.each(CHANGES.filter(isZone))('$title has a row for its label', expectSteps);
