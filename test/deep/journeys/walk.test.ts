@@ -121,13 +121,16 @@ describeJourney('walk', { judges: ['openssl'] }, (journey, step) => {
       [/^/, "import { settings } from './settings.js';\n"],
       ["name: 'master-1',", "name: 'master-1', ...settings.master,"],
       [
-        /workers: \[\{ (.*) \}\],/,
-        "...(settings.hasWorker ? { workers: [{ $1, group: 'web', ...settings.worker }], groups: { web: settings.group } } : {}),",
+        /workers: \[\{ .* \}\],/,
+        "...(settings.hasWorker ? { workers: [{ name: 'worker-0', address: '10.0.0.20', group: 'web', ...settings.worker }], groups: { web: settings.group } } : {}),",
       ],
       ['port: 7445,', 'port: 7445, ...settings.NodeLocalEndpoint,'],
     );
     edit({});
     await journey.install();
+  });
+
+  step('starts as the program describes it', async () => {
     await saveCreatedNodes(journey);
     await expectProgram(journey, {});
   });
