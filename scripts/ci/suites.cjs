@@ -43,6 +43,7 @@ const PARTS = listSuites({
   ignition: { tests: ['deep/journeys/(ignition|self-forming)'] },
   deckhouse: { tests: ['deep/journeys/deckhouse'], env: INIT_DECKHOUSE },
   'deckhouse-runbooks': { tests: ['deep/deckhouse'], env: INIT_DECKHOUSE, workers: 2 },
+  law: { tests: ['(conformance/)?kubeadm/law'], workers: 2 },
   etcd: {
     tests: ['conformance/(etcd|runbooks)', 'deep/(etcd-.*|runbooks-killed)', 'runbooks/(?!scripts/walk).*'],
     judges: ['kubeadm-1.31'],
@@ -51,7 +52,7 @@ const PARTS = listSuites({
   },
   programs: {
     tests: [
-      'conformance/(?!etcd/|runbooks/|hostile-texts).*',
+      'conformance/(?!etcd/|runbooks/|kubeadm/law/|hostile-texts).*',
       'deep/(api-server-judge|cdktn|infrastructures|tutorials)',
     ],
     command: 'npm run docs:site && npm test --prefix site',

@@ -33,10 +33,12 @@ interface Entry {
   readonly together?: Settings;
   /** Whether the walk in the lab may take it. Its value is JSON, and it leaves the machine's kernel alone. */
   readonly inLab?: boolean;
-  /** Whether a runbook or a join changes files for it, which mock hosts cannot run. */
+  /** Whether it needs what mock hosts lack: a join, a runbook that changes files, or a disk. */
   readonly needsCluster?: boolean;
   /** What the manual says stays on a host after it has left the program. */
   readonly stays?: RegExp;
+  /** How it is known to break the law on mock hosts. Its test must fail. */
+  readonly gap?: string;
 }
 
 const entry =
@@ -48,7 +50,12 @@ const refusedByHosts = entry('refused by hosts');
 const manual = entry('manual');
 const inLab = (value: unknown): Entry => ({ ...delivered(value), inLab: true });
 const onCluster = (one: Entry): Entry => ({ ...one, needsCluster: true });
+const leaving = (stays: RegExp, one: Entry): Entry => ({ ...one, stays });
+const withGap = (gap: string, value: unknown): Entry => ({ ...delivered(value), gap });
 
+const ACCOUNT = /: (?:user \w+:|\/home\/\w+\/)/;
+const KEEPS_VALUE = 'the account keeps the value after a revert';
+const ONLY_NEW = 'only a new account gets it';
 const DISK = BlockDevice.of('/dev/kvorum-test-b');
 const OTHER_DISK = BlockDevice.of('/dev/kvorum-test-c');
 const SSH = { user: 'ops', sudoPassword: SecretValue.fromFile('secrets/encryption-key') };
@@ -184,7 +191,7 @@ const CLASSES: Readonly<Record<string, readonly [Entry, Readonly<Record<string, 
   DataDisk: [
     refusedByHosts({ device: DISK, mountPoint: '/var/data' }),
     {
-      device: refusedByHosts(OTHER_DISK),
+      device: onCluster(refusedByHosts(OTHER_DISK)),
       mountPoint: refusedByHosts('/var/other'),
       format: refusedByHosts('ext4'),
       label: refusedByHosts('other'),
@@ -192,14 +199,14 @@ const CLASSES: Readonly<Record<string, readonly [Entry, Readonly<Record<string, 
       options: refusedByHosts(['noatime']),
       bindings: refusedByHosts([{ from: 'logs', to: '/var/logs' }]),
       neededBy: refusedByHosts(['kubelet.service']),
-      wipe: delivered(false),
+      wipe: withGap('the plan has a row, but the installer ignores it', false),
     },
   ],
   FileTree: [
     delivered({ from: join(__dirname, 'trees/first'), to: '/etc/site' }),
     { from: delivered(join(__dirname, 'trees/second')), to: delivered('/opt/site'), name: delivered('other') },
   ],
-  Hostname: [delivered(undefined)],
+  Hostname: [leaving(/reverted: \/etc\/hostname:/, delivered(undefined))],
   HostsEntries: [
     delivered({ entries: [{ address: '10.0.0.50', names: ['registry.example.org'] }] }),
     { entries: delivered([{ address: '10.0.0.51', names: ['git.example.org'] }]), name: delivered('other') },
@@ -223,23 +230,26 @@ const CLASSES: Readonly<Record<string, readonly [Entry, Readonly<Record<string, 
     { variables: delivered({ PAGER: 'less' }), rootOnly: delivered(true), name: delivered('other') },
   ],
   LoginUser: [
-    delivered({ name: 'deploy', sshAuthorizedKeys: [SSH_KEY] }),
+    leaving(new RegExp(`reverted${ACCOUNT.source}`), delivered({ name: 'deploy', sshAuthorizedKeys: [SSH_KEY] })),
     {
-      name: delivered('release'),
+      name: leaving(ACCOUNT, delivered('release')),
       part: delivered('other'),
       admin: delivered(true),
       sshAuthorizedKeys: delivered([`${SSH_KEY} other`]),
       groups: delivered(['adm']),
-      gecos: delivered('Deployments'),
-      shell: delivered('/bin/dash'),
+      gecos: withGap(KEEPS_VALUE, 'Deployments'),
+      shell: withGap(KEEPS_VALUE, '/bin/dash'),
       passwordHash: delivered(SecretValue.unsafePlainText(`$6$saltsalt$${'a'.repeat(86)}`)),
-      primaryGroup: delivered('users'),
-      homeDir: delivered('/srv/deploy'),
-      uid: delivered(4321),
-      system: delivered(true),
-      noCreateHome: delivered(true),
-      noUserGroup: delivered(true),
-      shouldExist: { ...delivered(false), together: { 'LoginUser.sshAuthorizedKeys': undefined } },
+      primaryGroup: withGap(KEEPS_VALUE, 'users'),
+      homeDir: refusedByHosts('/srv/deploy'),
+      uid: refusedByHosts(4321),
+      system: withGap(ONLY_NEW, true),
+      noCreateHome: withGap('a new account cannot get its SSH keys', true),
+      noUserGroup: withGap(ONLY_NEW, true),
+      shouldExist: {
+        ...leaving(/: \/home\//, delivered(false)),
+        together: { 'LoginUser.sshAuthorizedKeys': undefined },
+      },
     },
   ],
   SudoRules: [

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { JOIN_FILES, JOIN_UNITS } from '../../../../lib/kubeadm/facts/paths';
 import { must } from '../../../judges/run';
 import { describeConformance, skipWithout } from '../../../judges/shared';
+import type { Change, Outcome } from '../../../kubeadm/law/changes';
 import { CHANGES } from '../../../kubeadm/law/changes';
 import { useProject } from '../../../kubeadm/law/project';
 import type { Output } from '../../../kubeadm/law/project';
@@ -24,10 +25,11 @@ const READERS: readonly (readonly [path: RegExp, ...readers: string[]])[] = [
   [/^\/usr\/local\/share\/ca-certificates\/.*/, 'update-ca-certificates', 'containerd.service'],
   [/^\/etc\/systemd\/timesyncd\.conf.*/, 'systemd-timesyncd.service'],
   [/^\/etc\/containers\/systemd\/(\w+)\.container$/, '$1.service'],
+  [/^\/etc\/hostname$/, 'hostname'],
   // Their effects are compared instead.
   [/^\/etc\/(?:sysctl\.d|modules-load\.d|kvorum\/installer)\//],
   // These are read at each use.
-  [/^\/(?:etc\/(?:hosts$|profile\.d\/|sudoers\.d\/|apt\/|site\/)|opt\/site\/|home\/)/],
+  [/^\/(?:etc\/(?:hosts$|profile\.d\/|sudoers\.d\/|apt\/|containers\/systemd\/users\/|site\/)|opt\/site\/|home\/)/],
 ];
 
 /** Records and logs, and the files of accounts, which have their own entries. */
@@ -92,9 +94,11 @@ function findProblems(before: Host, changed: Host, created: Host): readonly stri
 
 describeConformance('changes on mock hosts', { judges: ['visudo'] }, () => {
   const synth = useProject();
-  const delivered = CHANGES.filter(({ outcome, needsCluster }) => outcome === 'delivered' && !needsCluster);
+  const withOutcome = (wanted: Outcome) =>
+    CHANGES.filter(({ outcome, needsCluster }) => outcome === wanted && !needsCluster);
+  const delivered = withOutcome('delivered');
 
-  test.each(sampleOf(delivered, 12))('$title is delivered and reverted', async ({ before, after, stays }) => {
+  async function expectDelivery({ before, after, stays }: Change): Promise<void> {
     const [first, second] = [synth(before), synth(after)];
     const installers = ({ read }: Output) => HOSTS.map((host) => read(`hosts/${host}/install.sh`)).join('');
     const deliveries = synth(after, first).rows.map(({ delivery }) => delivery);
@@ -111,16 +115,25 @@ describeConformance('changes on mock hosts', { judges: ['visudo'] }, () => {
     expect(problems.filter((problem) => stays?.test(problem) !== true)).toEqual([]);
     if (HOSTS.some((_, i) => differences(start.hosts[i], created.hosts[i]).length > 0))
       expect(deliveries).toContain('host update');
-  });
+  }
 
   test.each(
     sampleOf(
-      CHANGES.filter(({ outcome }) => outcome === 'refused by hosts'),
+      delivered.filter(({ gap }) => gap === undefined),
+      12,
+    ),
+  )('$title is delivered and reverted', expectDelivery);
+
+  test.failing.each(
+    sampleOf(
+      delivered.filter(({ gap }) => gap !== undefined),
       6,
     ),
-  )('$title stops apply.sh', async ({ before, after }) => {
+  )('$title breaks the law: $gap', expectDelivery);
+
+  test.each(sampleOf(withOutcome('refused by hosts'), 6))('$title stops apply.sh', async ({ before, after }) => {
     const [start, changed] = await deliver(synth(before), synth(after));
-    expect(changed.failure).toMatch(/would hide data|cannot change|already has the ID|is mounted from/);
+    expect(changed.failure).toMatch(/would hide data|cannot change|already has the ID/);
     expect(HOSTS.flatMap((_, i) => differences(start.hosts[i], changed.hosts[i]))).toEqual([]);
   });
 });

@@ -24,14 +24,14 @@ boot() {
   mount -t proc -o ro proc "$root/proc"
   for name in run dev tmp; do mount -t tmpfs tmpfs "$root/$name"; done
   cp -a /dev/{null,zero,urandom,fd,stdin,stdout,stderr} "$root/dev"
-  rm -rf "$root"/etc/{containerd,haproxy,keepalived,kubernetes,kvorum,sysctl.d} "$root"/var/lib/{etcd,kubelet,kvorum} "$root"/usr/local/bin/kube*
+  rm -rf "$root"/etc/{containerd,haproxy,keepalived,kubernetes,kvorum,modules-load.d,sysctl.d} "$root"/var/lib/{etcd,kubelet,kvorum} "$root"/usr/local/bin/kube*
   mkdir -p "$root"/run/mock/{enabled,running,kernel,pinned} "$root/usr/lib/systemd/system"
   touch "$root"/run/mock/{restarts,unknown,{enabled,running}/systemd-timesyncd.service} "$root"/opt/{first,second}.tar \
     "$root"/usr/lib/systemd/system/{containerd,haproxy,keepalived,systemd-timesyncd}.service
   printf '%s\n' systemd-timesyncd ca-certificates > "$root/run/mock/packages"
   echo '127.0.0.1 localhost' > "$root/etc/hosts"
   install "$(dirname "$0")/mock-program.sh" "$root/run/mock/program"
-  for name in systemctl dpkg dpkg-query apt-get sysctl modprobe swapon swapoff mount hostname update-ca-certificates curl ctr podman sync; do
+  for name in systemctl dpkg dpkg-query apt-get sysctl modprobe swapon swapoff hostname update-ca-certificates curl ctr podman sync; do
     ln -sf /run/mock/program "$root/usr/local/sbin/$name"
   done
 }
@@ -62,15 +62,16 @@ describe() (
   sed 's/^/unknown command\t/' unknown
 )
 
+outputs=("$@")
+for step in "${!outputs[@]}"; do cp -a "${outputs[step]}" "$mocks/output-$step"; done
+# test/conformance/machine/installer-host.test.ts sets up real disks.
+sed -i '/^main /i put_disk() { :; }; put_bind_mount() { :; }' "$mocks"/output-*/hosts/*/install.sh
 for host in "${!addresses[@]}"; do
   boot "${addresses[$host]}"
-  # test/conformance/machine/installer-host.test.ts sets up real disks.
-  sed '/^main /i put_disk() { :; }; put_bind_mount() { :; }' "$1/hosts/$host/install.sh" | ssh "${addresses[$host]}" 'bash -s install'
+  ssh "${addresses[$host]}" 'bash -s install' < "$mocks/output-0/hosts/$host/install.sh"
   ssh "${addresses[$host]}" "$(declare -f join_cluster); join_cluster"
 done
-step=0
-for output; do
-  if [ "$step" != 0 ]; then bash "$output/apply.sh" --wait 5 < /dev/null &> "$step.log" || mv "$step.log" "$step.failure"; fi
+for step in "${!outputs[@]}"; do
+  if [ "$step" != 0 ]; then bash "$mocks/output-$step/apply.sh" --wait 5 < /dev/null &> "$step.log" || mv "$step.log" "$step.failure"; fi
   for host in "${!addresses[@]}"; do describe "${addresses[$host]}" > "$step.$host"; done
-  step=$((step + 1))
 done
