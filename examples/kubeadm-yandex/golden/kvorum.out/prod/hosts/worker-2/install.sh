@@ -203,7 +203,7 @@ declare -A archives=() image_stores=()
 # add_archives UNIT STORE PATH...
 add_archives() { image_stores[$1]=$2 archives[$1]=${*:3}; }
 
-archive_record() { echo "$LOADED/$(sha256sum <<< "$1 $2" | cut -c 1-32)"; }
+archive_record() { echo "$LOADED/$(sha256sum <<< "$1 ${image_stores[$1]} $2" | cut -c 1-32)"; }
 
 archive_stamp() { stat --dereference --format '%s %.9Y' "$1"; }
 
