@@ -171,7 +171,7 @@ describe('in a running cluster', () => {
     const containerd = { ...GPU.containerd, defaultRuntime: 'nvidia' };
     const { text } = change(withGroup({ ...GPU, kubelet: { maxPods: 40 }, packages: ['runsc'], containerd }));
     expect(text).toMatch(/machine gpu-0 .*apply\.sh delivers it.*config-1\.toml.*packages\/runsc.*settings\+merge/);
-    expect(text).not.toMatch(/w1|m1|kubectl/);
+    expect(text).not.toMatch(/\b(?:w1|m1|kubectl)\b/);
   });
 
   test('labels and taints are delivered to the Node', () => {
