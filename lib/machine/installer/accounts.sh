@@ -14,17 +14,37 @@ put_group() {
   if [ -z "$gid" ]; then groupadd ${2:+"--gid=$2"} "${@:3}" "$1"; else groupmod "--gid=$2" "$1"; fi
 }
 
+# require_home USER HOME: for a user with SSH keys whose home is not created. As with Ignition, the user writes the keys.
+require_home() {
+  local home
+  ! is_staging && is_selected /etc/passwd || return 0
+  home=$(getent passwd "$1" | cut -d : -f 6) || home=$2
+  [[ -d $home || -n $(find -H "$(dirname "$home")" -maxdepth 0 -perm /022 2> /dev/null) ]] ||
+    fail "the user $1 has SSH keys and \`noCreateHome\`, but its home $home does not exist. Create it for that user, or remove one of the two props"
+}
+
 # put_user NAME OPTION...: the options are those of useradd. It only adds groups.
 put_user() {
-  if is_staging; then stage_put_user "$@"; return; fi
-  local name=$1 uid comment home shell option group changes=() entry="user $1"
+  local name=$1 shell=/bin/bash dropped restored entry="user $1"
   is_selected /etc/passwd || return 0
-  if ! getent passwd "$name" > /dev/null; then
-    begin_change /etc/passwd || return 0
-    if [[ " ${*:2} " = *' --system '* ]]; then shell=/usr/sbin/nologin; else shell=/bin/bash; fi
+  if getent passwd "$name" > /dev/null; then
+    mapfile -t dropped < <(dropped_fields "$@")
+    mapfile -t restored < <(original_options "$name" "${dropped[@]}")
+    if is_staging; then stage_put_user "$@" "${restored[@]}"; return; fi
+    if [ "$mode" = install ] && is_from_user_data "$name"; then record_new_account "$name" "$shell" "${@:2}"; fi
+    require_same_flags "$@"
+    change_user "$@" "${restored[@]}"
+    forget_fields "$name" "${dropped[@]}"
+  elif ! is_staging && begin_change /etc/passwd; then
+    ! has_option --system "${@:2}" || shell=/usr/sbin/nologin
+    record_new_account "$name" "$shell" "${@:2}"
     useradd "--shell=$shell" "${@:2}" "$name" || fail "cannot create the user $name"
-    return
   fi
+}
+
+# change_user NAME OPTION...
+change_user() {
+  local name=$1 uid comment home shell option field group changes=()
   IFS=: read -r _ _ uid _ comment home shell < <(getent passwd "$name")
   for option in "${@:2}"; do
     case $option in
@@ -40,6 +60,13 @@ put_user() {
   done
   [ ${#changes[@]} != 0 ] || return 0
   begin_change /etc/passwd || return 0
+  for option in "${changes[@]}"; do
+    [[ $option =~ ^--(comment|shell|gid)= ]] || continue
+    field=${BASH_REMATCH[1]}
+    add_account_line "$name" "$field:$(account_field "$name" "$field"):${option#*=}"
+  done
+  # An account that was created with another primary group has none of its own yet.
+  if has_option "--gid=$name" "${changes[@]}" && grep -q "^gid:$name:" "$ACCOUNTS/$name"; then groupadd --force "--gid=$uid" "$name"; fi
   usermod "${changes[@]}" "$name" || fail "cannot change the user $name"
 }
 
@@ -49,7 +76,7 @@ remove_account() {
   local entry="${1/passwd/user} $2"
   getent "$1" "$2" > /dev/null || return 0
   begin_change "/etc/$1" || return 0
-  if [ "$1" = passwd ]; then userdel "$2"; else groupdel "$2"; fi
+  if [ "$1" = passwd ]; then userdel "$2"; rm -f "$ACCOUNTS/$2"; else groupdel "$2"; fi
 }
 
 # put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.

@@ -36,7 +36,9 @@ function renderUser(user: ButaneUser): readonly string[] {
     user.no_log_init === true && '--no-log-init',
     user.system === true && '--system',
   ].filter((flag) => flag !== false);
+  const needsHome = user.no_create_home === true && keys.length > 0;
   return [
+    ...(needsHome ? [['require_home', name, user.home_dir ?? `/home/${name}`].map(quoteBashWord).join(' ')] : []),
     ['record_grants', quoteBashWord(name), singleQuote(hash ?? ''), ...groups.map(quoteBashWord)].join(' '),
     ['put_user', name, ...options, ...flags].map(quoteBashWord).join(' '),
     ...(hash === undefined ? [] : [`put_password ${quoteBashWord(name)} ${singleQuote(hash)}`]),

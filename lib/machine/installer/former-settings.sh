@@ -43,3 +43,33 @@ retire_services() {
     if systemctl is-active --quiet "$name.service"; then systemctl restart "$name.service"; fi
   done
 }
+
+# Call it before the files are replaced.
+warn_about_former_modules() {
+  local file name
+  while read -r file; do
+    is_selected "$file" || continue
+    while read -r name; do
+      matches "$name" "${modules[@]}" ||
+        warn "the kernel module $name has left the program, but stays loaded until the next boot. To unload it, run: modprobe --remove $name"
+    done < <(grep -s '^\w' "$file")
+  done < <(grep -s '^/etc/modules-load\.d/.*\.conf$' "$INSTALLED")
+}
+
+# Other software may need a package by now.
+warn_about_former_packages() {
+  local request name
+  while read -r request; do
+    name=${request##*/}
+    if is_selected "$request" && ! matches "$name" "${packages[@]}" && has_package "$name"; then
+      warn "the package $name has left the program, but stays installed. If nothing needs it, run: apt-get remove $name"
+    fi
+  done < <(grep -s '^/etc/kvorum/installer/packages/' "$INSTALLED")
+}
+
+warn_about_former_hostname() {
+  local file=/etc/hostname
+  is_selected $file && grep -qsxF $file "$INSTALLED" && ! matches $file "${paths[@]}" && [ -s "$ORIGINALS$file" ] || return 0
+  cmp -s $file "$ORIGINALS$file" ||
+    warn "the host name has left the program, but stays. To restore the former one, run: hostnamectl set-hostname $(< "$ORIGINALS$file")"
+}

@@ -31,6 +31,12 @@ retire_user() {
   warn_about_unknown_grants "$1"
   revoke_grants "$1"
   put_ssh_keys "$1"
+  # The originals of an account that the program has created could give it a shell that it never had.
+  if is_own_account "$1"; then
+    warn "the user $1 has left the program, but its account and home folder stay. To delete both, run: userdel --remove $1"
+  else
+    put_user "$1"
+  fi
 }
 
 # retire_users_except NAME...

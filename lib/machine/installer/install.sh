@@ -31,6 +31,7 @@ only=() skip=() loose=() paths=() shows_entries=false entry=
 # @originals@
 # @former_settings@
 # @images@
+# @quadlets@
 # @config@
 
 # @prelude@
@@ -249,6 +250,12 @@ list_unfinished() {
   done
 }
 
+# start_unit ACTION UNIT
+start_unit() {
+  systemctl reset-failed "$2" 2> /dev/null || true
+  systemctl "$1" "$2" || fail "$2 does not start: $(journalctl --unit "$2" --lines 5 --output cat --no-pager)"
+}
+
 start_units() {
   local unit name action
   for unit in "${disabled_units[@]}"; do ! is_selected "unit $unit" || systemctl disable --quiet --now "$unit"; done
@@ -279,8 +286,7 @@ start_units() {
     fi
     [ "$(systemctl is-enabled "$unit")" != masked ] || systemctl unmask --quiet "$unit"
     systemctl enable --quiet "$unit"
-    systemctl reset-failed "$unit" 2> /dev/null || true
-    systemctl "$action" "$unit" || fail "$unit does not start: $(journalctl --unit "$unit" --lines 5 --output cat --no-pager)"
+    start_unit "$action" "$unit"
   done
 }
 
@@ -324,13 +330,19 @@ main() {
   fi
   set_up_host
   install_packages
+  warn_about_former_packages
+  warn_about_former_modules
   put_files
+  warn_about_former_hostname
+  warn_about_missing_podman
   retire_old_files
   # The login may need a group until its new sudo rule is there.
   revoke_grants "${!wanted_groups[@]}"
-  [ "$mode" = install ] || { list_unfinished; unpin_old_images; return; }
+  [ "$mode" = install ] || { list_unfinished; list_stopped_quadlets; unpin_old_images; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then
+    # The reload would drop the stop commands of a renamed unit.
+    stop_former_quadlets
     systemctl daemon-reload
     retire_services
     load_kernel_settings
@@ -338,6 +350,7 @@ main() {
     if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi
   fi
   start_units
+  start_quadlets
   unpin_old_images
   if [ -e "$PENDING" ]; then echo "$(sort -u "$PENDING" | wc -l) files changed"; fi
   rm -f "$PENDING"

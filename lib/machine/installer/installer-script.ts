@@ -3,6 +3,7 @@ import { bashArray, quoteBashWord, singleQuote } from '../../core/output/bash-wo
 import { defineFail, prelude } from '../../core/output/prelude';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneLink, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
+import accountOrigins from './account-origins.sh';
 import { renderAccountCommands } from './accounts';
 import accountFunctions from './accounts.sh';
 import { renderDiskCommands } from './disks';
@@ -13,6 +14,7 @@ import images from './images.sh';
 import source from './install.sh';
 import login from './login.sh';
 import originals from './originals.sh';
+import quadlets from './quadlets.sh';
 import type { Alternative, InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
 import { readRequests } from './requests';
 
@@ -45,6 +47,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
     bashArray('packages', packages),
     bashArray('enabled_units', unitNames(true)),
     bashArray('disabled_units', unitNames(false)),
+    bashArray('modules', files.flatMap(listKernelModules)),
     ...imageArchives.map(({ unit, store, archives }) =>
       ['add_archives', unit, store, ...archives].map(quoteBashWord).join(' '),
     ),
@@ -74,8 +77,13 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
     .replace('# @originals@', () => originals)
     .replace('# @former_settings@', () => formerSettings)
     .replace('# @images@', () => images)
+    .replace('# @quadlets@', () => quadlets)
     .replace('@title@', () => title)
     .replace('# @config@', () => lines.join('\n'));
+}
+
+function listKernelModules({ path, contents }: ButaneFile): readonly string[] {
+  return path.startsWith('/etc/modules-load.d/') ? (contents?.inline?.match(/^\w\S*/gm) ?? []) : [];
 }
 
 function renderProxy({ url, noProxy }: InstallerProxy): string {
@@ -154,6 +162,7 @@ function renderHostSetup(config: ButaneConfig): string {
     '',
     ...(disks.length === 0 ? [] : [diskFunctions]),
     accountFunctions,
+    accountOrigins,
     grants,
     formerUsers,
     login,

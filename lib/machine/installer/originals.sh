@@ -82,6 +82,7 @@ keep_original() {
 
 # A unit stops with its file, unless the system has one of that name. A mount stays until the next boot.
 retire_unit() {
+  if is_quadlet "$1" && [ -f "$1" ] && has_quadlet_generator; then stop_if_active "$(quadlet_unit "$1")"; fi
   [[ $1 =~ ^/etc/systemd/system/([^/]+\.(service|timer|socket|path))$ && ! -L $1 ]] || return 0
   [ -e "/usr/lib/systemd/system/${BASH_REMATCH[1]}" ] || systemctl disable --quiet --now "${BASH_REMATCH[1]}"
 }

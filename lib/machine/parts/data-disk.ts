@@ -34,7 +34,7 @@ export const CONTAINER_DIRECTORY_SETTING = 'the folder for container storage';
 
 /** Props of `DataDisk`. */
 export interface DataDiskProps {
-  /** The disk, or a volume such as the `device` of a LuksVolume. It is wiped on first boot. */
+  /** The disk, or a volume such as the `device` of a LuksVolume. Ignition wipes it on first boot. */
   readonly device: BlockDevice;
   /**
    * Format of the filesystem.
@@ -69,7 +69,8 @@ export interface DataDiskProps {
    */
   readonly neededBy?: readonly string[];
   /**
-   * Whether the disk is wiped on first boot.
+   * Whether Ignition wipes the disk on first boot. It has no effect on Debian and Ubuntu, where only an empty disk is
+   * formatted.
    *
    * @default true
    */
@@ -130,7 +131,9 @@ export class DataDisk implements IMachinePart {
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
     const { format = 'xfs', label = this.name.slice(0, LONGEST_LABEL), mountPoint, options = [] } = this.props;
-    const { bindings = [], neededBy = [], wipe = true } = this.props;
+    const { bindings = [], neededBy = [] } = this.props;
+    // An installer never wipes a disk, so `wipe` must not show up as a change of its config.
+    const wipe = machine.os.setup === 'installer' || (this.props.wipe ?? true);
     // Volumes are created only after all disks have been partitioned.
     const partition = this.device.isVolume ? this.device : BlockDevice.byPartLabel(label);
     if (!this.device.isVolume) {

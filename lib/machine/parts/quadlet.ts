@@ -68,7 +68,8 @@ const PROPS = object<QuadletProps>({
 
 /**
  * A file for which podman generates a unit at each boot: a container, a volume, a network. Requires podman 4.4 in the
- * image.
+ * image. On Debian and Ubuntu, add podman to `packages`: the installer starts, restarts and stops the unit, unless it is
+ * rootless.
  */
 export class Quadlet implements IMachinePart {
   /** Name of the part: `web-container` for `web.container`. */

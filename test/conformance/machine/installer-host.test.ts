@@ -1,12 +1,22 @@
-/** The installer's disks and users, with the real programs: on loop devices and a copy of /etc, in a mount namespace. It needs root. */
+/** The installer's disks, users and units, with real programs: on loop devices and a copy of /etc, in a mount namespace. It needs root. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, SecretValue } from 'kvorum';
-import { BlockDevice, DataDisk, LoginUser, MachineConfig, SudoRules } from 'kvorum/machine';
-import type { DataDiskProps, IMachinePart, LoginUserProps } from 'kvorum/machine';
+import {
+  BlockDevice,
+  DataDisk,
+  Hostname,
+  KernelModules,
+  LoginUser,
+  MachineConfig,
+  Quadlet,
+  SudoRules,
+} from 'kvorum/machine';
+import type { DataDiskProps, IMachinePart, LoginUserProps, QuadletProps } from 'kvorum/machine';
 
+import { requestPackages } from '../../../lib/machine/installer/requests';
 import { describeConformance, judge, skipWithout } from '../../judges/shared';
 import { DEBIAN, SSH_KEY } from '../../machine/cloud-clusters';
 import { freshFolder, textsBelow } from '../../support/folders';
@@ -179,7 +189,8 @@ describeConformance("the installer's user setup", {}, () => {
     expect(onHost(user({ sshAuthorizedKeys: [NEW_KEY] }), `install; compare; cat ${KEYS}`).stdout).toBe(
       `ssh-ed25519 theirs\n${NEW_KEY}`,
     );
-    expect(onHost(user({ sshAuthorizedKeys: undefined, system: true }), `install; compare; cat ${KEYS}`).stdout).toBe(
+    const passwordHash = SecretValue.unsafePlainText('$6$salt$hash');
+    expect(onHost(user({ sshAuthorizedKeys: undefined, passwordHash }), `install; compare; cat ${KEYS}`).stdout).toBe(
       'ssh-ed25519 theirs',
     );
   });
@@ -198,6 +209,81 @@ describeConformance("the installer's user setup", {}, () => {
       '/var/lib/kvorum/ssh-keys/kvorum-ops\tuser kvorum-ops',
       '/etc/systemd/system/a.service.d/b.conf\ta.service',
     ]);
+  });
+
+  describe('a field that leaves the program', () => {
+    const FIELDS = { gecos: 'Ops', shell: '/bin/dash', primaryGroup: 'kvorum-team' };
+    const SHOW = 'getent passwd kvorum-ops | cut -d: -f4,5,7';
+    const EXISTING = 'useradd -m -u 4320 -g users -c Theirs -s /bin/sh kvorum-ops';
+    const FROM_USER_DATA = `groupadd kvorum-team; useradd -m -u 4320 -g kvorum-team -s /bin/dash kvorum-ops
+      mode=install put_ssh_keys kvorum-ops '${SSH_KEY}'; has_own_user_data=true`;
+
+    it.each([
+      ['gets the default in a new account', 'install', '4320::/bin/bash'],
+      ["gets the default in an account from the program's user data", `${FROM_USER_DATA}; install`, '4320::/bin/bash'],
+      ['gets its original in an existing account', `${EXISTING}; install`, '100:Theirs:/bin/sh'],
+      ['stays if somebody has changed it', 'install; usermod -s /bin/sh -c Mine kvorum-ops', '4320:Mine:/bin/sh'],
+      ['stays if kvorum 0.4 has set it', 'install; rm -r $ACCOUNTS; install', '4321:Ops:/bin/dash'],
+      ["does not become an existing group with the user's name", 'groupadd kvorum-ops; install', '4321::/bin/bash'],
+    ])('%s', (_, prepare, stdout) => {
+      expect(onHost(user(FIELDS), prepare)).toEqual({ status: 0, stdout: '', stderr: '' });
+      expect(onHost(user(), `install; compare; ${SHOW}`)).toEqual({ status: 0, stdout, stderr: '' });
+      expect(onHost(user(), 'usermod -s /bin/dash kvorum-ops > /dev/null; compare').stdout).toBe('');
+    });
+
+    it('gets the first original after a second change that was interrupted', () => {
+      onHost(user(FIELDS), `${EXISTING}; install`);
+      expect(onHost(user({ ...FIELDS, gecos: 'Other' }), 'usermod() { false; }; install').status).toBe(1);
+      expect(onHost(user(), `compare; install; ${SHOW}`).stdout).toBe('/etc/passwd\n100:Theirs:/bin/sh');
+    });
+
+    it.each([
+      ['is restored if the account existed', EXISTING, '100:Theirs:/bin/sh', /^$/],
+      ['stays if the program created the account', ':', '4321:Ops:/bin/dash', /userdel --remove kvorum-ops/],
+    ])('together with its user %s', (_, prepare, stdout, warning) => {
+      onHost(user(FIELDS), `${prepare}; install`);
+      expect(onHost([], `install; compare; ${SHOW}`)).toEqual({
+        status: 0,
+        stdout,
+        stderr: expect.stringMatching(warning),
+      });
+    });
+
+    it('does not take the shell from the login in use', () => {
+      onHost(user(FIELDS), 'useradd -m -u 4320 -s /usr/sbin/nologin kvorum-ops; install');
+      expect(onHost(user(), run('kvorum-ops'))).toMatchObject(failure('would lose its shell'));
+    });
+  });
+
+  describe.each(['system', 'noUserGroup', 'noCreateHome'])('%s', (prop) => {
+    const [off, on] = [user(), user({ [prop]: true })];
+
+    it('cannot change until the account is deleted', () => {
+      onHost(off, 'install');
+      expect(onHost(on, 'compare')).toMatchObject(failure('cannot change'));
+      onHost([new LoginUser({ name: 'kvorum-ops', shouldExist: false })], 'install');
+      expect(onHost(on, 'install; compare')).toMatchObject({ status: 0, stdout: '' });
+      expect(onHost(off, 'install')).toMatchObject(failure('cannot change'));
+    });
+
+    it.each([
+      ['somebody else', 'useradd -m -u 4320 kvorum-ops; install'],
+      ['kvorum 0.4', 'install; rm -r $ACCOUNTS'],
+    ])('is ignored for an account that %s has created', (_, prepare) => {
+      onHost(off, prepare);
+      expect(onHost(on, 'install; compare')).toEqual({ status: 0, stdout: '', stderr: '' });
+    });
+  });
+
+  it('creates no account whose SSH keys would have no home', () => {
+    const homeless = user({ noCreateHome: true });
+    for (const command of ['compare', 'install'])
+      expect(onHost(homeless, command)).toMatchObject(failure('its home /home/kvorum-ops does not exist'));
+    expect(shell('cat etc/passwd')).not.toContain('kvorum-ops');
+    const passwordHash = SecretValue.unsafePlainText('$6$salt$hash');
+    expect(onHost(user({ noCreateHome: true, sshAuthorizedKeys: undefined, passwordHash }), 'install').status).toBe(0);
+    const prepare = 'mkdir /home/kvorum-ops; chown kvorum-ops /home/kvorum-ops';
+    expect(onHost(homeless, `${prepare}; install; cat ${KEYS}`).stdout).toBe(SSH_KEY);
   });
 
   describe('a demoted user', () => {
@@ -300,6 +386,7 @@ describeConformance("the installer's user setup", {}, () => {
     ];
     const ACCESS = `id -Gn kvorum-ops; grep -rh . ${KEYS} /etc/sudoers.d || true`;
     const AS_RELEASED = 'rm -r /var/lib/kvorum/{users,file-origins}';
+    const ACCOUNT_STAYS = expect.stringMatching(/^warning: .* account and home folder stay.*\n$/);
     const OWN_KEY = `echo 'ssh-ed25519 theirs' >> ${KEYS}`;
     // cloud-init has written the rule before the installer runs.
     beforeEach(() => shell(`rm -rf etc/sudoers.d; mkdir etc/sudoers.d; echo '%sudo ${RULE}' > etc/sudoers.d/sudo`));
@@ -311,11 +398,11 @@ describeConformance("the installer's user setup", {}, () => {
       expect(onHost(admin, `${run('root')}; ${prepare}`)).toEqual({ status: 0, stdout: '', stderr: '' });
       expect(onHost([], "only=('/usr/*'); compare; install").stdout).toBe('');
       expect(onHost([], 'compare').stdout).toBe('/etc/group\n/var/lib/kvorum/ssh-keys/kvorum-ops');
-      expect(onHost([], `${run('root')}; ${ACCESS}`)).toEqual({ status: 0, stdout, stderr: '' });
+      expect(onHost([], `${run('root')}; ${ACCESS}`)).toEqual({ status: 0, stdout, stderr: ACCOUNT_STAYS });
     });
 
     it.each([
-      ['does not come', ':', /^$/],
+      ['does not come', ':', /^.* home folder stay.*\n$/],
       ['may not come', `${OWN_KEY}; rm -r /var/lib/kvorum/users`, /the group sudo. It stays/],
     ])('keeps a group that %s from the program', (_, prepare, warning) => {
       onHost(user(), `install; usermod -aG sudo kvorum-ops; ${prepare}`);
@@ -331,7 +418,11 @@ describeConformance("the installer's user setup", {}, () => {
         stdout: `kvorum-ops sudo\n${SSH_KEY}\nkvorum-ops ${RULE}`,
         stderr: expect.stringContaining('is the login in use'),
       });
-      expect(onHost([], `${run('root')}; ${ACCESS}`)).toEqual({ status: 0, stdout: 'kvorum-ops', stderr: '' });
+      expect(onHost([], `${run('root')}; ${ACCESS}`)).toEqual({
+        status: 0,
+        stdout: 'kvorum-ops',
+        stderr: ACCOUNT_STAYS,
+      });
     });
   });
 
@@ -343,5 +434,91 @@ describeConformance("the installer's user setup", {}, () => {
       failure('cannot write the SSH keys'),
     );
     expect(readFileSync(at('etc/shadow'), 'utf8')).toBe(before);
+  });
+});
+
+const packages = (...names: string[]): IMachinePart => ({
+  name: 'packages',
+  bind: (machine) => requestPackages(machine, 'packages', names),
+});
+
+describeConformance("the installer's quadlets", {}, () => {
+  const GENERATOR = 'etc/systemd/system-generators/podman-system-generator';
+  const web = (props: Partial<QuadletProps> = {}, options = {}) => [
+    new Quadlet({
+      name: 'web.container',
+      options: { Image: 'registry.example.org/web:1', ...options },
+      install: { WantedBy: ['multi-user.target'] },
+      ...props,
+    }),
+  ];
+  const [onDemand, changed] = [{ install: undefined }, { Exec: 'serve' }];
+  /** Prints what happens to the units. A running one has a file in /var/log. */
+  const SYSTEMD = `mount -t tmpfs run /run
+    systemctl() {
+      local running=/var/log/\${*: -1}
+      case $1 in
+        start) [ -e "$running" ] || { : > "$running" && echo "$*"; } ;;
+        restart) : > "$running" && echo "$*" ;;
+        stop) rm "$running" && echo "$*" ;;
+        is-active) [ -e "$running" ] ;;
+        show) echo UnitFileState=generated && { [ -e "$running" ] || echo ActiveState=inactive; } ;;
+        *) [[ $1 = daemon-reload || $1 = reset-failed ]] ;;
+      esac
+    }`;
+  const APPLY = `${SYSTEMD}; (main install) | sed '/ files changed$/d'; (main diff)`;
+  beforeEach(() => shell(`install -D /dev/null ${GENERATOR}`));
+
+  it.each<readonly [string, IMachinePart[], IMachinePart[], string]>([
+    ['starts a new one', [], web(), 'restart web.service'],
+    ['starts another type', [], web({ name: 'web.image' }), 'restart web-image.service'],
+    ['leaves an unchanged one alone', web(), web(), ''],
+    ['restarts a changed one', web(), web({}, changed), 'restart web.service'],
+    ['stops a removed one', web(), [], 'stop web.service'],
+    ['stops a renamed unit', web(), web({}, { ServiceName: 'shop' }), 'stop web.service\nrestart shop.service'],
+    ['stops one that has lost `install`', web(), web(onDemand), 'stop web.service'],
+    ['does not start one without `install`', [], web(onDemand), ''],
+    ['does not start a rootless one', [], web({ rootless: true }), ''],
+  ])('%s', (_, before, after, stdout) => {
+    onHost(before, APPLY);
+    expect(onHost(after, APPLY)).toEqual({ status: 0, stdout, stderr: '' });
+  });
+
+  it('restarts a changed one that another unit has started', () => {
+    onHost(web(onDemand), `${APPLY}; systemctl start web.service`);
+    expect(onHost(web(onDemand, changed), APPLY).stdout).toBe('restart web.service');
+  });
+
+  it('lists and starts one that kvorum 0.4 has only written', () => {
+    onHost(web(), `${APPLY}; systemctl stop web.service`);
+    expect(onHost(web(), `${SYSTEMD}; (main install '--only=/usr/*'); main diff`).stdout).toBe('unit web.service');
+    expect(onHost(web(), APPLY).stdout).toBe('start web.service');
+  });
+
+  it('only warns on a host without podman, unless the program installs it', () => {
+    const NO_PODMAN = 'has_quadlet_generator() { false; }; has_package() { false; }';
+    expect(onHost([...web(), packages('podman')], `${NO_PODMAN}; main diff`).stderr).toBe('');
+    expect(onHost(web(), `${NO_PODMAN}; ${APPLY}`)).toEqual({
+      status: 0,
+      stdout: '',
+      stderr: expect.stringContaining('does not start without podman'),
+    });
+  });
+});
+
+describeConformance("the installer's warning about what stays", {}, () => {
+  const MOCKS = `mount -t tmpfs run /run
+    systemctl() { :; }; load_kernel_settings() { :; }; hostname() { :; }; has_package() { :; }`;
+  const modules = (name: string, ...list: string[]) => new KernelModules({ name, modules: list });
+
+  it.each<readonly [string, IMachinePart[], IMachinePart[], string]>([
+    ['a package', [packages('curl', 'nfs-common')], [packages('curl')], 'apt-get remove nfs-common'],
+    ['a kernel module', [modules('old', 'ip_vs', 'nfs')], [modules('new', 'ip_vs')], 'modprobe --remove nfs'],
+    ['the host name', [new Hostname()], [], 'hostnamectl set-hostname former'],
+  ])('names %s until the host is updated', (_, before, after, command) => {
+    const first = `${MOCKS}; echo former > /etc/hostname; (main install); main diff`;
+    expect(onHost(before, first)).toMatchObject({ status: 0, stderr: '' });
+    expect(onHost(after, `${MOCKS}; main diff`).stderr).toMatch(new RegExp(`^warning: .* run: ${command}\n$`));
+    expect(onHost(after, `${MOCKS}; (main install &> /dev/null); main diff`)).toMatchObject({ status: 0, stderr: '' });
   });
 });

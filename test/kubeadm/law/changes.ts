@@ -37,8 +37,6 @@ interface Entry {
   readonly needsCluster?: boolean;
   /** What the manual says stays on a host after it has left the program. */
   readonly stays?: RegExp;
-  /** How it is known to break the law on mock hosts. Its test must fail. */
-  readonly gap?: string;
 }
 
 const entry =
@@ -51,11 +49,8 @@ const manual = entry('manual');
 const inLab = (value: unknown): Entry => ({ ...delivered(value), inLab: true });
 const onCluster = (one: Entry): Entry => ({ ...one, needsCluster: true });
 const leaving = (stays: RegExp, one: Entry): Entry => ({ ...one, stays });
-const withGap = (gap: string, value: unknown): Entry => ({ ...delivered(value), gap });
 
 const ACCOUNT = /: (?:user \w+:|\/home\/\w+\/)/;
-const KEEPS_VALUE = 'the account keeps the value after a revert';
-const ONLY_NEW = 'only a new account gets it';
 const DISK = BlockDevice.of('/dev/kvorum-test-b');
 const OTHER_DISK = BlockDevice.of('/dev/kvorum-test-c');
 const SSH = { user: 'ops', sudoPassword: SecretValue.fromFile('secrets/encryption-key') };
@@ -199,7 +194,7 @@ const CLASSES: Readonly<Record<string, readonly [Entry, Readonly<Record<string, 
       options: refusedByHosts(['noatime']),
       bindings: refusedByHosts([{ from: 'logs', to: '/var/logs' }]),
       neededBy: delivered(['kubelet.service']),
-      wipe: withGap('the plan has a row, but the installer ignores it', false),
+      wipe: delivered(false),
     },
   ],
   FileTree: [
@@ -237,15 +232,15 @@ const CLASSES: Readonly<Record<string, readonly [Entry, Readonly<Record<string, 
       admin: delivered(true),
       sshAuthorizedKeys: delivered([`${SSH_KEY} other`]),
       groups: delivered(['adm']),
-      gecos: withGap(KEEPS_VALUE, 'Deployments'),
-      shell: withGap(KEEPS_VALUE, '/bin/dash'),
+      gecos: delivered('Deployments'),
+      shell: delivered('/bin/dash'),
       passwordHash: delivered(SecretValue.unsafePlainText(`$6$saltsalt$${'a'.repeat(86)}`)),
-      primaryGroup: withGap(KEEPS_VALUE, 'users'),
+      primaryGroup: delivered('users'),
       homeDir: refusedByHosts('/srv/deploy'),
       uid: refusedByHosts(4321),
-      system: withGap(ONLY_NEW, true),
-      noCreateHome: withGap('a new account cannot get its SSH keys', true),
-      noUserGroup: withGap(ONLY_NEW, true),
+      system: refusedByHosts(true),
+      noCreateHome: refusedByHosts(true),
+      noUserGroup: refusedByHosts(true),
       shouldExist: {
         ...leaving(/: \/home\//, delivered(false)),
         together: { 'LoginUser.sshAuthorizedKeys': undefined },

@@ -15,6 +15,7 @@ import { sampleOf } from '../../../support/seed';
 skipWithout({ linux: true, root: true });
 
 const HOSTS = ['master-0', 'worker-0'];
+const QUADLET = /^\/etc\/containers\/systemd\/(\w+)\.container$/;
 
 /** Who must read a changed file again. A file that is not listed fails the test. */
 const READERS: readonly (readonly [path: RegExp, ...readers: string[]])[] = [
@@ -24,7 +25,7 @@ const READERS: readonly (readonly [path: RegExp, ...readers: string[]])[] = [
   [/^\/(?:etc\/kvorum\/patches|var\/lib\/kubelet)\/.*/, 'kubelet.service'],
   [/^\/usr\/local\/share\/ca-certificates\/.*/, 'update-ca-certificates', 'containerd.service'],
   [/^\/etc\/systemd\/timesyncd\.conf.*/, 'systemd-timesyncd.service'],
-  [/^\/etc\/containers\/systemd\/(\w+)\.container$/, '$1.service'],
+  [QUADLET, '$1.service'],
   [/^\/etc\/hostname$/, 'hostname'],
   // Their effects are compared instead.
   [/^\/etc\/(?:sysctl\.d|modules-load\.d|kvorum\/installer)\//],
@@ -83,7 +84,9 @@ function findProblems(before: Host, changed: Host, created: Host): readonly stri
     .filter((name) => name.startsWith('/'))
     .flatMap(readersOf);
   const services = changed.restarted.filter((name) => name.endsWith('.service') && keepsRunning(name));
+  const quadlets = Object.keys(changed.state).flatMap((name) => QUADLET.exec(name)?.[1] ?? []);
   return [
+    ...quadlets.filter((name) => !(`running ${name}.service` in changed.state)).map((name) => `${name} does not run`),
     ...differences(changed, created).map((name) => `${name}: ${changed.state[name]}, not ${created.state[name]}`),
     ...readers
       .filter((name) => keepsRunning(name) && !changed.restarted.includes(name))
@@ -117,19 +120,7 @@ describeConformance('changes on mock hosts', { judges: ['visudo'] }, () => {
       expect(deliveries).toContain('host update');
   }
 
-  test.each(
-    sampleOf(
-      delivered.filter(({ gap }) => gap === undefined),
-      12,
-    ),
-  )('$title is delivered and reverted', expectDelivery);
-
-  test.failing.each(
-    sampleOf(
-      delivered.filter(({ gap }) => gap !== undefined),
-      6,
-    ),
-  )('$title breaks the law: $gap', expectDelivery);
+  test.each(sampleOf(delivered, 12))('$title is delivered and reverted', expectDelivery);
 
   test.each(sampleOf(withOutcome('refused by hosts'), 6))('$title stops apply.sh', async ({ before, after }) => {
     const [start, changed] = await deliver(synth(before), synth(after));

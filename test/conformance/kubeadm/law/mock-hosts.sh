@@ -25,9 +25,10 @@ boot() {
   for name in run dev tmp; do mount -t tmpfs tmpfs "$root/$name"; done
   cp -a /dev/{null,zero,urandom,fd,stdin,stdout,stderr} "$root/dev"
   rm -rf "$root"/etc/{containerd,haproxy,keepalived,kubernetes,kvorum,modules-load.d,sysctl.d} "$root"/var/lib/{etcd,kubelet,kvorum} "$root"/usr/local/bin/kube*
-  mkdir -p "$root"/run/mock/{enabled,running,kernel,pinned} "$root/usr/lib/systemd/system"
+  mkdir -p "$root"/run/mock/{enabled,running,kernel,pinned} "$root"/usr/lib/systemd/system{,-generators}
   touch "$root"/run/mock/{restarts,unknown,{enabled,running}/systemd-timesyncd.service} "$root"/opt/{first,second}.tar \
-    "$root"/usr/lib/systemd/system/{containerd,haproxy,keepalived,systemd-timesyncd}.service
+    "$root"/usr/lib/systemd/system/{containerd,haproxy,keepalived,systemd-timesyncd}.service \
+    "$root/usr/lib/systemd/system-generators/podman-system-generator"
   printf '%s\n' systemd-timesyncd ca-certificates > "$root/run/mock/packages"
   echo '127.0.0.1 localhost' > "$root/etc/hosts"
   install "$(dirname "$0")/mock-program.sh" "$root/run/mock/program"

@@ -5,20 +5,22 @@ cd /run/mock
 unit=${*: -1}
 [[ $unit = *.* ]] || unit+=.service
 
-has_unit() { [[ -e /etc/systemd/system/$unit || -e /usr/lib/systemd/system/$unit || -e /etc/containers/systemd/${unit%.*}.container ]]; }
+is_generated() { [ -e "/etc/containers/systemd/${unit%.*}.container" ]; }
+has_unit() { [[ -e /etc/systemd/system/$unit || -e /usr/lib/systemd/system/$unit ]] || is_generated; }
 require_unit() { has_unit || { echo "Unit $unit not found." >&2 && exit 5; }; }
 
 case "${0##*/} $*" in
   'systemctl daemon-reload' | 'systemctl reset-failed '*) ;;
   'systemctl start '*) require_unit && : > "running/$unit" ;;
   'systemctl restart '* | 'systemctl reload-or-restart '*) require_unit && : > "running/$unit" && echo "$unit" >> restarts ;;
-  'systemctl enable --quiet '*) require_unit && : > "enabled/$unit" ;;
+  'systemctl stop '*) require_unit && rm -f "running/$unit" ;;
+  'systemctl enable --quiet '*) require_unit && ! is_generated && : > "enabled/$unit" ;;
   'systemctl disable --quiet --now '*) require_unit && rm -f {enabled,running}/"$unit" ;;
   'systemctl is-enabled '*) if [ -e "enabled/$unit" ]; then echo enabled; else echo disabled && exit 1; fi ;;
   'systemctl is-active --quiet '*) [ -e "running/$unit" ] ;;
   'systemctl show '*ExecMainStartTimestamp*) echo @1 ;;
   'systemctl show --property UnitFileState,'*)
-    if [ -e "enabled/$unit" ]; then echo UnitFileState=enabled; fi
+    if [ -e "enabled/$unit" ]; then echo UnitFileState=enabled; elif is_generated; then echo UnitFileState=generated; fi
     if [ -e "running/$unit" ]; then echo ActiveState=active; else echo ActiveState=inactive; fi
     ;;
   'dpkg --print-architecture') echo amd64 ;;
