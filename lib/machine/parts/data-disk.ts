@@ -132,8 +132,10 @@ export class DataDisk implements IMachinePart {
   public bind(machine: IMachine): void {
     const { format = 'xfs', label = this.name.slice(0, LONGEST_LABEL), mountPoint, options = [] } = this.props;
     const { bindings = [], neededBy = [] } = this.props;
-    // An installer never wipes a disk, so `wipe` must not show up as a change of its config.
-    const wipe = machine.os.setup === 'installer' || (this.props.wipe ?? true);
+    // An installer never wipes a disk, so `wipe` must not show up as a change of its config. The etcd disk is exempt,
+    // because the locks of libvirt and cloud clusters have its digest with `wipe: false`.
+    const ignoresWipe = machine.os.setup === 'installer' && mountPoint !== '/var/lib/etcd';
+    const wipe = ignoresWipe || (this.props.wipe ?? true);
     // Volumes are created only after all disks have been partitioned.
     const partition = this.device.isVolume ? this.device : BlockDevice.byPartLabel(label);
     if (!this.device.isVolume) {

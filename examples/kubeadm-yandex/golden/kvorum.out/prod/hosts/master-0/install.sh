@@ -112,6 +112,7 @@ keep_original() {
 
 # A unit stops with its file, unless the system has one of that name. A mount stays until the next boot.
 retire_unit() {
+  if is_quadlet "$1" && [ -f "$1" ] && has_quadlet_generator; then stop_if_active "$(quadlet_unit "$1")"; fi
   [[ $1 =~ ^/etc/systemd/system/([^/]+\.(service|timer|socket|path))$ && ! -L $1 ]] || return 0
   [ -e "/usr/lib/systemd/system/${BASH_REMATCH[1]}" ] || systemctl disable --quiet --now "${BASH_REMATCH[1]}"
 }
@@ -189,6 +190,36 @@ retire_services() {
     if matches "$name.service" "${enabled_units[@]}" || ! has_changed "/etc/$name/|/etc/systemd/${name#systemd-}\.conf"; then continue; fi
     if systemctl is-active --quiet "$name.service"; then systemctl restart "$name.service"; fi
   done
+}
+
+# Call it before the files are replaced.
+warn_about_former_modules() {
+  local file name
+  while read -r file; do
+    is_selected "$file" || continue
+    while read -r name; do
+      matches "$name" "${modules[@]}" ||
+        warn "the kernel module $name has left the program, but stays loaded until the next boot. To unload it, run: modprobe --remove $name"
+    done < <(grep -s '^\w' "$file")
+  done < <(grep -s '^/etc/modules-load\.d/.*\.conf$' "$INSTALLED")
+}
+
+# Other software may need a package by now.
+warn_about_former_packages() {
+  local request name
+  while read -r request; do
+    name=${request##*/}
+    if is_selected "$request" && ! matches "$name" "${packages[@]}" && has_package "$name"; then
+      warn "the package $name has left the program, but stays installed. If nothing needs it, run: apt-get remove $name"
+    fi
+  done < <(grep -s '^/etc/kvorum/installer/packages/' "$INSTALLED")
+}
+
+warn_about_former_hostname() {
+  local file=/etc/hostname
+  is_selected $file && grep -qsxF $file "$INSTALLED" && ! matches $file "${paths[@]}" && [ -s "$ORIGINALS$file" ] || return 0
+  cmp -s $file "$ORIGINALS$file" ||
+    warn "the host name has left the program, but stays. To restore the former one, run: hostnamectl set-hostname $(< "$ORIGINALS$file")"
 }
 
 # --- image archives
@@ -282,10 +313,85 @@ unpin_old_images() {
   mv "$PINNED.new" "$PINNED"
 }
 
+# --- the units that podman generates from root's quadlets. They cannot be enabled.
+
+is_quadlet() { [[ $1 =~ ^/etc/containers/systemd/[^/]*[^/@]\.(container|volume|network|kube|image|build|pod)$ ]]; }
+
+has_quadlet_generator() {
+  local folder
+  for folder in /usr/lib /usr/local/lib /etc; do [ ! -e "$folder/systemd/system-generators/podman-system-generator" ] || return 0; done
+  return 1
+}
+
+# quadlet_unit FILE
+quadlet_unit() {
+  local file=${1##*/} name
+  name=$(sed -n 's/^ServiceName=//p' "$1" | tail -n 1)
+  case $file in
+    *.container | *.kube) echo "${name:-${file%.*}}.service" ;;
+    *) echo "${name:-${file%.*}-${file##*.}}.service" ;;
+  esac
+}
+
+# starts_at_boot FILE: otherwise another unit has to start it.
+starts_at_boot() { grep -qE '^(Wanted|Required|Upheld)By=.' "$1"; }
+
+stop_if_active() { ! systemctl is-active --quiet "$1" || systemctl stop "$1"; }
+
+# Prints lines `FILE UNIT` for the program's quadlets that systemd can start.
+list_quadlets() {
+  local file unit
+  has_quadlet_generator || return 0
+  for file in "${paths[@]}"; do
+    if ! is_quadlet "$file" || [ ! -f "$file" ]; then continue; fi
+    unit=$(quadlet_unit "$file")
+    if matches "$unit" "${disabled_units[@]}" || [ "/etc/systemd/system/$unit" -ef /dev/null ]; then continue; fi
+    matches "unit $unit" "${skip[@]}" || echo "$file $unit"
+  done
+}
+
+warn_about_missing_podman() {
+  local file
+  ! has_quadlet_generator || return 0
+  if [ "$mode" = diff ] && matches podman "${packages[@]}" && ! has_package podman; then return; fi
+  for file in "${paths[@]}"; do
+    if is_quadlet "$file" && is_selected "$file"; then warn "$file does not start without podman 4.4 or later. Add podman to \`packages\`"; fi
+  done
+}
+
+list_stopped_quadlets() {
+  local file unit
+  while read -r file unit; do
+    if is_selected "unit $unit" && starts_at_boot "$file" && ! is_running "$unit"; then entry=$file print_item "unit $unit"; fi
+  done < <(list_quadlets)
+}
+
+# Stops the units that a changed quadlet has renamed, or no longer starts. A unit that needs one starts it again.
+stop_former_quadlets() {
+  local file unit former
+  while read -r file unit; do
+    if ! has_changed "$file\$" || [ ! -f "$REPLACED$file" ]; then continue; fi
+    former=$(quadlet_unit "$REPLACED$file")
+    if [ "$former" != "$unit" ] || { starts_at_boot "$REPLACED$file" && ! starts_at_boot "$file"; }; then stop_if_active "$former"; fi
+  done < <(list_quadlets)
+}
+
+start_quadlets() {
+  local file unit
+  while read -r file unit; do
+    if has_changed "$file|/etc/systemd/system/$unit"; then
+      if starts_at_boot "$file" || systemctl is-active --quiet "$unit"; then start_unit restart "$unit"; fi
+    elif is_selected "unit $unit" && starts_at_boot "$file"; then
+      start_unit start "$unit"
+    fi
+  done < <(list_quadlets)
+}
+
 has_own_user_data=true
 packages=(systemd-timesyncd haproxy containerd containernetworking-plugins ca-certificates curl openssl conntrack iptables)
 enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service chrony.service haproxy.service containerd.service kvorum-join.service)
 disabled_units=()
+modules=(overlay br_netfilter)
 
 # shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
 choose_alternatives() {
@@ -375,17 +481,37 @@ put_group() {
   if [ -z "$gid" ]; then groupadd ${2:+"--gid=$2"} "${@:3}" "$1"; else groupmod "--gid=$2" "$1"; fi
 }
 
+# require_home USER HOME: for a user with SSH keys whose home is not created. As with Ignition, the user writes the keys.
+require_home() {
+  local home
+  ! is_staging && is_selected /etc/passwd || return 0
+  home=$(getent passwd "$1" | cut -d : -f 6) || home=$2
+  [[ -d $home || -n $(find -H "$(dirname "$home")" -maxdepth 0 -perm /022 2> /dev/null) ]] ||
+    fail "the user $1 has SSH keys and \`noCreateHome\`, but its home $home does not exist. Create it for that user, or remove one of the two props"
+}
+
 # put_user NAME OPTION...: the options are those of useradd. It only adds groups.
 put_user() {
-  if is_staging; then stage_put_user "$@"; return; fi
-  local name=$1 uid comment home shell option group changes=() entry="user $1"
+  local name=$1 shell=/bin/bash dropped restored entry="user $1"
   is_selected /etc/passwd || return 0
-  if ! getent passwd "$name" > /dev/null; then
-    begin_change /etc/passwd || return 0
-    if [[ " ${*:2} " = *' --system '* ]]; then shell=/usr/sbin/nologin; else shell=/bin/bash; fi
+  if getent passwd "$name" > /dev/null; then
+    mapfile -t dropped < <(dropped_fields "$@")
+    mapfile -t restored < <(original_options "$name" "${dropped[@]}")
+    if is_staging; then stage_put_user "$@" "${restored[@]}"; return; fi
+    if [ "$mode" = install ] && is_from_user_data "$name"; then record_new_account "$name" "$shell" "${@:2}"; fi
+    require_same_flags "$@"
+    change_user "$@" "${restored[@]}"
+    forget_fields "$name" "${dropped[@]}"
+  elif ! is_staging && begin_change /etc/passwd; then
+    ! has_option --system "${@:2}" || shell=/usr/sbin/nologin
+    record_new_account "$name" "$shell" "${@:2}"
     useradd "--shell=$shell" "${@:2}" "$name" || fail "cannot create the user $name"
-    return
   fi
+}
+
+# change_user NAME OPTION...
+change_user() {
+  local name=$1 uid comment home shell option field group changes=()
   IFS=: read -r _ _ uid _ comment home shell < <(getent passwd "$name")
   for option in "${@:2}"; do
     case $option in
@@ -401,6 +527,13 @@ put_user() {
   done
   [ ${#changes[@]} != 0 ] || return 0
   begin_change /etc/passwd || return 0
+  for option in "${changes[@]}"; do
+    [[ $option =~ ^--(comment|shell|gid)= ]] || continue
+    field=${BASH_REMATCH[1]}
+    add_account_line "$name" "$field:$(account_field "$name" "$field"):${option#*=}"
+  done
+  # An account that was created with another primary group has none of its own yet.
+  if has_option "--gid=$name" "${changes[@]}" && grep -q "^gid:$name:" "$ACCOUNTS/$name"; then groupadd --force "--gid=$uid" "$name"; fi
   usermod "${changes[@]}" "$name" || fail "cannot change the user $name"
 }
 
@@ -410,7 +543,7 @@ remove_account() {
   local entry="${1/passwd/user} $2"
   getent "$1" "$2" > /dev/null || return 0
   begin_change "/etc/$1" || return 0
-  if [ "$1" = passwd ]; then userdel "$2"; else groupdel "$2"; fi
+  if [ "$1" = passwd ]; then userdel "$2"; rm -f "$ACCOUNTS/$2"; else groupdel "$2"; fi
 }
 
 # put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.
@@ -441,6 +574,109 @@ put_ssh_keys() {
   [ "$present" = "$wanted" ] || runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
     sh "$(keys_file "$1")" <<< "$wanted" || fail "cannot write the SSH keys of $1"
   printf '%s\n' "$keys" > "$record"
+}
+
+# --- how accounts were before the program changed them
+
+# A file for each account that the program has created or changed. Earlier releases wrote none. Its lines are:
+#   created:FLAGS       the program has created it, with these of FIXED_FLAGS
+#   FIELD:FROM:TO       the program has changed `comment`, `shell` or `gid`. The first FROM of a field is its original
+readonly ACCOUNTS=/var/lib/kvorum/accounts
+# The options of useradd that usermod does not have.
+readonly FIXED_FLAGS=(--system --no-user-group --no-create-home)
+
+is_own_account() { grep -qs '^created:' "$ACCOUNTS/$1"; }
+
+# account_field USER comment|shell|gid
+account_field() {
+  case $2 in
+    comment) getent passwd "$1" | cut -d : -f 5 ;;
+    shell) getent passwd "$1" | cut -d : -f 7 ;;
+    gid) id -gn "$1" 2> /dev/null || true ;;
+  esac
+}
+
+# has_option PATTERN OPTION...
+has_option() {
+  local option
+  for option in "${@:2}"; do ! matches "$option" "$1" || return 0; done
+  return 1
+}
+
+# fixed_flags OPTION...
+fixed_flags() {
+  local flag found=()
+  for flag in "${FIXED_FLAGS[@]}"; do ! has_option "$flag" "$@" || found+=("$flag"); done
+  echo "${found[*]}"
+}
+
+# add_account_line USER LINE: call it before the change, so that an interrupted run forgets nothing.
+add_account_line() {
+  mkdir -p "$ACCOUNTS"
+  printf '%s\n' "$2" >> "$ACCOUNTS/$1"
+  sync "$ACCOUNTS/$1"
+}
+
+# record_new_account USER DEFAULT_SHELL OPTION...: the originals are what useradd would choose without the options.
+record_new_account() {
+  local option
+  rm -f "$ACCOUNTS/$1"
+  add_account_line "$1" "created:$(fixed_flags "${@:3}")"
+  for option in "${@:3}"; do
+    case $option in
+      --comment=*) add_account_line "$1" "comment::${option#*=}" ;;
+      --shell=*) add_account_line "$1" "shell:$2:${option#*=}" ;;
+      --gid=*)
+        if has_option --no-user-group "${@:3}"; then
+          add_account_line "$1" "gid:users:${option#*=}"
+        elif ! getent group "$1" > /dev/null; then
+          # An existing group with the user's name, such as `admin`, may have rights that the program has not granted.
+          add_account_line "$1" "gid:$1:${option#*=}"
+        fi
+        ;;
+    esac
+  done
+}
+
+# is_from_user_data USER: whether cloud-init has just created the account from the program. It creates those with SSH keys.
+is_from_user_data() {
+  $has_own_user_data && [[ ! -e $INSTALLED && ! -e $ACCOUNTS/$1 && $1 != root && -n $(authorized_keys "$1") ]]
+}
+
+# require_same_flags USER OPTION...
+require_same_flags() {
+  local created wanted
+  is_own_account "$1" || return 0
+  created=$(sed -n 's/^created://p' "$ACCOUNTS/$1") wanted=$(fixed_flags "${@:2}")
+  [ "$created" = "$wanted" ] ||
+    fail "\`system\`, \`noUserGroup\` and \`noCreateHome\` cannot change: the user $1 was created with ${created:-none of them}," \
+      "but the program says ${wanted:-none of them}. Revert that, or delete the account with \`shouldExist: false\`, apply, and add it again"
+}
+
+# dropped_fields USER OPTION...: the fields that the program has changed and no longer sets.
+dropped_fields() {
+  local field
+  for field in comment shell gid; do
+    if grep -qs "^$field:" "$ACCOUNTS/$1" && ! has_option "--$field=*" "${@:2}"; then echo "$field"; fi
+  done
+}
+
+# original_options USER FIELD...: the options of usermod that restore the fields. A value that somebody else has set stays.
+original_options() {
+  local field changes
+  for field in "${@:2}"; do
+    changes=$(grep "^$field:" "$ACCOUNTS/$1")
+    if grep -qxF -- "$(account_field "$1" "$field")" <<< "$(cut -d : -f 3 <<< "$changes")"; then
+      echo "--$field=$(head -n 1 <<< "$changes" | cut -d : -f 2)"
+    fi
+  done
+}
+
+# forget_fields USER FIELD...
+forget_fields() {
+  local field
+  [ "$mode" = install ] || return 0
+  for field in "${@:2}"; do sed -i "/^$field:/d" "$ACCOUNTS/$1"; done
 }
 
 # --- the groups and passwords that the program has granted
@@ -583,6 +819,12 @@ retire_user() {
   warn_about_unknown_grants "$1"
   revoke_grants "$1"
   put_ssh_keys "$1"
+  # The originals of an account that the program has created could give it a shell that it never had.
+  if is_own_account "$1"; then
+    warn "the user $1 has left the program, but its account and home folder stay. To delete both, run: userdel --remove $1"
+  else
+    put_user "$1"
+  fi
 }
 
 # retire_users_except NAME...
@@ -1590,6 +1832,12 @@ list_unfinished() {
   done
 }
 
+# start_unit ACTION UNIT
+start_unit() {
+  systemctl reset-failed "$2" 2> /dev/null || true
+  systemctl "$1" "$2" || fail "$2 does not start: $(journalctl --unit "$2" --lines 5 --output cat --no-pager)"
+}
+
 start_units() {
   local unit name action
   for unit in "${disabled_units[@]}"; do ! is_selected "unit $unit" || systemctl disable --quiet --now "$unit"; done
@@ -1620,8 +1868,7 @@ start_units() {
     fi
     [ "$(systemctl is-enabled "$unit")" != masked ] || systemctl unmask --quiet "$unit"
     systemctl enable --quiet "$unit"
-    systemctl reset-failed "$unit" 2> /dev/null || true
-    systemctl "$action" "$unit" || fail "$unit does not start: $(journalctl --unit "$unit" --lines 5 --output cat --no-pager)"
+    start_unit "$action" "$unit"
   done
 }
 
@@ -1665,13 +1912,19 @@ main() {
   fi
   set_up_host
   install_packages
+  warn_about_former_packages
+  warn_about_former_modules
   put_files
+  warn_about_former_hostname
+  warn_about_missing_podman
   retire_old_files
   # The login may need a group until its new sudo rule is there.
   revoke_grants "${!wanted_groups[@]}"
-  [ "$mode" = install ] || { list_unfinished; unpin_old_images; return; }
+  [ "$mode" = install ] || { list_unfinished; list_stopped_quadlets; unpin_old_images; return; }
   record_installed_files
   if [ -e "$PENDING" ]; then
+    # The reload would drop the stop commands of a renamed unit.
+    stop_former_quadlets
     systemctl daemon-reload
     retire_services
     load_kernel_settings
@@ -1679,6 +1932,7 @@ main() {
     if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi
   fi
   start_units
+  start_quadlets
   unpin_old_images
   if [ -e "$PENDING" ]; then echo "$(sort -u "$PENDING" | wc -l) files changed"; fi
   rm -f "$PENDING"
