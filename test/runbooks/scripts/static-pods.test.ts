@@ -99,6 +99,15 @@ test.each([true, false])('the kubelet is restarted only if it backs off: %s', as
   expect(world.changes).toEqual(backsOff ? [`${AT}: systemctl restart kubelet`] : []);
 });
 
+test.each([3, 99])('a rotation restarts the kubelet while the API server runs, and waits for it: %d', async (tries) => {
+  const log = (word: string) => `[ -e "$DISK/restarted" ] || echo ${word} >> "$DISK/while-running"`;
+  world.override('systemctl', `'restart kubelet') ${log('restart')} ;;`);
+  world.override('curl', `*:10248/healthz) ${log('ask')}; [ "$(grep -c ask "$DISK/while-running")" = ${tries} ] ;;`);
+  await RESTARTS.rotation();
+  expect(world.read(AT, 'while-running')).toBe(`restart\n${'ask\n'.repeat(Math.min(tries, 15))}`);
+  expect(world.read(AT, 'restarted')).toBe('');
+});
+
 test('a restart that a power cut has interrupted is finished', async () => {
   world.remove(`disks/${AT}/etc/kubernetes/manifests/etcd.yaml`);
   world.write(AT, 'etc/kubernetes/stopped/etcd.yaml', 'old');
