@@ -3,16 +3,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { Step } from '../../../lab/describe-journey';
-import { MASTERS, RUNBOOKS } from '../../../lab/journey';
+import { MASTERS, NODES, RUNBOOKS } from '../../../lab/journey';
 import type { Journey } from '../../../lab/journey';
 import { onCall } from '../../../lab/on-call';
 import { askEachApiServer } from './api-servers';
+
+const READY = 'status.conditions[?(@.type=="Ready")]';
 
 export function rotateAndRestore(journey: Journey, step: Step): void {
   const read = (path: string) => readFileSync(join(journey.reader.project, path), 'utf8');
   const usesNewKey = (snapshot: string) => readFileSync(snapshot).includes('k8s:enc:secretbox:v1:key2:');
   /** When each node last became Ready or NotReady. Unlike an event, this cannot be lost while an API server restarts. */
-  const readReadiness = () => journey.ofNodes('status.conditions[?(@.type=="Ready")].lastTransitionTime');
+  const readReadiness = () => journey.ofNodes(`${READY}.lastTransitionTime`);
 
   async function expectNewKeyAlone(runbook: string): Promise<void> {
     const [oldKey, key] = ['encryption-key', 'encryption-key-2'].map((name) => read(`secrets/${name}`).trim());
@@ -32,6 +34,8 @@ export function rotateAndRestore(journey: Journey, step: Step): void {
     await journey.reader.type('npx kvorum secrets init secrets --encryption-key 2');
     journey.addProps('encryptionKeyNumber: 2');
     const before = await readReadiness();
+    expect(before).toEqual(NODES.map(() => expect.stringMatching(/^\d{4}-.+Z$/)));
+    expect(await journey.ofNodes(`${READY}.status`)).toEqual(NODES.map(() => 'True'));
     await journey.killAt('rotate-encryption-key', 'write-master-1');
     await journey.apply();
     expect(await readReadiness()).toEqual(before);
