@@ -9,6 +9,7 @@ import type { Step } from '../../../lab/describe-journey';
 import { write } from '../../../lab/files';
 import { expectHardened } from '../../../lab/hardening';
 import type { Journey } from '../../../lab/journey';
+import { onCall } from '../../../lab/on-call';
 import { checkTraffic } from '../../../lab/traffic';
 import { LIST_TOKENS } from './creation';
 
@@ -163,6 +164,8 @@ export function makeChanges(journey: Journey, step: Step): void {
     // Its old Pods would otherwise still look ready on the new Node.
     await journey.kubectl('delete pods --all-namespaces --field-selector spec.nodeName=worker-1 --force');
     expect(await journey.reader.type('kvorum.out/prod/apply.sh worker-1')).toContain('worker-1: cleaned');
+    // An apply without changes does not wait for the kubelet's serving certificate, or for the Pods of DaemonSets.
+    await onCall(journey).healthy();
     await journey.reader.type('npx kvorum apply');
     await journey.expectWorking(MORE_NODES);
   });
