@@ -78,7 +78,10 @@ describe.each<readonly [string, (text: string) => string]>([
     jest.replaceProperty(process, 'env', { ...process.env, ...Object.fromEntries(variables) });
     const { kvorumOutdir } = synth(ClusterSecrets.fromEnv('LAB'));
     // With a lock, there are also the files for a rollback.
-    expect(textsBelow(join(kvorumOutdir, 'lab/hosts'))).toMatchObject(textsBelow(at('1/kvorum.out/lab/hosts')));
+    const files = Object.entries(textsBelow(join(kvorumOutdir, 'lab/hosts'))).filter(
+      ([path]) => !path.includes('/api-server-files/'),
+    );
+    expect(Object.fromEntries(files)).toEqual(textsBelow(at('1/kvorum.out/lab/hosts')));
     expect(kvorum('plan', '--lock', at('kvorum.lock.json'), '--output', kvorumOutdir)).toMatchObject({ code: 0 });
   });
 
