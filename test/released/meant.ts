@@ -185,4 +185,8 @@ export const MEANT: readonly MeantDifference[] = [
     difference: /\/check-nodes\.sh 755: line \d+ .*it is not a node\. In a cloud/,
     why: 'It advised `dhctl converge` on static hosts, where that creates nothing.',
   },
+  {
+    difference: /\/install\.sh 600: "put_text \/etc\/kvorum\/kubelet-labels .* is new$/,
+    why: 'A kubelet restored the zone that it had joined with. With this file a new zone updates the host, without a restart.',
+  },
 ];

@@ -62,7 +62,7 @@ function deliveryOf(row: DraftRow, comparison: Comparison): RowDelivery {
   if (effect === 'needs a runbook') return { delivery: 'runbook' };
   if (target.type === 'object') return deliveryOfObject(row, comparison);
   if (target.type === 'kind') return { delivery: deliveryOfKind(target.name, comparison.after) };
-  // Without a runbook, another zone is only another label.
+  // Without a runbook, only the record of the zone changes.
   if (row.property === 'zone') return { delivery: 'none' };
   return { delivery: hasStacks(comparison.after) ? 'stack' : 'person' };
 }

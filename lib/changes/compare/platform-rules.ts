@@ -19,6 +19,8 @@ export interface PlatformRules {
   readonly applyOrder?: readonly string[];
   /** Lists the host changes that need a runbook or a review. */
   readonly diffHosts?: (records: Records) => readonly DraftRow[];
+  /** Whether a host's Node gets its zone as a label, so that a worker's zone matters too. */
+  readonly labelsZone?: (record: ClusterRecord, host: string) => boolean;
   /** Lists the object changes that no single field shows. */
   readonly diffObjects?: (records: Records) => readonly DraftRow[];
   /** Drops, annotates or adds rows of changed fields. */

@@ -14,8 +14,8 @@ interface Location {
 const LOCATION_PROPERTIES: readonly (string | undefined)[] = ['zone', 'hypervisor'];
 
 /**
- * Rows for control plane machines that keep their address but get another zone label. The output may stay the same, but
- * the cluster survives different failures.
+ * Rows for machines that keep their address but get another zone. Even if the output stays the same, the control plane
+ * then survives different failures.
  *
  * @param reported Earlier rows. A machine that moves already has one.
  */
@@ -27,8 +27,11 @@ export function diffZones(
   if (before.route === undefined) return [];
   const moves = reported.filter(({ property }) => LOCATION_PROPERTIES.includes(property));
   const movedHosts = new Set(moves.map(({ target }) => hostOfTarget(target, platforms)));
-  const oldLocations = new Map(listMachines(before).map(({ start, location }) => [targetId(start.target), location]));
-  return listMachines(after).flatMap(({ start, location: { address, zone } }): readonly DraftRow[] => {
+  const isLabeled = (host: string): boolean => platforms.some((platform) => platform.labelsZone?.(after, host));
+  const oldLocations = new Map(
+    listMachines(before, isLabeled).map(({ start, location }) => [targetId(start.target), location]),
+  );
+  return listMachines(after, isLabeled).flatMap(({ start, location: { address, zone } }): readonly DraftRow[] => {
     const { target } = start;
     const old = oldLocations.get(targetId(target));
     if (address === undefined || old?.address !== address || old.zone === zone) return [];
@@ -67,10 +70,11 @@ interface Machine {
   readonly location: Location;
 }
 
-/** The masters and the arbiter, and the balancers and etcd members that run on other machines. */
-function listMachines({ hosts, route = {} }: ClusterRecord): readonly Machine[] {
-  const nodes = Object.entries(hosts).filter(([, { role }]) => role !== 'worker');
-  const isExternal = ({ address }: Location): boolean => !nodes.some(([, node]) => node.address === address);
+/** The masters, the arbiter and labeled workers, and the balancers and etcd members that run on other machines. */
+function listMachines({ hosts, route = {} }: ClusterRecord, isLabeled: (host: string) => boolean): readonly Machine[] {
+  const nodes = Object.entries(hosts).filter(([name, { role }]) => role !== 'worker' || isLabeled(name));
+  const isExternal = ({ address }: Location): boolean =>
+    !nodes.some(([, node]) => node.role !== 'worker' && node.address === address);
   const external = (type: Target['type'], name: string, location: Location): Machine => ({
     start: { target: { type, name }, subject: `${type} ${name}` },
     location,

@@ -12,7 +12,7 @@ set -euo pipefail -o noglob
 
 # The marks that this script has set on a Node, or was about to set.
 readonly ANNOTATION=kvorum.io/labels-and-taints
-declare identity
+declare identity restored_labels
 declare -A address=() wanted=() accepted=() undelivered=() found=() batches=()
 hosts=() overwritten=' ' only_list=false
 
@@ -89,13 +89,11 @@ plan_node() {
 }
 
 describe_change() {
-  local note=''
-  case $1 in
-    *:NoExecute) note=', which evicts the Pods that do not tolerate it' ;;
-    topology.kubernetes.io/zone[=-]* | topology.kubernetes.io/region[=-]* | node.kubernetes.io/instance-type[=-]* | kubernetes.io/hostname=*)
-      note=' (if /var/lib/kubelet/kubeadm-flags.env has this label, change it there too: the kubelet restores it when it starts)'
-      ;;
-  esac
+  local note='' key=${1%%=*}
+  if [[ $1 = *:NoExecute ]]; then note=', which evicts the Pods that do not tolerate it'; fi
+  if [[ $1 != *:* && " $restored_labels " = *" ${key%-} "* ]]; then
+    note=' (change it in /var/lib/kubelet/kubeadm-flags.env too: the kubelet restores it when it starts)'
+  fi
   case $1 in
     *:*-) echo "remove the taint ${1%-}" ;;
     *-) echo "remove the label ${1%-}$note" ;;

@@ -6,8 +6,9 @@ import { defineFail } from '../../core/output/prelude';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { PlannedHost } from '../../roles/plans';
 import type { ClusterStep } from '../../topology/cluster-step';
-import { isReservedLabel, MASTER_ROLE } from '../facts/node-labels';
+import { isReservedLabel, MASTER_ROLE, RESTORED_LABELS } from '../facts/node-labels';
 import type { ClusterPlan } from '../props/cluster-plan';
+import { usesInstaller } from '../props/installed-hosts';
 import { MARK_FUNCTIONS } from '../runbooks/host-state/node';
 import source from './mark-nodes.sh';
 import { acceptedMarks, hasOwnMarks, wantedMarks } from './node-settings';
@@ -38,9 +39,15 @@ export function addMarkNodes({ chart, folder, deployed }: ClusterContext, plan: 
 
 function renderScript(plan: ClusterPlan, deployed: ClusterRecord | undefined): string {
   const hosts = plan.hosts.map((host) => renderHost(plan, host, deployed));
+  // A host update removes the others from the kubelet's flags.
+  const restored = ['kubernetes.io/hostname', ...(usesInstaller(plan) ? [] : RESTORED_LABELS)];
   return withValues(source, {
     functions: [defineFail(), defineFail({ name: 'reject', code: 64 }), MARK_FUNCTIONS].join('\n'),
-    config: [`identity=${quoteBashWord(deployed?.identity ?? '')}`, ...hosts].join('\n'),
+    config: [
+      `identity=${quoteBashWord(deployed?.identity ?? '')}`,
+      `restored_labels=${quoteBashWord(restored.join(' '))}`,
+      ...hosts,
+    ].join('\n'),
   });
 }
 

@@ -38,7 +38,7 @@ export function nodeFields(plan: ClusterPlan): Record<string, RecordedField> {
   ]);
 }
 
-function keyOf({ name }: PlannedHost, property: string): string {
+function keyOf({ name }: Pick<PlannedHost, 'name'>, property: string): string {
   return `${MACHINE}/${name} ${property}`;
 }
 
@@ -150,7 +150,13 @@ function mayBeEdited({ target, after: value }: DraftRow, { before, after }: Reco
   return (value === true || listOf(value).length > 0) && from !== undefined && from !== to;
 }
 
-/** Labels and taints reach a running node through the API. */
-export function nodeRowDelivery(row: DraftRow): RowDelivery | undefined {
-  return isNodeRow(row) ? { delivery: 'node' } : undefined;
+/** Whether a host's zone is a label that we set. The Nodes of an imported cluster get none. */
+export function labelsZone({ fields }: ClusterRecord, host: string): boolean {
+  return Object.hasOwn(fields, keyOf({ name: host }, LABELS));
+}
+
+/** Labels and taints reach a running node through the API. So does a zone, unless its host moves. */
+export function nodeRowDelivery(row: DraftRow, { after }: Records): RowDelivery | undefined {
+  const isZone = row.target.type === 'host' && row.property === 'zone' && row.effect === 'in place';
+  return isNodeRow(row) || (isZone && labelsZone(after, row.target.name)) ? { delivery: 'node' } : undefined;
 }

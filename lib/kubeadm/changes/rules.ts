@@ -11,7 +11,7 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import { machineConfigEffect } from './machine-config-effects';
 import { withManualAdvice } from './manual-settings';
 import { hostsInOtherZones } from './moved-hosts';
-import { nodeRowDelivery, reviseNodeRows } from './node-settings';
+import { labelsZone, nodeRowDelivery, reviseNodeRows } from './node-settings';
 import { reviseUnsavedEditsRow } from './unsaved-edits';
 import { reviseUpgradeRows } from './upgrade-rows';
 
@@ -45,6 +45,7 @@ export const KUBEADM_RULES = {
   canSkipWorkers: ({ platform }, rows) => platform === 'kubeadm' && !rows.some(needsEveryNode),
   interruptions: ({ platform }) => (platform === 'kubeadm' ? INTERRUPTIONS : undefined),
   diffHosts,
+  labelsZone,
   reviseFields: (rows, records) =>
     reviseNodeRows(
       reviseUnsavedEditsRow(reviseUpgradeRows(rows.map(withShortCa).map(withManualAdvice), records), records),
@@ -56,7 +57,7 @@ export const KUBEADM_RULES = {
   // The files repeat settings that have their own rows, and are recorded with those.
   hidesFile: (key, _, { before, after }) =>
     SETTINGS_FILE.test(key) && changedFields(before, after).some((field) => field.startsWith('kubeadm ')),
-  delivery: (row, records) => nodeRowDelivery(row) ?? newWorkerDelivery(row, records),
+  delivery: (row, records) => nodeRowDelivery(row, records) ?? newWorkerDelivery(row, records),
 } satisfies PlatformRules;
 
 /** These runbooks change every node, and a machine is stopped only while all others run. */

@@ -108,7 +108,8 @@ function nodeRegistration({ props }: ClusterPlan, host: PlannedHost): Document {
   };
 }
 
-function labelsOf({ labels, zone }: PlannedHost): readonly string[] {
+/** The labels of a host's Node, as `KEY=VALUE`. */
+export function labelsOf({ labels, zone }: PlannedHost): readonly string[] {
   return Object.entries({ ...labels, ...(zone && { [ZONE_LABEL]: zone }) }).map(([key, value]) => `${key}=${value}`);
 }
 

@@ -17,3 +17,10 @@ export function isReservedLabel(label: string): boolean {
   const [key = ''] = label.split('=');
   return !label.includes(':') && RESERVED.test(key) && !OPEN.test(key);
 }
+
+/** A starting kubelet sets these labels to the values in its flags. It sets others only when it registers. */
+export const RESTORED_LABELS: readonly string[] = [
+  ZONE_LABEL,
+  'topology.kubernetes.io/region',
+  'node.kubernetes.io/instance-type',
+];

@@ -12,6 +12,8 @@ export const SEEDS = `${FOLDER}/pki`;
 export const DISCOVERY_FILE = `${FOLDER}/discovery.conf`;
 /** A host's patches to its kubelet configuration. */
 export const PATCHES = `${FOLDER}/patches`;
+/** The program's values of the labels that a starting kubelet restores on its Node. */
+export const KUBELET_LABELS = `${FOLDER}/kubelet-labels`;
 /** The host's kubeadm configuration, for creating or joining the cluster. */
 export const KUBEADM_FILE = `${FOLDER}/kubeadm.yaml`;
 /** The configuration with which the first master joins an existing cluster. */

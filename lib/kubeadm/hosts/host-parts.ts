@@ -18,7 +18,7 @@ import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../props/installed-hosts'
 import { balancerServices } from './balancers';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
 import { hardeningParts } from './hardening/parts';
-import { kubeletParts } from './kubelet-parts';
+import { kubeletLabelParts, kubeletParts } from './kubelet-parts';
 import { rebootParts } from './master-reboots';
 import { NodeFiles } from './node-files';
 import { recordScript } from './record';
@@ -45,6 +45,7 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
         ]),
     ...(isMaster ? [...shared.ofMasters, ...rebootParts(plan, host.name)] : shared.ofWorkers),
     ...kubeletParts(plan.props, host),
+    ...(host.machine?.os?.setup === 'installer' ? kubeletLabelParts(host) : []),
     ...hardeningParts(plan, host),
     ...(isFirst && (network.path ?? network.text) !== undefined ? [new NetworkManifest(plan)] : []),
   ];

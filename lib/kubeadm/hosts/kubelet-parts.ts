@@ -8,9 +8,11 @@ import { KernelParameters } from '../../machine/parts/kernel-parameters';
 import type { PlannedHost } from '../../roles/plans';
 import type { NodeOptions } from '../../topology/host';
 import { enforcedCgroups, kubeletSettings } from '../configuration/kubelet-settings';
+import { labelsOf } from '../configuration/node-configuration';
 import { CLUSTER } from '../facts/codes/cluster';
 import { CHANGED_BY_KUBELET, KUBELET_PARAMETERS } from '../facts/kernel-parameters';
-import { PATCHES } from '../facts/paths';
+import { RESTORED_LABELS } from '../facts/node-labels';
+import { KUBELET_LABELS, PATCHES } from '../facts/paths';
 import type { KubeadmProps } from '../props/kubeadm-props';
 
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: KUBELET_PARAMETERS });
@@ -48,6 +50,14 @@ export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): read
     { name: 'kubelet-settings', bind: (machine) => machine.addFile(file) },
     ...(settings.protectKernelDefaults === true ? [KERNEL] : []),
   ];
+}
+
+/** The file with which a host update removes outdated labels from the kubelet's flags. */
+export function kubeletLabelParts(host: PlannedHost): readonly IMachinePart[] {
+  const labels = labelsOf(host).filter((label) => RESTORED_LABELS.some((key) => label.startsWith(`${key}=`)));
+  if (labels.length === 0) return [];
+  const file = { path: KUBELET_LABELS, contents: `${labels.sort().join('\n')}\n`, mode: 0o644, overwrite: true };
+  return [{ name: 'kubelet-labels', bind: (machine) => machine.addFile(file) }];
 }
 
 /** What a host's kubelet needs but its machine lacks. */

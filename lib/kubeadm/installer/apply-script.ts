@@ -10,6 +10,7 @@ import { filesOfLaterVersions } from '../configuration/api-server';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, REGISTRY } from '../configuration/cluster-configuration';
 import { ENCRYPTION_FILE } from '../configuration/encryption';
+import { RESTORED_LABELS } from '../facts/node-labels';
 import { INIT_FILE, JOIN_FILE, JOIN_FILES, JOIN_UNITS, KUBEADM_FILE } from '../facts/paths';
 import { endpointServices, installerItems } from '../hosts/balancers';
 import { SWAP_PATCH } from '../hosts/kubelet-parts';
@@ -99,6 +100,7 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `init_file=${INIT_FILE}`,
     `kubeadm_files=${array([KUBEADM_FILE, JOIN_FILE, INIT_FILE])}`,
     `swap_patch=${SWAP_PATCH}`,
+    `restored_labels=${array(RESTORED_LABELS)}`,
     `max_unavailable=${props.maxUnavailable ?? 1}`,
     ...imageVariables(props),
     `version=${props.kubernetesVersion.tag}`,

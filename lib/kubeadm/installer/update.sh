@@ -145,13 +145,24 @@ check_other_masters() {
 # begin_update ITEM...: runs on a host. The file tells the next run what an interrupted one has left to do.
 begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 
-# finish_update SECONDS NAME ADDRESS SWAP_PATCH: runs on a host. It activates the kubelet's settings, and waits until the host works.
+# finish_update SECONDS NAME ADDRESS SWAP_PATCH RESTORED_LABEL...: runs on a host. It activates the kubelet's settings, and waits
+# until the host works.
 finish_update() {
-  local reason
-  if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
+  local reason key label flags=/var/lib/kubelet/kubeadm-flags.env
+  recorded() {
     [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh begin
-    kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
+    "$@"
     [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh end
+  }
+  # At its next start, the kubelet would put a label of its join back on the Node. Flags that the operator has added stay.
+  for key in "${@:5}"; do
+    label=$(grep -soP "[=,]\K$key=[\w.-]*" "$flags") || continue
+    if grep -qsF "$key=" /etc/kvorum/kubeadm.yaml && ! grep -qsxF "$label" /etc/kvorum/kubelet-labels; then
+      recorded sed -i -E "s|,$label||; s|=$label,|=|; s| ?--node-labels=$label||" "$flags"
+    fi
+  done
+  if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
+    recorded kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
     # The kubelet looks for swap only when it starts.
     if grep '^/etc/kvorum/patches/' /var/lib/kvorum/updating | grep -vxF "$4" > /dev/null; then systemctl restart kubelet.service; fi
   fi
@@ -198,7 +209,7 @@ update() {
   for item in "${items[@]}"; do
     if can_add "$1" "$item"; then run_installer "$1" install "--only=$item"; fi
   done
-  call "$1" finish_update "$healthy_seconds" "$1" "${address[$1]}" "$swap_patch"
+  call "$1" finish_update "$healthy_seconds" "$1" "${address[$1]}" "$swap_patch" "${restored_labels[@]}"
 }
 
 # Updates the hosts that `plan_updates` has found. The first failure stops the run.

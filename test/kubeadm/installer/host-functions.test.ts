@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
+import { RESTORED_LABELS } from '../../../lib/kubeadm/facts/node-labels';
 import { skipWithout } from '../../judges/shared';
 import { freshFolder, newFolder, removeFolder } from '../../support/folders';
 import { debianCluster } from '../debian-cluster';
@@ -139,7 +140,7 @@ describe('an update', () => {
     stub('systemctl', `[[ $* != *--timestamp=unix* ]] || echo @${started}`);
     stub('kubectl', 'date -u +%FT%T.000000Z');
     for (const name of ['kubeadm', 'ctr', 'journalctl']) stub(name, '');
-    return run('finish_update', '0', 'w1', '10.77.0.21', SWAP);
+    return run('finish_update', '0', 'w1', '10.77.0.21', SWAP, ...RESTORED_LABELS);
   }
 
   it('gives the kubelet the swap setting for its next start', () => {
@@ -151,6 +152,26 @@ describe('an update', () => {
   it('restarts the kubelet for other settings', () => {
     expect(finish([SWAP, '/etc/kvorum/patches/kubeletconfiguration-settings+merge.json']).status).toBe(0);
     expect(calls()).toContain('systemctl restart kubelet.service');
+  });
+
+  const [ZONE, REGION] = RESTORED_LABELS;
+  it.each([
+    ['a changed zone', `--node-labels=${ZONE}=a `, `${ZONE}=b`, ''],
+    ['a removed zone', `--node-labels=tier=gold,${ZONE}=a `, undefined, '--node-labels=tier=gold '],
+    ['a zone that comes first', `--node-labels=${ZONE}=a,tier=gold `, `${ZONE}=ab`, '--node-labels=tier=gold '],
+    ['the same zone', `--node-labels=${ZONE}=a `, `${ZONE}=a`, `--node-labels=${ZONE}=a `],
+    ["the operator's region", `--node-labels=${REGION}=r,${ZONE}=a `, undefined, `--node-labels=${REGION}=r `],
+  ])('lets the kubelet restore no label that has left the program: %s', (_, joined, planned, left) => {
+    const [file, flags] = [
+      'var/lib/kubelet/kubeadm-flags.env',
+      (labels: string) => `KUBELET_KUBEADM_ARGS="--node-ip=10.77.0.21 ${labels}--v=2"\n`,
+    ] as const;
+    put(file, flags(joined));
+    put('etc/kvorum/kubeadm.yaml', `value: tier=gold,${ZONE}=a\n`);
+    if (planned !== undefined) put('etc/kvorum/kubelet-labels', `${planned}\n`);
+    expect(finish(['/etc/kvorum/kubelet-labels']).status).toBe(0);
+    expect(readFileSync(join(root(), file), 'utf8')).toBe(flags(left));
+    expect(calls()).not.toContain('restart');
   });
 
   it('times out on a service that has only just started', () => {

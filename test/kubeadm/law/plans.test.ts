@@ -7,7 +7,7 @@ import { loadAll } from 'js-yaml';
 
 import { textsBelow } from '../../support/folders';
 import { CHANGES } from './changes';
-import type { Change, Outcome } from './changes';
+import type { Outcome } from './changes';
 import { useProject } from './project';
 import type { Output } from './project';
 
@@ -74,7 +74,7 @@ test.each(withOutcome('manual'))('$title keeps a row that says what to do', ({ b
   }
 });
 
-function expectSteps({ before, after }: Change): void {
+test.each(withOutcome('delivered'))('$title has a step for all that it changes', ({ before, after }) => {
   const deployed = synth(before);
   const changed = synth(after, deployed);
   const deliveries = changed.rows.map(({ delivery }) => delivery);
@@ -87,14 +87,4 @@ function expectSteps({ before, after }: Change): void {
     if (!isDeepStrictEqual(registration(deployed, host), registration(changed, host)))
       expect(deliveries).toContain('node');
   }
-}
-
-const isZone = ({ key }: Change) => key.endsWith('.zone');
-
-test.each(withOutcome('delivered').filter((change) => !isZone(change)))(
-  '$title has a step for all that it changes',
-  expectSteps,
-);
-
-// Only the comparison with the live Nodes finds a new zone, and a restarting kubelet puts back the one that it joined with.
-test.failing.each(CHANGES.filter(isZone))('$title has a row for its label', expectSteps);
+});

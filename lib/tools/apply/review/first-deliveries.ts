@@ -1,5 +1,5 @@
 import { formatRows } from '../../../changes/change-report';
-import { kindOf, nameOf } from '../../../changes/lock/object-keys';
+import { kindOf } from '../../../changes/lock/object-keys';
 import { mainObjectsOf } from '../../../changes/rows/pod-network';
 import type { DraftRow, Row } from '../../../changes/target';
 import { startObjectRow } from '../../../changes/target';
@@ -15,7 +15,7 @@ import { tasksOf } from '../tasks/tasks';
 import { approveImported } from './imported-objects';
 import type { LiveChanges } from './live-changes';
 import { unplannedChanges } from './live-changes';
-import { nodeKey } from './node-changes';
+import { changedNode, nodeKey } from './node-changes';
 
 /**
  * Decides about each object that `apply` has never sent. One that exists and differs may have been edited by hand, so it
@@ -96,9 +96,11 @@ export function isWithheldIn({ cluster, firstDeliveries }: ApplyRun): (row: Row)
   const { withheld } = firstDeliveries;
   const kinds = new Set([...withheld].map(kindOf));
   const written = keysOf(tasksOf(cluster));
-  return ({ target: { name }, delivery, before }) => {
+  return (row) => {
+    const { name } = row.target;
+    const node = changedNode(row);
     // A value that the lock did not have is recorded with the host's machine config. Its Node still needs the consent.
-    if (delivery === 'node') return before !== undefined && withheld.has(nodeKey(nameOf(name)));
+    if (node !== undefined) return row.before !== undefined && withheld.has(nodeKey(node));
     return withheld.has(name) || (kinds.has(kindOf(name)) && !written.has(name));
   };
 }

@@ -1,5 +1,7 @@
-import { nameOf } from '../../../changes/lock/object-keys';
+import { hostOfTarget } from '../../../changes/compare/platform-rules';
+import type { Row } from '../../../changes/target';
 import { groupBy } from '../../../core/group-by';
+import { PLATFORMS } from '../../../plan/compare-clusters';
 import { section } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
 import type { StatusFinding } from '../status-findings';
@@ -12,6 +14,11 @@ const NODE_FINDINGS = ['node-metadata-missing', 'master-role-missing', 'node-tai
 /** The key of a host's Node among the withheld objects. */
 export function nodeKey(host: string): string {
   return `Node/${host}`;
+}
+
+/** The host whose labels or taints a row changes. Undefined for other rows. */
+export function changedNode({ delivery, target }: Row): string | undefined {
+  return delivery === 'node' ? hostOfTarget(target, PLATFORMS) : undefined;
 }
 
 /** A change of a Node's labels or taints. */
@@ -58,7 +65,7 @@ export function isAboutNodeChange(
   { cluster, firstDeliveries: { nodes, withheld } }: ApplyRun,
   { id = '', hosts }: StatusFinding,
 ): boolean {
-  const planned = cluster.rows.flatMap(({ delivery, target }) => (delivery === 'node' ? nameOf(target.name) : []));
+  const planned = cluster.rows.flatMap((row) => changedNode(row) ?? []);
   const changing = [...planned, ...(nodes?.changed ?? []), ...(nodes?.overwritten ?? [])];
   return NODE_FINDINGS.includes(id) && hosts.every((host) => changing.includes(host) || withheld.has(nodeKey(host)));
 }

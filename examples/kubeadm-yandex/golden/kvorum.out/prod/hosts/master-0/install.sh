@@ -1427,6 +1427,8 @@ fi
   "failSwapOn": false
 }
 '
+  put_text /etc/kvorum/kubelet-labels 644 root root 'topology.kubernetes.io/zone=ru-central1-a
+'
   put_text /etc/kvorum/kubeadm.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
 discovery:

@@ -1303,6 +1303,8 @@ current-context: prod
   "failSwapOn": false
 }
 '
+  put_text /etc/kvorum/kubelet-labels 644 root root 'topology.kubernetes.io/zone=ru-central1-d
+'
   put_text /etc/kvorum/kubeadm.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
 discovery:
