@@ -14,6 +14,7 @@ const ADDRESSES = { m0: '192.0.2.1', w1: '192.0.2.11', w2: '192.0.2.12', w3: '19
 type Name = keyof typeof ADDRESSES;
 const MEMBER = ['kubeadm v1.34.3', 'kubelet v1.34.3', 'kubectl works', 'apiserver v1.34.3', 'api ready'];
 const FLAG = { extraArgs: { apiServer: { 'event-ttl': '2h' } } };
+const JOURNAL = 'kvorum.out/toy/apply.journal';
 const saying = (text: string) => expect.stringContaining(text);
 
 // apply.sh has a mock of its own, and is the only caller that runs in the cluster's folder.
@@ -67,6 +68,14 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
     expect(await apply()).toMatchObject({ code: 0, installed: expect.arrayContaining(['w1']), open: [] });
   }
 
+  async function interruptAndRevert(): Promise<void> {
+    toy.edit({ motd: 'hello' });
+    toy.write(`hosts/${ADDRESSES.w2}.finish-fails`, '');
+    expect(await apply()).toMatchObject({ code: 1, installed: ['w1', 'w2'] });
+    rmSync(toy.at(`hosts/${ADDRESSES.w2}.finish-fails`));
+    toy.edit({ motd: undefined });
+  }
+
   async function adopt(): Promise<string> {
     await kvorum('apply --dry-run');
     await kvorum('accept --adopt');
@@ -97,6 +106,13 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
   });
   afterEach(() => cluster.reset());
 
+  it('reverts an unfinished host update from a checkout that has no journal, once', async () => {
+    await interruptAndRevert();
+    rmSync(toy.at(JOURNAL));
+    expect(await apply()).toMatchObject({ code: 0, out: saying('Another checkout'), installed: ['m0', 'w1', 'w2'] });
+    expect(await apply()).toMatchObject({ code: 0, out: saying('nothing changes'), installed: [] });
+  });
+
   describe('a worker that does not answer', () => {
     it('keeps its row through a new worker, a flag, a file and kubelet settings, and then catches up', async () => {
       await powerOff();
@@ -124,16 +140,25 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
       expect(await apply()).toMatchObject({ code: 4, installed: ['m0', 'w2'], open: [] });
     });
 
-    it('catches up on the revert of a change that it got from an unfinished run', async () => {
-      toy.edit({ motd: 'hello' });
-      toy.write(`hosts/${ADDRESSES.w2}.finish-fails`, '');
-      expect(await apply()).toMatchObject({ code: 1, installed: ['w1', 'w2'] });
-      rmSync(toy.at(`hosts/${ADDRESSES.w2}.finish-fails`));
+    it.each(['this', 'another'])('catches up on the revert of an unfinished run in %s checkout', async (checkout) => {
+      await interruptAndRevert();
+      if (checkout === 'another') rmSync(toy.at(JOURNAL));
       await powerOff();
-      toy.edit({ motd: undefined });
       expect(await apply()).toMatchObject({ code: 2, out: saying('a missed update'), open: [saying('w1')] });
       await expectCatchUp();
       expect(toy.read(LOCK)).not.toContain('a missed update');
+    });
+
+    it("gets its zone as a label at once, and keeps the row for its kubelet's flags", async () => {
+      const zones = () => cluster.admin('get nodes w1 w2 -o jsonpath={.items[*].metadata.labels}');
+      await powerOff();
+      toy.edit({ zone: 'rack-1' });
+      expect(await apply()).toMatchObject({ code: 2, open: ['machine w1'] });
+      expect((await zones()).match(/zone":"rack-1/g)).toHaveLength(2);
+      await expectCatchUp();
+      toy.edit({ zone: undefined });
+      expect(await apply()).toMatchObject({ code: 0, installed: ['m0', 'w1', 'w2'], open: [] });
+      expect(await zones()).not.toContain('zone');
     });
 
     it.each([

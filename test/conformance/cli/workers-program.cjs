@@ -7,7 +7,7 @@ const { NodeLocalEndpoint } = require('kvorum/balancer');
 const k = require('kvorum/kubeadm');
 const { MachineOs } = require('kvorum/machine');
 
-const { version = '1.34.3', workers = [1, 2], motd, ...props } = require(`${process.cwd()}/wish.json`);
+const { version = '1.34.3', workers = [1, 2], motd, zone, ...props } = require(`${process.cwd()}/wish.json`);
 
 const app = new ClusterApp();
 new MultiMasterCluster(app, 'toy', {
@@ -21,7 +21,7 @@ new MultiMasterCluster(app, 'toy', {
   infrastructure: new ExistingHosts({
     os: MachineOs.debian({ release: '13' }),
     masters: [{ name: 'm0', address: '192.0.2.1' }],
-    workers: workers.map((i) => ({ name: `w${i}`, address: `192.0.2.1${i}` })),
+    workers: workers.map((i) => ({ name: `w${i}`, address: `192.0.2.1${i}`, zone })),
     parts: motd ? [{ name: 'motd', bind: (machine) => machine.addFile({ path: '/etc/motd', contents: motd }) }] : [],
   }),
   endpoint: new NodeLocalEndpoint({ port: 7445 }),

@@ -23,6 +23,7 @@ const NAMESPACE = 'kube-system';
 const NAME = 'kvorum-applied';
 /** The name of the Secret, for messages. */
 export const APPLIED_SECRET = `the Secret ${NAMESPACE}/${NAME}`;
+const UNFINISHED_STEP = 'unfinished-step';
 /** A Secret holds 1 MiB, which is this many characters of base64, less some room for its other values. */
 const MAX_PACKED_LENGTH = 1_390_000;
 const MAX_UNPACKED_BYTES = 2 ** 27;
@@ -40,12 +41,15 @@ export class AppliedSecret {
 
   /** Undefined if the cluster has none. */
   public readonly applied: AppliedRecord | undefined;
+  /** The ID of the step that has begun to update the hosts, and has not finished. */
+  public readonly unfinishedStep: string | undefined;
 
   private constructor(
     private readonly kubectl: Kubectl,
     private readonly secret: ClusterObject | undefined,
   ) {
     this.applied = secret && parseSecret(secret);
+    this.unfinishedStep = valueOf(secret, UNFINISHED_STEP) || undefined;
   }
 
   /**
@@ -61,10 +65,31 @@ export class AppliedSecret {
     secretObjects,
     record,
   }: AppliedRecord & { readonly record: ClusterRecord }): boolean {
-    const encode = (text: string): string => Buffer.from(text).toString('base64');
     const packed = packRecord(record);
     const keys = encode(secretObjects.join('\n'));
     const fits = packed.length + keys.length <= MAX_PACKED_LENGTH;
+    this.update({
+      revision: encode(String(revision.number)),
+      ids: encode(revision.ids.join(' ')),
+      time: encode(time),
+      commit: commit && encode(commit),
+      'secret-objects': keys,
+      'lock.json.gz': fits ? packed : undefined,
+    });
+    return fits;
+  }
+
+  /**
+   * Sets or clears `unfinishedStep`, if the cluster has a record.
+   *
+   * @throws CommandError as `write`.
+   */
+  public writeUnfinishedStep(id: string | undefined): void {
+    if (this.applied !== undefined && id !== this.unfinishedStep) this.update({ [UNFINISHED_STEP]: id && encode(id) });
+  }
+
+  /** @param data The values to change, in base64. An undefined one is removed. */
+  private update(data: Readonly<Record<string, string | undefined>>): void {
     const { refusal, reason } = this.kubectl.write(this.secret === undefined ? 'create' : 'replace', {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -73,22 +98,22 @@ export class AppliedSecret {
         namespace: NAMESPACE,
         resourceVersion: stringAt(this.secret, 'metadata', 'resourceVersion'),
       },
-      data: {
-        revision: encode(String(revision.number)),
-        ids: encode(revision.ids.join(' ')),
-        time: encode(time),
-        commit: commit && encode(commit),
-        'secret-objects': keys,
-        'lock.json.gz': fits ? packed : undefined,
-      },
+      data: { ...(this.secret?.data as object | undefined), ...data },
     });
     if (refusal !== undefined) throw new CommandError(reason ?? refusal);
-    return fits;
   }
 }
 
+function encode(text: string): string {
+  return Buffer.from(text).toString('base64');
+}
+
+function valueOf(secret: ClusterObject | undefined, key: string): string {
+  return Buffer.from(stringAt(secret, 'data', key) ?? '', 'base64').toString();
+}
+
 function parseSecret(secret: ClusterObject): AppliedRecord | undefined {
-  const value = (key: string): string => Buffer.from(stringAt(secret, 'data', key) ?? '', 'base64').toString();
+  const value = (key: string): string => valueOf(secret, key);
   if (!/^[1-9]\d{0,8}$/.test(value('revision')) || !/^[0-9a-f]{8}(?: [0-9a-f]{8})*$/.test(value('ids'))) {
     return undefined;
   }

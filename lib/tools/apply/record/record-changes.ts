@@ -17,6 +17,7 @@ import type { ClusterOutput } from '../cluster-output';
 import { undeliveredKeys } from '../cluster-output';
 import { problemOf } from '../preflight';
 import { listSecretObjects } from '../review/live-changes';
+import type { Task } from '../tasks/tasks';
 import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
@@ -116,14 +117,12 @@ function entryIn(
  * Copies the cluster's entry from the lock into the cluster, if the lock is ahead. The lock is always written first, so a
  * failure or a kill here leaves a lock that the next run accepts, and copies.
  */
-export async function storeInCluster({ api, cluster, kubectl, log }: ApplyRun): Promise<void> {
+export async function storeInCluster(run: ApplyRun): Promise<void> {
+  const { cluster, log } = run;
   const { deployed: record } = entryIn(Lock.read(cluster.lockPath) ?? Lock.EMPTY, cluster);
   const { revision } = record;
   if (revision === undefined) return;
-  const [problem] = await problemOf(async () => {
-    await api.connect();
-    const secret = AppliedSecret.read(kubectl);
-    if (secret === undefined) return;
+  await updateSecret(run, (secret) => {
     const { applied } = secret;
     if (applied !== undefined && !descendsFrom(revision, applied.revision)) {
       throw new CommandError(`another run has stored ${describeApplied(applied)}`);
@@ -133,6 +132,24 @@ export async function storeInCluster({ api, cluster, kubectl, log }: ApplyRun): 
     const secretObjects = listSecretObjects(cluster, applied);
     if (secret.write({ revision, time, commit: currentCommit(), secretObjects, record })) return;
     log.write(`warning: the record is too large for ${APPLIED_SECRET}, which only keeps its revision\n`);
+  });
+}
+
+/**
+ * Notes in the cluster that a host update has begun or ended. If it is interrupted and reverted, no plan shows what the
+ * hosts have received, and the next run may be in a checkout without the journal.
+ */
+export async function recordHostUpdate(run: ApplyRun, task: Task, state: 'todo' | 'done'): Promise<void> {
+  if (run.cluster.deployed === undefined || task.delivers !== 'host update' || task.listChanges === undefined) return;
+  await updateSecret(run, (secret) => secret.writeUnfinishedStep(state === 'todo' ? task.id : undefined));
+}
+
+/** A failure is only a warning. */
+async function updateSecret({ api, kubectl, log }: ApplyRun, update: (secret: AppliedSecret) => void): Promise<void> {
+  const [problem] = await problemOf(async () => {
+    await api.connect();
+    const secret = AppliedSecret.read(kubectl);
+    if (secret !== undefined) update(secret);
   });
   if (problem !== undefined) log.write(`warning: ${APPLIED_SECRET} was not updated: ${problem}\n`);
 }

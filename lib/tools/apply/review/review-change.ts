@@ -25,14 +25,14 @@ import { findNodeChanges, reviewNodes } from './node-changes';
 import type { PlatformChecks, PlatformReview } from './platform-review';
 import { findRejectedObjects } from './rejected-objects';
 import { rejectStaleLock } from './stale-lock';
-import { describeRollback, findRollback, rejectAbandonedRuns } from './unfinished-changes';
+import { describeRollback, findRollback, findUnfinishedElsewhere, rejectAbandonedRuns } from './unfinished-changes';
 
 /** A change that has passed the checks, and has been shown. */
 export interface ReviewedChange {
   readonly planned: Schedule;
   /** Set if the control plane must return to the lock first. Nothing else has been reviewed then. */
   readonly rollback?: Task;
-  /** The IDs of the steps that bring back what the cluster has lost. */
+  /** The IDs of the steps that bring back what the cluster has lost, or that another checkout has left unfinished. */
   readonly repeated: readonly string[];
   /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
   readonly isRecordBehind: boolean;
@@ -109,13 +109,17 @@ async function reviewWithCluster(
   const unsent = undeliveredKeys(cluster);
   const sentBefore = narrowChanges(live, (key) => offered.has(key) && !unsent.has(key));
   const lost = secret ? await findLostChanges(run, secret, sentBefore) : NOTHING_LOST;
-  const repeated = senders.flatMap((task) =>
+  const restoring = senders.flatMap((task) =>
     [...keysOf([task])].some((key) => lost.objects.includes(key) || platform.damaged.includes(key)) ? task.id : [],
   );
+  const elsewhere = findUnfinishedElsewhere(run, secret);
+  run.skippedHosts.addUnfinished(elsewhere);
+  const repeated = [...restoring, ...elsewhere];
   const hasFirstDeliveries = live.changes.some(({ target }) => unsent.has(target.name));
   const nodes = await findNodeChanges(run);
   const hasWork = nodes.length > 0 || allTasks(ofPlan).length > 0 || repeated.length > 0 || hasFirstDeliveries;
   log.write(describePlan(cluster, hasWork, log.style) + lost.description);
+  if (elsewhere.length > 0) log.write('Another checkout has left a host update unfinished. This run repeats it.\n');
   run.firstDeliveries = reviewNodes(run, nodes, reviewFirstDeliveries(run, live));
   const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
   const { changes } = allowed;

@@ -11,11 +11,12 @@ import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
 import { findingsBeforeChange, repairs, withStatusTask } from '../health';
+import type { AppliedSecret } from '../record/applied-record';
 import { formatFinding } from '../status-findings';
 import type { StatusFinding } from '../status-findings';
 import { formatTasks } from '../tasks/run-tasks';
 import type { Task } from '../tasks/tasks';
-import { runbookTask } from '../tasks/tasks';
+import { runbookTask, tasksOf } from '../tasks/tasks';
 
 /** The findings about manual edits of the control plane that nobody has accepted. */
 const EDITS = ['control-plane-differs', 'kubeadm-config-differs'];
@@ -42,6 +43,13 @@ export function rejectAbandonedRuns(cluster: ClusterOutput): void {
     `nothing was changed: ${name} was started, cannot be rolled back, and must be finished first. ` +
       'Put that change back into the program, and run `kvorum apply`. Make the next change afterwards.\n' +
       `If you have finished or undone its steps by hand, remove ${join(cluster.folder, 'runbooks', `${name}.journal`)}`,
+  );
+}
+
+/** The IDs of the steps that the cluster remembers as unfinished, and this checkout's journal does not. */
+export function findUnfinishedElsewhere({ cluster, journal }: ApplyRun, secret?: AppliedSecret): readonly string[] {
+  return tasksOf(cluster).flatMap(({ id }) =>
+    id === secret?.unfinishedStep && !journal.unfinished.includes(id) ? id : [],
   );
 }
 

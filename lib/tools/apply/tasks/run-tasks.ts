@@ -2,7 +2,7 @@ import type { StartupError } from '../../../changes/compare/platform-rules';
 import { PLATFORMS } from '../../../plan/compare-clusters';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
-import { recordMissedUpdates } from '../record/record-changes';
+import { recordHostUpdate, recordMissedUpdates } from '../record/record-changes';
 import { elapsedSince } from '../run-log';
 import type { CommandLine } from './command-line';
 import { formatCommand } from './command-line';
@@ -59,6 +59,7 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
     const label = run.steps.begin(task);
     run.hasStarted = true;
     journal.set('todo', task.id);
+    await recordHostUpdate(run, task, 'todo');
     if (task.isManual) instruct(run, task);
     await log.during(label, task.hosts, async () => {
       await runCommands(run, task, (await hooks.commandsOf?.(task)) ?? task.commands);
@@ -66,6 +67,7 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
     await log.during(`${label}: waiting until ${task.until?.title}`, [], () => waitUntilDone(run, task));
     await recordMissedUpdates(run, run.skippedHosts.withUnplannedWork(task));
     await hooks.after?.(task, tasks.slice(i + 1));
+    await recordHostUpdate(run, task, 'done');
     journal.set('done', task.id);
     log.write(`${label}: done in ${elapsedSince(start)}\n`);
   }

@@ -15,9 +15,14 @@ export class SkippedHosts {
    * @param runsAll Whether steps run without a row in the plan.
    */
   public constructor(
-    private readonly unfinished: readonly string[],
+    private unfinished: readonly string[],
     private readonly runsAll: boolean,
   ) {}
+
+  /** Adds steps that a run in another checkout has left unfinished. */
+  public addUnfinished(ids: readonly string[]): void {
+    this.unfinished = [...this.unfinished, ...ids];
+  }
 
   /** Their names, as the last command that has tried all hosts has listed them. */
   public get names(): readonly string[] {
