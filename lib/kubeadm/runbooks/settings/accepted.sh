@@ -31,7 +31,8 @@ drop_unused() {
 
 # Lines for a master: sets settings to the version and the registry of its API server. An interrupted step may have moved the manifest.
 find_images() {
-  file=/etc/kubernetes/manifests/kube-apiserver.yaml
-  if [ ! -e "$file" ]; then file=/var/lib/kvorum/manifests-before/kube-apiserver.yaml; fi
+  for file in {/etc/kubernetes/{manifests,stopped},/var/lib/kvorum/manifests-before}/kube-apiserver.yaml; do
+    if [ -e "$file" ]; then break; fi
+  done
   settings=$(sed -nE 's|^ *image: (.+)/kube-apiserver:(v[0-9.]+).*|imageRepository: \1\nkubernetesVersion: \2|p' "$file")
 }
