@@ -221,6 +221,7 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     const kept = [
       'volume/data',
       'var/lib/kvorum/pinned-images',
+      'var/lib/kvorum/accounts/deploy',
       'var/lib/kvorum/backups/etcd-20260101T000000Z/snapshot.db',
     ];
     const gone = ['etc/kvorum/pki/ca.key', 'etc/kubernetes/pki/ca.key', 'var/lib/etcd/replaced-1/snap/db'];

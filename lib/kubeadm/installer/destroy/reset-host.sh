@@ -5,7 +5,7 @@ declare cri_socket endpoint_units backup_folders config_entries
 shopt -s nullglob dotglob
 
 # The installer needs these to update or restore the files, users and images that stay.
-readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,changed-files,file-origins,originals,users,ssh-keys,loaded-archives,pinned-images,system-parameters})
+readonly INSTALLER_RECORDS=(/var/lib/kvorum/{installed-files,changed-files,file-origins,originals,users,accounts,ssh-keys,loaded-archives,pinned-images,system-parameters})
 # It shows whose host this is, so it is deleted last.
 readonly CA_FILE=/etc/kvorum/pki/ca.crt
 readonly POD_GRACE_SECONDS=15
