@@ -33,7 +33,7 @@ beforeEach(() => {
   world.override('pgrep', PGREP);
   world.override('ps', `'-o etimes= -p ${PID}') if [ -e "$DISK/restarted" ]; then echo 0; else echo 86400; fi ;;`);
   world.override('ss', '-Hlntp) ;;');
-  world.override('curl', '*/readyz) [ -e "$DISK/restarted" ] ;;');
+  world.override('curl', '*/readyz) [ -e "$DISK/restarted" ] ;; *:10248/healthz) ;;');
   world.override('systemctl', `'restart kubelet') rm -f "$DISK/back-off" && exec "$STUBS/systemctl" "$@" ;;`);
   world.override('kubectl', `*'get configmap kubeadm-config'*) echo '${SETTINGS}' ;;`);
   world.override(

@@ -414,7 +414,7 @@ put_group() {
   if [ -z "$gid" ]; then groupadd ${2:+"--gid=$2"} "${@:3}" "$1"; else groupmod "--gid=$2" "$1"; fi
 }
 
-# require_home USER HOME: for a user with SSH keys whose home is not created. As with Ignition, the user writes the keys.
+# require_home USER HOME: for a user with SSH keys whose home is not created. The keys are written as that user.
 require_home() {
   local home
   ! is_staging && is_selected /etc/passwd || return 0
