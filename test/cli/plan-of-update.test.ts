@@ -6,7 +6,7 @@ import { rememberSynth } from '../../lib/app/last-synth';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { ClusterOutput } from '../../lib/tools/apply/cluster-output';
 import { isNewlyTracked } from '../../lib/tools/apply/record/newly-tracked';
-import { describeOpenRows } from '../../lib/tools/apply/record/open-rows';
+import { describeOpenRows, recordWorkOfPeople } from '../../lib/tools/apply/record/open-rows';
 import { digestOfProgram } from '../../lib/tools/project/program-digest';
 import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';
@@ -219,4 +219,28 @@ it('apply asks nobody to set a proxy that an older lock did not track', () => {
   track({ 'main.ts': 'second' });
   expect(isNewlyTracked(cluster, rows[0]!)).toBe(false);
   expect(describeOpenRows('prod', rows)).toMatch(/^The lock does not have these values yet/);
+});
+
+it.each([
+  [
+    'an older lock did not track',
+    ['!proxy'],
+    'The lock does not have these values yet:\n  ClusterConfiguration proxy.noProxy: ["example.org"]\nDoes the cluster have them?',
+  ],
+  [
+    'the lock tracked',
+    ['*'],
+    expect.stringMatching(/^No step can make this change:\n.*noProxy[^]*Have you made it\?$/),
+  ],
+])('in a terminal, apply asks about a field that %s', async (_, paths, expected) => {
+  const record = recordOf(onHosts());
+  const noProxy = { value: ['example.org'], change: 'unknown' } as const;
+  const wanted = { ...record, fields: { ...record.fields, 'ClusterConfiguration proxy.noProxy': noProxy } };
+  const deployed = { ...record, tracked: { ...record.tracked, ClusterConfiguration: paths } };
+  let shown = '';
+  const write = (text: string) => void (shown += text);
+  const cluster = { deployed, wanted, rows: compareClusters(deployed, wanted) };
+  const run = { cluster, options: { ask: write }, log: { write }, agrees: write };
+  expect(await recordWorkOfPeople(run as never)).toBe(false);
+  expect(shown).toEqual(expected);
 });

@@ -32,16 +32,24 @@ function displayedValue(record: ClusterRecord, key: string): unknown {
   return isDigest(value) ? undefined : value;
 }
 
-/** One row for each kind that has fields which were not tracked when the lock was written. */
-export function listUncomparedFields({ before, after }: Records): readonly DraftRow[] {
-  const propertiesByKind = new Map<string, Set<string>>();
-  for (const [key, { change }] of Object.entries(after.fields)) {
-    const [object = '', property = ''] = splitFieldKey(key);
-    if (change === 'new clusters only' || Object.hasOwn(before.fields, key) || isCompared(before, after, key)) continue;
+/** The keys of the program's fields that were not tracked when the lock was written. */
+export function uncomparedKeys({ before, after }: Records): readonly string[] {
+  return Object.entries(after.fields).flatMap(([key, { change }]) => {
+    if (change === 'new clusters only' || Object.hasOwn(before.fields, key) || isCompared(before, after, key))
+      return [];
     // A new object has its own row, and an object with the same digest has the same fields.
+    const [object = ''] = splitFieldKey(key);
     const oldDigest = before.objects[object];
     const newDigest = after.objects[object];
-    if (newDigest !== undefined && (oldDigest === undefined || oldDigest === newDigest)) continue;
+    return newDigest !== undefined && (oldDigest === undefined || oldDigest === newDigest) ? [] : [key];
+  });
+}
+
+/** One row for each kind that has such fields. */
+export function listUncomparedFields({ before, after }: Records): readonly DraftRow[] {
+  const propertiesByKind = new Map<string, Set<string>>();
+  for (const key of uncomparedKeys({ before, after })) {
+    const [object = '', property = ''] = splitFieldKey(key);
     const kind = kindOf(object);
     propertiesByKind.set(kind, (propertiesByKind.get(kind) ?? new Set()).add(property.replace(/^spec\./, '')));
   }

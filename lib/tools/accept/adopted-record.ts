@@ -47,6 +47,7 @@ export function reportAssumed(name: string, record: ClusterRecord, out: TextSink
   out.write(`If one is wrong: kvorum accept ${name} --correct FIELD=VALUE\n`);
 }
 
-function formatFact({ name, value }: ClusterFact): string {
+/** A line of a list of values. */
+export function formatFact({ name, value }: Pick<ClusterFact, 'name' | 'value'>): string {
   return `  ${name}: ${typeof value === 'string' ? value : JSON.stringify(value)}\n`;
 }

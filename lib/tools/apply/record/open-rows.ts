@@ -1,7 +1,11 @@
 import { describeChange } from '../../../changes/change-report';
+import { kindOf, splitFieldKey } from '../../../changes/lock/object-keys';
+import { uncomparedKeys } from '../../../changes/rows/object-settings';
 import type { Row } from '../../../changes/target';
 import { rowId } from '../../../changes/target';
+import { formatFact } from '../../accept/adopted-record';
 import type { ApplyRun } from '../apply-run';
+import type { ClusterOutput } from '../cluster-output';
 import { problemOf } from '../preflight';
 import { commandLine, formatCommand } from '../tasks/command-line';
 import { runCommand } from '../tasks/run-command';
@@ -30,8 +34,21 @@ export async function isGone({ api }: ApplyRun, { command }: Row): Promise<boole
 
 function isMadeByHand(run: ApplyRun, row: Row): boolean {
   if (row.delivery !== 'person' || run.options.yes || run.options.ask === undefined) return false;
+  if (row.effect === 'not compared') {
+    run.log.write(`The lock does not have these values yet:\n${formatUncompared(run.cluster, row) || formatRow(row)}`);
+    return run.agrees('Does the cluster have them?');
+  }
   run.log.write(`No step can make this change:\n${formatRow(row)}`);
   return run.agrees('Have you made it?');
+}
+
+/** The program's values behind a row that is not compared. A row about Terraform stacks has none. */
+function formatUncompared({ deployed, wanted }: ClusterOutput, { target }: Row): string {
+  const keys = deployed === undefined ? [] : uncomparedKeys({ before: deployed, after: wanted });
+  return keys
+    .filter((key) => kindOf(splitFieldKey(key)[0]) === target.name)
+    .map((name) => formatFact({ name, value: wanted.fields[name]?.value }))
+    .join('');
 }
 
 /** Lists the rows that stay in the plan, with what each one needs. */
