@@ -3,27 +3,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
-import { must, until } from '../../judges/run';
+import { until } from '../../judges/run';
 import { STORE_JUDGES, storedFiles, useBackupStore } from '../../lab/backup-store';
-import { cached } from '../../lab/cache';
 import { describeJourney } from '../../lab/describe-journey';
 import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT } from '../../lab/journey';
+import { buildLastRelease } from '../../lab/last-release';
 import { OLD_RELEASE } from '../../lab/releases';
 import { deployShop, expectShopOpen } from '../../lab/shop';
 import type { Reaction } from '../../lab/terminal';
-import { checkout } from '../../package/built';
 import { tell } from '../../support/stderr';
 
-const LAST_RELEASE = 'dbe1de8c';
 const PROCESSES = "pgrep --list-name '^(kube-|kubelet|etcd$|containerd$|haproxy|keepalived|flanneld|coredns)'";
 const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map(confirming);
-
-function buildLastRelease(): Promise<string> {
-  const build = `git -C "$0" archive ${LAST_RELEASE} | tar -x && npm ci && npm run build`;
-  return cached('kvorum', LAST_RELEASE, async (folder) => {
-    await must('bash', ['-o', 'pipefail', '-c', build, checkout], { cwd: folder, env: process.env });
-  });
-}
 
 describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUDGES }, (journey, step) => {
   const { lab } = journey;

@@ -1,0 +1,14 @@
+/** The package of the last release, for clusters that begin their life with it. */
+import { must } from '../judges/run';
+import { checkout } from '../package/built';
+import { cached } from './cache';
+
+const LAST_RELEASE = 'dbe1de8c';
+
+/** Returns its folder, built. */
+export function buildLastRelease(): Promise<string> {
+  const build = `git -C "$0" archive ${LAST_RELEASE} | tar -x && npm ci && npm run build`;
+  return cached('kvorum', LAST_RELEASE, async (folder) => {
+    await must('bash', ['-o', 'pipefail', '-c', build, checkout], { cwd: folder, env: process.env });
+  });
+}
