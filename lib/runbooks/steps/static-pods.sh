@@ -60,11 +60,20 @@ start_static_pods() {
   done
 }
 
-# stop_for_restart POD...: stops them, and puts their manifests back when this shell exits, whatever has failed by then.
+# stop_for_restart POD...: stops them, and puts their manifests back when this shell exits, whatever has failed by then. With
+# the API server, it also restarts the controller manager.
 stop_for_restart() {
-  restarting_pods+=("$@")
+  local also=''
+  # A controller manager can stay the leader while its API server restarts. Its watches may then return so late that it sees no
+  # heartbeat, and marks every Node and its Pods as not ready.
+  if [[ " $* " = *' kube-apiserver '* && " $* " != *' kube-controller-manager '* ]] &&
+    [[ -e /etc/kubernetes/manifests/kube-controller-manager.yaml || -e /etc/kubernetes/stopped/kube-controller-manager.yaml ]]; then
+    also=kube-controller-manager
+  fi
+  restarting_pods+=("$@" ${also:+"$also"})
   trap 'put_back_manifests "${restarting_pods[@]}"' EXIT
-  stop_static_pods "$@"
+  stop_static_pods "$@" ${also:+"$also"}
+  put_back_manifests ${also:+"$also"}
 }
 
 # set_manifest POD FILE: gives a stopped Pod the manifest with which it will start.

@@ -90,8 +90,6 @@ describeConformance('encryption keys', { judges: [...apiServerJudges, 'etcdctl-3
     // A master works as soon as its API server is ready.
     const script = scriptOf(operation, kubeadmShape(MASTERS.length, { ...props, joins: 'boot' }))
       .replace(/^(step \S+) master_works/gm, '$1 ready')
-      // The kubelet's stand-in has no port.
-      .replaceAll('http://127.0.0.1:10248/healthz', 'file:///run/kubelet.on')
       .replace(
         'all_steps() {',
         (next) => `is_ready() { on "$1" <<< '${KUBECTL} get --raw /readyz >&2; echo yes'; }\n${next}`,

@@ -50,7 +50,6 @@ describe('rotate-encryption-key', () => {
     world.override('pgrep', `*'-f ^'*'kube-apiserver ') kubelet && [ ! -e "$DISK/exited" ] && echo none ;;`);
     // A kubelet that has already restarted the API server backs off, until it is restarted itself.
     world.override('systemctl', `'restart kubelet') rm -f "$DISK/back-off" ;;`);
-    world.override('curl', '*:10248/healthz) ;;');
     program(
       'kubelet',
       `if [ ! -e "$DISK/${MANIFEST}" ]; then touch "$DISK/exited"; exit; fi

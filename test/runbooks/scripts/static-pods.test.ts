@@ -19,7 +19,7 @@ const SETTINGS = 'kubernetesVersion: v1.34.4';
 const PGREP = `*'-f '*)
   [[ $* =~ etcd|kube-[a-z-]+ ]] && pod=$BASH_REMATCH || pod=kube-apiserver
   if [ -e "$DISK/never-stops-$pod" ]; then echo ${PID} && exit; fi
-  if [ ! -e "$DISK/etc/kubernetes/manifests/$pod.yaml" ]; then : > "$DISK/restarted" && exit 1; fi
+  if [ ! -e "$DISK/etc/kubernetes/manifests/$pod.yaml" ]; then echo "$pod" >> "$DISK/restarted" && exit 1; fi
   if [ -e "$DISK/restarted" ] && [[ -e $DISK/never-starts-$pod || -e $DISK/back-off ]]; then exit 1; fi
   echo ${PID} ;;`;
 
@@ -33,7 +33,7 @@ beforeEach(() => {
   world.override('pgrep', PGREP);
   world.override('ps', `'-o etimes= -p ${PID}') if [ -e "$DISK/restarted" ]; then echo 0; else echo 86400; fi ;;`);
   world.override('ss', '-Hlntp) ;;');
-  world.override('curl', '*/readyz) [ -e "$DISK/restarted" ] ;; *:10248/healthz) ;;');
+  world.override('curl', '*/readyz) grep -qs kube-apiserver "$DISK/restarted" ;;');
   world.override('systemctl', `'restart kubelet') rm -f "$DISK/back-off" && exec "$STUBS/systemctl" "$@" ;;`);
   world.override('kubectl', `*'get configmap kubeadm-config'*) echo '${SETTINGS}' ;;`);
   world.override(
@@ -99,13 +99,27 @@ test.each([true, false])('the kubelet is restarted only if it backs off: %s', as
   expect(world.changes).toEqual(backsOff ? [`${AT}: systemctl restart kubelet`] : []);
 });
 
-test.each([3, 99])('a rotation restarts the kubelet while the API server runs, and waits for it: %d', async (tries) => {
-  const log = (word: string) => `[ -e "$DISK/restarted" ] || echo ${word} >> "$DISK/while-running"`;
-  world.override('systemctl', `'restart kubelet') ${log('restart')} ;;`);
-  world.override('curl', `*:10248/healthz) ${log('ask')}; [ "$(grep -c ask "$DISK/while-running")" = ${tries} ] ;;`);
+const listRestarted = () => [...new Set(world.read(AT, 'restarted')?.trim().split('\n'))].sort();
+
+test.each(['rotation', 'repair'] as const)('a %s restarts the controller manager with the API server', async (name) => {
+  await RESTARTS[name]();
+  expect(listRestarted()).toEqual(['kube-apiserver', 'kube-controller-manager']);
+  expect([filesIn('manifests'), filesIn('stopped')]).toEqual([MANIFESTS, []]);
+});
+
+test('a controller manager that is no static Pod is left alone, and so is the kubelet', async () => {
+  world.remove(`disks/${AT}/etc/kubernetes/manifests/kube-controller-manager.yaml`);
   await RESTARTS.rotation();
-  expect(world.read(AT, 'while-running')).toBe(`restart\n${'ask\n'.repeat(Math.min(tries, 15))}`);
-  expect(world.read(AT, 'restarted')).toBe('');
+  expect([listRestarted(), world.changes]).toEqual([['kube-apiserver'], []]);
+});
+
+test('a rotation that a power cut has interrupted also starts the controller manager', async () => {
+  for (const name of ['kube-apiserver.yaml', 'kube-controller-manager.yaml']) {
+    world.remove(`disks/${AT}/etc/kubernetes/manifests/${name}`);
+    world.write(AT, `etc/kubernetes/stopped/${name}`, 'old');
+  }
+  await RESTARTS.rotation();
+  expect([filesIn('manifests'), filesIn('stopped')]).toEqual([MANIFESTS, []]);
 });
 
 test('a restart that a power cut has interrupted is finished', async () => {

@@ -46,14 +46,6 @@ case $keys in
     ;;
 esac
 # @restart_functions@
-# Restarting the kubelet resets the back-off, which delays each start of a container longer than the last. It comes first, because
-# a kubelet that starts without its API server may report its Node as NotReady.
-systemctl restart kubelet
-# Until the kubelet has read the manifest, it would kill the API server without a grace period.
-for _ in {1..15}; do
-  if curl --silent --noproxy '*' --max-time 2 --output /dev/null http://127.0.0.1:10248/healthz; then break; fi
-  sleep 1
-done
 stop_for_restart kube-apiserver
 start_static_pods kube-apiserver
 HOST
