@@ -166,6 +166,7 @@ describe("the program's own settings", () => {
 });
 
 describe('a running cluster', () => {
+  const ENFORCING = ['enforce', 'enforce-settings-master01', 'enforce-certificate-master01', 'enforce-finish'];
   const program = (props: Props = {}): Program => ofKubeadm(3, props, [], { audit: AuditPolicy.recommended() });
 
   function planned(before: Props, after: Props) {
@@ -181,7 +182,7 @@ describe('a running cluster', () => {
     const { script, steps } = planned({}, { hardening: true });
     expect(steps).toEqual([
       ...['files', 'kubelet-worker01', 'kubelet-master01', 'kubelets', 'warn', 'configuration', 'settings-master01'],
-      ...['enforce', 'enforce-settings-master01'],
+      ...ENFORCING,
     ]);
     expect(script).toMatch(/^step enforce .* "?enforce"?$/m);
     expect(script).toContain('master01,master02,master03 /etc/kvorum/approve-kubelets.sh 644 ');
@@ -189,7 +190,7 @@ describe('a running cluster', () => {
 
   it('keeps enforcing while its exempt namespaces change', () => {
     const { steps } = planned({ hardening: true }, { hardening: { exemptNamespaces: ['csi'] } });
-    expect(steps).toEqual(['enforce', 'enforce-settings-master01']);
+    expect(steps).toEqual(ENFORCING);
   });
 
   it("leaves the program's own admission file alone", () => {
