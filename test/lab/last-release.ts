@@ -9,6 +9,9 @@ const LAST_RELEASE = 'dbe1de8c';
 export function buildLastRelease(): Promise<string> {
   const build = `git -C "$0" archive ${LAST_RELEASE} | tar -x && npm ci && npm run build`;
   return cached('kvorum', LAST_RELEASE, async (folder) => {
-    await must('bash', ['-o', 'pipefail', '-c', build, checkout], { cwd: folder, env: process.env });
+    await must('bash', ['-o', 'pipefail', '-c', build, checkout], {
+      cwd: folder,
+      env: process.env as Record<string, string>,
+    });
   });
 }

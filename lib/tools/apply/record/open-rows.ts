@@ -46,7 +46,7 @@ function isMadeByHand(run: ApplyRun, row: Row): boolean {
 function formatUncompared({ deployed, wanted }: ClusterOutput, { target }: Row): string {
   const keys = deployed === undefined ? [] : uncomparedKeys({ before: deployed, after: wanted });
   return keys
-    .filter((key) => kindOf(splitFieldKey(key)[0]) === target.name)
+    .filter((key) => kindOf(splitFieldKey(key)[0]!) === target.name)
     .map((name) => formatFact({ name, value: wanted.fields[name]?.value }))
     .join('');
 }
