@@ -118,6 +118,8 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
       const all = (JSON.parse(json.out) as { changes: Change[] }[]).flatMap(({ changes }) => changes);
       const rows = all.filter(({ effect }) => !(hasOtherInput && effect === 'not compared'));
       expect(rows.filter((row) => !isReal(row))).toEqual([]);
+      // Nobody has to confirm a virtual IP that the lock has.
+      if (locksOf(program)[lock].includes('"virtualIp"')) expect(plan.out).not.toContain('endpointNames');
       // Only the messages of a balancer's script were reworded.
       expect(rows.filter(({ subject }) => subject.endsWith('/install.sh'))).toEqual([]);
       if (!hasOtherInput) expect(rows.filter(({ madeBy }) => madeBy === undefined)).toEqual([]);

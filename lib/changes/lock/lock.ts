@@ -16,6 +16,7 @@ import type { ChangeFinding } from '../change';
 import { CHANGES } from '../codes';
 import type { ClusterRecord } from './cluster-record';
 import { CLUSTER_RECORD } from './cluster-record';
+import { migrateFields } from './earlier-fields';
 import { migrateKeys } from './earlier-keys';
 import { linesOfJson } from './json-places';
 import { dropUnknownFields } from './later-fields';
@@ -72,7 +73,8 @@ export class Lock {
     const key = text.split('\n').findIndex((line) => line.includes('PRIVATE KEY-----'));
     if (key >= 0) refuse(CHANGES.secretInLock, { message: `line ${key + 1} holds a private key` });
     const records = Object.entries((value as LockFile).clusters);
-    return new Lock(Object.fromEntries(records.map(([name, record]) => [name, migrateKeys(record)])), later);
+    const migrated = records.map(([name, record]) => [name, migrateFields(migrateKeys(record))] as const);
+    return new Lock(Object.fromEntries(migrated), later);
   }
 
   /**
