@@ -132,7 +132,7 @@ describeJourney('walk', { judges: ['openssl'] }, (journey, step) => {
 
   step('starts as the program describes it', async () => {
     await saveCreatedNodes(journey);
-    await expectProgram(journey, {});
+    await expectProgram(journey, {}, {});
   });
 
   const moves = [
@@ -147,15 +147,18 @@ describeJourney('walk', { judges: ['openssl'] }, (journey, step) => {
     workerReturns,
   ];
   let settings: Settings = {};
+  let lastJoin: Settings = {};
   for (let number = 1; moves.length > 0; number++) {
     const move = number === 1 ? plain(OF_NODES, OF_HOSTS) : moves.splice(random(moves.length), 1)[0];
     const [title, to, before] = move(settings);
     settings = to;
+    if (move === workerReturns) lastJoin = to;
+    const workerJoinedWith = lastJoin;
     step(`${number}. ${title}`, async () => {
       await before?.();
       edit(to);
       await type("npx kvorum apply\ngit add --all\ngit commit --quiet --allow-empty -m 'Change the cluster'");
-      await expectProgram(journey, to);
+      await expectProgram(journey, to, workerJoinedWith);
     });
   }
 

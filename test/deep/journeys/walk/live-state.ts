@@ -14,10 +14,13 @@ const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler
 const MASTER_ROLE = 'node-role.kubernetes.io/control-plane';
 const NO_LOAD_BALANCERS = 'node.kubernetes.io/exclude-from-external-load-balancers';
 
+const byKey = (taints) => taints.toSorted((a, b) => a.key.localeCompare(b.key));
+
 async function readNode(journey: Journey, name: string) {
   const { metadata, spec } = JSON.parse(await journey.kubectl(`get node ${name} -o json`));
   const { kubeletconfig } = JSON.parse(await journey.kubectl(`get --raw /api/v1/nodes/${name}/proxy/configz`));
-  return { labels: metadata.labels, taints: spec.taints ?? [], kubelet: kubeletconfig };
+  const { registerWithTaints = [], ...kubelet } = kubeletconfig;
+  return { labels: metadata.labels, taints: byKey(spec.taints ?? []), joinTaints: byKey(registerWithTaints), kubelet };
 }
 
 const createdNodes = ({ lab }: Journey) => join(lab.home, 'created-nodes.json');
@@ -27,9 +30,8 @@ export async function saveCreatedNodes(journey: Journey): Promise<void> {
   write(createdNodes(journey), JSON.stringify(await Promise.all(NODES.map((name) => readNode(journey, name)))));
 }
 
-async function expectNodes(journey: Journey, settings: Settings): Promise<void> {
+async function expectNodes(journey: Journey, settings: Settings, workerJoinedWith: Settings): Promise<void> {
   const { kubelet, mastersSchedulable } = propsOf(settings, 'Kubeadm');
-  const byKey = (taints) => taints.toSorted((a, b) => a.key.localeCompare(b.key));
   for (const [i, created] of JSON.parse(readFileSync(createdNodes(journey), 'utf8')).entries()) {
     const name = NODES[i];
     const owners = { 'master-1': ['master'], 'worker-0': ['group', 'worker'] }[name] ?? [];
@@ -38,12 +40,14 @@ async function expectNodes(journey: Journey, settings: Settings): Promise<void> 
       created.labels,
       ...options.map((one) => ({ ...one.labels, 'topology.kubernetes.io/zone': one.zone })),
     );
-    const taints = [...created.taints, ...options.flatMap((one) => one.taints ?? [])];
-    const live = await readNode(journey, name);
-    expect({ name, ...live, taints: byKey(live.taints) }).toEqual({
+    const taintsOf = (program: Settings) => owners.flatMap((owner) => propsOf(program, owner).taints ?? []);
+    const taints = [...created.taints, ...taintsOf(settings)];
+    expect({ name, ...(await readNode(journey, name)) }).toEqual({
       name,
       labels: { ...labels, ...(mastersSchedulable && { [NO_LOAD_BALANCERS]: undefined }) },
       taints: byKey(taints.filter(({ key }) => !mastersSchedulable || key !== MASTER_ROLE)),
+      // kubeadm gives a worker's kubelet the taints of its join as a flag. Later changes go through the API alone.
+      joinTaints: name === 'worker-0' ? byKey(taintsOf(workerJoinedWith)) : [],
       kubelet: Object.assign(created.kubelet, kubelet, ...options.map((one) => one.kubelet)),
     });
   }
@@ -85,9 +89,9 @@ async function expectControlPlane(journey: Journey, settings: Settings): Promise
   }
 }
 
-export async function expectProgram(journey: Journey, settings: Settings): Promise<void> {
+export async function expectProgram(journey: Journey, settings: Settings, workerJoinedWith: Settings): Promise<void> {
   await expectControlPlane(journey, settings);
-  await expectNodes(journey, settings);
+  await expectNodes(journey, settings, workerJoinedWith);
   const listeners = await journey.lab.execOn(MASTERS, 'ss -Hltn sport = :8499');
   expect(listeners.map(Boolean)).toEqual(MASTERS.map(() => 'NodeLocalEndpoint.healthPort' in settings));
 }
