@@ -132,7 +132,12 @@ describeConformance('the control plane and the accepted program', { judges: ['ku
     world.keep('changes', '');
     expect(await reconfigure({})).toMatchObject({ code: 0 });
     expect([disks(), load(world.find('stored'))]).toEqual(before);
-    expect(restarts()).toEqual(['10.0.0.1 stops kube-apiserver', '10.0.0.2 stops kube-apiserver']);
+    expect(restarts()).toEqual([
+      '10.0.0.1 stops kube-apiserver',
+      '10.0.0.1 stops kube-controller-manager',
+      '10.0.0.2 stops kube-apiserver',
+      '10.0.0.2 stops kube-controller-manager',
+    ]);
     expect(await findings()).toEqual([]);
   });
 
