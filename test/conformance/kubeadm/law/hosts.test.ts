@@ -29,6 +29,8 @@ const READERS: readonly (readonly [path: RegExp, ...readers: string[]])[] = [
   [/^\/etc\/hostname$/, 'hostname'],
   // Their effects are compared instead.
   [/^\/etc\/(?:sysctl\.d|modules-load\.d|kvorum\/installer)\//],
+  // Only the host update reads it, to correct the flags for the kubelet's next start.
+  [/^\/etc\/kvorum\/kubelet-labels$/],
   // These are read at each use.
   [/^\/(?:etc\/(?:hosts$|profile\.d\/|sudoers\.d\/|apt\/|containers\/systemd\/users\/|site\/)|opt\/site\/|home\/)/],
 ];
