@@ -164,6 +164,7 @@ on_request=(
   "cloud-image     disk_image          test/judges/hypervisors/build-cloud-image.sh"
   "tofu            opentofu_command    v1.12.6"
   "yandex-provider provider_command    github.com/yandex-cloud/terraform-provider-yandex v0.130.0"
+  "fake-cloud      go_module          test/judges/fake-cloud"
 )
 
 fail() {
@@ -264,6 +265,20 @@ go_source() {
   fi
   link "$name" "programs/$name-$key/$name"
   echo "$version"
+}
+
+# go_module NAME FOLDER: a program of this repository that has its own go.mod. Its key is the digest of the source.
+go_module() {
+  local name=$1 source=$checkout/$2 key
+  key=$(cat "$source"/*.go "$source"/go.{mod,sum} | sha256sum | cut -c1-12)
+  if [ ! -x "$cache/programs/$name-$key/$name" ]; then
+    need go "Go 1.24 or newer builds $name"
+    cp "$source"/*.go "$source"/go.{mod,sum} .
+    go_build "$name" "$key" . ''
+    echo -n 'built '
+  fi
+  link "$name" "programs/$name-$key/$name"
+  echo "$key"
 }
 
 # kubernetes_module VERSION: makes the current folder a module that needs k8s.io/kubernetes. Its go.mod points the staging

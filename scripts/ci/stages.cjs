@@ -11,7 +11,7 @@ const STATIC_CHECKS = [
   'npm run --silent lint',
   'npm run --silent format:check',
   'npm run --silent types',
-  "git ls-files .ci/run .ci/deep 'scripts/*.sh' 'lib/*.sh' 'test/lab/*.sh' 'test/deep/*.sh' 'bench/*.sh' | xargs shellcheck",
+  "git ls-files .ci/run .ci/deep 'scripts/*.sh' 'lib/*.sh' 'test/lab/*.sh' 'test/judges/fake-cloud/*.sh' 'test/deep/*.sh' 'bench/*.sh' | xargs shellcheck",
   'npm run --silent api:check',
   'npm run --silent docs:check',
   'npm run --silent package:check',

@@ -23,6 +23,7 @@ const wholeRelease = (minor) => [...components(minor), `kubectl-1.${minor}`, `ku
 /** @type {(version: string) => string[]} */
 const etcd = (version) => ['etcd', 'etcdctl', 'etcdutl'].map((name) => `${name}-${version}`);
 const BEFORE_UPGRADE = [...wholeRelease(33), ...etcd('3.5.21'), 'etcd-3.5.30'];
+const FAKE_CLOUD = ['yandex-provider', 'fake-cloud'];
 
 // What `kvorum init` writes. test/ci/deep.test.ts compares them.
 const INIT_KUBERNETES = [...wholeRelease(36), 'etcd-3.6.8'];
@@ -41,6 +42,7 @@ const PARTS = listSuites({
   faults: { tests: ['deep/journeys/faults'], judges: INIT_KUBERNETES },
   adopt: { tests: ['deep/journeys/adopt'], judges: BEFORE_UPGRADE },
   ignition: { tests: ['deep/journeys/(ignition|self-forming)'] },
+  cloud: { tests: ['deep/fake-cloud'], judges: FAKE_CLOUD },
   deckhouse: { tests: ['deep/journeys/deckhouse'], env: INIT_DECKHOUSE },
   'deckhouse-runbooks': { tests: ['deep/deckhouse'], env: INIT_DECKHOUSE, workers: 2 },
   law: { tests: ['(conformance/)?kubeadm/law'], workers: 2 },

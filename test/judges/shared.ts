@@ -108,6 +108,7 @@ export type Judge =
   | 'terraform-provider'
   | 'tofu'
   | 'yandex-provider'
+  | 'fake-cloud'
   | 'cdk8s'
   | 'cdktf'
   | 'cdktn'
