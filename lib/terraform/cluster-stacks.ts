@@ -22,7 +22,7 @@ export interface ClusterStack {
 export class ClusterStacks {
   /** The stacks created so far, in the order in which they are applied. */
   public readonly made: ClusterStack[] = [];
-  private last: TerraformStack | undefined;
+  private readonly stacks: TerraformStack[] = [];
 
   /** @param prepare Adds the provider and the backend to a new stack. */
   public constructor(
@@ -38,9 +38,24 @@ export class ClusterStacks {
   public add(name: string, contents: Omit<ClusterStack, 'id' | 'path'> = { hosts: [] }): TerraformStack {
     const stack = this.context.stack(name) as TerraformStack;
     this.prepare(stack);
-    if (this.last !== undefined) stack.addDependency(this.last);
-    this.last = stack;
+    const last = this.stacks.at(-1);
+    if (last !== undefined) stack.addDependency(last);
+    this.stacks.push(stack);
     this.made.push({ id: stack.node.id, path: stack.node.path, ...contents });
     return stack;
+  }
+
+  /**
+   * The IDs of the stacks outside the cluster that must be applied before its own, each after its dependencies. Call it
+   * from a lazy value: cdktf adds the dependencies for cross-stack references only during the synth.
+   */
+  public foreignDependencies(): readonly string[] {
+    const visited = new Set<TerraformStack>();
+    const visit = (stack: TerraformStack): readonly string[] => {
+      if (visited.has(stack)) return [];
+      visited.add(stack);
+      return [...stack.dependencies.flatMap(visit), ...(this.stacks.includes(stack) ? [] : [stack.node.id])];
+    };
+    return this.stacks.flatMap(visit);
   }
 }
