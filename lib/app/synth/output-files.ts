@@ -5,6 +5,7 @@ import { requireConstruct } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
 import { reasonOf, show, typeName } from '../../core/errors/format';
 import { markFilesHandled } from '../../core/output/unwritten-files';
+import { hasTerraformToken } from '../../core/schema/terraform-token';
 import { APP } from '../codes';
 import { sortErrors } from '../error-order';
 import { writeOutput } from '../writer/write-output';
@@ -13,7 +14,7 @@ import { isStack } from './construct-index';
 import { validatePath } from './duplicates';
 import type { PendingFileProps } from './pending-file';
 import { PendingFile } from './pending-file';
-import { hasPlaceholder, hasTerraformToken } from './value-resolver';
+import { hasPlaceholder } from './value-resolver';
 
 // Read by the warning at process exit, which only has a reference to the app.
 const written = new WeakSet<IConstruct>();

@@ -5,9 +5,10 @@ import { CORE } from '../../core/errors/codes';
 import { reasonOf, typeName } from '../../core/errors/format';
 import { isPlain } from '../../core/schema/check-schema';
 import { lostPart } from '../../core/schema/lost-text';
+import { hasTerraformToken, isTerraformNumber } from '../../core/schema/terraform-token';
 import { APP } from '../codes';
 import type { Markers, ValueResolver } from './value-resolver';
-import { hasPlaceholder, hasReservedChar, hasTerraformToken, isTerraformNumber } from './value-resolver';
+import { hasPlaceholder, hasReservedChar } from './value-resolver';
 
 /** One document of a manifest file. */
 export interface RenderedDocument {

@@ -19,6 +19,7 @@ import type {
   StringSchema,
 } from './schema';
 import { canHoldSecret } from './schema';
+import { isTerraformToken } from './terraform-token';
 import { isPlain, isUnresolved, passes } from './type-guards';
 
 export type { Target } from './availability';
@@ -74,6 +75,20 @@ class Checker {
   }
 
   public check(shape: AnySchema, value: unknown, at: string): void {
+    const first = this.problems.length;
+    this.checkValue(shape, value, at);
+    if (this.problems.length === first || !isTerraformToken(value)) return;
+    // A token looks like a huge number or a strange string, which would explain nothing.
+    const [{ type }] = this.problems.splice(first) as [Diagnostic];
+    this.problem(type, at, {
+      message: 'the value is known only when Terraform runs, but it is needed at synth',
+      given: 'a Terraform token',
+      allowed: 'a value that is known at synth',
+      fix: 'write the value in the program, or read it from a file or an environment variable',
+    });
+  }
+
+  private checkValue(shape: AnySchema, value: unknown, at: string): void {
     if (shape.type === 'opaque') {
       if (!passes(() => shape.fits(value))) this.wrongType(value, at, shape.allowed, { shape });
       return;
