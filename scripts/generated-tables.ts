@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { DeckhouseRelease } from '../lib/deckhouse/release';
 import { KUBERNETES } from '../lib/kubeadm/facts/kubernetes-facts';
 import { KubernetesVersion } from '../lib/kubeadm/facts/kubernetes-version';
+import type { Export } from './public-api';
 import { MODULES, propsTable } from './public-api';
 
 const ROOT = join(__dirname, '..');
@@ -20,13 +21,24 @@ export function pagesWithTables(): Readonly<Record<string, string>> {
   return Object.fromEntries(pages.map(([path, text]) => [path, text.replace(TABLE, fill)]));
 }
 
-/** @param name A table of versions, or an exported interface. */
+/** @param name A table of versions, or an exported interface: `NAME`, or `NAME of MODULE` if the name is not unique. */
 function tableOf(name: string): string {
   if (name === 'Deckhouse releases') return deckhouseTable();
   if (name === 'Kubernetes versions') return kubernetesTable();
-  const found = [...MODULES.values()].flat().find((exported) => exported.name === name);
-  if (found === undefined) throw new Error(`a page asks for the props of ${name}, which is not exported`);
-  return propsTable(found.symbol);
+  return propsTable(findExport(name).symbol);
+}
+
+/** @throws If no module exports the name, or if modules export different things under it. */
+export function findExport(reference: string): Export {
+  const [name, wanted] = reference.split(' of ');
+  const found = [...MODULES]
+    .filter(([module]) => wanted === undefined || module === wanted)
+    .flatMap(([module, exports]) => exports.filter((one) => one.name === name).map((one) => ({ ...one, module })));
+  const [first] = found;
+  if (first === undefined) throw new Error(`a page asks for the props of ${reference}, which is not exported`);
+  if (found.every(({ symbol }) => symbol === first.symbol)) return first;
+  const choices = found.map(({ module }) => `"${name} of ${module}"`).join(' or ');
+  throw new Error(`a page asks for the props of ${name}, which is ambiguous: write ${choices}`);
 }
 
 function deckhouseTable(): string {
