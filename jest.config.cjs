@@ -45,12 +45,12 @@ const SLOW = [
   'plan/(ordinary|delivered)-changes',
   'cluster/(many-hosts|mistakes|changes|held-changes|migrated-cloud|foreign-strategies|step-order)',
   'deckhouse/nodes/host-groups',
-  'docs/(snippets|ci|docstrings|advice)',
+  'docs/(snippets|ci|docstrings|advice|generated-tables)',
   'existing/(import|deckhouse-files|secrets/no-leak)',
   'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
   'libvirt/changes',
   'machine/(cloud-init|downloads)',
-  'yandex/(access|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers)',
+  'yandex/(access|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers|machine-changes|own-app)',
 ].map((pattern) => `/test/${pattern}\\.test\\.ts$`);
 
 const { availableParallelism } = require('node:os');

@@ -9,6 +9,7 @@ import { snakeCase } from './render';
 /** A guarded resource is not destroyed: the Terraform plan fails instead. */
 const WHERE_GUARDED: Partial<Readonly<Record<FieldChange, FieldChange>>> = {
   replaces: 'refused by Terraform',
+  // A stored identifier: the machine keeps running.
   'replaces when smaller': 'grows while it is off',
 };
 

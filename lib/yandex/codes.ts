@@ -275,9 +275,10 @@ export const CLOUD = {
     level: 'warning',
     title: 'the cluster needs more than the quotas of the cloud allow',
     explanation:
-      'The cloud rejects the first resource beyond a quota, and the apply stops with half a cluster. Unless ' +
-      '`quotas` says otherwise, the library assumes those of a new cloud, until the cluster runs.',
-    fix: 'have the quotas raised in the console before the first apply, and state them in `quotas`',
+      'The cloud rejects the first resource beyond a quota. The apply then stops with half a cluster, or with a ' +
+      'machine that was stopped for a resize. Without `quotas`, the library assumes those of a new cloud, and ' +
+      'warns about a running cluster only when it grows.',
+    fix: 'have the quotas raised in the console before the apply, and state them in `quotas`',
     source: 'the quotas of Compute Cloud and Virtual Private Cloud',
   }),
   manyRules: defineFinding('yandex', {
@@ -317,5 +318,45 @@ export const CLOUD = {
       'block it, even from a jump host in the same network.',
     fix: "set `sshClients` to the network of your jump host, VPN or office, for example ['10.0.0.0/8']",
     source: 'kvorum',
+  }),
+  sharedHostname: defineFinding('yandex', {
+    code: 'KV7126',
+    level: 'warning',
+    title: 'machines of two clusters in one network have the same host name',
+    explanation:
+      "A host name is a name in the network's DNS, so the cloud rejects the second machine in the middle of the " +
+      'apply. Existing machines keep their names, so a prefix helps only in the cluster that is created later.',
+    fix: 'set a unique `hostnamePrefix` in the new cluster',
+    source: 'the documentation of Compute Cloud: network interfaces',
+  }),
+  sharedAddress: defineFinding('yandex', {
+    code: 'KV7127',
+    level: 'warning',
+    title: 'machines of two clusters in one network have the same private address',
+    explanation:
+      'Masters get the addresses of their subnets from index 10, and workers from index 20. The cloud rejects ' +
+      'the second machine with an address in the middle of the apply.',
+    fix: 'set `addressOffset` in the new cluster, or give it its own subnets',
+    source: 'the documentation of Virtual Private Cloud: addresses',
+  }),
+  missingDisk: defineFinding('yandex', {
+    code: 'KV7128',
+    level: 'warning',
+    title: 'a machine config uses a disk that no stack creates',
+    explanation:
+      'A master has a boot disk and an etcd disk, and a worker only a boot disk. The setup of a machine that ' +
+      'lacks a disk fails after the machine has been created.',
+    fix: 'remove the part and raise `bootDiskSize`, or acknowledge this if you attach the disk yourself',
+    source: 'kvorum',
+  }),
+  noInternet: defineFinding('yandex', {
+    code: 'KV7129',
+    level: 'warning',
+    title: 'machines have no route to the Internet',
+    explanation:
+      'Without a NAT gateway or a public address, a machine cannot download packages, binaries or images. It is ' +
+      'not reported if it has a proxy.',
+    fix: 'remove `natGateway: false` or set `publicAddresses`; acknowledge this if the machines need no downloads, or have another route or mirrors',
+    source: 'the documentation of Virtual Private Cloud: routing',
   }),
 } as const;

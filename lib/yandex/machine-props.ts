@@ -5,6 +5,7 @@ import type { FieldsOf, Schema } from '../core/schema/schema';
 import { flag, instance, integer, list, map, oneOf, optional, required, text } from '../core/schema/schema';
 import { PLATFORM_LIMITS } from '../machine/config/platform';
 import { validatePlatform } from './bindings/compute/compute-instance-rules';
+import { HOST_NAME } from './bindings/terms';
 import { CLOUD, RESOURCE } from './codes';
 import { DISK_SIZES, DISK_STEP, hasSteps } from './facts/disks';
 import type { YandexCoreFraction, YandexPlatform } from './facts/platforms';
@@ -21,6 +22,12 @@ export interface YandexMachineProps {
   readonly cluster: string;
   /** Host name. It also determines the address of the machine in the state: `yandex_compute_instance.master_0`. */
   readonly host: string;
+  /**
+   * The name in the cloud's DNS, which must be unique in the network. An existing machine keeps its name.
+   *
+   * @default - `host`
+   */
+  readonly hostname?: string;
   /** Subnet, which determines the zone: `network.subnet('ru-central1-a')`. */
   readonly subnet: YandexSubnet;
   /** Address: `subnet.address(10)`. It stays the same when the machine is replaced. */
@@ -38,7 +45,7 @@ export interface YandexMachineProps {
    */
   readonly platform?: YandexPlatform;
   /**
-   * Size of the boot disk, in GB.
+   * Size of the boot disk, in GB. A change does not affect an existing machine.
    *
    * @default 50
    */
@@ -88,6 +95,12 @@ export interface YandexMachineProps {
    * @default - none: the metadata service issues no tokens
    */
   readonly serviceAccountId?: string;
+  /**
+   * Whether the cloud's serial console is enabled. A change does not affect an existing machine.
+   *
+   * @default true
+   */
+  readonly serialConsole?: boolean;
   /**
    * Labels in the cloud.
    *
@@ -154,6 +167,7 @@ export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
   host: required(
     text({ pattern: /^[a-z](?:[-a-z0-9]*[a-z0-9])?$/, form: `${LABEL_PATTERN.form}; the first is a letter` }),
   ),
+  hostname: optional(HOST_NAME),
   subnet: required(SUBNET),
   address: required(GIVEN),
   imageId: required(CLOUD_ID),
@@ -170,6 +184,7 @@ export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
   ),
   publicAddress: optional(GIVEN),
   serviceAccountId: optional(CLOUD_ID),
+  serialConsole: optional(flag()),
   labels: optional(map(text())),
   replacing: optional(flag()),
   keepsPlace: optional(flag()),

@@ -13,13 +13,13 @@ import { ANY_ADDRESS, BOOT_DISK_SIZE } from './machine-props';
 const CLOSED = 2;
 const OPEN = 1;
 
-const METADATA = { 'serial-port-enable': '1' };
+const SERIAL_CONSOLE = 'serial-port-enable';
 
 /**
  * Creates the machine of a host.
  *
- * The machine is destroyed only with `replacing`, not for a newer image or different user data. The plan fails for any
- * other change that would destroy it.
+ * The machine is destroyed only with `replacing`, not for a newer image, another boot disk size or host name, or
+ * different user data. The plan fails for any other change that would destroy it.
  *
  * @param scope The construct of the host. The machine is its child `Resource`.
  * @param secondaryDisk Disks that are created separately.
@@ -34,7 +34,7 @@ export function makeMachine(
   checkZone(scope, subnet.zone, 'subnet');
   const instance = new ComputeInstance(scope, 'Resource', {
     name: `${cluster}-${host}`,
-    hostname: host,
+    hostname: props.hostname ?? host,
     zone: subnet.zone,
     platformId: props.platform ?? 'standard-v3',
     resources: { cores: props.cores, memory: props.memory, coreFraction: props.coreFraction },
@@ -56,7 +56,10 @@ export function makeMachine(
         natIpAddress: publicAddress === ANY_ADDRESS ? undefined : publicAddress,
       },
     ],
-    metadata: { ...METADATA, ...(userData === undefined ? {} : { 'user-data': userData }) },
+    metadata: {
+      [SERIAL_CONSOLE]: props.serialConsole === false ? '0' : '1',
+      ...(userData === undefined ? {} : { 'user-data': userData }),
+    },
     metadataOptions: { gceHttpToken: serviceAccountId === undefined ? CLOSED : OPEN },
     placementPolicy: placementGroupId === undefined ? undefined : { placementGroupId },
     serviceAccountId,
@@ -68,16 +71,24 @@ export function makeMachine(
   return instance;
 }
 
-const IMAGE = 'boot_disk[0].initialize_params[0].image_id';
+// The provider cannot change these in place, and would also replace a machine whose boot disk was grown in the console.
+const BOOT_DISK = ['image_id', 'size'].map((name) => `boot_disk[0].initialize_params[0].${name}`);
 const PLACE = ['zone', 'network_interface[0].subnet_id', 'network_interface[0].ip_address'];
 
 // Only a new machine gets user data. Updating an existing one would restore a config that has been erased.
-const REPLACED: TerraformResourceLifecycle = { ignoreChanges: ['metadata'] };
-const KEPT: TerraformResourceLifecycle = { preventDestroy: true, ignoreChanges: ['metadata', IMAGE] };
-const KEPT_IN_PLACE: TerraformResourceLifecycle = { ...KEPT, ignoreChanges: ['metadata', IMAGE, ...PLACE] };
+const ALWAYS_IGNORED = ['metadata', 'hostname'];
+const REPLACED: TerraformResourceLifecycle = { ignoreChanges: ALWAYS_IGNORED };
+const KEPT: TerraformResourceLifecycle = { preventDestroy: true, ignoreChanges: [...ALWAYS_IGNORED, ...BOOT_DISK] };
+const KEPT_IN_PLACE: TerraformResourceLifecycle = {
+  ...KEPT,
+  ignoreChanges: [...ALWAYS_IGNORED, ...BOOT_DISK, ...PLACE],
+};
 
-/** The arguments of a Terraform override that removes the user data from a machine. */
-export const WITHOUT_USER_DATA = { metadata: METADATA, lifecycle: { ignore_changes: [IMAGE, ...PLACE] } };
+/** The arguments of a Terraform override that removes the user data from a machine. Its serial console stays as it is. */
+export const WITHOUT_USER_DATA = {
+  metadata: { [SERIAL_CONSOLE]: '0' },
+  lifecycle: { ignore_changes: [`metadata["${SERIAL_CONSOLE}"]`, 'hostname', ...BOOT_DISK, ...PLACE] },
+};
 
 function userDataOf(scope: Construct, { host, userData, userDataFile }: YandexMachineProps): string | undefined {
   if (userDataFile !== undefined) return readFromFile(userDataFile);

@@ -1,7 +1,9 @@
 import type { FindingDetails } from '../core/errors/error';
 import { withoutAbsent } from '../core/schema/fields-at';
+import type { IMachinePart } from '../machine/config/machine';
 import { BlockDevice } from '../machine/entries/block-device';
 import { DataDisk } from '../machine/parts/data-disk';
+import { Hostname } from '../machine/parts/hostname';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { PlannedHost } from '../roles/plans';
 import { leavingHosts } from '../terraform/apply-steps';
@@ -63,7 +65,7 @@ export function plannedMachines(
   masters: number,
   deployed: ClusterContext['deployed'],
 ): readonly PlannedMachine[] {
-  const { os, parts = [], workers } = props;
+  const { os, parts = [], workers, addressOffset = 0 } = props;
   const zones = zonesOfHosts(props.zones, deployed);
   const plan = (
     role: 'master' | 'worker',
@@ -77,10 +79,11 @@ export function plannedMachines(
     const options = withoutAbsent({ labels, taints, kubelet, packages, containerd });
     const disks = role === 'master' ? [ETCD_DISK] : [];
     const platform = os.setup === 'ignition' ? ({ platform: 'yandex' } as const) : {};
-    const machine = { os, ...platform, parts: [...disks, ...parts, ...(own.parts ?? [])] };
+    const given = [...parts, ...(own.parts ?? [])];
+    const machine = { os, ...platform, parts: [...disks, ...hostnameParts(props, given), ...given] };
     return names.map((name, i) => {
       const subnet = network.subnet(dealt.get(name)!);
-      const address = subnet.address(first + i);
+      const address = subnet.address(addressOffset + first + i);
       return {
         host: {
           name,
@@ -100,6 +103,21 @@ export function plannedMachines(
     ...plan('master', masters, FIRST_MASTER, props.masters),
     ...(workers === undefined ? [] : plan('worker', workers.count, FIRST_WORKER, workers)),
   ];
+}
+
+/** The name of a host's machine in the cloud's DNS. */
+export function cloudHostname({ hostnamePrefix }: YandexCloudProps, host: string): string {
+  return hostnamePrefix === undefined ? host : `${hostnamePrefix}-${host}`;
+}
+
+/** A system that boots from Ignition would take the prefixed name from the cloud. cloud-init gets the host's own name. */
+function hostnameParts(
+  { os, hostnamePrefix }: YandexCloudProps,
+  given: readonly IMachinePart[],
+): readonly IMachinePart[] {
+  if (os.setup !== 'ignition' || hostnamePrefix === undefined) return [];
+  const part = new Hostname();
+  return given.some(({ name }) => name === part.name) ? [] : [part];
 }
 
 /** The current location of a host that has to leave its zone. */

@@ -16,7 +16,7 @@ import {
   required,
   text,
 } from '../core/schema/schema';
-import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
+import { NETWORK_FORM } from '../core/values/ip';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-schemas';
@@ -30,6 +30,7 @@ import { YANDEX_ZONES } from './facts/zones';
 import type { MachineDisk, YandexSavings } from './machine-props';
 import { CLOUD_ID, MACHINE_FIELDS, SAVINGS_FIELDS } from './machine-props';
 import { RULE } from './network/cluster-security-group';
+import { RESERVED_ADDRESS } from './network/reserved-address';
 import type { SecurityRule } from './network/security-rule';
 import type { YandexWorkersBalancer } from './network/workers-balancer';
 import { WORKERS_BALANCER } from './network/workers-balancer';
@@ -48,7 +49,7 @@ export interface YandexMachines extends NodeOptions {
    */
   readonly platform?: YandexPlatform;
   /**
-   * Size of the boot disk, in GB.
+   * Size of the boot disk, in GB. A change affects only new machines.
    *
    * @default 50
    */
@@ -66,8 +67,8 @@ export interface YandexMachines extends NodeOptions {
    */
   readonly parts?: readonly IMachinePart[];
   /**
-   * Public addresses: reserved ones, in the order of the hosts, or `true` for addresses that the cloud chooses at each
-   * start. The security groups still decide who can connect.
+   * Public addresses: reserved ones (or tokens for them), in the order of the hosts, or `true` for addresses that the
+   * cloud chooses at each start. The security groups still decide who can connect.
    *
    * @default false
    */
@@ -155,6 +156,20 @@ export interface YandexCloudProps {
   readonly imageFamily?: string;
   /** The network: a new one, or an existing one (`YandexNetwork.fromIds`). */
   readonly network: YandexClusterNetwork | IYandexNetwork;
+  /**
+   * A prefix for the names of new machines in the cloud's DNS, which must be unique in a network: `prod` gives
+   * `prod-master-0`. Hosts and Nodes are still called `master-0`, and existing machines keep their names.
+   *
+   * @default - none
+   */
+  readonly hostnamePrefix?: string;
+  /**
+   * Shifts the private addresses, for clusters that share subnets. With 100, masters start at index 110 of their
+   * subnets instead of 10, and workers at 120 instead of 20. It cannot change in a running cluster (KV8511).
+   *
+   * @default 0
+   */
+  readonly addressOffset?: number;
   /** The masters. */
   readonly masters: YandexMasters;
   /**
@@ -187,6 +202,12 @@ export interface YandexCloudProps {
    */
   readonly publicApi?: boolean;
   /**
+   * A reserved address for that load balancer, or a token for one. It requires `publicApi`.
+   *
+   * @default - the cloud chooses one
+   */
+  readonly publicApiAddress?: string;
+  /**
    * UDP ports with which the Pod network forwards packets between machines: 8472 for Cilium and Flannel, 4789 for
    * Calico with VXLAN.
    *
@@ -196,7 +217,7 @@ export interface YandexCloudProps {
   /**
    * The quotas that are available to the cluster. If it needs more, the synth warns (KV7121).
    *
-   * @default - those of a new cloud; not checked once the cluster runs
+   * @default - those of a new cloud; a running cluster is checked only when it grows
    */
   readonly quotas?: YandexQuotas;
   /**
@@ -206,6 +227,13 @@ export interface YandexCloudProps {
    */
   readonly parts?: readonly IMachinePart[];
   /**
+   * Whether the cloud's serial console is enabled, which its security standard advises against. A change affects only
+   * new machines.
+   *
+   * @default true
+   */
+  readonly serialConsole?: boolean;
+  /**
    * Creates the backend for the state of each stack: `(stack) => new S3Backend(stack, { ... })`. With Ignition, the state
    * contains the machine configs, with the secrets of the cluster.
    *
@@ -213,8 +241,8 @@ export interface YandexCloudProps {
    */
   readonly backend?: (stack: Construct) => void;
   /**
-   * Name of a single machine that the next apply rebuilds, for example `master-1`, if its image or zone has changed.
-   * Remove the option afterwards.
+   * Name of a single machine that the next apply rebuilds, for example `master-1`, if its image, boot disk or zone
+   * has changed. Remove the option afterwards.
    *
    * @default - none
    */
@@ -244,7 +272,7 @@ const MACHINES: FieldsOf<YandexMachines> = {
   bootDiskSize: MACHINE_FIELDS.bootDiskSize,
   diskType: MACHINE_FIELDS.diskType,
   parts: optional(list(PART)),
-  publicAddresses: optional(either(flag(), list(text(IPV4_FORM), { unique: true }))),
+  publicAddresses: optional(either(flag(), list(RESERVED_ADDRESS, { unique: true }))),
   allow: optional(list(RULE)),
   serviceAccountId: MACHINE_FIELDS.serviceAccountId,
   nodeLabels: optional(map(text())),
@@ -266,6 +294,13 @@ export const YANDEX_CLOUD = object<YandexCloudProps>(
     imageId: optional(CLOUD_ID),
     imageFamily: optional(text(LABEL_PATTERN)),
     network: required(instance("{ cidr: '10.10.0.0/16' }, or YandexNetwork.fromIds({ ... })", isNetwork)),
+    hostnamePrefix: optional(
+      text({
+        pattern: /^[a-z](?:[-a-z0-9]{0,48}[a-z0-9])?$/,
+        form: 'up to 50 lower-case letters, digits and inner hyphens, starting with a letter',
+      }),
+    ),
+    addressOffset: optional(integer({ min: 0, max: 65000 })),
     masters: required(object<YandexMasters>({ ...MACHINES, etcdDiskSize: optional(integer({ min: 1, unit: 'GB' })) })),
     workers: optional(
       object<YandexWorkers>({
@@ -279,6 +314,7 @@ export const YANDEX_CLOUD = object<YandexCloudProps>(
     apiClients: required(list(text(NETWORK_FORM))),
     sshClients: optional(list(text(NETWORK_FORM))),
     publicApi: optional(flag()),
+    publicApiAddress: optional(RESERVED_ADDRESS),
     podNetworkPorts: optional(list(integer({ min: 1, max: 65535 }), { minItems: 1, unique: true })),
     quotas: optional(
       object<YandexQuotas>({
@@ -292,6 +328,7 @@ export const YANDEX_CLOUD = object<YandexCloudProps>(
       }),
     ),
     parts: optional(list(PART)),
+    serialConsole: MACHINE_FIELDS.serialConsole,
     backend: optional(instance('a function that makes the backend of a stack', (value) => typeof value === 'function')),
     replacing: optional(HOST),
     retired: optional(list(HOST, { maxItems: 1 })),

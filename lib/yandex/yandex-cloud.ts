@@ -1,9 +1,7 @@
 import type { TerraformStack } from 'cdktf';
 import { TerraformOutput } from 'cdktf';
 
-import { STORED } from '../changes/lock/stored-values';
-import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem, throwIfProblems } from '../core/errors/diagnostic';
+import { throwIfProblems } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import { checkProps } from '../core/schema/props';
@@ -14,7 +12,6 @@ import type { ConfiguredHost, HostPlan, MachineInput, MachinePlan } from '../rol
 import type { ClusterChoice, IInfrastructure } from '../roles/roles';
 import { leavingHosts, writeApplyScript } from '../terraform/apply-steps';
 import { ClusterStacks } from '../terraform/cluster-stacks';
-import { describeStacks } from '../terraform/describe-stacks';
 import { setStateAddress } from '../terraform/state-address';
 import { writeConfigOf, writeEmptyConfig } from '../terraform/user-data';
 import { ComputeDisk } from './bindings/compute/compute-disk';
@@ -24,34 +21,39 @@ import { DataYandexComputeImage } from './bindings/compute/data-yandex-compute-i
 import { YandexProvider } from './bindings/yandex-provider';
 import { bootNotes } from './boot-notes';
 import { CLOUD } from './codes';
+import { describeCloud } from './describe-cloud';
 import { excludeFromZoneCheck, zoneAdvice } from './full-zone';
 import { WITHOUT_USER_DATA } from './machine';
 import type { YandexMachineProps } from './machine-props';
 import { ANY_ADDRESS } from './machine-props';
 import { etcdDiskSizeOf, MasterInstance } from './master-instance';
+import { validateDisks } from './missing-disks';
 import { reportQuotas } from './needed-quotas';
 import { validateAccess } from './network/access-checks';
-import { ApiLoadBalancer } from './network/api-load-balancer';
-import { SecurityGroups } from './network/security-groups';
-import { balanceWorkers, validateBalancer } from './network/workers-balancer';
+import type { ClusterAccess } from './network/cluster-access';
+import { addAccess } from './network/cluster-access';
+import { validateInternetAccess } from './network/internet-access';
+import type { SecurityGroups } from './network/security-groups';
+import { compareNetworkUsers } from './network/shared-network';
 import type { IYandexNetwork } from './network/yandex-network';
 import { YandexNetwork } from './network/yandex-network';
 import type { LeavingMachine, MachinePlace, PlannedMachine } from './planned-machines';
-import { leavingMachines, movedForNoReason, plannedMachines } from './planned-machines';
+import { cloudHostname, leavingMachines, movedForNoReason, plannedMachines } from './planned-machines';
 import { RetiredMasterInstance } from './retired-master-instance';
+import { validateAddress, validateCloud, validateHost } from './validate-cloud';
 import { WorkerInstance } from './worker-instance';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
 import { isExisting, YANDEX_CLOUD } from './yandex-cloud-props';
 import { zonesOfNetwork } from './zones-of-hosts';
 
 /** Results of the first step that the last one needs. */
-interface Planned {
+interface Planned extends ClusterAccess {
   readonly stacks: ClusterStacks;
+  readonly network: IYandexNetwork;
   readonly masters: readonly PlannedMachine[];
   readonly workers: readonly PlannedMachine[];
   /** Workers that are being removed. Their machines stay until they have left the cluster. */
   readonly leaving: readonly LeavingMachine[];
-  readonly groups: SecurityGroups;
   readonly placementGroupId: string | undefined;
 }
 
@@ -64,7 +66,6 @@ const MACHINE = {
   withoutConfig: WITHOUT_USER_DATA,
 } as const;
 
-const API_PORT = 6443;
 // A placement group that puts each machine on its own server holds at most five.
 const MOST_IN_GROUP = 5;
 
@@ -81,12 +82,28 @@ export class YandexCloud implements IInfrastructure {
 
   /** @throws KV12xx with all problems in one error. */
   public constructor(props: YandexCloudProps) {
-    this.props = checkProps('', YANDEX_CLOUD, props, ({ workers }) => validateBalancer(workers?.balancer));
+    this.props = checkProps('', YANDEX_CLOUD, props, validateCloud);
   }
 
   /** The security groups, whose IDs can be used in the rules of other resources. Undefined until the cluster is created. */
   public get securityGroups(): SecurityGroups | undefined {
     return this.planned?.groups;
+  }
+
+  /**
+   * The public address of the API's load balancer, as a token for any stack of the app. Undefined without `publicApi`,
+   * and until the cluster is created.
+   */
+  public get apiAddress(): string | undefined {
+    return this.planned?.apiAddress;
+  }
+
+  /**
+   * The public address of the first port of `workers.balancer`, as a token for any stack of the app. Undefined without
+   * that balancer, and until the cluster is created.
+   */
+  public get workersAddress(): string | undefined {
+    return this.planned?.workersAddress;
   }
 
   /** Rejects Deckhouse, whose installer creates the machines. */
@@ -126,20 +143,18 @@ export class YandexCloud implements IInfrastructure {
     if (unknown !== undefined) Findings.of(context.chart).report(CLOUD.unknownZones, unknown);
     const masters = all.filter(({ host }) => host.role === 'master');
     const workers = all.filter(({ host }) => host.role === 'worker');
-    const groups = this.addAccess(stack, cluster, own, masters, workers);
+    const access = addAccess(stack, this.props, { cluster, networkId: own.networkId }, all);
+    compareNetworkUsers(context.chart, own.networkId, this.props, all);
     const placementGroupId = masters.length > MOST_IN_GROUP ? undefined : spreadGroup(stack, `${cluster}-masters`);
     const staying = workers.map(({ host }) => host.name);
     const leaving = leavingMachines(this.props, own, context, staying);
-    this.planned = { stacks, masters, workers, leaving, groups, placementGroupId };
+    this.planned = { ...access, stacks, network: own, masters, workers, leaving, placementGroupId };
     return { hosts: all.map(({ host }) => host) };
   }
 
   /** Describes the effects of changing the machines, disks and networks. */
   public describe(context: ClusterContext): ClusterDescription {
-    return {
-      ...describeStacks(context),
-      route: this.props.publicApi === true ? { balancer: STORED.cloudBalancer } : {},
-    };
+    return describeCloud(context, this.props);
   }
 
   /** A stack for each master, one for all workers, and the script that applies them. */
@@ -151,7 +166,7 @@ export class YandexCloud implements IInfrastructure {
     for (const { type, details } of etcdDiskAdvice(distribution, etcdDiskSizeOf(props.masters))) {
       Findings.of(context.chart).report(type, details);
     }
-    const shared = { cluster: context.name, labels: props.labels };
+    const shared = { cluster: context.name, labels: props.labels, serialConsole: props.serialConsole };
     for (const { host, subnet, address, formerly } of masters) {
       const { name } = host;
       const isReplaced = name === props.replacing;
@@ -163,6 +178,7 @@ export class YandexCloud implements IInfrastructure {
           imageId: imageIdIn(stack, props),
           ...sizeOf(props.masters),
           host: name,
+          hostname: cloudHostname(props, name),
           subnet,
           address,
           replacing: isReplaced,
@@ -206,7 +222,11 @@ export class YandexCloud implements IInfrastructure {
       Findings.of(context.chart).report(CLOUD.stillMaster, details);
     }
     Findings.of(context.chart).addCheck(() =>
-      validateAccess(context, props, machines, groups).map((found) => ({ ...found, scope: context.chart })),
+      [
+        ...validateAccess(context, props, machines, groups),
+        ...validateDisks(machines),
+        ...validateInternetAccess(props, planned.network, machines),
+      ].map((found) => ({ ...found, scope: context.chart })),
     );
     const machine = { ...MACHINE, setup: props.os.setup };
     return writeApplyScript(context, machine, stacks.made, leaving, distribution);
@@ -220,36 +240,6 @@ export class YandexCloud implements IInfrastructure {
   /** Adds a Terraform output for an address that the operator needs to install the machines. */
   private addOutput(stack: TerraformStack, name: string, value: string): void {
     if (this.props.os.setup === 'installer') new TerraformOutput(stack, name, { value }).overrideLogicalId(name);
-  }
-
-  /** Adds the security groups and the load balancers. */
-  private addAccess(
-    stack: TerraformStack,
-    cluster: string,
-    { networkId }: IYandexNetwork,
-    masters: readonly PlannedMachine[],
-    workers: readonly PlannedMachine[],
-  ): SecurityGroups {
-    const { props } = this;
-    const { apiClients, sshClients, podNetworkPorts, publicApi = false } = props;
-    const groups = new SecurityGroups(stack, 'security-groups', {
-      cluster,
-      networkId,
-      apiClients,
-      sshClients,
-      podNetworkPorts,
-      ...(publicApi ? { balancedPort: API_PORT } : {}),
-    });
-    if (publicApi) {
-      const api = new ApiLoadBalancer(stack, 'api', { cluster, masters: targetsOf(masters) });
-      this.addOutput(stack, 'api_address', api.address);
-    }
-    const balancer = props.workers?.balancer;
-    if (balancer !== undefined) balanceWorkers(stack, cluster, balancer, targetsOf(workers), groups.workers);
-    for (const role of ['masters', 'workers'] as const) {
-      for (const rule of props[role]?.allow ?? []) groups[role].allow(rule);
-    }
-    return groups;
   }
 
   /** Adds the workers' stack. */
@@ -269,6 +259,7 @@ export class YandexCloud implements IInfrastructure {
         ...shared,
         imageId,
         host: name,
+        hostname: cloudHostname(this.props, name),
         subnet,
         address,
         replacing: name === replaced,
@@ -288,32 +279,10 @@ export class YandexCloud implements IInfrastructure {
   }
 }
 
-/** The balancer's targets. A machine that moves is listed with both its old and its new address. */
-function targetsOf(machines: readonly PlannedMachine[]): readonly MachinePlace[] {
-  return machines.flatMap(({ subnet, address, formerly }) => [
-    { subnet, address },
-    ...(formerly?.subnet === undefined ? [] : [{ subnet: formerly.subnet, address: formerly.address }]),
-  ]);
-}
-
 /** A host's name ends with its index. */
 function publicAddressOf({ publicAddresses = false }: YandexMachines, host: string): string | undefined {
   if (typeof publicAddresses === 'boolean') return publicAddresses ? ANY_ADDRESS : undefined;
   return publicAddresses[Number(host.split('-').at(-1))];
-}
-
-function validateAddress(props: YandexCloudProps, masters: number): readonly Diagnostic[] {
-  const counts = { masters, workers: props.workers?.count ?? 0 };
-  return (['masters', 'workers'] as const).flatMap((role) => {
-    const addresses = props[role]?.publicAddresses;
-    if (typeof addresses !== 'object' || addresses.length >= counts[role]) return [];
-    const property = `infrastructure.${role}.publicAddresses`;
-    return [
-      problem(CLOUD.fewAddresses, property, `there are fewer public addresses than the ${counts[role]} ${role}`, {
-        given: addresses.join(', '),
-      }),
-    ];
-  });
 }
 
 function imageIdIn(stack: TerraformStack, { imageId, imageFamily }: YandexCloudProps): string {
@@ -330,27 +299,4 @@ type Size = Pick<YandexMachineProps, 'cores' | 'memory' | 'platform' | 'bootDisk
 
 function sizeOf({ cores, memory, platform, bootDiskSize, diskType }: YandexMachines): Size {
   return { cores, memory, platform, bootDiskSize, diskType };
-}
-
-function validateHost(
-  { replacing, retired = [] }: YandexCloudProps,
-  machines: readonly PlannedMachine[],
-): readonly Diagnostic[] {
-  const names = machines.map(({ host }) => host.name);
-  const left = retired.filter((name) => names.includes(name));
-  return [
-    ...(replacing === undefined || names.includes(replacing)
-      ? []
-      : [
-          problem(CLOUD.noSuchHost, 'infrastructure.replacing', 'the cluster does not have this host', {
-            given: replacing,
-            allowed: names.join(', '),
-          }),
-        ]),
-    ...left.map((given) =>
-      problem(CLOUD.noSuchHost, 'infrastructure.retired', 'the host is retired, but is still in the cluster', {
-        given,
-      }),
-    ),
-  ];
 }

@@ -9,6 +9,10 @@ export interface MeantDifference {
 /** Every difference that is meant. A row that matches nothing any more fails the suite, and goes. */
 export const MEANT: readonly MeantDifference[] = [
   {
+    difference: /cdk\.tf\.json.*yandex_compute_instance\.\w+\.lifecycle\.ignore_changes/,
+    why: 'Existing machines keep their host name and boot disk size, instead of failing every plan. No resource changes.',
+  },
+  {
     difference: / "own text \w+" -> "own text \w+"$/,
     why: 'The scripts and pages that written.ts lists may be rewritten. Their flags and exit codes are compared instead.',
   },

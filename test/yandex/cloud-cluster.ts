@@ -31,10 +31,11 @@ export function cluster(
   change: Partial<YandexCloudProps> = {},
   replicas: Replicas = 3,
   phase: 'bootstrap' | 'steady' | null = 'steady',
+  name = 'prod',
 ): MultiMasterCluster {
   const infrastructure = new YandexCloud({ ...PROPS, ...change });
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage() });
-  return new MultiMasterCluster(app, 'prod', {
+  return new MultiMasterCluster(app, name, {
     ...{ replicas, distribution: kubeadm({ phase: phase ?? undefined }), infrastructure, endpoint },
   });
 }

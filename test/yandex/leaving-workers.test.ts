@@ -36,7 +36,9 @@ it('keep their machines, unchanged, until they have left the cluster', () => {
 
   const byHand = ['--by-hand', 'done', '--lock', lock, '--output', app.kvorumOutdir];
   expect(kvorum('accept', 'prod', ...byHand)).toMatchObject({ code: 0 });
-  expect(machinesIn(changed(program(2), lock).app)).toEqual(['worker_0', 'worker_1']);
+  const after = changed(program(2), lock);
+  expect(machinesIn(after.app)).toEqual(['worker_0', 'worker_1']);
+  expect(after.text).toMatch(/- yandex_compute_instance.worker_2 +Terraform destroys the machine/);
 });
 
 it('are reported even if the program has no workers left', () => {

@@ -56,7 +56,12 @@ describe('MasterInstance', () => {
           allow_stopping_for_update: true,
           lifecycle: {
             prevent_destroy: true,
-            ignore_changes: ['metadata', 'boot_disk[0].initialize_params[0].image_id'],
+            ignore_changes: [
+              'metadata',
+              'hostname',
+              'boot_disk[0].initialize_params[0].image_id',
+              'boot_disk[0].initialize_params[0].size',
+            ],
           },
         },
       },
@@ -73,7 +78,7 @@ describe('MasterInstance', () => {
     const stack = newStack();
     master({ replacing: true }, stack);
     const { yandex_compute_disk: disks, yandex_compute_instance: machines } = written(stack).resource!;
-    expect(machines!.master_0!.lifecycle).toEqual({ ignore_changes: ['metadata'] });
+    expect(machines!.master_0!.lifecycle).toEqual({ ignore_changes: ['metadata', 'hostname'] });
     expect(disks!.master_0_etcd!.lifecycle).toEqual({ prevent_destroy: true });
   });
 

@@ -200,7 +200,7 @@ export interface AnyField extends Availability {
  * - `moves masters`, `moves nodes`: the machine is recreated in another zone, with a new disk.
  * - `places machines`: it determines the zones of machines. A machine that moves has its own field.
  * - `changes public addresses`
- * - `grows while it is off`: the cloud enlarges a disk only while its machine is stopped; a smaller one is rejected.
+ * - `grows while it is off`: despite this identifier, the disk grows while its machine runs; a smaller one is rejected.
  * - `restarts machines`: a runbook shuts them down, changes and starts them, one at a time.
  * - `grows disks`: the same for a larger disk; a smaller one, or none, is rejected.
  * - `replaces lost masters`: a master's machine is lost, and is replaced with a new one.

@@ -9,9 +9,6 @@ const STATE_MOVES =
 
 const STACK_REMAINS = 'nothing destroys the resources of a stack that is no longer written';
 
-/** The installer's script has the same name, in `hosts/`. */
-const APPLY_SCRIPT = /^file\/.*(?<!\/hosts)\/apply\.sh$/;
-
 /** How Terraform reacts to changes. */
 export const TERRAFORM_RULES = {
   fieldEffects: {
@@ -23,7 +20,7 @@ export const TERRAFORM_RULES = {
     'grows while it is off': (before, after) =>
       shrinks(before, after)
         ? { effect: 'refused by Terraform' }
-        : { effect: 'by hand', note: 'stop the machine, apply, start it: one master at a time' },
+        : { effect: 'in place', note: 'the disk grows while its machine runs' },
   },
   editEffect: (key, property) =>
     kindOf(key) === SETTINGS && property?.startsWith('backend.') === true ? { note: STATE_MOVES } : undefined,
@@ -33,15 +30,16 @@ export const TERRAFORM_RULES = {
 /** `apply.sh` does not move a state, and cannot destroy a stack that the program no longer has. */
 function delivery({ target, note }: DraftRow, { before, after }: Records): RowDelivery | undefined {
   if (note === STATE_MOVES) return { delivery: 'person' };
-  const stacks = Object.keys(before.objects).filter((key) => kindOf(key) === STACK);
-  // A lifted guard changes a stack and the script, but no resource.
-  if (APPLY_SCRIPT.test(target.name) && stacks.some((key) => before.objects[key] !== after.objects[key]))
-    return { delivery: 'stack' };
   const isRemoved = (key: string): boolean => !Object.hasOwn(after.objects, key);
   if (target.type !== 'object' || ![STACK, RESOURCE].includes(kindOf(target.name)) || !isRemoved(target.name))
     return undefined;
   // A record does not tell which stack a resource was in.
-  return stacks.some(isRemoved)
+  return hasRemovedStack({ before, after })
     ? { delivery: 'person', ...(kindOf(target.name) === STACK && { note: STACK_REMAINS }) }
     : undefined;
+}
+
+/** Whether the program no longer has one of the recorded stacks. */
+export function hasRemovedStack({ before, after }: Records): boolean {
+  return Object.keys(before.objects).some((key) => kindOf(key) === STACK && !Object.hasOwn(after.objects, key));
 }

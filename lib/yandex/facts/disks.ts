@@ -9,6 +9,9 @@ export const YANDEX_DISKS: readonly YandexDisk[] = [
   'network-ssd-io-m3',
 ];
 
+/** The size of a disk that sets none, in GB. */
+export const DEFAULT_DISK_SIZE = 150;
+
 /** For some disk types, the size must be a multiple of this many gigabytes. */
 export const DISK_STEP = 93;
 

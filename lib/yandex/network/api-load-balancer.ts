@@ -1,3 +1,4 @@
+import { ref, Token } from 'cdktf';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
@@ -8,7 +9,6 @@ import { checkProps } from '../../core/schema/props';
 import { integer, list, map, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
-import { TerraformExpression } from '../../terraform/terraform-expression';
 import type { LbNetworkLoadBalancerListener } from '../bindings/lb-network-load-balancer';
 import { LbNetworkLoadBalancer } from '../bindings/lb-network-load-balancer';
 import { LbTargetGroup } from '../bindings/lb-target-group';
@@ -141,7 +141,9 @@ export class ApiLoadBalancer extends Construct {
     });
     setStateAddress(balancer, name);
     if (internal !== undefined) return internal.address;
-    return TerraformExpression.of(`one(one(${balancer.fqn}.listener).external_address_spec).address`);
+    const listeners = `${balancer.terraformResourceType}.${balancer.friendlyUniqueId}.listener`;
+    // Another stack that uses a reference gets only its value, not the whole resource.
+    return Token.asString(ref(`one(one(${listeners}).external_address_spec).address`, balancer.cdktfStack));
   }
 }
 

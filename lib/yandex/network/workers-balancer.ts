@@ -1,14 +1,16 @@
+import { ref, Token } from 'cdktf';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { integer, list, object, optional, required, text } from '../../core/schema/schema';
-import { IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
+import { flag, integer, list, object, optional, required, text } from '../../core/schema/schema';
+import { NETWORK_FORM } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
 import { LbNetworkLoadBalancer } from '../bindings/lb-network-load-balancer';
 import { LbTargetGroup } from '../bindings/lb-target-group';
 import type { ClusterSecurityGroup } from './cluster-security-group';
+import { RESERVED_ADDRESS } from './reserved-address';
 import { SecurityRuleTarget } from './security-rule';
 import type { YandexSubnet } from './yandex-subnet';
 
@@ -27,11 +29,17 @@ export interface YandexWorkersBalancer {
   /** The clients' networks; `0.0.0.0/0` means everybody. The target ports are opened to them. */
   readonly clients: readonly string[];
   /**
-   * The public address, a reserved one.
+   * The public address: a reserved one, or a token for one.
    *
    * @default - the cloud chooses one
    */
   readonly publicAddress?: string;
+  /**
+   * Whether the network's stack has the Terraform output `workers_address`, with the address of the first port.
+   *
+   * @default false
+   */
+  readonly addressOutput?: boolean;
 }
 
 const PORT = required(integer({ min: 1, max: 32767 }));
@@ -39,7 +47,8 @@ const PORT = required(integer({ min: 1, max: 32767 }));
 export const WORKERS_BALANCER = object<YandexWorkersBalancer>({
   ports: required(list(object<YandexBalancedPort>({ port: PORT, targetPort: PORT }), { minItems: 1, maxItems: 10 })),
   clients: required(list(text(NETWORK_FORM), { minItems: 1 })),
-  publicAddress: optional(text(IPV4_FORM)),
+  publicAddress: optional(RESERVED_ADDRESS),
+  addressOutput: optional(flag()),
 });
 
 /** Reports ports that two listeners use. */
@@ -56,14 +65,18 @@ export function validateBalancer(balancer: YandexWorkersBalancer | undefined): r
   );
 }
 
-/** Creates the load balancer, and allows its clients and health checks in the workers' security group. */
+/**
+ * Creates the load balancer, and allows its clients and health checks in the workers' security group.
+ *
+ * @returns A token for the public address of the first port.
+ */
 export function balanceWorkers(
   stack: Construct,
   cluster: string,
   { ports, clients, publicAddress }: YandexWorkersBalancer,
   workers: readonly { readonly subnet: YandexSubnet; readonly address: string }[],
   group: ClusterSecurityGroup,
-): void {
+): string {
   const name = `${cluster}-workers`;
   const checked = ports[0]!.targetPort;
   const target = workers.map(({ subnet, address }) => ({ subnetId: subnet.id, address }));
@@ -88,4 +101,7 @@ export function balanceWorkers(
   const from = SecurityRuleTarget.networks(...clients);
   for (const { targetPort } of ports)
     group.allow({ name: `balanced-${targetPort}`, from, protocol: 'TCP', ports: targetPort });
+  const listeners = `${balancer.terraformResourceType}.${balancer.friendlyUniqueId}.listener`;
+  const address = `one([for l in ${listeners} : one(l.external_address_spec).address if l.port == ${ports[0]!.port}])`;
+  return Token.asString(ref(address, balancer.cdktfStack));
 }

@@ -90,14 +90,16 @@ export interface ExistingNetwork {
 
 const ZONE = oneOf<YandexZone>(YANDEX_ZONES);
 const ID = text({ minLength: 1 });
+// The addresses of hosts are computed from a range at synth, so it cannot be a token.
+const RANGE = text({ pattern: /^(?![^]*\{TfToken\[)/, form: 'a network, for example 10.0.0.0/24' });
 
 const PROPS = object<YandexNetworkProps>({
   name: required(
     text({ pattern: /^[a-z][-a-z0-9]{0,38}[a-z0-9]$/, form: '2 to 40 lower-case letters, digits and hyphens' }),
   ),
-  cidr: required(text()),
+  cidr: required(RANGE),
   zones: optional(list(ZONE, { minItems: 1, unique: true })),
-  ranges: optional(map(text(), { pattern: /^ru-central1-[abdef]$/, form: 'a zone, for example ru-central1-f' })),
+  ranges: optional(map(RANGE, { pattern: /^ru-central1-[abdef]$/, form: 'a zone, for example ru-central1-f' })),
   natGateway: optional(flag()),
   labels: optional(map(text())),
 });
@@ -105,7 +107,7 @@ const PROPS = object<YandexNetworkProps>({
 const EXISTING = object<ExistingNetwork>({
   networkId: required(ID),
   subnets: required(
-    list(object<ExistingSubnet>({ zone: required(ZONE), id: required(ID), cidr: required(text()) }), { minItems: 1 }),
+    list(object<ExistingSubnet>({ zone: required(ZONE), id: required(ID), cidr: required(RANGE) }), { minItems: 1 }),
   ),
 });
 
@@ -129,6 +131,8 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
   public readonly networkId: string;
   /** The subnets, in the order of their zones. */
   public readonly subnets: readonly YandexSubnet[];
+  /** @internal */
+  public readonly _hasNatGateway: boolean;
 
   /** @throws KV12xx, KV7005 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: YandexNetworkProps) {
@@ -137,6 +141,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
     const made = orRollback(this, () => this.make(given));
     this.networkId = made.networkId;
     this.subnets = made.subnets;
+    this._hasNatGateway = given.natGateway !== false;
   }
 
   /**
