@@ -172,10 +172,13 @@ ${rows.join('')}  ],
   };
 }
 
-function yandex({ os }: Choices): Part {
+function yandex({ os, cluster }: Choices): Part {
   return {
     imports: { cdktf: ['S3Backend'], 'kvorum/machine': ['MachineOs'], 'kvorum/yandex': ['YandexCloud'] },
-    above: `/** The public networks from which you work. Only they can reach SSH and the API. */
+    above: `/** The folder in the cloud that gets all resources. */
+const folderId = 'b1g0example0folder00';
+
+/** The public networks from which you work. Only they can reach SSH and the API. */
 const operators = ['203.0.113.0/24'];
 
 /** Yandex Object Storage is compatible with S3, except for the checks that are skipped here. */
@@ -191,20 +194,23 @@ const state = {
 };
 `,
     code: `infrastructure: new YandexCloud({
-  folderId: 'b1g0example0folder00',
+  folderId,
   os: ${SYSTEMS[os].os},
   imageFamily: '${SYSTEMS[os].family}',
   network: { cidr: '10.0.0.0/16' },
   zones: [${quoteItems(NEW_ZONES)}],
-  // A master is the jump host for SSH.
+  // Host names in the cloud's DNS must be unique in a network.
+  hostnamePrefix: '${cluster}',
   masters: { cores: 4, memory: 8, publicAddresses: true },
   workers: { count: 3, cores: 4, memory: 16 },
   sshClients: operators,
   apiClients: operators,
   publicApi: true,
+  serialConsole: false,
   parts,
   backend: (stack) => {
-    new S3Backend(stack, { ...state, key: \`\${stack.node.id}.tfstate\` });
+    // A stack's ID starts with the cluster's name, so no other cluster in this bucket has the same key.
+    new S3Backend(stack, { ...state, key: \`\${folderId}/\${stack.node.id}.tfstate\` });
   },
 }),
 `,
