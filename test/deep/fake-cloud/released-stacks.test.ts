@@ -1,0 +1,93 @@
+/** Stacks that the last release applied, with real Terraform and the real provider. */
+import { writeFileSync } from 'node:fs';
+
+import { WITHOUT_USER_DATA } from '../../../lib/yandex/machine';
+import { FakeCloud, fakeCloudNeeds } from '../../judges/fake-cloud';
+import { describeConformance } from '../../judges/shared';
+import { buildLastRelease } from '../../lab/last-release';
+import { checkout } from '../../package/built';
+import { inSequence } from '../../support/steps';
+import { releasedProgram, StackProject } from './stack-project';
+
+jest.setTimeout(900_000);
+
+describeConformance('stacks that the last release applied', fakeCloudNeeds, () => {
+  let cloud: FakeCloud;
+
+  /** Applies a program with the release, and synthesizes it with the current code. */
+  async function update(name: string, secrets?: string): Promise<StackProject> {
+    const project = new StackProject(cloud, releasedProgram(name));
+    project.useLibrary(await buildLastRelease());
+    if (secrets !== undefined) await project.kvorum(`secrets init ${secrets}`);
+    await project.synth();
+    await project.apply();
+    if (secrets !== undefined) await project.kvorum('accept --adopt');
+    project.useLibrary(checkout);
+    await project.synth();
+    return project;
+  }
+
+  describe.each([
+    ['examples/kubeadm-yandex', '~/.kvorum/prod'],
+    ['examples/yandex-machines', undefined],
+  ])('for %s', (name, secrets) => {
+    beforeAll(async () => void (cloud = await FakeCloud.start()));
+    afterAll(() => cloud.stop());
+
+    it('plan empty', async () => (await update(name, secrets)).expectEmptyPlans());
+  });
+
+  describe('for the program of init', () => {
+    const step = inSequence();
+    let project: StackProject;
+    const disruptions = (): readonly string[] => cloud.world.journal.filter((line) => /Stop|Delete/.test(line));
+
+    beforeAll(async () => void (cloud = await FakeCloud.start()));
+    afterAll(() => cloud.stop());
+
+    step('plan empty', async () => {
+      project = await update('init/kubeadm-yandex', 'secrets');
+      await project.expectEmptyPlans();
+    });
+
+    step('grow the etcd disk without a stop', async () => {
+      await project.edit('cluster.js', 'publicAddresses: true', 'publicAddresses: true, etcdDiskSize: 64');
+      expect(await project.kvorum('plan', 2)).toMatch(/master_0_etcd +size +32 -> 64 +the disk grows while/);
+      await project.apply(['prod-master-0']);
+      expect(cloud.world.disk('prod-master-0-etcd').size).toBe(64);
+      expect(disruptions()).toEqual([]);
+    });
+
+    step('add a worker after a boot disk was grown in the console', async () => {
+      await cloud.resizeDisk(cloud.world.instance('prod-worker-0').bootDisk.id, 70);
+      await project.edit('cluster.js', 'count: 3', 'count: 4');
+      await project.apply(['prod-workers']);
+      expect(cloud.world.instance('prod-worker-3').status).toBe('RUNNING');
+      expect(disruptions()).toEqual([]);
+    });
+
+    step('give a boot disk size, a prefix and the serial console setting only to new machines', async () => {
+      await project.edit('cluster.js', 'publicApi:', "hostnamePrefix: 'prod', serialConsole: false, publicApi:");
+      await project.edit('cluster.js', 'count: 4', 'count: 5, bootDiskSize: 60');
+      await project.apply(['prod-workers']);
+      await project.expectEmptyPlans(['prod-master-0']);
+      expect(cloud.world.instance('prod-worker-1')).toMatchObject({ hostname: 'worker-1', bootDisk: { size: 50 } });
+      const created = cloud.world.instance('prod-worker-4');
+      expect(created).toMatchObject({ hostname: 'prod-worker-4', bootDisk: { size: 60 } });
+      expect(created.userData).toContain('hostname: worker-4');
+      expect(disruptions()).toEqual([]);
+    });
+
+    step('erase the user data, and nothing else', async () => {
+      const machines = { worker_0: WITHOUT_USER_DATA, worker_4: WITHOUT_USER_DATA };
+      const override = JSON.stringify({ resource: { yandex_compute_instance: machines } });
+      writeFileSync(project.at('cdktf.out/stacks/prod-workers/test_override.tf.json'), override);
+      await project.apply(['prod-workers']);
+      await project.expectEmptyPlans(['prod-workers']);
+      const metadataOf = (name: string): unknown => cloud.world.find('Instance', name).metadata;
+      expect(metadataOf('prod-worker-0')).toEqual({ 'serial-port-enable': '1' });
+      expect(metadataOf('prod-worker-4')).toEqual({ 'serial-port-enable': '0' });
+      expect(disruptions()).toEqual([]);
+    });
+  });
+});
