@@ -51,7 +51,7 @@ describe('disks', () => {
 
   test("a larger boot disk is for new machines, and the row has the cloud's command", () => {
     const [row] = plan({}, masters({ bootDiskSize: 80 }));
-    expect(row).toMatchObject({ effect: 'new machines only', delivery: 'none' });
+    expect(row).toMatchObject({ effect: 'new machines only', delivery: 'stack' });
     expect(row!.note).toMatch(/instance get prod-master-0`.*`yc compute disk update DISK_ID --size 80`.*growpart/);
   });
 
@@ -83,7 +83,9 @@ describe('a machine that may be destroyed has a row', () => {
   test('but not while nothing changes', () => expect(change(replacing, replacing).code).toBe(0));
 
   test('and not when `replacing` is removed', () => {
-    expect(plan(replacing, {})).toMatchObject([{ effect: 'in place', note: 'the machine is protected again' }]);
+    expect(plan(replacing, {})).toMatchObject([
+      { effect: 'in place', delivery: 'stack', note: 'the machine is protected again' },
+    ]);
   });
 
   test('when a master is retired', () => {

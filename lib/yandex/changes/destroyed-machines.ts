@@ -17,8 +17,7 @@ export function reviseReplacing(row: DraftRow, records: Records): DraftRow {
   return { ...row, note: describeReplacement(row.target.name, records) };
 }
 
-/** Whether a row is about `replacing`. */
-export function isReplacingRow({ target, property }: DraftRow): boolean {
+function isReplacingRow({ target, property }: DraftRow): boolean {
   return target.name.startsWith(INSTANCE) && property === REPLACING;
 }
 

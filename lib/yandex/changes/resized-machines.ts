@@ -19,7 +19,7 @@ export function reviseSize(row: DraftRow, records: Records): DraftRow {
 }
 
 /** Whether a row is about a boot disk size that Terraform ignores for the existing machine. */
-export function isIgnoredBootSize({ target, property, effect }: DraftRow): boolean {
+function isIgnoredBootSize({ target, property, effect }: DraftRow): boolean {
   return target.name.startsWith(INSTANCE) && property === BOOT_SIZE && effect === 'new machines only';
 }
 

@@ -3,9 +3,9 @@ import type { PlatformRules, Records } from '../../changes/compare/platform-rule
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { isDigest, recordedContents } from '../../changes/lock/contents';
 import { SECURITY_RULES } from '../../changes/lock/tracked-fields';
-import { destructionEffect, isReplacingRow, listUnprotectedMachines, reviseReplacing } from './destroyed-machines';
+import { destructionEffect, listUnprotectedMachines, reviseReplacing } from './destroyed-machines';
 import { INSTANCE, instanceName } from './recorded-resources';
-import { isIgnoredBootSize, reviseSize } from './resized-machines';
+import { reviseSize } from './resized-machines';
 
 const TARGETS = ['v4_cidr_blocks', 'v6_cidr_blocks', 'security_group_id', 'predefined_target'];
 
@@ -16,8 +16,6 @@ export const YANDEX_RULES = {
     ...listUnprotectedMachines(records),
   ],
   editEffect,
-  delivery: (row) =>
-    isIgnoredBootSize(row) || (isReplacingRow(row) && row.effect === 'in place') ? { delivery: 'none' } : undefined,
   presenceEffect: (key, { before, after }) => {
     const note = describeRule(Object.hasOwn(after.objects, key) ? after : before, key);
     return note === undefined ? destructionEffect(key, { before, after }) : { note };
