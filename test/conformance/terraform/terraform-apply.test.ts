@@ -100,13 +100,14 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
   });
 
   it('destroys the machine of a master only when the program names it', async () => {
-    // What prevent_destroy would stop is let through, as if somebody had taken it out of the stack.
+    // As if somebody had removed prevent_destroy, and the host name from ignore_changes.
     const file = at('cdktf.out/stacks/prod-master-1/cdk.tf.json');
     const text = readFileSync(file, 'utf8');
     writeFileSync(
       file,
       text
         .replaceAll('"prevent_destroy": true', '"prevent_destroy": false')
+        .replace('"hostname",', '')
         .replaceAll('"hostname": "master-1"', '"hostname": "other"'),
     );
     expect(await apply('--only', 'master-1')).toMatchObject({

@@ -48,7 +48,7 @@ describeConformance('the Yandex Cloud tutorial', { ...terraformNeeds, root: true
       reader.program,
       [/operators = .*/, "operators = ['192.0.2.0/24'];"],
       [/bucket: .*/, "bucket: 'state',"],
-      [/folderId: .*/, "folderId: 'b1g4c2a3g6vkffp3qacq',"],
+      [/folderId = .*/, "folderId = 'b1g4c2a3g6vkffp3qacq';"],
       // There is no Object Storage here.
       [/backend: [^]*?\n {6}\},/, ''],
     );
