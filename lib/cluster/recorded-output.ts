@@ -15,6 +15,7 @@ import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
 import { membersOf } from '../topology/cluster-mark';
+import { ROUTES_FILE } from '../topology/machine-list';
 import { isLoginFile } from './login';
 import { writtenObjects } from './written-objects';
 
@@ -112,6 +113,7 @@ export function digestsOfFiles(
     'create/',
     'BOOT.md',
     'mark-nodes.sh',
+    ROUTES_FILE,
     'shape.json',
     'plan.json',
     'keys.json',

@@ -81,6 +81,8 @@ export interface ScriptParts {
    * specifies them.
    */
   readonly itself: { readonly name: string; readonly address: string } | undefined;
+  /** The script that replaces machines in a cloud, as a path in the cluster's folder. Undefined if there is none. */
+  readonly machineScript?: string | undefined;
   /** A sentence at the top of each runbook; undefined for none. */
   readonly notice?: RunbookText | undefined;
   /** The parts of `status.sh`. */

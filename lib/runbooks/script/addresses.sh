@@ -77,7 +77,13 @@ ssh_settings() {
 
   # The limit is short, because a runbook checks a lost host many times.
   connect_seconds=5
-  read_logins "$(dirname "$0")"
+  read_logins "$(dirname "$0")"@cluster_folder@
+  # @find_routes@
+}
+
+# Otherwise each of the checks that run in parallel would look for the routes.
+find_routes() {
+  if [ -n "$has_routes" ]; then find_login "${addresses%% *}"; fi
 }
 
 # Runs a command on a host.

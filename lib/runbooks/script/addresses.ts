@@ -31,7 +31,11 @@ export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHos
 export function remoteFunction({ parts }: RunbookCluster): string {
   const remote =
     parts.itself === undefined ? BASH.lines('remote') : BASH.lines('remote_by_name', { own_name: parts.itself.name });
-  return [SSH_FUNCTIONS, BASH.lines('ssh_settings'), remote].join('\n\n');
+  const routes =
+    parts.machineScript === undefined
+      ? { cluster_folder: '', find_routes: '' }
+      : { cluster_folder: ' "$(dirname "$0")/.."', find_routes: BASH.lines('find_routes') };
+  return [SSH_FUNCTIONS, BASH.lines('ssh_settings', routes), remote].join('\n\n');
 }
 
 /** Code for a script that has to get the addresses from the API. Empty for other scripts. */

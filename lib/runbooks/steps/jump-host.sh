@@ -14,6 +14,8 @@ check_jump_host() {
     local address settings hops hop name
     address=$(address_of "$1") || return 0
     login_name=$1 find_login "$address"
+    # A master that the script has chosen itself is replaced by another one when it fails.
+    if [[ -n $jump_target && -z $jump_host ]]; then return; fi
     # With -G, ssh prints its configuration and does not connect.
     settings=$("${ssh_words[@]}" -T -G "$address" 2> /dev/null) || true
     if [[ -z $jump_host && ! $settings =~ proxy(jump|command)\  ]]; then return; fi

@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { stringAt } from '../../core/schema/fields-at';
 import { FORMAT } from '../../runbooks/script/format';
+import type { MachineList } from '../../topology/machine-list';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import type { SshTarget } from '../system/ssh';
 import { LocalFiles } from './local-files';
@@ -61,16 +62,28 @@ function lastKnownMasters(name: string, record: ClusterRecord, prefix: string): 
  * The addresses to try, best first. The name of a node-local endpoint is not among them: only the nodes resolve it.
  *
  * @param masters The addresses of masters.
+ * @param inCloud The public addresses in a cloud. Those of the masters come last, because they change at each start.
  */
-export function apiAddresses({ route = {} }: ClusterRecord, masters: readonly string[]): readonly ApiAddress[] {
+export function apiAddresses(
+  { route = {} }: ClusterRecord,
+  masters: readonly string[],
+  inCloud?: MachineList,
+): readonly ApiAddress[] {
   const { endpoint, virtualIp, nodeLocal } = route;
   const port = endpoint?.split(':').at(-1);
   const shared = [
     ...(virtualIp === undefined || port === undefined ? [] : [`${virtualIp}:${port}`]),
     ...(endpoint === undefined || nodeLocal === true ? [] : [endpoint]),
+    ...(inCloud?.apiAddress === undefined ? [] : [`${inCloud.apiAddress}:${API_SERVER_PORT}`]),
   ];
+  const publicOnes = (inCloud?.machines ?? []).flatMap(({ address, publicAddress }) =>
+    masters.includes(address) ? (publicAddress ?? []) : [],
+  );
   return [
     ...[...new Set(shared)].map((address) => ({ server: `https://${address}`, isSingleMaster: false })),
-    ...masters.map((address) => ({ server: `https://${address}:${API_SERVER_PORT}`, isSingleMaster: true })),
+    ...[...masters, ...publicOnes].map((address) => ({
+      server: `https://${address}:${API_SERVER_PORT}`,
+      isSingleMaster: true,
+    })),
   ];
 }

@@ -42,6 +42,11 @@ export class LocalFiles {
     return join(homedir(), '.kvorum', 'addresses', this.name);
   }
 
+  /** The folder for backups and databases that were downloaded for a restore. */
+  public get fetched(): string {
+    return join(homedir(), '.kvorum', 'fetched', this.name);
+  }
+
   /** Files without an owner may belong to any cluster with this name. */
   public get hasOwner(): boolean {
     return existsSync(join(homedir(), '.kvorum', 'owners', this.name));

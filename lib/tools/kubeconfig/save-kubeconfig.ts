@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 
 import { safeClusterName } from '../../topology/cluster-name';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
+import { readKnownMachines } from '../project/known-machines';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import { fetchAdminCredentials } from './admin-credentials';
@@ -67,7 +68,10 @@ export function fetchKubeconfig(
   );
   const expiry = validateCredentials(cluster, credentials);
   const direct = masters.length === 0 ? [host!.replace(/^.*@/, '')] : masters;
-  const addresses = server === undefined ? apiAddresses(cluster.wanted, direct) : [{ server, isSingleMaster: false }];
+  // A proxy is inside the network.
+  const inCloud = proxy === undefined ? readKnownMachines(cluster.folder) : undefined;
+  const addresses =
+    server === undefined ? apiAddresses(cluster.wanted, direct, inCloud) : [{ server, isSingleMaster: false }];
 
   const drafts = mkdtempSync(join(tmpdir(), 'kvorum-kubeconfig-'));
   try {

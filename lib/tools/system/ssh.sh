@@ -7,7 +7,13 @@ print_command() {
 }
 print_jump_command() {
   build_ssh "$address"
-  if [ -n "$jump_host" ]; then printf '%s\0' "${jump_words[@]}" "ssh://$jump_host"; fi
+  if [ -n "$jump_host" ]; then printf '%s\0' "${jump_words[@]}" "$jump_target"; fi
+}
+print_gateway_command() {
+  build_ssh "$address"
+  if [[ -n $jump_host || -z ${gateways-} ]]; then return; fi
+  if [ -n "$jump_target" ]; then ssh_words=("${jump_words[@]}" "$jump_target"); fi
+  printf '%s\0' "${ssh_words[@]}"
 }
 # print_reason ERRORS EXIT_CODE
 print_reason() { ssh_reason "$2" "$1" "$address"; }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { SSH_FUNCTIONS } from '../../runbooks/script/ssh';
 import { LOGIN_FILE } from '../../topology/login';
+import { ROUTES_FILE } from '../../topology/machine-list';
 import { CommandError } from './errors';
 import source from './ssh.sh';
 
@@ -36,8 +37,17 @@ export function sshCommand(target: SshTarget, { isBatch }: { readonly isBatch: b
 
 /** The command that logs in to the jump host that the program's `login` names for a host. Undefined if it names none. */
 export function jumpHostCommand(target: SshTarget): readonly string[] | undefined {
-  if (!existsSync(join(target.folder, LOGIN_FILE))) return undefined;
-  const words = callTransport(target, 'print_jump_command').split('\0').slice(0, -1);
+  return optionalCommand(target, LOGIN_FILE, 'print_jump_command');
+}
+
+/** The command that logs in to a master in a cloud that answers at its public address now. Undefined if none is used. */
+export function gatewayCommand(target: SshTarget): readonly string[] | undefined {
+  return optionalCommand(target, ROUTES_FILE, 'print_gateway_command');
+}
+
+function optionalCommand(target: SshTarget, requiredFile: string, printer: string): readonly string[] | undefined {
+  if (!existsSync(join(target.folder, requiredFile))) return undefined;
+  const words = callTransport(target, printer).split('\0').slice(0, -1);
   return words.length === 0 ? undefined : words;
 }
 
@@ -63,5 +73,7 @@ function callTransport(target: SshTarget, ...call: readonly string[]): string {
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   if (status !== 0) throw new CommandError(`SSH access needs bash, which failed: ${error?.message ?? stderr.trim()}`);
+  // The routes into a cloud warn if they are out of date.
+  process.stderr.write(stderr.match(/^warning: .*\n/gm)?.join('') ?? '');
   return stdout;
 }

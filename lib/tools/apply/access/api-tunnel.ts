@@ -2,34 +2,41 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { connect, createServer } from 'node:net';
+import { createServer } from 'node:net';
 
 import { API_SERVER_PORT, masterAddresses, sshTarget } from '../../kubeconfig/api-addresses';
 import type { SynthesizedCluster } from '../../project/deployed-clusters';
+import { readKnownMachines } from '../../project/known-machines';
 import { CommandError } from '../../system/errors';
-import { jumpHostCommand } from '../../system/ssh';
+import { isListening } from '../../system/listening';
+import { gatewayCommand, jumpHostCommand } from '../../system/ssh';
 import { lastLines, pause } from '../tasks/run-command';
 import source from './api-tunnel.sh';
 
 const LOOPBACK = '127.0.0.1';
-const CONNECT_MS = 3000;
 const RECONNECT_MS = 2000;
 
-/** A SOCKS proxy through the jump host of the program's `login`, for an API that this machine cannot reach. */
+/** A SOCKS proxy through the program's jump host or a master in a cloud, for an API that this machine cannot reach. */
 export class ApiTunnel {
   /**
-   * Opens a tunnel to the jump host, and not to a master, so that it outlasts changes of the masters.
+   * Opens a tunnel that outlasts changes of the masters: to the jump host, or to whichever master answers.
    *
-   * @returns Undefined if the login has no jump host, or if a master's API port answers without one.
+   * @returns Undefined if there is no such host, or if the API port answers without one.
    * @throws CommandError if ssh fails.
    */
   public static async openIfNeeded(cluster: SynthesizedCluster): Promise<ApiTunnel | undefined> {
     const masters = masterAddresses(cluster.wanted, cluster.name);
-    const command = masters[0] === undefined ? undefined : jumpHostCommand(sshTarget(cluster, masters[0]));
-    if (command === undefined) return undefined;
+    if (masters[0] === undefined) return undefined;
+    const target = sshTarget(cluster, masters[0]);
+    const ofJumpHost = jumpHostCommand(target);
+    const first = ofJumpHost ?? gatewayCommand(target);
+    if (first === undefined) return undefined;
+    const { apiAddress } = readKnownMachines(cluster.folder);
+    if (ofJumpHost === undefined && apiAddress !== undefined && (await isListening(apiAddress, API_SERVER_PORT)))
+      return undefined;
     const answers = await Promise.all(masters.map((address) => isListening(address, API_SERVER_PORT)));
     if (answers.includes(true)) return undefined;
-    const tunnel = new ApiTunnel(command, await freePort());
+    const tunnel = new ApiTunnel(() => ofJumpHost ?? gatewayCommand(target) ?? first, await freePort());
     await tunnel.waitUntilOpen();
     return tunnel;
   }
@@ -39,7 +46,7 @@ export class ApiTunnel {
   private state: 'opening' | 'open' | 'closed' = 'opening';
 
   private constructor(
-    private readonly command: readonly string[],
+    private readonly findCommand: () => readonly string[],
     private readonly port: number,
   ) {
     this.child = this.start();
@@ -56,7 +63,7 @@ export class ApiTunnel {
   }
 
   private start(): ChildProcessWithoutNullStreams {
-    const [program = '', ...options] = this.command;
+    const [program = '', ...options] = this.findCommand();
     const forward = [
       '-N',
       '-D',
@@ -103,16 +110,4 @@ async function freePort(): Promise<number> {
   const { port } = server.address() as AddressInfo;
   await once(server.close(), 'close');
   return port;
-}
-
-async function isListening(host: string, port: number): Promise<boolean> {
-  const socket = connect({ host, port });
-  try {
-    await once(socket, 'connect', { signal: AbortSignal.timeout(CONNECT_MS) });
-    return true;
-  } catch {
-    return false;
-  } finally {
-    socket.destroy();
-  }
 }
