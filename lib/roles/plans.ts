@@ -85,6 +85,12 @@ export interface HostPlan {
    * @default - nothing
    */
   readonly steps?: readonly ClusterStep[];
+  /**
+   * The script that replaces machines in a cloud, as a path in the cluster's folder.
+   *
+   * @internal
+   */
+  readonly _machineScript?: string;
 }
 
 /** An address that moves between hosts, in front of the API servers. */

@@ -322,6 +322,7 @@ export function commonRunbookProps(
 
 function runbooksOf(plan: ClusterPlan, deployed: ClusterRecord | undefined): KubeadmRunbooks {
   const { props, hosts } = plan;
+  const machineScript = plan.input.hosts._machineScript;
   const cluster: KubeadmRunbooksProps = {
     ...commonRunbookProps(plan, props.kubernetesVersion, deployed),
     joins: 'boot',
@@ -331,6 +332,7 @@ function runbooksOf(plan: ClusterPlan, deployed: ClusterRecord | undefined): Kub
     prunesLabelsAndTaints: props.extraArgs?.kubelet?.['register-with-taints'] === undefined,
     hasImageArchives: props.imageArchives !== undefined,
     ...(usesInstaller(plan) && { installer: applyScriptPath(plan) }),
+    ...(machineScript !== undefined && { _machineScript: machineScript }),
     tokenExpires: props.phase !== 'bootstrap' && props.acceptJoins !== true,
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? props.encryptionKeyNumber ?? 1,
     updatesByRunbook: isUpdatedByRunbook(plan),

@@ -6,6 +6,7 @@ import { createsMachines as infrastructureCreatesMachines } from '../../roles/fo
 import type { PlannedHost } from '../../roles/plans';
 import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { LIST_BUDGETS } from '../../runbooks/steps/drain';
+import { KEPT_DATA, SET_KEPT_DATA_ASIDE } from '../../runbooks/steps/etcd-disk';
 import { filesOfLaterVersions } from '../configuration/api-server';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, REGISTRY } from '../configuration/cluster-configuration';
@@ -53,10 +54,11 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
   const includes = [
     defineFail({ name: 'reject', code: 64 }),
     prelude('take_lock', 'runbook_command'),
-    ...[HOST_ACCESS, inspectHost, checks, silentWorkers, renderHostChecks(plan)],
+    ...[HOST_ACCESS, withValues(inspectHost, { kept_data: KEPT_DATA }), checks, silentWorkers, renderHostChecks(plan)],
     renderResetHosts(plan),
     withValues(join, {
       start_join: indent(START_JOIN),
+      set_data_aside: indent(SET_KEPT_DATA_ASIDE),
       print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),
       print_discovery: indent(printDiscovery(CERTIFICATES, '"--ttl=$1m" --description=apply.sh')),
     }),

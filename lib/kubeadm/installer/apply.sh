@@ -10,6 +10,7 @@
 #
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
+#   --set-data-aside     move the data that a new master finds on its etcd disk to /var/lib/etcd-old
 #   --check              only check, and list what would change
 #   --list-changes       only list what differs on the hosts that have joined, for programs: the fields are separated by tabs
 #   --check-hosts        only check each host, whatever the state of the cluster
@@ -45,13 +46,14 @@ run_installer() { on "$@" ${KVORUM_WAIT:+"--wait=$KVORUM_WAIT"} < "hosts/$1/inst
 # --- the run
 
 parse_arguments() {
-  selected=() names_hosts=true only_check=false may_create=false action=apply runbook_step=
+  selected=() names_hosts=true only_check=false may_create=false sets_data_aside=false action=apply runbook_step=
   while [ $# != 0 ]; do
     case $1 in
       --create-cluster)
         [ "$phase" != steady ] || reject "the program has phase: 'steady', so its cluster exists. For a new cluster, remove \`phase\`"
         may_create=true
         ;;
+      --set-data-aside) sets_data_aside=true ;;
       --check) only_check=true ;;
       --list-changes)
         $has_installer || reject '--list-changes is only for hosts with an installer'
@@ -180,6 +182,8 @@ change_hosts() {
 parse_arguments "$@"
 cd "$(dirname "$0")/$cluster_directory"
 read_logins .
+# Otherwise each of the logins that run in parallel would look for the routes.
+if [[ -n $has_routes && $action != print_cleanup ]]; then find_login "${address[${masters[0]}]}"; fi
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
 ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1) # GNU only, with a fallback
 # Programs read the output of these actions.

@@ -42,7 +42,7 @@ stop_on_problems() {
 inspect() {
   local seconds
   seconds=$(answer_limit 180)
-  local in_time=(timeout $((seconds + 30)))
+  local in_time=(timeout $((seconds + 30))) helpers=("${ETCD_DISK_FUNCTIONS[@]}")
   call "$1" inspect_host "$has_installer" "$seconds" "${virtual_ip_units[@]}" > "$work/$1.facts"
 }
 
@@ -84,6 +84,9 @@ check_state() {
   local line
   check_reachable "$1" || return 0
   while read -r line; do problems+=("$1: $line"); done < <(fact "$1" problem)
+  if [ -n "$(fact "$1" kept-data)" ] && ! $sets_data_aside; then
+    problems+=("$1: its etcd disk has the data of an earlier machine, which may be newer than any backup. \`kvorum restore --from-disk\` recovers from it, and --set-data-aside moves it to /var/lib/etcd-old")
+  fi
   fact "$1" warning | add_warnings "$1"
 }
 
@@ -139,7 +142,7 @@ check_creation() {
   fi
   for host in "${masters[@]:1}"; do
     case ${state[$host]} in
-      empty) ;;
+      empty) is_selected "$host" || [ -z "$(fact "$host" kept-data)" ] || problems+=("$first would create a second cluster, because the etcd disk of $host has data") ;;
       member | joining)
         problems+=("$first would create a second cluster, because $host already has one")
         [ "$phase" = none ] || problems[-1]+=". Set phase: 'steady'"

@@ -1,3 +1,6 @@
+# @kept_data@
+ETCD_DISK_FUNCTIONS=(on_etcd_disk find_etcd_partition has_kept_data)
+
 # inspect_host HAS_INSTALLER SECONDS VIRTUAL_IP_UNIT...: runs on a host as root, and changes nothing. Each line is a fact and its value:
 # `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
@@ -51,7 +54,9 @@ inspect_host() {
     if kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s get --raw /readyz &> /dev/null; then echo 'api ready'; fi
     return 0
   fi
-  found=$(find /var/lib/etcd/member /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml -maxdepth 0 2> /dev/null || true)
+  local remains=(/var/lib/etcd/member /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml)
+  if has_kept_data; then echo 'kept-data yes' && remains=("${remains[@]:1}"); fi
+  found=$(find "${remains[@]}" -maxdepth 0 2> /dev/null || true)
   if [ -n "$found" ]; then
     echo 'state foreign'
     echo "problem it has the remains of a cluster: ${found//$'\n'/, }. If nothing needs them, run \`kubeadm reset\` there"

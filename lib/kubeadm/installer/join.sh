@@ -97,10 +97,24 @@ install_hosts() {
   validate_installed_hosts "$@"
 }
 
+# set_data_aside: runs on a master.
+set_data_aside() {
+  # @set_data_aside@
+  sync
+}
+
+move_data() {
+  local helpers=("${ETCD_DISK_FUNCTIONS[@]}")
+  call "$1" set_data_aside
+}
+
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
 join_hosts() {
   local host token new_workers=() scope=own
   clean_reset_hosts "$@"
+  for host; do
+    if [ -n "$(fact "$host" kept-data)" ]; then run_step move_data 'the earlier etcd data is in /var/lib/etcd-old' "$host"; fi
+  done
   if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
     create_cluster "$@"

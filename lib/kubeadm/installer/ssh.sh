@@ -12,7 +12,8 @@ on() {
 }
 
 # call HOST FUNCTION ARGUMENT...: runs a function of this script on a host. The arguments travel on standard input, too.
-call() { printf '%s\n' "$(declare -f "$2")" "set -euo pipefail; export PATH=$host_path LC_ALL=C" "$(printf '%q ' "${@:2}")< /dev/null" | on "$1"; }
+# A caller names the other functions that it needs in `helpers`.
+call() { printf '%s\n' "$(declare -f "$2" ${helpers[@]+"${helpers[@]}"})" "set -euo pipefail; export PATH=$host_path LC_ALL=C" "$(printf '%q ' "${@:2}")< /dev/null" | on "$1"; }
 
 run_kubectl() { kubectl --kubeconfig=/etc/kubernetes/admin.conf "$@"; }
 # kube ARGUMENT...: runs kubectl on a master that is a member.
@@ -122,12 +123,16 @@ wait_for_boot() {
 
 # verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
 verify_host_keys() {
-  local host answer unknown=()
+  local host answer unknown=() behind=()
   with_progress 'the hosts to answer over SSH' wait_for_boot "$@"
   for host; do
     if succeeded connect "$host"; then continue; fi
     if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then problems+=("$host: $(last_line connect "$host")"); fi
-    if grep -qE 'No [^ ]+ host key is known' "$work/$host.connect"; then unknown+=("$host"); fi
+    if grep -qE 'No [^ ]+ host key is known' "$work/$host.connect"; then
+      unknown+=("$host")
+    elif grep -q 'Host key verification failed' "$work/$host.connect"; then
+      behind+=("$host")
+    fi
   done
   stop_on_problems
   [ ${#unknown[@]} != 0 ] || return 0
@@ -143,4 +148,6 @@ verify_host_keys() {
     [ "$answer" = "$(fingerprint < "$work/$host.connect")" ] ||
       fail "$host: it now offers a different key from the one shown. Run: $(quote_words ssh-keygen -R "$(sed -n 's/.* host key is known for \([^ ]*\) .*/\1/p' "$work/$host.connect")")"
   done
+  # In a cloud, their jump host is one of the masters that were unknown.
+  if [[ -n $has_routes && ${#behind[@]} != 0 ]]; then verify_host_keys "${behind[@]}"; fi
 }

@@ -102,6 +102,12 @@ export interface KubeadmRunbooksProps {
    */
   readonly installer?: string;
   /**
+   * The script that replaces machines in a cloud, as a path in the folder that contains `runbooks/`.
+   *
+   * @internal
+   */
+  readonly _machineScript?: string;
+  /**
    * Whether the bootstrap token should expire. `status.sh` then reports masters that keep renewing it.
    *
    * @default false
@@ -197,6 +203,7 @@ const PROPS = object<KubeadmRunbooksProps>({
   patches: optional(text(PLAIN_PATH_PATTERN)),
   configuration: optional(CLUSTER_CONFIGURATION),
   installer: optional(text({ pattern: /^[\w-]+(?:\/[\w-]+)*\.sh$/, form: 'a relative path such as apply.sh' })),
+  _machineScript: optional(text()),
   tokenExpires: optional(flag()),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
   virtualIp: optional(text(IPV4_FORM)),
@@ -307,6 +314,7 @@ function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
     notice: newerReleaseNotice('Kubernetes', props.kubernetes, NEWEST_KUBERNETES),
     programs: undefined,
     itself: undefined,
+    machineScript: props._machineScript,
     status: {
       columns: ['api', 'kubelet'],
       installer: props.installer,

@@ -10,7 +10,7 @@ import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
 import { unknownHost } from '../../runbooks/steps/lost';
-import { addHostKeyHint, provideMachine } from '../../runbooks/steps/machines';
+import { addHostKeyHint, offerNewMachine, provideMachine } from '../../runbooks/steps/machines';
 import { checkMembersExceptOne, removeMember } from '../../runbooks/steps/members';
 import { checkKubectlTarget, forgetNode } from '../../runbooks/steps/nodes';
 import { onlyMasterRejection } from '../../runbooks/steps/rebuild';
@@ -77,7 +77,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
       ...distributeAddresses(staying, moves),
       ...workers.flatMap((move) => [
         ...takeOutNode(move.host).map((step) => whileThere({ ...step, outage: 'cutoff' }, 'until_no_node')),
-        newPlace(move),
+        newPlace(cluster, move),
         { ...startWorker(cluster, move.host), id: stepId('join', move.host) },
         ...markNewNode(cluster.marks, move.host),
       ]),
@@ -123,7 +123,7 @@ function moveMaster(cluster: KubeadmRunbookCluster, move: Move): readonly Step[]
       left,
     ),
     forgetNode(host),
-    ...newMaster(cluster, host, newPlace(move)),
+    ...newMaster(cluster, host, newPlace(cluster, move)),
     checkMasterHealth(cluster, host, true),
   ];
 }
@@ -134,12 +134,12 @@ function whileThere(step: Step, left: 'until_no_member' | 'until_no_node'): Step
 }
 
 /** The operator provides the host's new machine. */
-function newPlace({ host, to }: Move): Step {
+function newPlace(cluster: KubeadmRunbookCluster, { host, to }: Move): Step {
   const task = text(
     'Its old machine and disk are no longer needed. Run `../apply.sh --replace {name}` from the directory of this runbook, or in your deployment pipeline. The new machine has the address {address}. Without Terraform, boot a machine at that address with the Ignition config of this host.',
     { name: host.name, address: to },
   );
-  return provideMachine(host, addHostKeyHint(task));
+  return offerNewMachine(cluster, provideMachine(host, addHostKeyHint(task)));
 }
 
 /** Gives the hosts that stay the new addresses. Otherwise their load balancers would lose a master with each move. */

@@ -1,8 +1,9 @@
 import { BashFile } from '../bash-file';
+import type { RunbookCluster } from '../cluster';
 import type { Machine, Step } from '../step';
 import { stepId } from '../step';
 import type { RunbookText } from '../text';
-import { text } from '../text';
+import { extractBashMessages, text } from '../text';
 import source from './machines.sh';
 
 const BASH = new BashFile(source);
@@ -24,6 +25,29 @@ export function provideMachine(machine: Machine, expect: RunbookText, isReady = 
     seconds: 7200,
     back: text('the cluster works without this machine, but has fewer spare members'),
     effects: [{ type: 'provide', host: machine.name }],
+  };
+}
+
+/**
+ * In a cloud, lets the script do a step in which the operator would provide a machine. The host must have left the cluster.
+ * The script asks before it deletes the old machine, and only waits if the operator declines.
+ */
+export function offerNewMachine({ parts }: RunbookCluster, step: Step): Step {
+  if (parts.machineScript === undefined) return step;
+  const command = `../${parts.machineScript} --lost --replace ${step.hosts[0]}`;
+  const interactive = BASH.lines('replace_machine', { script: parts.machineScript });
+  return {
+    ...step,
+    question: `${BASH.lines('unless_lost')}\n${step.question}`,
+    interactive,
+    messages: extractBashMessages(interactive),
+    isByHand: false,
+    expect: addHostKeyHint(
+      text(
+        'The script asks whether to delete the old machine, and runs `{command}`. The etcd disk is kept, unless the host moves to another zone.',
+        { command },
+      ),
+    ),
   };
 }
 

@@ -341,6 +341,12 @@ export const COMMON: RunbookCatalogue = {
     '      SSH-ключ хоста %s изменился. Продолжайте, только если его машина заменена: будет выполнено %s',
   '      Type %s to continue:': '      Чтобы продолжить, введите %s:',
   '      Logging in to %s for the first time:': '      Первый вход на %s:',
+  'The script asks whether to delete the old machine, and runs `{command}`. The etcd disk is kept, unless the host moves to another zone.':
+    'Скрипт спросит, удалить ли старую машину, и выполнит `{command}`. Диск etcd сохраняется, если узел не переезжает в другую зону.',
+  '      %s needs a new machine. This deletes the old one, with its boot disk.':
+    '      Узлу %s нужна новая машина. Старая будет удалена вместе с загрузочным диском.',
+  '      The machine stays. Waiting until it is repaired, or until you run: %s':
+    '      Машина остаётся. Ожидание, пока вы её не почините или не выполните: %s',
   '{task} Confirm its new SSH host key when the script asks.':
     '{task} Подтвердите новый SSH-ключ хоста, когда скрипт попросит.',
   'Install {names} {version} from packages or by your usual method. {hint}':

@@ -287,6 +287,8 @@ export const STATUS: RunbookCatalogue = {
     'этот master-узел больше не участник etcd. Со старым диском он может снова собрать прежний кластер, поэтому не включайте его, пока ранбук не запросит хост. %s',
   'this host is a new machine, without the files and the data of a master.':
     'это новая машина, на ней нет файлов и данных master-узла.',
+  'the masters that answer are new machines, but the etcd disk of %s still has data. To recover from it, run: %s':
+    'отвечают только новые машины master-узлов, но на диске etcd узла %s остались данные. Чтобы восстановить кластер из них, выполните: %s',
   'no master that answers has etcd data. If you can, power on another one. If all are lost permanently: %s':
     'ни на одном из отвечающих master-узлов нет данных etcd. Если возможно, включите другой узел. Если все потеряны окончательно: %s',
   'the API cannot read the object %s, so lists of its kind fail: %s. Its stored value begins with %s. If that names an encryption key that you still have, add the key to the encryption configuration. Otherwise save the value and delete it: %s':

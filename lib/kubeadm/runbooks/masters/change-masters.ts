@@ -5,6 +5,7 @@ import { rebuildMastersWith, replaceMasterWith, scaleMastersWith } from '../../.
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
+import { offerNewMachine } from '../../../runbooks/steps/machines';
 import { removeMember, whileMember } from '../../../runbooks/steps/members';
 import { drain, forgetNode, forgetWorker } from '../../../runbooks/steps/nodes';
 import { stopControlPlane } from '../../../runbooks/steps/processes';
@@ -29,7 +30,7 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
     optionChecks: cluster.installer === undefined ? [] : [CHECK_NEW_ADDRESS],
     rejoin: (host) => [
       forgetNode(host),
-      ...newMaster(cluster, host),
+      ...newMaster(cluster, host, offerNewMachine(cluster, newMachine(cluster, host))),
       checkMasterHealth(cluster, host),
       ...updateBalancers(cluster),
       waitForDns(host),
@@ -44,7 +45,7 @@ export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refu
     ...withdraw(cluster, host).map(whileOld),
     giveUpMember(cluster, host),
     forgetNode(host),
-    ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
+    ...newMaster(cluster, host, offerNewMachine(cluster, rebuildMachine(newMachine(cluster, host)))),
     checkMasterHealth(cluster, host, true),
     ...updateBalancers(cluster, `balancers-${host.name}`),
     waitForDns(host),

@@ -1,6 +1,7 @@
 # The host has no leftovers from a previous installation
 is_clear_host() {
   left=$(on "$1" << 'HOST'
+# @find_kept_data@
 if [ -e @data_dir@/member ]; then echo "the host has etcd data" && return; fi
 for file in @marks@; do
   if [ -e "$file" ]; then echo "the host was previously a master" && return; fi
@@ -24,10 +25,15 @@ if grep -rqsE '"type": *"flannel"' /etc/cni/net.d; then
   # @forget_pod_subnet@
 fi
 # @after_reset@
+# @set_kept_data_aside@
 mkdir -p @data_dir@-old
 if [ -e @data_dir@/member ]; then mv @data_dir@/member "@data_dir@-old/$(date +%s)"; fi
 rm -rf /etc/kubernetes/stopped /var/lib/kvorum/member /var/lib/kvorum/begun-*
 # Hosts that join when they boot have their CAs here.
 if [ -e /etc/kvorum/pki ]; then mkdir -p /etc/kubernetes/pki && cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/; fi
 HOST
+}
+
+report_kept_data() {
+  if has_kept_data; then echo "its etcd disk has the data of an earlier machine" && return; fi
 }

@@ -2,6 +2,7 @@ import type { BashValues } from '../../../core/output/bash-source';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
+import { KEPT_DATA, SET_KEPT_DATA_ASIDE } from '../../../runbooks/steps/etcd-disk';
 import { addHostKeyHint, provideMachine } from '../../../runbooks/steps/machines';
 import { checkMembersBeforeJoin } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
@@ -83,11 +84,12 @@ function clearBeforeJoin(cluster: KubeadmRunbookCluster, machine: Machine): Step
 }
 
 function clearStep(
-  { joins, hasEtcd, pki, places: { dataDir } }: KubeadmRunbookCluster,
+  { joins, hasEtcd, pki, parts, places: { dataDir } }: KubeadmRunbookCluster,
   machine: Machine,
   overrides: BashValues,
 ): Step {
   const isBoot = joins === 'boot';
+  const keepsDisk = parts.machineScript !== undefined;
   const step: Step = {
     ...BASH.step('clear_host', {
       data_dir: dataDir,
@@ -95,6 +97,8 @@ function clearStep(
       before_reset: isBoot ? STOP_JOINING : '',
       forget_pod_subnet: FORGET_POD_SUBNET,
       after_reset: '',
+      find_kept_data: keepsDisk ? `${KEPT_DATA}\n${BASH.lines('report_kept_data')}` : '',
+      set_kept_data_aside: keepsDisk ? `${KEPT_DATA}\n${SET_KEPT_DATA_ASIDE}` : '',
       // A host that joins at boot gets the marker file once it is a member. The manifests exist from its first attempt.
       marks: isBoot ? '/var/lib/kvorum/member' : API_SERVER_MANIFESTS,
       ...overrides,

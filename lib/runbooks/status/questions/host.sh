@@ -461,6 +461,12 @@ blank() {
   if [ ! -e /etc/kubernetes/manifests/etcd.yaml ] && [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e @data_dir@/member ] && [ ! -e @ca@ ]; then echo 'blank yes'; fi
 }
 
+# A new machine in a cloud, which has not mounted the etcd disk of the lost one.
+kept_data() {
+  # @functions@
+  if has_kept_data; then printf '%s yes\n' blank kept-data; fi
+}
+
 # A member that lists only itself, and may create a cluster.
 bootstrap_flag() {
   if grep -q -e '- --initial-cluster=[^,]*$' /etc/kubernetes/manifests/etcd.yaml && ! grep -q -e '- --initial-cluster-state=existing' /etc/kubernetes/manifests/etcd.yaml; then

@@ -4,6 +4,7 @@ import type { RunbookCluster } from '../../cluster';
 import { certificatesOf } from '../../cluster';
 import jobFailure from '../../scheduled-backup/job-failure.sh';
 import { UNUSED_SPACE } from '../../script/unused-space';
+import { KEPT_DATA } from '../../steps/etcd-disk';
 import { COPIES } from '../../steps/processes';
 import { FIND_PROXY_FAILURE, READ_FAILING_REQUESTS } from './api-contact';
 import backupSource from './backup.sh';
@@ -109,6 +110,7 @@ function masterQuestions(cluster: RunbookCluster): string {
     ...(hasEtcd && hasKubernetes
       ? [HOST.lines('blank', { data_dir: dataDir, ca: places.ca }), HOST.lines('bootstrap_flag')]
       : []),
+    ...(parts.machineScript === undefined ? [] : [HOST.lines('kept_data', { functions: KEPT_DATA })]),
     parts.status.questions,
     ...(hasKubernetes
       ? [

@@ -162,6 +162,11 @@ check_lost_majority() {
     if [ -z "$survivor" ] || [ "${answers[$host progress]:-0}" -gt "$newest" ]; then survivor=$host newest=${answers[$host progress]:-0}; fi
   done
   if [ -z "$survivor$readable" ] && [ "${#waiting[@]}" = 0 ]; then
+    for host in "${broken[@]}"; do
+      if [ -z "${answers[$host kept-data]-}" ]; then continue; fi
+      found etcd-data-lost "$RANK_LOST_MASTER" "$severity" '' 'the masters that answer are new machines, but the etcd disk of %s still has data. To recover from it, run: %s' "$host" "$(as_command 'npx kvorum restore --from-disk')"
+      return
+    done
     found etcd-data-lost "$RANK_LOST_MASTER" "$severity" '' 'no master that answers has etcd data. If you can, power on another one. If all are lost permanently: %s' "$(restore_on_new_masters)"
     return
   fi
