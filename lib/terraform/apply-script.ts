@@ -1,10 +1,19 @@
 import { withValues } from '../core/output/bash-source';
-import { singleQuote } from '../core/output/bash-word';
+import { quoteBashWord, singleQuote } from '../core/output/bash-word';
 import { defineFail, prelude } from '../core/output/prelude';
 import type { MachineSetup } from '../machine/config/machine-os';
-import source from './apply.sh';
+import { SSH_FUNCTIONS } from '../runbooks/script/ssh';
+import { GROW_ETCD_DISK } from '../runbooks/steps/etcd-disk';
 import type { ClusterStack } from './cluster-stacks';
-import eraseConfigs from './erase-configs.sh';
+import source from './scripts/apply.sh';
+import destroy from './scripts/destroy.sh';
+import eraseConfigs from './scripts/erase-configs.sh';
+import masters from './scripts/masters.sh';
+import routes from './scripts/routes.sh';
+import state from './scripts/state.sh';
+import terraform from './scripts/terraform.sh';
+import workers from './scripts/workers.sh';
+import type { StackResources } from './stack-resources';
 
 /** Describes a provider's resources for machines. */
 export interface MachineResource {
@@ -24,29 +33,58 @@ export interface MachineResource {
   readonly withoutConfig: object;
 }
 
-/**
- * Renders the script that applies the stacks of a cluster, one at a time.
- *
- * @param folder The folder of the cluster in the output.
- * @param stacks The stacks, in order.
- * @param leaving The addresses of masters that no longer have a stack but are still etcd members.
- */
-export function applyScript(
-  machine: MachineResource,
-  folder: string,
-  stacks: readonly ClusterStack[],
-  leaving: readonly string[] = [],
-): string {
+/** What the scripts need to know about a cluster's place in its cloud. */
+export interface CloudFacts {
+  /** The ID of its folder. Undefined if only Terraform knows it. */
+  readonly folderId: string | undefined;
+  /** The types of resources that are named after the cluster. */
+  readonly namedTypes: readonly string[];
+  /** An extended regular expression, without spaces, for the names of those resources in a stack. */
+  readonly namePattern: (stack: ClusterStack) => string;
+  /** The type of security rules. */
+  readonly ruleType: string;
+  /** The state address of the API's load balancer. Undefined if there is none. */
+  readonly apiBalancer: string | undefined;
+  /** The command that starts a machine, without its ID. */
+  readonly startCommand: string;
+  /** Whether the masters accept SSH at public addresses. */
+  readonly hasGateways: boolean;
+}
+
+/** What the script applies. */
+export interface AppliedCluster extends Partial<StackResources> {
+  readonly name: string;
+  /** Its folder in the output. */
+  readonly folder: string;
+  /** Its stacks, in order. */
+  readonly stacks: readonly ClusterStack[];
+  /** The addresses of masters that no longer have a stack but are still etcd members. */
+  readonly leaving?: readonly string[];
+  /** The IDs of the program's other stacks that must be applied first, in order. */
+  readonly requiredStacks?: readonly string[];
+}
+
+/** Renders the script that applies the stacks of a cluster, one at a time. */
+export function applyScript(machine: MachineResource, cloud: CloudFacts, cluster: AppliedCluster): string {
   const { type, disk, setup, joinsAtBoot, stops, stopsToSwitch } = machine;
-  const row = ({ id, hosts, master = '-', formerly, destroys = '-' }: ClusterStack): string =>
-    `  ${singleQuote([id, formerly === undefined ? master : `${formerly},${master}`, destroys, ...hosts].join(' '))}`;
-  return withValues(source, {
-    prelude: [
-      defineFail({ prefix: 'apply.sh: ' }),
-      prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress', 'show_path'),
-    ].join('\n'),
+  const { name, folder, stacks, leaving = [], requiredStacks = [], ofUser = [], protectedOnes = [] } = cluster;
+  const row = (stack: ClusterStack): string => {
+    const { id, hosts, master = '-', formerly, destroys = '-' } = stack;
+    const addresses = formerly === undefined ? master : `${formerly},${master}`;
+    return `  ${singleQuote([id, addresses, destroys, cloud.namePattern(stack), ...hosts].join(' '))}`;
+  };
+  const values = {
     stacks: stacks.map(row).join('\n'),
     leaving: leaving.join(' '),
+    required_stacks: requiredStacks.map(quoteBashWord).join(' '),
+    user_resources: quoteBashWord(ofUser.join('\n')),
+    protected_resources: quoteBashWord(protectedOnes.join('\n')),
+    cluster: quoteBashWord(name),
+    cloud_folder: quoteBashWord(cloud.folderId ?? ''),
+    named_types: cloud.namedTypes.join('|'),
+    rule: cloud.ruleType,
+    api_balancer: cloud.apiBalancer ?? '-',
+    start: cloud.startCommand,
     setup,
     joins_at_boot: joinsAtBoot ? 'yes' : 'no',
     type,
@@ -56,6 +94,18 @@ export function applyScript(
     switched: stopsToSwitch === undefined ? '0' : `gsub(/${stopsToSwitch}/, "") % 2`,
     stops: stops.join('|'),
     stop_count: stops.length,
-    erase_configs: eraseConfigs,
-  });
+    grow: GROW_ETCD_DISK,
+  };
+  const includes = [
+    defineFail({ prefix: 'apply.sh: ' }),
+    prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress', 'show_path'),
+    SSH_FUNCTIONS,
+    ...[terraform, state, masters, workers, eraseConfigs, destroy].map((part) => withValues(part.trimEnd(), values)),
+  ];
+  return withValues(source, { ...values, includes: includes.join('\n\n') });
+}
+
+/** Renders the functions through which all scripts reach the hosts from outside the network. */
+export function routesScript({ startCommand }: CloudFacts): string {
+  return withValues(routes, { start: startCommand });
 }

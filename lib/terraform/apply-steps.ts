@@ -1,11 +1,17 @@
-import { OutputFile } from '../core/output/output-file';
+import { FileContent, OutputFile } from '../core/output/output-file';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionPlan, MachinePlan } from '../roles/plans';
 import { recordedHosts } from '../roles/runbook-hosts';
-import type { ClusterStep, StepFile, Teardown } from '../topology/cluster-step';
-import type { MachineResource } from './apply-script';
-import { applyScript } from './apply-script';
-import type { ClusterStack } from './cluster-stacks';
+import { membersOf } from '../topology/cluster-mark';
+import type { CloudCommands, ClusterStep, StepFile, Teardown } from '../topology/cluster-step';
+import { ROUTES_FILE } from '../topology/machine-list';
+import type { CloudFacts, MachineResource } from './apply-script';
+import { applyScript, routesScript } from './apply-script';
+import type { ClusterStack, ClusterStacks } from './cluster-stacks';
+import { trackResources } from './stack-resources';
+
+/** The path of the script in the cluster's folder. */
+export const APPLY_SCRIPT = 'apply.sh';
 
 /** Hosts that have been removed from the program. They belong to the cluster until their runbook is done and accepted. */
 export function leavingHosts(
@@ -21,14 +27,14 @@ export function leavingHosts(
  * Writes the script that applies the stacks, and the certificate with which it verifies the API servers.
  *
  * @param machine The resources for machines.
- * @param stacks The stacks, in order.
  * @param leaving Masters that no longer have a stack but are still etcd members.
  * @returns The cluster's steps that run the script.
  */
 export function writeApplyScript(
-  { chart, folder }: ClusterContext,
+  { name, chart, folder }: ClusterContext,
   machine: Omit<MachineResource, 'joinsAtBoot'>,
-  stacks: readonly ClusterStack[],
+  cloud: CloudFacts,
+  all: ClusterStacks,
   leaving: ReturnType<typeof recordedHosts>,
   { ca, steps = [] }: DistributionPlan,
 ): MachinePlan {
@@ -37,12 +43,25 @@ export function writeApplyScript(
   if (ca !== undefined && !chart.node.findAll().some((one) => OutputFile.isOutputFile(one) && one.path === path)) {
     new OutputFile(chart, 'ca.crt', { path, content: ca });
   }
-  const addresses = leaving.map(({ address }) => address);
+  const stacks = all.made;
+  const applied = { name, folder, stacks, leaving: leaving.map(({ address }) => address) };
+  const listResources = trackResources(
+    membersOf(chart).filter(({ node }) => stacks.some((one) => one.path === node.path)),
+  );
   const joinsAtBoot =
     machine.setup === 'ignition' && !steps.some(({ creates, run }) => creates === true && run !== undefined);
-  const content = applyScript({ ...machine, joinsAtBoot }, folder, stacks, addresses);
-  new OutputFile(chart, 'apply.sh', { path: `${folder}/apply.sh`, content, mode: 0o755 });
-  const script = { file: `files/${folder}/apply.sh` };
+  const content = FileContent.lazy(() =>
+    applyScript({ ...machine, joinsAtBoot }, cloud, {
+      ...applied,
+      requiredStacks: all.foreignDependencies(),
+      ...listResources(),
+    }),
+  );
+  new OutputFile(chart, APPLY_SCRIPT, { path: `${folder}/${APPLY_SCRIPT}`, content, mode: 0o755 });
+  if (cloud.hasGateways) {
+    new OutputFile(chart, ROUTES_FILE, { path: `${folder}/${ROUTES_FILE}`, content: routesScript(cloud) });
+  }
+  const script = { file: `files/${folder}/${APPLY_SCRIPT}` };
   // It has no `delivers`: a new machine is a change of a stack, but joins only after the stacks and their runbook.
   const erase: ClusterStep = {
     id: 'erase-configs',
@@ -52,13 +71,27 @@ export function writeApplyScript(
     needs: ['kubectl'],
   };
   return {
-    steps: stacks.map((stack, i) => applyStep(script, stack, i === 0, joinsAtBoot)),
+    steps: stacks.map((stack, i) => ({
+      ...applyStep(script, stack, joinsAtBoot),
+      // Only the first stack can be planned in advance: the others read what it creates.
+      ...(i === 0 && { check: [script, '--check'], _cloud: cloudCommands(script, name) }),
+    })),
     lastSteps: machine.setup === 'ignition' ? [erase] : [],
   };
 }
 
-/** The step that applies one stack. Only the first can be planned in advance: the others read what it creates. */
-function applyStep(script: StepFile, stack: ClusterStack, isFirst: boolean, joinsAtBoot: boolean): ClusterStep {
+function cloudCommands(script: StepFile, cluster: string): CloudCommands {
+  return {
+    refresh: [script, '--refresh'],
+    openAccess: [script, '--open-access'],
+    replaceLost: [script, '--lost', '--replace'],
+    list: [script, '--list-resources'],
+    destroy: [script, '--destroy-cluster', cluster],
+  };
+}
+
+/** The step that applies one stack. */
+function applyStep(script: StepFile, stack: ClusterStack, joinsAtBoot: boolean): ClusterStep {
   const { id, path, hosts, master, formerly = master } = stack;
   const until = { title: `https://${formerly}:6443/readyz answers 200`, run: [script, '--is-ready', id] };
   return {
@@ -69,7 +102,6 @@ function applyStep(script: StepFile, stack: ClusterStack, isFirst: boolean, join
     run: [script, '--only', id],
     applies: [path],
     delivers: 'stack',
-    ...(isFirst ? { check: [script, '--plan', '--only', id] } : {}),
     ...(master === undefined ? {} : { listMasters: [script, '--list-masters', '--only', id] }),
     ...(joinsAtBoot && master !== undefined ? { until } : {}),
     _teardown: destroyStack(id),

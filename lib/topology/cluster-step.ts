@@ -81,6 +81,24 @@ export type Teardown =
 export type TeardownWord = string | (StepFile & { readonly option?: string });
 
 /**
+ * The commands for a cluster's resources in a cloud.
+ *
+ * @internal
+ */
+export interface CloudCommands {
+  /** Updates the list of machines in the cluster's folder. */
+  readonly refresh: readonly StepWord[];
+  /** Applies only the security rules. */
+  readonly openAccess: readonly StepWord[];
+  /** Gives the master whose name follows a new machine, and keeps its etcd disk. */
+  readonly replaceLost: readonly StepWord[];
+  /** Prints a line for each machine and stack, with a tab before what goes with it. A resource that stays is marked `stay`. */
+  readonly list: readonly StepWord[];
+  /** Destroys what `list` prints. */
+  readonly destroy: readonly StepWord[];
+}
+
+/**
  * Something to do with the output of a synth. Steps are data: arguments of commands, names of hosts and files. The
  * report contains them, and `kvorum apply` runs them.
  */
@@ -184,6 +202,8 @@ export interface ClusterStep {
   readonly _needsObjects?: boolean;
   /** @internal */
   readonly _teardown?: Teardown;
+  /** @internal */
+  readonly _cloud?: CloudCommands;
 }
 
 const STEPS = Symbol.for('kvorum/ClusterSteps');

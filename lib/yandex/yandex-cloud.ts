@@ -10,7 +10,7 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import { etcdDiskAdvice } from '../roles/etcd-disk';
 import type { ConfiguredHost, HostPlan, MachineInput, MachinePlan } from '../roles/plans';
 import type { ClusterChoice, IInfrastructure } from '../roles/roles';
-import { leavingHosts, writeApplyScript } from '../terraform/apply-steps';
+import { APPLY_SCRIPT, leavingHosts, writeApplyScript } from '../terraform/apply-steps';
 import { ClusterStacks } from '../terraform/cluster-stacks';
 import { setStateAddress } from '../terraform/state-address';
 import { writeConfigOf, writeEmptyConfig } from '../terraform/user-data';
@@ -20,6 +20,7 @@ import { ComputePlacementGroup } from './bindings/compute/compute-placement-grou
 import { DataYandexComputeImage } from './bindings/compute/data-yandex-compute-image';
 import { YandexProvider } from './bindings/yandex-provider';
 import { bootNotes } from './boot-notes';
+import { cloudFacts } from './cloud-facts';
 import { CLOUD } from './codes';
 import { describeCloud } from './describe-cloud';
 import { excludeFromZoneCheck, zoneAdvice } from './full-zone';
@@ -149,7 +150,7 @@ export class YandexCloud implements IInfrastructure {
     const staying = workers.map(({ host }) => host.name);
     const leaving = leavingMachines(this.props, own, context, staying);
     this.planned = { ...access, stacks, network: own, masters, workers, leaving, placementGroupId };
-    return { hosts: all.map(({ host }) => host) };
+    return { hosts: all.map(({ host }) => host), _machineScript: APPLY_SCRIPT };
   }
 
   /** Describes the effects of changing the machines, disks and networks. */
@@ -229,7 +230,7 @@ export class YandexCloud implements IInfrastructure {
       ].map((found) => ({ ...found, scope: context.chart })),
     );
     const machine = { ...MACHINE, setup: props.os.setup };
-    return writeApplyScript(context, machine, stacks.made, leaving, distribution);
+    return writeApplyScript(context, machine, cloudFacts(context.name, props), stacks, leaving, distribution);
   }
 
   /** @internal */

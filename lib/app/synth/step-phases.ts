@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import { constructsOf, markedClusters, membersOf } from '../../topology/cluster-mark';
-import type { ClusterStep, StepWord, Teardown } from '../../topology/cluster-step';
+import type { CloudCommands, ClusterStep, StepWord, Teardown } from '../../topology/cluster-step';
 import { stepsOf } from '../../topology/cluster-step';
 
 /** A step of a cluster in the report. */
@@ -30,6 +30,8 @@ export interface StepPhase extends Pick<
   readonly until: ClusterStep['until'];
   /** @internal */
   readonly teardown?: Teardown | undefined;
+  /** @internal */
+  readonly cloud?: CloudCommands | undefined;
 }
 
 /** The steps of all clusters of an app, in their order. */
@@ -60,6 +62,7 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
     dependsOn: after.map(pathOf),
     until,
     teardown: step._teardown,
+    cloud: step._cloud,
   };
 }
 
