@@ -336,9 +336,22 @@ export const COMMANDS = {
     summary: 'restore a cluster from an etcd snapshot, also if all masters are lost',
     details:
       "It verifies the snapshot and the keys, and asks for the cluster's name. If all masters of a kubeadm cluster are empty, it installs them. " +
+      'In Yandex Cloud it offers new machines for masters that do not answer, and stops if their etcd disks still have data. ' +
       'Then it runs restore-cluster.sh, writes the kubeconfig, and ends with `kvorum status`. If it is interrupted, run it again.',
     options: {
       foreign: { type: 'boolean', description: 'accept a snapshot of another cluster' },
+      'from-disk': {
+        type: 'boolean',
+        description: 'in a cloud, restore the newest data on the etcd disks, and name no SNAPSHOT',
+      },
+      'set-data-aside': {
+        type: 'boolean',
+        description: 'restore the snapshot even if the etcd disks have data, which is kept',
+      },
+      'replace-machines': {
+        type: 'boolean',
+        description: 'delete the machines of masters that do not answer, without asking',
+      },
       round: {
         type: 'string',
         value: 'NUMBER',
@@ -353,9 +366,13 @@ export const COMMANDS = {
     details:
       "It checks each host's identity, lists what goes, asks for the cluster's name, and takes a last backup. Then it removes the cluster " +
       'from existing hosts, or its machines from libvirt, and its entry from the lock. Backups and secrets stay, and so do persistent volumes ' +
-      'on existing hosts. If it is interrupted, run it again. For Terraform and dhctl, it only prints the commands.',
+      'on existing hosts. If it is interrupted, run it again. For dhctl, and for Terraform without --delete-resources, it only prints the commands.',
     options: {
       confirm: { type: 'string', value: 'NAME', description: "the cluster's name, instead of typing it" },
+      'delete-resources': {
+        type: 'boolean',
+        description: "destroy the cluster's machines, disks and network with Terraform",
+      },
       'without-backup': { type: 'boolean', description: 'go on without asking if the last backup fails' },
       'skip-host': {
         type: 'string',

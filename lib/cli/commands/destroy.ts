@@ -1,6 +1,7 @@
 import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { synthesizeAgain, synthesizeCluster } from '../../tools/apply/cluster-output';
+import { isInCloud } from '../../tools/apply/tasks/cloud-commands';
 import { destroyCluster } from '../../tools/destroy/destroy-cluster';
 import { findHost, rejectOtherMasters } from '../../tools/destroy/hosts';
 import { describeManualTeardown, destructionOf } from '../../tools/destroy/teardowns';
@@ -15,7 +16,7 @@ import { printableSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-/** Destroys a kubeadm cluster that kvorum has installed. For Terraform and dhctl, it prints the commands. */
+/** Destroys a kubeadm cluster that kvorum has installed. For dhctl, and by default for Terraform, it prints the commands. */
 export async function destroy({ positionals, values }: Args<'destroy'>, out: TextSink, err: TextSink): Promise<number> {
   const [name, another] = positionals;
   if (another !== undefined) throw new UsageError('destroy removes one cluster at a time');
@@ -26,7 +27,10 @@ export async function destroy({ positionals, values }: Args<'destroy'>, out: Tex
     throw new UsageError(`--confirm is ${JSON.stringify(values.confirm)}, but the cluster is ${cluster.name}`);
   }
   rejectOtherMasters(cluster);
-  const commands = describeManualTeardown(cluster);
+  const deletesResources = values['delete-resources'] === true;
+  if (deletesResources && !isInCloud(cluster))
+    throw new UsageError(`--delete-resources is for clusters that Terraform creates, and ${cluster.name} is not one`);
+  const commands = deletesResources ? undefined : describeManualTeardown(cluster);
   if (commands !== undefined) {
     printableSink(out).write(commands);
     return EXIT.differences;

@@ -11,7 +11,7 @@ import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import { restoreCluster } from '../../tools/restore/restore-cluster';
 import { CommandError, UsageError } from '../../tools/system/errors';
-import { invocationOf } from '../../tools/system/invocation';
+import { formatKvorum, invocationOf } from '../../tools/system/invocation';
 import { readLine, terminalQuestion } from '../../tools/system/question';
 import { ACCEPT_HOST_KEYS } from '../../tools/system/ssh';
 import type { TextSink } from '../../tools/system/text-sink';
@@ -20,8 +20,11 @@ import { exitCodeOfStatus } from '../exit-codes';
 
 /** Restores a cluster from a snapshot, also after the loss of all masters. It does not change the lock. */
 export async function restore({ positionals, values }: Args<'restore'>, out: TextSink, err: TextSink): Promise<number> {
-  const [snapshot, name, another] = positionals;
-  if (snapshot === undefined || another !== undefined)
+  const isFromDisk = values['from-disk'] === true;
+  const [snapshot, name, another] = isFromDisk ? [undefined, ...positionals] : positionals;
+  if (isFromDisk && (another !== undefined || (name !== undefined && isReadableFile(name))))
+    throw new UsageError('with --from-disk, name no snapshot, and at most one cluster');
+  if ((snapshot === undefined && !isFromDisk) || another !== undefined)
     throw new UsageError('name one snapshot, and at most one cluster');
   const { context, server, round } = values;
   if (round !== undefined && !/^\d+$/.test(round))
@@ -29,7 +32,8 @@ export async function restore({ positionals, values }: Args<'restore'>, out: Tex
   validateServer(server);
   const seconds = parseTimeout(values.timeout);
   const waitSeconds = values.wait === undefined ? undefined : parseTimeout(values.wait, '--wait');
-  if (!isReadableFile(snapshot)) throw new CommandError(`the snapshot ${snapshot} is not a file that can be read`);
+  if (snapshot !== undefined && !isReadableFile(snapshot))
+    throw new CommandError(`the snapshot ${snapshot} is not a file that can be read`);
   const program = requireProgram(values.app);
   const synthesize = (): ReturnType<typeof synthesizeCluster> => synthesizeCluster(program, seconds, name, err);
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
@@ -38,7 +42,15 @@ export async function restore({ positionals, values }: Args<'restore'>, out: Tex
   const options = { ...NO_CHOICES, context, server, waitSeconds, ask: terminalQuestion(), invocation, synthesize };
   const run = new ApplyRun(await synthesize(), options, out, 'restore');
   return run.perform(async () => {
-    await restoreCluster(run, { snapshot, isForeign: values.foreign === true, round, readLine });
+    await restoreCluster(run, {
+      snapshot,
+      isForeign: values.foreign === true,
+      round,
+      replacesMachines: values['replace-machines'] === true,
+      setsDataAside: values['set-data-aside'] === true,
+      fromDiskCommand: formatKvorum(['restore', ...positionals.slice(1)], { ...values, 'from-disk': true }),
+      readLine,
+    });
     return checkResult(run);
   });
 }

@@ -19,6 +19,7 @@ import { isWithheldIn } from './review/first-deliveries';
 import type { PlatformChecks } from './review/platform-review';
 import { reviewChange } from './review/review-change';
 import { rejectStaleLock } from './review/stale-lock';
+import { isInCloud } from './tasks/cloud-commands';
 import { keysOf } from './tasks/manifest-objects';
 import { runTasks } from './tasks/run-tasks';
 import { allTasks } from './tasks/schedule';
@@ -84,6 +85,11 @@ async function deliver(run: ApplyRun, tasks: readonly Task[]): Promise<void> {
     (row.delivery === 'manifest' && (untouched.has(row.target.name) || matching.has(row.target.name)));
   const record = (): Promise<boolean> => recordRows(run, (row) => isDelivered(row) || isNewlyTracked(run.cluster, row));
   await runTasks(run, tasks, {
+    // A run that is interrupted between two stacks must leave one unfinished.
+    before: ({ delivers }, remaining) => {
+      const next = remaining.find((task) => task.delivers === 'stack');
+      if (delivers === 'stack' && next !== undefined && isInCloud(run.cluster)) run.journal.set('todo', next.id);
+    },
     after: async ({ delivers }, remaining) => {
       if (delivers === undefined || remaining.some((task) => task.delivers === delivers)) return;
       delivered.add(delivers);

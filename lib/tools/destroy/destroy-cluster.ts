@@ -7,6 +7,7 @@ import { groupBy } from '../../core/group-by';
 import type { HostNotice } from '../../kubeadm/installer/destroy/host-scripts';
 import { parseNotices, RESET_PHASES, resetScript } from '../../kubeadm/installer/destroy/host-scripts';
 import type { HostsTeardown } from '../../topology/cluster-step';
+import { ROUTES_FILE } from '../../topology/machine-list';
 import { changeLock } from '../accept/locked-file';
 import type { ApplyRun } from '../apply/apply-run';
 import { readCreationRecord } from '../apply/creation/creation-record';
@@ -188,6 +189,8 @@ function forget(run: ApplyRun): void {
 function describeNextCluster({ cluster }: ApplyRun, { hosts, machines }: Destruction): string {
   const apply = formatKvorum(['apply', cluster.name], {});
   if (machines === undefined && hosts.hasInstaller) return `To create a new cluster on its hosts, run: ${apply}\n`;
+  // Keys are known by the IDs of the machines there.
+  if (existsSync(join(cluster.folder, ROUTES_FILE))) return `To create a new cluster, run: ${apply}\n`;
   const first = machines === undefined ? 'reinstall the hosts, ' : '';
   const forgetKeys = hostsOf(cluster).flatMap(({ address }) =>
     address === undefined ? [] : `ssh-keygen -R ${address}`,

@@ -1,6 +1,7 @@
 import { quoteBashWord } from '../../core/output/bash-word';
 import type { HostsTeardown, Teardown, TeardownWord } from '../../topology/cluster-step';
 import type { ClusterOutput } from '../apply/cluster-output';
+import { cloudCommand, isInCloud } from '../apply/tasks/cloud-commands';
 import type { CommandLine } from '../apply/tasks/command-line';
 import { formatCommand } from '../apply/tasks/command-line';
 import { CommandError } from '../system/errors';
@@ -21,6 +22,7 @@ export function describeManualTeardown(cluster: ClusterOutput): string | undefin
   const format = (words: readonly TeardownWord[]): string => formatCommand(resolve(cluster, words));
   return [
     `# Nothing was changed. These commands destroy ${name} with all its data.\n`,
+    isInCloud(cluster) ? '# To let kvorum do that, with its checks and a last backup, add --delete-resources.\n' : '',
     section('# Take a last backup:', deployed === undefined ? [] : [`npx kvorum backup ${quoteBashWord(name)}`]),
     ...teardowns.map((teardown) => {
       if (teardown.type === 'manual') return section(`# ${teardown.title}:`, teardown.commands.map(format));
@@ -43,6 +45,8 @@ export function destructionOf(cluster: ClusterOutput): Destruction {
         `and then run: npx kvorum accept --forget ${quoteBashWord(cluster.name)}`,
     );
   }
+  if (isInCloud(cluster))
+    return { hosts, machines: { list: cloudCommand(cluster, 'list'), run: cloudCommand(cluster, 'destroy') } };
   return {
     hosts,
     machines: machines && { list: resolve(cluster, machines.list), run: resolve(cluster, machines.run) },

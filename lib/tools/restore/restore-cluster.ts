@@ -4,6 +4,7 @@ import { describeUnreachable } from '../apply/access/master-locks';
 import type { ApplyRun } from '../apply/apply-run';
 import type { ClusterOutput } from '../apply/cluster-output';
 import { failedChecks, missingPrograms, stopOnProblems } from '../apply/preflight';
+import { isInCloud } from '../apply/tasks/cloud-commands';
 import type { CommandLine } from '../apply/tasks/command-line';
 import { runCommand } from '../apply/tasks/run-command';
 import { formatTasks, runTasks } from '../apply/tasks/run-tasks';
@@ -11,55 +12,83 @@ import type { Task } from '../apply/tasks/tasks';
 import { runbookTask, tasksOf } from '../apply/tasks/tasks';
 import { CommandError } from '../system/errors';
 import { confirmByTyping } from '../system/question';
+import { section } from '../system/section';
 import { describeSnapshot } from './describe-snapshot';
+import type { KeptData } from './kept-data';
+import { describeKeptData, findKeptData, saveKeptData } from './kept-data';
+import type { DeletionConsent } from './lost-machines';
+import { replaceLostMachines } from './lost-machines';
 import { readSnapshot } from './read-snapshot';
 import { masterNames, validateKeys, validateProgram, validateSnapshot } from './validate-restore';
 
 /** The choices of the operator. */
-export interface RestoreOptions {
-  /** The path of the snapshot. */
-  readonly snapshot: string;
+export interface RestoreOptions extends DeletionConsent {
+  /** The path of the snapshot. Undefined to take the newest data on the etcd disks of lost masters. */
+  readonly snapshot: string | undefined;
+  /** Whether the snapshot may take the place of such data, which is set aside. */
+  readonly setsDataAside: boolean;
+  /** The command that restores that data instead. */
+  readonly fromDiskCommand: string;
   /** Whether it may come from another cluster. */
   readonly isForeign: boolean;
   /** What distinguishes this restore from an earlier one of the same snapshot. */
   readonly round: string | undefined;
-  /** Reads a line that the operator types. Undefined at the end of input. */
-  readonly readLine: () => string | undefined;
 }
 
 /**
- * Restores a cluster from a snapshot with its runbook. If all masters are empty, it installs them first.
+ * Restores a cluster from a snapshot with its runbook. If all masters are empty, it installs them first. In a cloud,
+ * it gives lost masters new machines.
  *
  * @throws CommandError if a check or a step fails, or the operator declines.
  */
 export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Promise<void> {
+  if (options.snapshot !== undefined) return restoreSnapshot(run, options.snapshot, options);
+  const install = installTask(run.cluster);
+  if (install === undefined || !isInCloud(run.cluster)) {
+    throw new CommandError(
+      '--from-disk is for a kubeadm cluster in a cloud, whose masters this command can install. Name a snapshot instead',
+    );
+  }
+  const states = await reachMasters(run, install, options);
+  // A master that does not answer may have the newest data.
+  stopOnProblems(describeUnreachable(states));
+  const file = await saveKeptData(run, await findKeptData(run, states));
+  return restoreSnapshot(run, file, { ...options, setsDataAside: true });
+}
+
+async function restoreSnapshot(run: ApplyRun, file: string, options: RestoreOptions): Promise<void> {
   const { cluster } = run;
-  const restore = restoreTask(cluster, options);
-  const install = installTask(cluster);
-  run.log.write(`${await describeSnapshot(options.snapshot, Date.now())}\n`);
+  const restore = restoreTask(cluster, file, options);
+  const install = installTask(cluster, isInCloud(cluster) ? ['--set-data-aside'] : []);
+  run.log.write(`${await describeSnapshot(file, Date.now())}\n`);
   if (install === undefined) {
     rejectEmptyCluster(cluster, await run.holdMasters(true));
     return runOnExistingMasters(run, restore);
   }
-  const snapshot = await readSnapshot(options.snapshot);
+  const snapshot = await readSnapshot(file);
   stopOnProblems([
     ...validateSnapshot(cluster, snapshot, options.isForeign),
     ...missingPrograms(run, [install, restore]),
   ]);
   const state = snapshot.hasChecksum ? 'is intact' : 'has no checksum, so damage may go unnoticed';
-  run.log.write(`${options.snapshot} ${state}. It has the CA of ${cluster.name}.\n`);
+  run.log.write(`${file} ${state}. It has the CA of ${cluster.name}.\n`);
 
-  // One question for all new keys, since status.sh needs the workers too. Only a master's key can stop the restore.
-  await runCommand({ words: [install.commands[0]!.words[0]!, '--check-host-keys'] }, { echo: run.log, asks: true });
-  const states = await run.holdMasters();
+  const states = await reachMasters(run, install, options);
   if (findInstalledMasters(states, snapshot.digest).length === states.size) return runOnExistingMasters(run, restore);
   stopOnProblems([
     ...validateProgram(cluster),
     ...validateKeys(cluster, snapshot),
     ...validateMasters(states, snapshot.digest),
   ]);
+  const kept = await findKeptData(run, states);
+  // A run that has begun to install the masters for this snapshot had the operator's consent.
+  const isResumed = [...states.values()].some((one) => one.type === 'held' && one.installingFor === snapshot.digest);
+  if (!options.setsDataAside && !isResumed) rejectKeptData(run, kept, options);
   stopOnProblems(await failedChecks(run, [install]));
-  run.log.write(`The masters of ${cluster.name} have no data. To restore it:\n${formatTasks([install, restore])}`);
+  run.log.write(section('This etcd data is moved to /var/lib/etcd-old on its master:', describeKeptData(kept)));
+  run.log.write(
+    `The masters of ${cluster.name} have no ${kept.length === 0 ? 'data' : 'control plane'}. To restore it:\n${formatTasks([install, restore])}`,
+  );
   confirm(run, options);
   run.steps.expect([install, restore]);
 
@@ -79,6 +108,27 @@ export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Pr
   await run.api.reconnect('new');
 }
 
+async function reachMasters(run: ApplyRun, install: Task, consent: DeletionConsent): Promise<MasterStates> {
+  if (isInCloud(run.cluster)) await replaceLostMachines(run, consent);
+  // One question for all new keys, since status.sh needs the workers too. Only a master's key can stop the restore.
+  await runCommand({ words: [install.commands[0]!.words[0]!, '--check-host-keys'] }, { echo: run.log, asks: true });
+  return run.holdMasters();
+}
+
+function rejectKeptData({ options }: ApplyRun, kept: readonly KeptData[], { fromDiskCommand }: RestoreOptions): void {
+  if (kept.length === 0) return;
+  throw new CommandError(
+    [
+      'nothing was restored, because the etcd disks of the lost masters have data that may be newer than the snapshot:',
+      ...describeKeptData(kept).map((line) => `  ${line}`),
+      'To recover from the newest of them, run:',
+      `  ${fromDiskCommand}`,
+      'To restore the snapshot anyway, and move that data to /var/lib/etcd-old, run:',
+      `  ${options.invocation.command} --set-data-aside`,
+    ].join('\n'),
+  );
+}
+
 /** The runbook verifies the snapshot on the masters, and asks. */
 async function runOnExistingMasters(run: ApplyRun, restore: Task): Promise<void> {
   run.api.choose();
@@ -86,7 +136,7 @@ async function runOnExistingMasters(run: ApplyRun, restore: Task): Promise<void>
   await run.api.reconnect('new');
 }
 
-function restoreTask(cluster: ClusterOutput, { snapshot, isForeign, round }: RestoreOptions): Task {
+function restoreTask(cluster: ClusterOutput, snapshot: string, { isForeign, round }: RestoreOptions): Task {
   const task = runbookTask(cluster, 'restore-cluster', 'Restore the snapshot', [
     ...['--snapshot', snapshot],
     ...(isForeign ? ['--foreign', 'yes'] : []),
@@ -102,10 +152,12 @@ function restoreTask(cluster: ClusterOutput, { snapshot, isForeign, round }: Res
 }
 
 /** The step that creates a kubeadm cluster, for the masters alone: the workers keep running. Undefined if there is none. */
-function installTask(cluster: ClusterOutput): Task | undefined {
+function installTask(cluster: ClusterOutput, flags: readonly string[] = []): Task | undefined {
   const create = tasksOf(cluster).find(({ creates, isManual }) => creates === true && !isManual);
   if (create === undefined || cluster.wanted.platform !== 'kubeadm') return undefined;
-  const forMasters = ({ words }: CommandLine): CommandLine => ({ words: [...words, ...masterNames(cluster.wanted)] });
+  const forMasters = ({ words }: CommandLine): CommandLine => ({
+    words: [...words, ...flags, ...masterNames(cluster.wanted)],
+  });
   return {
     ...create,
     id: 'install-masters',
@@ -118,7 +170,7 @@ function installTask(cluster: ClusterOutput): Task | undefined {
 /** The masters with a control plane, except those that a restore of this snapshot is still installing. */
 function findInstalledMasters(states: MasterStates, digest: string): readonly string[] {
   return [...states].flatMap(([address, state]) =>
-    state.type === 'held' && state.hasData && state.installingFor !== digest ? address : [],
+    state.type === 'held' && state.hasData && !state.hasKeptData && state.installingFor !== digest ? address : [],
   );
 }
 

@@ -110,14 +110,8 @@ function installSteps({ cluster, infrastructure, os }: Choices): readonly string
       return [
         'Terraform creates the machines. The state bucket needs the static key of a service account:',
         commands('export YC_TOKEN=$(yc iam create-token) AWS_ACCESS_KEY_ID=KEY_ID AWS_SECRET_ACCESS_KEY=SECRET_KEY'),
-        'From outside their network, a master is the jump host. Create the machines first. That prints their `public_address`,\nand the `api_address`:',
-        commands(
-          'npm run synth',
-          `kvorum.out/${cluster}/apply.sh`,
-          'ssh ops@PUBLIC_ADDRESS true   # confirms the host key of the jump host',
-        ),
-        "Add `jumpHost: 'ops@PUBLIC_ADDRESS'` to `login` in `cluster.ts`, then:",
-        commands(`${APPLY} --server https://API_ADDRESS:6443`),
+        'Create the machines and the cluster. Commit `.terraform.lock.hcl` afterwards, too:',
+        apply,
       ];
   }
 }

@@ -23,6 +23,7 @@ hold_master() {
     data=empty creating=no ca=none
     if [ -e /var/lib/etcd/member ] || [ -e /etc/kubernetes/admin.conf ]; then data=data; fi
     if [ "$data" = data ] && [ -e /var/lib/kvorum/begun-init ] && [ ! -e /var/lib/kvorum/member ]; then data=failed-init; fi
+    if has_kept_data < /dev/null; then data=kept; fi
     # After a day, somebody may have finished the cluster by hand.
     if [ -n "$(find "$mark" -mmin -1440 2> /dev/null)" ]; then creating=yes; fi
     if [ -s /etc/kubernetes/pki/ca.crt ]; then ca=$(tr -d '[:space:]' < /etc/kubernetes/pki/ca.crt); fi

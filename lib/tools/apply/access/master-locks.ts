@@ -119,6 +119,14 @@ export function describeUnreachable(states: MasterStates): readonly string[] {
   });
 }
 
+/** Whether nothing has answered for a master. One that rejects the connection or the login is running. */
+export function isSilent(state: MasterState): boolean {
+  return (
+    state.type === 'unreachable' &&
+    /timed out|No route to host|is unreachable|Host is down|^no answer/.test(state.reason)
+  );
+}
+
 function hasUnknownKey(state: MasterState): boolean {
   return state.type === 'unreachable' && state.hostKey === 'new';
 }

@@ -6,6 +6,7 @@ import type { Stream } from 'node:stream';
 import { quoteBashWord } from '../../../core/output/bash-word';
 import { prelude } from '../../../core/output/prelude';
 import { hostIdentity } from '../../../runbooks/script/identity';
+import { KEPT_DATA } from '../../../runbooks/steps/etcd-disk';
 import type { SshTarget } from '../../system/ssh';
 import { ROOT_SHELL, sshCommand, sshReason } from '../../system/ssh';
 import source from './hold-master.sh';
@@ -23,6 +24,8 @@ export type MasterState =
       readonly hasData: boolean;
       /** Whether its data comes from a `kubeadm init` that has not finished. */
       readonly hasFailedInit: boolean;
+      /** Whether its data is that of an earlier machine, on an etcd disk that it has inherited. */
+      readonly hasKeptData: boolean;
       readonly isBeingCreated: boolean;
       /** The digest of the snapshot for which `kvorum restore` is installing it. Empty if there is none. */
       readonly installingFor: string;
@@ -66,6 +69,7 @@ export class MasterSession {
     });
     this.send(hostIdentity(quoteBashWord(etcdData)));
     this.send(prelude('take_lock'));
+    this.send(KEPT_DATA);
     this.send(`${source}\nhold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
   }
 
@@ -89,6 +93,7 @@ export class MasterSession {
         type,
         hasData: first !== 'empty',
         hasFailedInit: first === 'failed-init',
+        hasKeptData: first === 'kept',
         isBeingCreated: second === 'yes',
         installingFor,
         ca: ca === 'none' ? undefined : ca,

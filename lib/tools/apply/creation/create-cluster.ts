@@ -3,10 +3,10 @@ import type { ObjectOrigins } from '../../../changes/lock/object-origins';
 import { withOrigins } from '../../../changes/lock/object-origins';
 import { compareClusters } from '../../../plan/compare-clusters';
 import { withoutManifests } from '../../../plan/delivered-changes';
-import { CommandError } from '../../system/errors';
 import { section } from '../../system/section';
 import type { MasterStates } from '../access/master-locks';
 import { describeUnreachable } from '../access/master-locks';
+import { waitForMasters } from '../access/wait-for-masters';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
 import { withStatusTask } from '../health';
@@ -18,16 +18,12 @@ import { compareLiveObjects, unplannedChanges } from '../review/live-changes';
 import type { PlatformChecks } from '../review/platform-review';
 import { manifestCommands } from '../tasks/manifest-commands';
 import { keysOf, objectsOf } from '../tasks/manifest-objects';
-import { pause } from '../tasks/run-command';
 import { formatTasks, runTasks } from '../tasks/run-tasks';
 import type { Task } from '../tasks/tasks';
 import { runbookTask, tasksOf, waitForManifests } from '../tasks/tasks';
 import { adopt } from './adopt-cluster';
 import { CreationRecord } from './creation-record';
 import { findUnexplainedMasters } from './existing-masters';
-
-/** How long a machine that has just been created may take to start its sshd. */
-const BOOT_SECONDS = 300;
 
 /** How a cluster has got into the lock. `edited` is a creation with edits that are still in the plan. */
 export type Arrival = 'created' | 'edited' | 'adopted';
@@ -114,7 +110,7 @@ async function create(run: ApplyRun, platform: PlatformChecks, tasks: readonly T
       // Hosts that form the cluster when they boot cannot be asked before.
       if (creates !== true || isManual) return;
       run.api.disconnect();
-      const now = await waitForMasters(run);
+      const now = await waitForMasters(run, 'created');
       if (!isResumed(run, now)) rejectData(now);
       // A master that was silent before may have data.
       await creation.load(now);
@@ -184,19 +180,4 @@ function rejectFinished({ kubectl }: ApplyRun): void {
   const applied = AppliedSecret.read(kubectl)?.applied;
   if (applied !== undefined)
     throw new ClusterExists(`another run has finished it: it is at ${describeApplied(applied)}`);
-}
-
-/** A master that does not answer may have the data of a cluster. */
-async function waitForMasters(run: ApplyRun): Promise<MasterStates> {
-  const deadline = Date.now() + run.waitLimit(BOOT_SECONDS) * 1000;
-  for (let attempt = 0; ; attempt++) {
-    const states = await run.holdMasters(true);
-    const problems = describeUnreachable(states);
-    if (problems.length === 0) return states;
-    if (Date.now() > deadline) {
-      throw new CommandError(['the cluster is created only if every master answers:', ...problems].join('\n- '));
-    }
-    if (attempt === 0) run.log.write(`Waiting until every master answers. So far: ${problems[0]}\n`);
-    await run.log.during('waiting until every master answers', [], () => pause(attempt));
-  }
 }

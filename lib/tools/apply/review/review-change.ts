@@ -16,6 +16,7 @@ import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedu
 import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
 import type { Task } from '../tasks/tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
+import { openClosedAccess } from './closed-access';
 import { reviewFirstDeliveries } from './first-deliveries';
 import { findHostChanges } from './host-changes';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
@@ -44,13 +45,14 @@ export interface ReviewedChange {
 
 /**
  * Compares the lock and the program with the running cluster, and prints what the run would change. It changes nothing
- * in the cluster.
+ * in the cluster, except for security rules that keep the operator out.
  *
  * @throws CommandError if the lock is stale or belongs to another cluster, or a check fails.
  */
 export async function reviewChange(run: ApplyRun, checks: PlatformChecks): Promise<ReviewedChange> {
   const { cluster, log } = run;
   rejectAbandonedRuns(cluster);
+  await openClosedAccess(run);
   const planned = schedule(cluster, run.selection);
   const isIdle = allTasks(planned).length === 0;
   const problems = isIdle ? [] : await accessProblems(run, planned);

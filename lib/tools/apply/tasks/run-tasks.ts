@@ -38,7 +38,7 @@ export function formatTasks(tasks: readonly Task[]): string {
 /** Callbacks of `runTasks`. */
 export interface TaskHooks {
   /** Runs before a task, and may throw to prevent it. */
-  readonly before?: (task: Task) => Promise<void>;
+  readonly before?: (task: Task, remaining: readonly Task[]) => Promise<void> | void;
   /** The commands of a task, if they depend on the results of earlier tasks. */
   readonly commandsOf?: (task: Task) => Promise<readonly CommandLine[]>;
   readonly after?: (task: Task, remaining: readonly Task[]) => Promise<void> | void;
@@ -55,7 +55,7 @@ export async function runTasks(run: ApplyRun, tasks: readonly Task[], hooks: Tas
     const start = Date.now();
     run.checkOutput(task.id);
     await run.holdMasters();
-    await hooks.before?.(task);
+    await hooks.before?.(task, tasks.slice(i + 1));
     const label = run.steps.begin(task);
     run.hasStarted = true;
     journal.set('todo', task.id);

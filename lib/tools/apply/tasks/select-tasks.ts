@@ -3,6 +3,7 @@ import type { Delivery } from '../../../changes/delivery';
 import { isNetworkReplaced } from '../../../changes/rows/pod-network';
 import { PLATFORMS } from '../../../plan/compare-clusters';
 import type { ClusterOutput } from '../cluster-output';
+import { isInCloud, OPEN_ACCESS } from './cloud-commands';
 import type { Task } from './tasks';
 import { deliversObjects, narrowTask, tasksOf } from './tasks';
 
@@ -56,6 +57,7 @@ export function objectTasks(cluster: ClusterOutput, skipsManifests: boolean): re
 export function selectTasks(cluster: ClusterOutput, selection: Selection, more: readonly Delivery[] = []): Task[] {
   const { skipsManifests, runsAll, unfinished } = selection;
   const deliveries = new Set([...cluster.rows.map(({ delivery }) => delivery), ...more]);
+  if (hasUnfinishedStacks(cluster, unfinished)) deliveries.add('stack');
   const changedHosts = new Set(
     cluster.rows.flatMap(({ target, delivery }) =>
       delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),
@@ -91,6 +93,13 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
     if (task.manifests.length > 0) return narrowTask(task, namespaces, (key) => approved.has(key)) ?? [];
     return changesMachines && accompanies(task) ? task : [];
   });
+}
+
+/** Stacks are recorded together. If the program is reverted halfway, no row tells that the first ones have changed. */
+function hasUnfinishedStacks(cluster: ClusterOutput, unfinished: readonly string[]): boolean {
+  if (!isInCloud(cluster)) return false;
+  const stacks = tasksOf(cluster).flatMap(({ id, delivers }) => (delivers === 'stack' ? id : []));
+  return [OPEN_ACCESS, ...stacks].some((id) => unfinished.includes(id));
 }
 
 /** The steps that a runbook builds on: new machines, and the objects that are not held back. */

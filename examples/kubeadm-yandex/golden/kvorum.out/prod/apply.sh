@@ -4,60 +4,63 @@
 #   apply.sh                  all stacks
 #   apply.sh --plan           only shows what would change
 #   apply.sh --only NAME      one stack, or that of one host
+#   apply.sh --refresh        only saves the current addresses of the machines in machines.txt, for the other scripts
+#   apply.sh --check          refreshes them, and shows what would change in the first stack
+#   apply.sh --open-access    applies only the security rules, for example while SSH is closed
 #   apply.sh --replace NAME   recreates the machine of one host, when a runbook asks for it; in another zone its disk, too
+#            --lost           with --replace: the master is not a running etcd member, so the others need not be ready
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
 #   apply.sh --is-ready NAME  only checks that the API server of a master is ready
 #   apply.sh --list-masters   only prints the masters that have a machine in the state
 #   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
+#   apply.sh --list-resources, --destroy-cluster CLUSTER   for `kvorum destroy`, which has the checks and takes a last backup
 #
 #   TF              the program: terraform (default) or tofu
-#   KVORUM_REACH    a command that runs another one where the masters can be reached, for example "ssh bastion"
+#   KVORUM_REACH    a command that runs another one where the masters can be reached (default: SSH with the program's `login`)
 #   KVORUM_CA       the certificate of the cluster's CA (default: ca.crt next to this script)
-#   KVORUM_KUBECTL  the command that knows whether workers are Ready (default: kubectl)
-#   KVORUM_LIMIT    how many seconds to wait for an API server or a node (default: 900)
+#   KVORUM_KUBECTL  the command that drains workers, and knows whether they are Ready (default: kubectl)
+#   KVORUM_LIMIT    how many seconds to wait for an API server, a drain or a node (default: 900)
 #   KVORUM_STACKS   the folder of the stacks (default: cdktf.out/stacks of the program)
 #
-# A lock prevents concurrent runs, but only within one checkout. Always apply from the same place.
+# The state is not locked. This script excludes other runs in the same checkout, and `kvorum apply` those on other machines.
 set -euo pipefail
 # Plans and states hold the configs of the machines, with the keys of the cluster.
 umask 077
 
-# One stack per line: its folder, its master's address, the machine that may be destroyed, and its hosts. A moving master has two addresses.
+# One stack per line: its folder, its master's address, the machine that may be destroyed, a pattern for the names of its resources,
+# and its hosts. A moving master has two addresses.
 stacks=(
-  'prod-network - -'
-  'prod-master-0 10.10.0.10 - master-0'
-  'prod-master-1 10.10.128.11 - master-1'
-  'prod-master-2 10.10.192.12 - master-2'
-  'prod-workers - - worker-0 worker-1 worker-2'
+  'prod-network - - prod(-masters|-workers)?'
+  'prod-master-0 10.10.0.10 - prod-master-0(-etcd)? master-0'
+  'prod-master-1 10.10.128.11 - prod-master-1(-etcd)? master-1'
+  'prod-master-2 10.10.192.12 - prod-master-2(-etcd)? master-2'
+  'prod-workers - - prod-worker-[0-9]+ worker-0 worker-1 worker-2'
 )
 # Masters that are about to leave: the others change only while these are ready, too.
 leaving=''
+# The program's other stacks that these depend on.
+required_stacks=()
+cluster=prod
+cloud_folder=b1g4c2a3g6vkffp3qacq
 setup=installer
 joins_at_boot=no
 machine_type=yandex_compute_instance
 without_config='{"metadata":{"serial-port-enable":"0"},"lifecycle":{"ignore_changes":["metadata[\"serial-port-enable\"]","hostname","boot_disk[0].initialize_params[0].image_id","boot_disk[0].initialize_params[0].size","zone","network_interface[0].subnet_id","network_interface[0].ip_address"]}}'
 here=$(cd "$(dirname "$0")" && pwd)
-folder=${KVORUM_STACKS:-$here/../../cdktf.out/stacks}
+project=$here/../../
+folder=${KVORUM_STACKS:-${project}cdktf.out/stacks}
 tf=${TF:-terraform}
 ca=${KVORUM_CA:-$here/ca.crt}
 limit=${KVORUM_LIMIT:-$((${KVORUM_WAIT:-0} > 900 ? KVORUM_WAIT : 900))}
-read -ra reach <<< "${KVORUM_REACH:-}"
-read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
-only=
-replace=
-destroy=
+only='' replace='' is_lost='' destroy='' erase='' created='' planned=''
 mode=apply
-erase=
-created=
 words=$*
-plan=kvorum.tfplan
-override=kvorum_override.tf.json
-planned=
 
 fail() {
   echo "apply.sh: $*" >&2
   exit 1
 }
+
 # read_answer PROMPT: reads a line into `reply`. Fails at the end of the input.
 read_answer() {
   local status=0
@@ -123,41 +126,231 @@ show_path() {
   if [[ -e $1 || ($1 != *[[:cntrl:]]* && $1 =~ $form) ]]; then printf %s "$1"; else printf %s '[possible-secret]'; fi
 }
 
-while [ $# -gt 0 ]; do
-  case $1 in
-    --plan) mode=plan ;;
-    --list-masters) mode=masters ;;
-    --erase-configs) erase=yes ;;
-    --only | --replace | --destroy | --is-ready)
-      [ $# -gt 1 ] || fail "$1 needs a name"
-      case $1 in
-        --only) only=$2 ;;
-        --is-ready) mode=ready only=$2 ;;
-        --replace) replace=$2 only=$2 ;;
-        --destroy) destroy="$destroy $2" ;;
-      esac
-      shift
-      ;;
-    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --is-ready NAME, --erase-configs, --list-masters" ;;
-  esac
-  shift
-done
-[ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
-if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no cluster keys: there is nothing to erase.' && exit; fi
-command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
-[ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
+# --- SSH
+
+# Every script and command logs in through these functions.
+read -ra ssh <<< "${KVORUM_SSH:-ssh}"
+ssh[0]=${ssh[0]:-ssh}
+# Any other command, and a script that is given by its path alone, gets only an address and a command to run.
+is_openssh=''
+if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
+if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
+connect_seconds=15 ssh_batch=yes logins='' has_routes='' output_mark='--- kvorum ---'
+# By default, the sshd of a jump host drops connections once more than 10 are logging in.
+# shellcheck disable=SC2034 # not every script works on many hosts
+MAX_PARALLEL=10
+
+# at_least SECONDS: a time limit, unless KVORUM_WAIT allows more. `kvorum apply --wait` sets that variable.
+at_least() { if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]] && ((KVORUM_WAIT > $1)); then echo "$KVORUM_WAIT"; else echo "$1"; fi; }
+# answer_limit SECONDS: the same for the answer to one question, but at most ten minutes: a hung host must not stall everything.
+answer_limit() { if (($(at_least "$1") > 600)); then echo 600; else at_least "$1"; fi; }
+# A hung host accepts a command and never answers. Callers empty this for work that may take long.
+in_time=(timeout 60)
+if [ -n "${KVORUM_WAIT-}" ]; then in_time=(timeout "$(answer_limit 60)"); fi
+
+# macOS has no `timeout`. Like that program, this ends the command's whole process group, and returns 124.
+if ! command -v timeout > /dev/null; then
+  # shellcheck disable=SC2317 # it is called through in_time
+  timeout() {
+    {
+      (
+        set -m
+        "${@:2}" <&0 >&3 3>&- &
+        set +em
+        exec 2> /dev/null
+        echo $!
+        wait $!
+        echo $?
+      ) | (
+        read -r pid
+        trap 'kill -KILL -- "-$pid" "$pid" 2> /dev/null || true' EXIT
+        read -rt "$1" exit_code || exit 124
+        trap - EXIT
+        exit "$exit_code"
+      )
+    } 3>&1
+  }
+fi
+
+# read_logins FOLDER [CLUSTER_FOLDER]: loads the program's `login` and the routes into a cloud, unless KVORUM_SSH replaces them.
+read_logins() {
+  if [[ ${KVORUM_SSH-} = *[![:space:]]* ]]; then return; fi
+  if [ -e "$1/login.txt" ]; then logins=$(< "$1/login.txt"); fi
+  # shellcheck source=/dev/null # lib/terraform/scripts/routes.sh
+  if [ -e "${2:-$1}/routes.sh" ]; then source "${2:-$1}/routes.sh" && has_routes=yes; fi
+}
+
+# quote_words WORD...: prints them as a shell command line.
+quote_words() {
+  local word line='' quote="'" escaped="'\\''"
+  for word; do
+    if [[ ! $word =~ ^[A-Za-z0-9_@%+=:,./-]+$ ]]; then word=$quote${word//$quote/"$escaped"}$quote; fi
+    line+=" $word"
+  done
+  printf '%s\n' "${line# }"
+}
+
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, login_key, and the program's jump_host.
+# For any jump host, it sets jump_words and jump_target: the command that logs in there, and its last word.
+# A caller sets login_name to the host's name if it knows it.
+find_login() {
+  local name at user port jump key
+  ssh_words=("${ssh[@]}") login_key='' jump_host='' jump_target='' jump_words=(ssh "${@:2}")
+  while [ -n "$logins" ] && read -r name at user port jump key; do
+    [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
+    if [[ $user != - && $1 != *@* ]]; then ssh_words+=(-l "$user"); fi
+    if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
+    if [ "$key" != - ]; then
+      if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
+      ssh_words+=(-i "$key") jump_words+=(-i "$key") login_key=$key
+    fi
+    if [ "$jump" = - ]; then break; fi
+    if [ "$jump" != none ]; then jump_host=$jump jump_target=ssh://$jump; fi
+    if [[ $jump = none || ${#jump_words[@]} = 1 ]]; then
+      ssh_words+=(-J "$jump")
+    else
+      # With -J, the login at the jump host would get neither the key nor the time limits.
+      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "$jump_target")")
+    fi
+    return 0
+  done <<< "$logins"
+  if [ -n "$has_routes" ]; then add_route "${1#*@}" "${@:2}"; fi
+}
+
+# show_login ADDRESS: the command with which a person logs in there.
+show_login() {
+  find_login "$1"
+  if [ -n "$logins$has_routes" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
+}
+
+# must_skip_agent DESTINATION SSH_COMMAND...: ssh offers the agent's keys before login_key, and sshd hangs up after six wrong ones, or
+# three if it is hardened. The login may depend on the agent, so its keys are left out only if a trial succeeds without them.
+must_skip_agent() {
+  local agent keys fingerprint answer in_time=(timeout $((connect_seconds * 2)))
+  [ -f "$login_key" ] || return 1
+  agent=$("${@:2}" -G "$1" < /dev/null 2> /dev/null | sed -n 's/^identityagent //p')
+  if [[ ${agent:-SSH_AUTH_SOCK} =~ ^\$?([A-Z_][A-Z0-9_]*)$ ]]; then agent=$(printenv "${BASH_REMATCH[1]}"); fi
+  [ -S "$agent" ] && keys=$(SSH_AUTH_SOCK=$agent "${in_time[@]}" ssh-add -l < /dev/null 2> /dev/null) || return 1
+  fingerprint=$(ssh-keygen -lf "$login_key" < /dev/null 2> /dev/null | cut -d ' ' -f 2)
+  [[ $keys = *$'\n'*$'\n'* && $keys != *" $fingerprint "* ]] || return 1
+  # A jump host may accept the key, but run no command.
+  answer=$("${in_time[@]}" "$2" -o IdentitiesOnly=yes -o BatchMode=yes -o ControlMaster=no -o LogLevel=VERBOSE \
+    "${@:3}" "$1" true < /dev/null 2>&1) || [[ $answer = *'Authenticated to '* ]]
+}
+
+# build_ssh ADDRESS [OPTION...]: sets ssh_words to the whole command, up to the address. ssh takes the first value of an option,
+# so those in KVORUM_SSH win.
+build_ssh() {
+  local seconds=$connect_seconds shared_options=(-o "ServerAliveInterval=$connect_seconds" -o ServerAliveCountMax=4)
+  # The operator's configuration may be meant for interactive logins.
+  shared_options+=(-o RequestTTY=no -o RemoteCommand=none)
+  if [ -n "$ssh_batch" ]; then shared_options+=(-o BatchMode=yes); fi
+  if [ "${KVORUM_ACCEPT_HOST_KEYS-}" = 1 ]; then shared_options+=(-o StrictHostKeyChecking=accept-new); fi
+  # A jump host's "No route to host" is logged at the level INFO.
+  local jump_options=("${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO)
+  find_login "$1" "${jump_options[@]}"
+  if [ -n "$jump_target" ] && must_skip_agent "$jump_target" "${jump_words[@]}"; then
+    find_login "$1" "${jump_options[@]}" -o IdentitiesOnly=yes
+  fi
+  if [ -n "$is_openssh" ]; then
+    # The limit includes the login at a jump host.
+    if [[ -n $jump_target || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
+    ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
+    if must_skip_agent "$1" "${ssh_words[@]}"; then ssh_words+=(-o IdentitiesOnly=yes); fi
+  fi
+  ssh_words+=("$1")
+}
+
+# run_ssh ADDRESS COMMAND [OPTION...]: prints the command's output, without anything that the login prints before it.
+run_ssh() {
+  local line command=$2 exit_code=0
+  # SSH does not keep the order of output and errors. For a log, the host merges them, so that a failure ends with its cause.
+  if [[ -f /dev/fd/1 && /dev/fd/1 -ef /dev/fd/2 ]]; then command="exec 2>&1; $command"; fi
+  build_ssh "$1" "${@:3}"
+  "${in_time[@]}" "${ssh_words[@]}" "echo; echo $output_mark; $command" | (
+    while IFS= read -r line; do
+      if [ "$line" = "$output_mark" ]; then exec cat; fi
+    done
+  ) || exit_code=$?
+  if [[ -n $has_routes && ($exit_code = 124 || $exit_code = 255) ]]; then expire_routes; fi
+  return "$exit_code"
+}
+
+# reachability EXIT_CODE ERRORS ADDRESS: classifies a call of ssh.
+#   reachable    the command ran, and the exit code is its own
+#   unreachable  nothing answers at the address: the connection timed out, or there is no route to the host
+#   unknown      the host may be running: it hangs, refuses the connection or the login, has another key, or its jump host fails
+reachability() {
+  local errors=${2//$'\r'/} dead='(Connection timed out|Operation timed out|No route to host|Host is down)'
+  local last=${errors##*$'\n'}
+  if [ "$1" = 124 ]; then
+    echo unknown
+  elif [ "$1" != 255 ]; then
+    echo reachable
+  elif [ -z "$is_openssh" ]; then
+    if [[ $last =~ denied|erification\ failed|resolve ]]; then echo unknown; else echo unreachable; fi
+  elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
+    echo unreachable
+  elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
+    # The last jump host reports it. Each hop after a dead one adds a line with UNKNOWN.
+    echo unreachable
+  elif [[ -n $has_routes && $errors = *'timed out during banner exchange'* ]] && is_silent_in_network "$3"; then
+    echo unreachable
+  else
+    echo unknown
+  fi
+}
+
+# find_old_key ERRORS: if ssh has rejected a changed host key, sets forget_key to the command that removes the old one.
+find_old_key() {
+  local line entry='' file=''
+  forget_key=()
+  while read -r line; do
+    case $line in
+      'Offending '*' key in '*) file=${line#* key in } ;;
+      *'ost key for '*' has changed and '*) entry=${line#*ost key for } ;;
+    esac
+  done <<< "${1//$'\r'/}"
+  # ssh names the entry as it is stored, with its port.
+  if [ -n "$entry" ]; then forget_key=(ssh-keygen -R "${entry%% *}" ${file:+-f "${file%:*}"}); fi
+}
+
+# ssh_reason EXIT_CODE ERRORS ADDRESS: why a call of ssh failed, in one line. For a host key, it ends with the fix.
+ssh_reason() {
+  local line reason='' forget_key
+  if [ "$1" = 124 ]; then echo 'it hangs: no answer within the time limit' && return; fi
+  while read -r line; do
+    case $line in
+      '' | debug[123]:*) ;;
+      *'Too many authentication failures'*) reason="$line. Name the right key in login.keyFile, or load fewer keys into ssh-agent" ;;
+      # These lines are consequences of an earlier error.
+      *'UNKNOWN port'* | kex_exchange_identification:* | 'stdio forwarding failed' | 'Connection to '*' timed out' | 'Disconnected from '*) reason=${reason:-$line} ;;
+      *) reason=$line ;;
+    esac
+  done <<< "${2//$'\r'/}"
+  find_old_key "$2"
+  if [ "$reason" != 'Host key verification failed.' ]; then
+    if [[ -n $has_routes && $1 = 255 ]]; then reason+=$(explain_route "$3"); fi
+    printf '%s\n' "$reason"
+  elif [ ${#forget_key[@]} != 0 ]; then
+    echo "the SSH host key of ${forget_key[2]} has changed. If you have reinstalled it, run: $(quote_words "${forget_key[@]}")"
+  else
+    echo "its SSH host key is not known yet. Set KVORUM_ACCEPT_HOST_KEYS=1, or confirm the key in a terminal: $(show_login "$3") true"
+  fi
+}
+
+# --- Terraform
+
+plan=kvorum.tfplan
+refresh_plan=kvorum-refresh.tfplan
+override=kvorum_override.tf.json
+provider_lock=.terraform.lock.hcl
 
 # clean_up: removes plans, which contain keys, and overrides, which allow destroying a machine.
 clean_up() {
   local row
-  for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/$plan" "$folder/${row%% *}/$override"; done
+  for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/"{"$plan","$refresh_plan","$override"}; done
 }
-
-# Every exit removes the plans. On a signal, bash first waits for Terraform, so that it never changes a master unattended.
-trap '[ -z "$planned" ] || clean_up' EXIT
-trap 'exit 129' HUP
-trap 'exit 130' INT
-trap 'exit 143' TERM
 
 # lock_stacks: two runs could take two masters down. Terraform inherits the locked descriptor, so even if this script is killed,
 # the lock lasts until Terraform has exited.
@@ -189,19 +382,96 @@ in_stack() {
   "$tf" -chdir="$folder/$id" "$@"
 }
 
-init_stack() { in_stack "$1" init -input=false -no-color > /dev/null; }
+# init_stack ID: git ignores the stacks, so their provider lock file is kept in the project's folder. The newer copy wins: that of
+# a colleague's commit, or that of the operator's own `terraform init -upgrade` in a stack.
+init_stack() {
+  local own=$folder/$1/$provider_lock kept=$project$provider_lock
+  if [[ -z ${KVORUM_STACKS-} && $kept -nt $own ]]; then cp -p "$kept" "$own"; fi
+  in_stack "$1" init -input=false -no-color > /dev/null || return 1
+  if [[ -z ${KVORUM_STACKS-} && $own -nt $kept ]] && ! cmp -s "$own" "$kept" && has_all_providers "$own" "$kept"; then
+    cp -p "$own" "$kept" && chmod 644 "$kept"
+    echo "Commit $(cd "$project" && pwd)/$provider_lock: it pins the version of the provider." >&2
+  fi
+}
 
-# is_ready ADDRESS: whether the API server there is ready, and has a certificate from this cluster's CA.
-is_ready() {
-  local one
-  [ -r "$ca" ] || fail "$(show_path "$ca") is missing: name the certificate of the cluster's CA in KVORUM_CA"
-  for one in ${1//,/ }; do
-    # The CA is piped, because KVORUM_REACH may run curl elsewhere. A persistent SSH connection must not inherit the lock.
-    if "${reach[@]}" curl --silent --fail --output /dev/null --max-time 5 --cacert /dev/stdin "https://$one:6443/readyz" < "$ca" 9>&-; then
-      return
-    fi
-  done
-  return 1
+# has_all_providers FILE OTHER_FILE: Terraform removes the providers that one stack does not use, but another one may.
+has_all_providers() { [ ! -e "$2" ] || ! grep '^provider ' "$2" | grep -qvxFf "$1"; }
+
+# make_plan ID OPTION...: returns 0 if there is nothing to do, and 2 if there are changes.
+make_plan() {
+  local id=$1
+  shift
+  planned=yes
+  in_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
+}
+
+# plan_stack OPTION...: plans the current stack, and sets has_changes.
+plan_stack() {
+  local status=0
+  make_plan "$id" "$@" || status=$?
+  [[ $status = [02] ]] || fail "the plan of $id failed"
+  has_changes=''
+  if [ "$status" = 2 ]; then has_changes=yes; fi
+}
+
+# apply_plan [PARALLELISM]: applies the plan of the current stack. The provider stops a machine before it asks for the change, and
+# leaves it stopped if the cloud rejects that.
+apply_plan() {
+  local status=0 before
+  before=$(list_public_addresses)
+  in_stack "$id" apply -input=false -no-color -parallelism="${1:-10}" "$plan" || status=$?
+  rm -f "$folder/$id/$plan"
+  if [ "$status" != 0 ]; then
+    (refresh_stack) || true
+    fail "the cloud has not applied $id: see the error above. Nothing after it was changed.$(describe_stopped "$hosts")"
+  fi
+  resources=$(read_state "$id") || fail "the state of $id cannot be read"
+  save_machines
+  # Terraform has computed its outputs before the machine got another address.
+  if [[ -n $before && $(list_public_addresses) != "$before" && $address != - && -z $replace$erase && $mode = apply ]]; then
+    in_stack "$id" apply -input=false -no-color -refresh-only -auto-approve > /dev/null || true
+    list_public_addresses | sed 's/ / now has the public address /'
+  fi
+}
+
+# resource_changes: prints the planned changes of the current stack, one per line. It skips the drift before them, which lists
+# resources that were deleted outside of Terraform. Fails if the plan is not a JSON object.
+resource_changes() {
+  in_stack "$id" show -json "$plan" | grep '^{.*}$' | sed -n 's/.*"resource_changes":\[//p' | sed 's/{"address":"/\
+/g'
+}
+
+# read_plan: sets `changes`.
+read_plan() {
+  # A plan that cannot be read may destroy anything.
+  changes=$(resource_changes) || fail "the plan of $id cannot be read"
+}
+
+# plans ACTIONS [TYPE]: whether `changes` has a resource with actions that match the pattern.
+plans() { grep -Eq "^${2:+$2\\.}.*\"change\":\\{\"actions\":\\[($1)" <<< "$changes"; }
+DELETION='"delete"|"create","delete"'
+
+# list_machines stops|destroys: prints the hosts whose machines `changes` stops, or destroys.
+list_machines() {
+  awk -v type='yandex_compute_instance.' -v wanted="$1" '
+    index($0, type) != 1 { next }
+    {
+      name = substr($0, length(type) + 1)
+      name = substr(name, 1, index(name, "\"") - 1)
+      gsub(/_/, "-", name)
+      actions = substr($0, index($0, "\"change\":{\"actions\":[") + 21)
+      actions = substr(actions, 1, index(actions, "]"))
+      if (wanted == "destroys" && index(actions, "\"delete\"")) printf "%s ", name
+      if (wanted != "stops" || actions != "\"update\"]") next
+      values = gsub(/"preemptible":true/, "") % 2
+      while (match($0, /"platform_id":"[^"]*"|"resources":\[[^]]*"cores":[^]]*]/)) {
+        value = NR substr($0, RSTART, RLENGTH)
+        if (!(value in seen)) values++
+        seen[value] = 1
+        $0 = substr($0, RSTART + RLENGTH)
+      }
+      if (values > 2) printf "%s ", name
+    }' <<< "$changes"
 }
 
 # poll COMMAND...: repeats the command until it succeeds. Fails when the time limit is reached.
@@ -213,128 +483,305 @@ poll() {
   done
 }
 
-# wait_for ADDRESS WHY: sets waited when it was not ready at once.
-wait_for() {
-  local url=https://${1//,/ or }:6443/readyz
-  is_ready "$1" && return
-  waited=yes
-  echo "waiting for $url: $2"
-  with_progress "$url" poll is_ready "$1" || fail "$url was not ready for $limit s: $2. Check the host, and run this again"
+# require_other_stacks: Terraform would only say that it cannot find a remote state.
+require_other_stacks() {
+  local other state missing=''
+  for other in ${required_stacks[@]+"${required_stacks[@]}"}; do
+    # Its backend may need credentials that only its own pipeline has.
+    state=$(in_stack "$other" state pull 2> /dev/null) ||
+      state=$(in_stack "$other" init -input=false -no-color &> /dev/null && in_stack "$other" state pull 2> /dev/null) || continue
+    if [[ $state != *'"cross-stack-output-'* && $state != *'"mode"'* ]]; then
+      missing+=$'\n'"  $(quote_words "$tf" "-chdir=$(cd "$folder" && pwd)/$other" apply)"
+    fi
+  done
+  [ -z "$missing" ] || fail "the cluster depends on other stacks of the program. Apply them first:$missing"
 }
+
+# open_access: applies the security rules of the current stack, and nothing else.
+open_access() {
+  local targets
+  prepare_stack
+  plan_stack > /dev/null
+  read_plan
+  read -ra targets <<< "$(grep -v '"change":{"actions":\["no-op"\]' <<< "$changes" | sed -n 's/^\(yandex_vpc_security_group_rule\.[^"]*\)".*/-target=\1/p' | tr '\n' ' ')"
+  if [ ${#targets[@]} = 0 ]; then echo 'The security rules match the program.' && return; fi
+  plan_stack "${targets[@]}"
+  apply_plan
+}
+
+# --- the state
+
+# split_resources: turns a state, or that in a plan, into a line for each resource: its type, its name, and its attributes.
+# Labels are removed, because their keys could pass for attributes.
+split_resources() {
+  tr -d ' \n' | sed -e 's/"labels":{[^}]*}//g' -e 's/"mode":"\([a-z]*\)","type":"\([^"]*\)","name":"\([^"]*\)"/\
+\1 \2 \3 /g' | sed -n 's/^managed //p'
+  echo
+}
+
+# read_state ID: prints its resources as they were at the last apply.
+read_state() { in_stack "$1" state pull | split_resources; }
 
 # has_machine ID: whether the stack's state has a machine. Exits if the state cannot be read.
 has_machine() {
   local state
   # In a new checkout, the backend must be initialized first.
-  if ! state=$(in_stack "$1" state pull 2> /dev/null); then
+  if ! state=$(read_state "$1" 2> /dev/null); then
     init_stack "$1" || fail "$1 cannot be initialized, and it may have a master"
-    state=$(in_stack "$1" state pull) || fail "the state of $1 cannot be read, and it may have a master"
+    state=$(read_state "$1") || fail "the state of $1 cannot be read, and it may have a master"
   fi
-  grep -q '"yandex_compute_instance"' <<< "$state"
+  grep -q '^yandex_compute_instance ' <<< "$state"
 }
 
-# wait_for_others ID: before a master is changed, all others must be ready. Otherwise etcd could lose its quorum.
-wait_for_others() {
-  local row id address others=() waited=yes
+# prepare_stack: initializes the current stack, and checks that its state is its own.
+prepare_stack() {
+  with_progress "$tf init" init_stack "$id" >&2 || fail "$id cannot be initialized"
+  resources=$(read_state "$id") || fail "the state of $id cannot be read"
+  require_own_state
+}
+
+# require_own_state: two projects may have the same key in one bucket. Terraform would then make the other cluster's resources match
+# this program. The user may add resources of any name to a stack, so one of the cluster's is proof enough.
+require_own_state() {
+  local named example
+  named=$(grep -E '^(yandex_compute_instance|yandex_compute_disk|yandex_vpc_network|yandex_vpc_security_group) ' <<< "$resources") || return 0
+  if grep -E "\"name\":\"($name_pattern)\"" <<< "$named" | grep -qF "\"folder_id\":\"$cloud_folder${cloud_folder:+\"}"; then return; fi
+  example=$(sed -n '1s/^\([^ ]*\) \([^ ]*\) .*"folder_id":"\([^"]*\)".*/\1.\2 in the folder \3/p' <<< "$named")
+  fail "the state of $id belongs to another folder or cluster: it has $example, but the program has the cluster" \
+    "$cluster${cloud_folder:+ in the folder $cloud_folder}. Nothing was changed. Give this program its own keys in \`backend\`, or correct its folder"
+}
+
+# refresh_stack: saves the machines of the current stack as the cloud has them now. It does not write the state.
+refresh_stack() {
+  resources=$(read_state "$id") || fail "the state of $id cannot be read"
+  if grep -q '^yandex_compute_instance ' <<< "$resources"; then
+    planned=yes
+    in_stack "$id" plan -input=false -no-color -refresh-only -out="$refresh_plan" > /dev/null || fail "$id cannot be refreshed"
+    resources=$(read_prior_state "$refresh_plan") || fail "the plan of $id cannot be read"
+    rm -f "$folder/$id/$refresh_plan"
+  fi
+  save_machines
+}
+
+# read_prior_state PLAN: prints the resources of the current stack as the plan has found them.
+read_prior_state() {
+  in_stack "$id" show -json "$1" | sed -n -e 's/"configuration":{"provider_config".*//' -e 's/.*"prior_state"://p' | split_resources
+}
+
+# save_planned_machines: every plan has refreshed the state.
+save_planned_machines() {
+  resources=$(read_prior_state "$plan") || fail "the plan of $id cannot be read"
+  save_machines
+}
+
+refresh_all() {
+  in_each_stack prepare_stack "${stacks[@]}"
+  in_each_stack refresh_stack "${stacks[@]}"
+}
+
+# save_machines: replaces the lines of the current stack in machines.txt with those for `resources`.
+save_machines() {
+  local file=$here/machines.txt role=master
+  [ "$address" != - ] || role=worker
+  {
+    echo '# KIND HOST ID ADDRESS PUBLIC_ADDRESS STATUS STACK. To update this file, run: apply.sh --refresh'
+    {
+      [ ! -e "$file" ] || awk -v id="$id" '!/^#/ && $NF != id' "$file"
+      awk -v id="$id" -v role="$role" '
+        function value(key) {
+          return match($3, "\"" key "\":\"[^\"]+\"") ? substr($3, RSTART + length(key) + 4, RLENGTH - length(key) - 5) : "-"
+        }
+        $1 == "yandex_compute_instance" { gsub(/_/, "-", $2); print role, $2, value("id"), value("ip_address"), value("nat_ip_address"), value("status"), id }
+        $1 "." $2 == "yandex_lb_network_load_balancer.prod_api" {
+          $3 = substr($3, index($3, "\"listener\""))
+          print "api - - -", value("address"), "-", id
+        }' <<< "$resources"
+    } | sort
+  } > "$file.new" && mv "$file.new" "$file"
+}
+
+# list_saved_machines: the lines of the current stack in machines.txt.
+list_saved_machines() { [ ! -e "$here/machines.txt" ] || awk -v id="$id" '$NF == id && $1 != "api"' "$here/machines.txt"; }
+list_public_addresses() { list_saved_machines | awk '$5 != "-" { print $2, $5 }'; }
+
+# describe_stopped HOSTS: prints a line, after a line break, for each of these hosts whose machine is stopped.
+describe_stopped() {
+  [ ! -e "$here/machines.txt" ] || awk -v hosts=" $1 " '
+    index(hosts, " " $2 " ") && $6 == "stopped" { printf "\nThe machine of %s is stopped. To start it, run: yc compute instance start --id %s", $2, $3 }
+  ' "$here/machines.txt"
+}
+
+# reject_stopped HOSTS WHY
+reject_stopped() {
+  local stopped
+  stopped=$(describe_stopped "$1")
+  [ -z "$stopped" ] || fail "$2.$stopped"$'\nThen run this again.'
+}
+
+# --- masters
+
+read -ra reach <<< "${KVORUM_REACH:-}"
+connect_seconds=5
+# Why the last check of an API server could not be made. Empty if it was made.
+silence=''
+
+# is_ready ADDRESS: whether the API server there is ready, and has a certificate from this cluster's CA.
+is_ready() {
+  local one
+  [ -r "$ca" ] || fail "$(show_path "$ca") is missing: name the certificate of the cluster's CA in KVORUM_CA"
+  # A persistent SSH connection must not inherit the lock.
+  for one in ${1//,/ }; do
+    if ask_api_server "$one" 9>&-; then return; fi
+  done
+  return 1
+}
+
+# ask_api_server ADDRESS: the CA is piped, because curl may run elsewhere.
+ask_api_server() {
+  local errors status=0 request=(curl --silent --fail --output /dev/null --max-time 5 --cacert /dev/stdin "https://$1:6443/readyz")
+  silence=''
+  if [ ${#reach[@]} = 0 ] && needs_ssh "$1"; then
+    # With OpenSSH, /dev/stdin may be a socket, which cannot be opened.
+    errors=$(run_ssh "$1" "cat | ${request[*]}" < "$ca" 2>&1) || status=$?
+    if [[ $status != 255 && $status != 124 ]]; then return "$status"; fi
+    silence=$(ssh_reason "$status" "$errors" "$1")
+    # The login may fail where the API port is open.
+  fi
+  ${reach[@]+"${reach[@]}"} "${request[@]}" < "$ca"
+}
+
+# needs_ssh ADDRESS: whether the login shows that this machine is outside the masters' network.
+needs_ssh() {
+  find_login "$1"
+  [[ -n $jump_target${gateways-} || ${KVORUM_SSH-} = *[![:space:]]* ]]
+}
+
+# wait_for ADDRESS WHY: sets `waited` if it was not ready at once.
+wait_for() {
+  local url=https://${1//,/ or }:6443/readyz row
+  is_ready "$1" && return
+  waited=yes
+  # Its machine may be stopped, or have another public address.
   for row in "${stacks[@]}"; do
-    read -r id address _ <<< "$row"
-    if [ "$address" != - ] && [ "$id" != "$1" ] && has_machine "$id"; then others+=("$address"); fi
+    [[ ${row#* } = "$1 "* ]] || continue
+    (in_each_stack refresh_stack "$row") || true
+    reject_stopped "${row##* }" "$2"
+  done
+  if [[ $silence = *'host key is not known'* && -t 0 ]]; then (ssh_batch='' in_time=() && run_ssh "${1##*,}" true < /dev/null 9>&-) || true; fi
+  echo "waiting for $url: $2"
+  with_progress "$url" poll is_ready "$1" || fail "$url was not ready for $limit s: $2. ${silence:+SSH says: $silence. }Check the host, and run this again"
+}
+
+# wait_for_others: before the current master is changed, all others must be ready. Otherwise etcd could lose its quorum.
+wait_for_others() {
+  local row other at others=() waited=yes
+  for row in "${stacks[@]}"; do
+    read -r other at _ <<< "$row"
+    if [ "$at" != - ] && [ "$other" != "$id" ] && has_machine "$other"; then others+=("$at"); fi
   done
   # One master may fail while the script waits for another, so repeat until a whole round needs no wait.
   while [ -n "$waited" ]; do
     waited=
-    for address in $leaving; do
-      wait_for "$address" "$1 changes only while it is ready. If it has left the cluster, run kvorum accept, and synthesize again"
+    for at in $leaving; do
+      wait_for "$at" "$id changes only while it is ready. If it has left the cluster, run kvorum accept, and synthesize again"
     done
-    for address in ${others[@]+"${others[@]}"}; do
-      wait_for "$address" "$1 changes only while the other masters are ready"
+    for at in ${others[@]+"${others[@]}"}; do
+      wait_for "$at" "$id changes only while the other masters are ready"
     done
   done
 }
 
-# resource_changes ID: prints the planned changes, one per line. It skips the drift before them, which lists resources that were
-# deleted outside of Terraform. Fails if the plan is not a JSON object.
-resource_changes() {
-  in_stack "$1" show -json "$plan" | grep '^{.*}$' | sed -n 's/.*"resource_changes":\[//p' | sed 's/{"address":"/\
-/g'
+apply_master() {
+  local has_changes changes is_new='' was_ready=''
+  plan_stack
+  save_planned_machines
+  if [ -z "$has_changes" ]; then
+    [ "$mode" = apply ] || return 0
+    reject_stopped "$hosts" "$id has not changed, but its master does not run"
+    [ "$joins_at_boot" = no ] || wait_for "$address" "$id has not changed, and is not ready"
+    grow_etcd_disk 0
+    return
+  fi
+  read_plan
+  if [ "$replaceable" = - ] && plans "$DELETION"; then
+    fail "the plan of $id destroys a resource of a master. If that is intended, name the host in \`replacing\` in the program"
+  fi
+  [ "$mode" = apply ] || return 0
+  if plans '"create"\]' yandex_compute_instance; then created=yes is_new=yes; fi
+  # A machine that waits for hosts/apply.sh has no API server, and creating one does not affect etcd.
+  if [[ $joins_at_boot = no && -n $is_new ]]; then apply_plan && return; fi
+  if [ "$joins_at_boot" = yes ] || is_ready "$address"; then was_ready=yes; fi
+  wait_for_others
+  apply_plan
+  [ -z "$was_ready" ] || wait_for "$address" "$id was applied"
+  if plans '"update"\]' yandex_compute_disk; then grow_etcd_disk 30; elif [ -z "$is_new" ]; then grow_etcd_disk 0; fi
 }
 
-# destroys ID: whether the plan of a stack destroys something.
-destroys() {
-  local changes
-  # A plan that cannot be read may destroy anything.
-  changes=$(resource_changes "$1") || fail "the plan of $1 cannot be read"
-  grep -Eq '"change":\{"actions":\[("delete"|"create","delete")' <<< "$changes"
+# grow_etcd_disk SECONDS: gives the filesystem the whole disk. With 0 seconds the disk has not changed in this run, but an interrupted
+# run or the console may have enlarged it. A master that cannot be reached is then skipped.
+grow_etcd_disk() {
+  local output status=0 at=${address%%,*}
+  if [[ $1 = 0 && ${#reach[@]} != 0 ]]; then return; fi
+  output=$(run_ssh "$at" "if [ \"\$(id -u)\" = 0 ]; then exec bash -s $1; else exec sudo -n bash -s $1; fi" 2>&1 9>&- << 'HOST'
+set -euo pipefail
+partition=$(findmnt --noheadings --output SOURCE --mountpoint /var/lib/etcd | tail -n 1) || exit 0
+[ "$(realpath -m "$partition")" = "$(realpath -m "$(lsblk --list --noheadings --paths --output NAME /dev/disk/by-id/virtio-etcd | sed -n 2p)")" ] || exit 0
+has_room() { (($(blockdev --getsize64 /dev/disk/by-id/virtio-etcd) - $(blockdev --getsize64 "$partition") > 64 * 2 ** 20)); }
+until has_room || ((SECONDS >= $1)); do sleep 1; done
+if has_room; then
+  sfdisk --quiet --no-reread --no-tell-kernel --relocate gpt-bak-std /dev/disk/by-id/virtio-etcd
+  echo ', +' | sfdisk --quiet --no-reread --no-tell-kernel --wipe never --wipe-partitions never -N 1 /dev/disk/by-id/virtio-etcd
+  partx --update --nr 1 /dev/disk/by-id/virtio-etcd
+fi
+before=$(stat -f -c %b /var/lib/etcd)
+xfs_growfs /var/lib/etcd > /dev/null
+if [ "$(stat -f -c %b /var/lib/etcd)" != "$before" ]; then
+  echo "/var/lib/etcd has grown to $(df -h --output=size /var/lib/etcd | tail -n 1 | tr -d ' ')"
+fi
+HOST
+  ) || status=$?
+  if [ "$status" = 0 ]; then
+    [ -z "$output" ] || echo "$hosts: $output"
+  elif [[ $1 != 0 || ($status != 255 && $status != 124 && $output != *sudo:*) ]]; then
+    fail "the filesystem on the etcd disk of $hosts cannot be grown: $(ssh_reason "$status" "$output" "$at"). Fix the cause, and run this again"
+  fi
 }
 
-# creates ID: whether the plan of a stack creates a machine that does not exist.
-creates() {
-  local changes
-  changes=$(resource_changes "$1") || fail "the plan of $1 cannot be read"
-  grep -Eq '^yandex_compute_instance\..*"change":\{"actions":\["create"\]' <<< "$changes"
+# replace_machine: recreates the machine of the host `$replace`. An empty ignore_changes would not override the original.
+replace_machine() {
+  local has_changes changes name=${replace//-/_} free='{"lifecycle": {"prevent_destroy": false, "ignore_changes": ["labels"]}}' disk=''
+  local options=("-replace=yandex_compute_instance.$name")
+  if [ "$address" = - ]; then
+    options+=("-target=yandex_compute_instance.$name")
+  elif is_ready "$address"; then
+    fail "$replace is still a working master. Follow the runbook: it removes the master from the cluster first, and says when to run this"
+  else
+    disk=", \"yandex_compute_disk\": {\"${name}_etcd\": $free}"
+  fi
+  planned=yes
+  echo "{\"resource\": {\"yandex_compute_instance\": {\"$name\": $free}$disk}}" > "$folder/$id/$override"
+  plan_stack "${options[@]}"
+  read_plan
+  # After the loss of all masters, the disk has the newest data.
+  if [[ -n $is_lost && $address != *,* ]] && plans "$DELETION" yandex_compute_disk; then
+    fail "the program has a change that would delete the etcd disk of $replace. Nothing was changed. Revert that change, and run this again"
+  fi
+  [ "$mode" = apply ] || return 0
+  save_planned_machines
+  # A machine that does not run is no part of a quorum.
+  if [[ $address != - && -z $is_lost && -z $(describe_stopped "$replace") ]] && ! plans '"create"\]' yandex_compute_instance; then wait_for_others; fi
+  apply_plan
+  created=yes
+  echo "$replace has a new machine.$([ -n "$is_lost" ] || echo ' Continue with the runbook')"
 }
 
-# machines ID: prints a line such as `stops worker_0` for each machine that the plan stops or destroys.
-machines() {
-  resource_changes "$1" | awk -v type='yandex_compute_instance.' '
-    index($0, type) != 1 { next }
-    {
-      name = substr($0, length(type) + 1)
-      name = substr(name, 1, index(name, "\"") - 1)
-      actions = substr($0, index($0, "\"change\":{\"actions\":[") + 21)
-      actions = substr(actions, 1, index(actions, "]"))
-      if (index(actions, "\"delete\"")) print "destroys " name
-      if (actions != "\"update\"]") next
-      values = gsub(/"preemptible":true/, "") % 2
-      while (match($0, /"platform_id":"[^"]*"|"resources":\[[^]]*"cores":[^]]*]/)) {
-        value = NR substr($0, RSTART, RLENGTH)
-        if (!(value in seen)) values++
-        seen[value] = 1
-        $0 = substr($0, RSTART + RLENGTH)
-      }
-      if (values > 2) print "stops " name
-    }'
-}
+# --- workers, and the other stacks without a master
 
-# confirm_destruction MACHINE...: prompts, unless --destroy or the program has named them.
-confirm_destruction() {
-  local name
-  for name; do
-    case "${destroy//-/_} " in *" $name "*) ;; *) set -- "$@" "${name//_/-}" ;; esac
-    shift
-  done
-  [ $# -gt 0 ] || return 0
-  [ -t 0 ] || fail "this would destroy the machine of $*. If their nodes have left the cluster, confirm with:$(printf ' --destroy %s' "$@")"
-  echo "This destroys the machine of $*. Their nodes must have left the cluster."
-  ask_to_type yes || fail 'nothing was destroyed'
-}
+read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+# Marks the nodes that this script has cordoned, so that any later run can tell them from those that the operator has.
+CORDON_MARK=kvorum.io/cordoned-for-stop
 
-# find_unready_node HOST...: prints the first one whose node is not Ready. Hosts without a node are skipped.
-find_unready_node() {
-  local nodes host
-  nodes=$("${kubectl[@]}" --request-timeout=15s get nodes \
-    -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status} {end}' 9>&-) || return 1
-  for host; do
-    case " $nodes" in
-      *" $host=True "*) ;;
-      *" $host="*) echo "$host" && return ;;
-    esac
-  done
-}
-
-# are_nodes_ready HOST...: if not, sets `host` to what is missing.
-are_nodes_ready() {
-  host=$(find_unready_node "$@") || host='kubectl, which does not answer'
-  [ -z "$host" ]
-}
-
-# wait_for_nodes HOST...
-wait_for_nodes() {
-  local host
-  are_nodes_ready "$@" && return
-  echo "waiting for $host: workers change one at a time, while all others are Ready"
-  with_progress 'all workers to be Ready' poll are_nodes_ready "$@" || fail "timed out after $limit s waiting for $host. Check it, and run this again"
-}
+kube() { "${kubectl[@]}" --request-timeout=15s "$@" 9>&-; }
 
 # same_cluster: whether the current kubectl context has this cluster's CA.
 same_cluster() {
@@ -343,64 +790,151 @@ same_cluster() {
   [ "$(tr -d '[:space:]' < "$ca" | cksum)" = "$(base64 -d <<< "$known" | tr -d '[:space:]' | cksum)" ]
 }
 
-# make_plan ID OPTION...: returns 0 if there is nothing to do, and 2 if there are changes.
-make_plan() {
-  local id=$1
-  shift
-  planned=yes
-  in_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
-}
-
-# apply_plan ID [PARALLELISM]
-apply_plan() {
-  in_stack "$1" apply -input=false -no-color -parallelism="${2:-10}" "$plan"
-  rm -f "$folder/$1/$plan"
-}
-
-# apply_one_at_a_time ID HOSTS MACHINE...: Terraform would stop all these workers, and their Pods, at once.
-apply_one_at_a_time() {
-  local id=$1 hosts name
-  read -ra hosts <<< "$2"
-  shift 2
-  command -v "${kubectl[0]}" > /dev/null || fail "${kubectl[0]} is missing. It is needed to check that a worker is Ready before the next one stops. Set KVORUM_KUBECTL"
-  same_cluster || fail "kubectl is not connected to this cluster, so it cannot check that workers are Ready. Switch to the context of this cluster"
-  for name; do
-    wait_for_nodes "${hosts[@]}"
-    make_plan "$id" -target="yandex_compute_instance.$name" > /dev/null || [ $? = 2 ] || fail "the plan of $name failed"
-    echo "${name//_/-} changes"
-    apply_plan "$id" 1
-  done
-  wait_for_nodes "${hosts[@]}"
-}
-
-# allow_replacement ID ADDRESS: lets this run recreate a machine and, if needed, its disk. An empty ignore_changes would not override the original.
-allow_replacement() {
-  local name=${replace//-/_} free='{"lifecycle": {"prevent_destroy": false, "ignore_changes": ["labels"]}}' disk=
-  [ "$2" = - ] || disk=", \"yandex_compute_disk\": {\"${name}_etcd\": $free}"
-  planned=yes
-  echo "{\"resource\": {\"yandex_compute_instance\": {\"$name\": $free}$disk}}" > "$folder/$1/$override"
-}
-
-# replace_machine ID ADDRESS
-replace_machine() {
-  local id=$1 address=$2 name=yandex_compute_instance.${replace//-/_} options
-  if [ "$address" != - ] && is_ready "$address"; then
-    fail "$replace is still a working master. Follow the runbook: it removes the master from the cluster first, and says when to run this"
-  fi
-  options=("-replace=$name")
-  [ "$address" != - ] || options+=("-target=$name")
-  allow_replacement "$id" "$address"
-  make_plan "$id" "${options[@]}" || [ $? = 2 ] || fail "the plan of $id failed"
+apply_other_stack() {
+  local has_changes changes stopping=''
+  plan_stack
+  save_planned_machines
   [ "$mode" = apply ] || return 0
-  [ "$address" = - ] || wait_for_others "$id"
-  apply_plan "$id"
-  created=yes
-  echo "$replace has a new machine. Continue with the runbook"
+  if [ -n "$has_changes" ]; then
+    read_plan
+    if plans '"create"\]' yandex_compute_instance; then created=yes; fi
+    confirm_destruction "$(list_machines destroys)"
+    stopping=$(list_machines stops)
+  fi
+  if [ -n "$stopping" ] && can_drain "$stopping"; then
+    stop_one_at_a_time "$stopping"
+    plan_stack > /dev/null
+  fi
+  if [ -n "$has_changes" ]; then apply_plan; fi
+  if grep -q '^yandex_compute_instance ' <<< "$resources" && same_cluster 2> /dev/null; then finish_earlier_stops; fi
 }
+
+# confirm_destruction HOSTS: prompts, unless --destroy or the program has named them.
+confirm_destruction() {
+  local name unconfirmed=()
+  for name in $1; do
+    [[ "${destroy//_/-} " = *" $name "* ]] || unconfirmed+=("$name")
+  done
+  [ ${#unconfirmed[@]} != 0 ] || return 0
+  [ -t 0 ] || fail "this would destroy the machine of ${unconfirmed[*]}. If their nodes have left the cluster, confirm with:$(printf ' --destroy %s' "${unconfirmed[@]}")"
+  echo "This destroys the machine of ${unconfirmed[*]}. Their nodes must have left the cluster."
+  ask_to_type yes || fail 'nothing was destroyed'
+}
+
+# can_drain HOSTS: a single worker may also stop without kubectl. Several need it, because Terraform would stop them all at once.
+can_drain() {
+  local problem
+  if ! command -v "${kubectl[0]}" > /dev/null; then
+    problem="${kubectl[0]} is missing. Install it, or set KVORUM_KUBECTL"
+  elif ! same_cluster; then
+    problem='kubectl is not connected to this cluster. Switch to the context of this cluster'
+  else
+    return 0
+  fi
+  [[ $1 != *' '*' ' ]] || fail "workers are drained, and stop one at a time, but $problem"
+  echo "warning: $1stops without a drain: $problem" >&2
+  return 1
+}
+
+# stop_one_at_a_time HOSTS
+stop_one_at_a_time() {
+  local host has_node
+  for host in $1; do
+    wait_for_other_workers "$host"
+    has_node=$(kube get node "$host" --ignore-not-found -o name) || fail "kubectl does not answer, so $host cannot be drained"
+    # Pods on a stopped machine would never finish their eviction.
+    if [[ -n $has_node && -z $(describe_stopped "$host") ]]; then drain "$host"; fi
+    plan_stack -target="yandex_compute_instance.${host//-/_}" > /dev/null
+    echo "$host changes"
+    apply_plan 1
+    if [ -n "$has_node" ]; then put_back "$host"; fi
+  done
+}
+
+# find_unready_node HOST...: prints the first one whose node is not Ready. Hosts without a node are skipped.
+find_unready_node() {
+  local nodes host
+  nodes=$(kube get nodes -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status} {end}') || return 1
+  for host; do
+    case " $nodes" in
+      *" $host=True "*) ;;
+      *" $host="*) echo "$host" && return ;;
+    esac
+  done
+}
+
+# are_nodes_ready HOST...: if not, sets `missing` to what the script waits for.
+are_nodes_ready() {
+  missing=$(find_unready_node "$@") || missing='kubectl, which does not answer'
+  [ -z "$missing" ]
+}
+
+# wait_for_other_workers HOST
+wait_for_other_workers() {
+  local missing others=" $hosts " names
+  others=${others/ $1 / }
+  read -ra names <<< "$others"
+  are_nodes_ready ${names[@]+"${names[@]}"} && return
+  reject_stopped "$others" 'workers change one at a time, while all others are Ready'
+  echo "waiting for $missing: workers change one at a time, while all others are Ready"
+  with_progress 'all workers to be Ready' poll are_nodes_ready ${names[@]+"${names[@]}"} ||
+    fail "timed out after $limit s waiting for $missing. Check it, and run this again"
+}
+
+# drain HOST
+drain() {
+  local is_cordoned
+  is_cordoned=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable}') || fail "kubectl does not answer, so $1 cannot be drained"
+  if [ "$is_cordoned" != true ]; then kube annotate --overwrite node "$1" "$CORDON_MARK=yes" > /dev/null; fi
+  echo "draining $1"
+  with_progress "the drain of $1" kube drain "$1" --ignore-daemonsets --delete-emptydir-data "--timeout=$((limit > 0 ? limit : 1))s" && return
+  uncordon "$1"
+  fail "$1 cannot be drained, so its machine was not stopped. Fix the cause above, and run this again"
+}
+
+list_marked_nodes() { kube get nodes -o "jsonpath={.items[?(@.metadata.annotations.${CORDON_MARK//./\\.})].metadata.name}"; }
+
+# uncordon HOST: leaves a cordon of the operator in place.
+uncordon() {
+  local marked
+  marked=$(list_marked_nodes) || return 1
+  [[ " $marked " = *" $1 "* ]] || return 0
+  kube uncordon "$1" && kube annotate node "$1" "$CORDON_MARK-" > /dev/null
+}
+
+read_heartbeat() { kube --namespace kube-node-lease get lease "$1" -o 'jsonpath={.spec.renewTime}' 2> /dev/null; }
+
+# is_back HOST: a node is still Ready for a while after its machine has stopped, so its kubelet must also have renewed the lease.
+is_back() {
+  local now
+  now=$(read_heartbeat "$1") || return 1
+  first_heartbeat=${first_heartbeat:-$now}
+  [ "$now" != "$first_heartbeat" ] && are_nodes_ready "$1"
+}
+
+# put_back HOST: waits for the node of a machine that has started, and uncordons it.
+put_back() {
+  local first_heartbeat='' missing
+  echo "waiting until $1 is Ready"
+  with_progress "$1 to be Ready" poll is_back "$1" || fail "timed out after $limit s waiting for $1. Check it, and run this again"
+  uncordon "$1" || fail "$1 cannot be uncordoned. Run this again"
+}
+
+# finish_earlier_stops: a run that has failed or was killed may have left a node cordoned.
+finish_earlier_stops() {
+  local host marked
+  marked=$(list_marked_nodes 2> /dev/null) || return 0
+  for host in $marked; do
+    [[ " $hosts " = *" $host "* ]] || continue
+    reject_stopped "$host" "an earlier run has drained $host"
+    put_back "$host"
+  done
+}
+
+# --- Ignition configs
 
 is_node_ready() {
-  [ "$("${kubectl[@]}" --request-timeout=15s get nodes "$1" \
-    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null 9>&-)" = True ]
+  [ "$(kube get nodes "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null)" = True ]
 }
 
 # wait_for_join HOST: until its node is Ready. It has read its config by then.
@@ -408,32 +942,32 @@ wait_for_join() {
   with_progress "the node $1 to be Ready" poll is_node_ready "$1" || fail "the node $1 was not Ready for $limit s, so its config is not erased. See BOOT.md"
 }
 
-# erase_configs ID ADDRESS HOST...: removes the user data from machines. The stacks ignore it, so no later apply restores it.
+# erase_configs: removes the user data from the machines of the current stack. The stacks ignore it, so no later apply restores it.
 erase_configs() {
-  local id=$1 address=$2 host hosts=() targets=() machines='' status=0 found
-  for host in "${@:3}"; do
+  local host names=() targets=() machines='' status=0 changes found
+  for host in $hosts; do
     [ -z "$only" ] || [ "$only" = "$id" ] || [ "$only" = "$host" ] || continue
-    hosts+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
+    names+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
   done
   [ -n "$machines" ] || return 0
-  with_progress "$tf init" init_stack "$id"
   make_plan "$id" "${targets[@]}" > /dev/null || fail "$id differs from the program, or its plan failed. Run apply.sh first"
   echo "{\"resource\": {\"$machine_type\": {$machines}}}" > "$folder/$id/$override"
   make_plan "$id" "${targets[@]}" > /dev/null || status=$?
   case $status/$mode in
-    0/*) echo "${hosts[*]}: no config in the metadata" ;;
-    2/plan) echo "${hosts[*]}: a config would be erased" ;;
+    0/*) echo "${names[*]}: no config in the metadata" ;;
+    2/plan) echo "${names[*]}: a config would be erased" ;;
     2/apply)
-      found=$(machines "$id") || fail "the plan of $id cannot be read"
-      [ -z "$found" ] || fail "the plan of $id does more than erase configs: it $found"
+      read_plan
+      found=$(list_machines stops)$(list_machines destroys)
+      [ -z "$found" ] || fail "the plan of $id does more than erase configs: it stops or destroys ${found% }"
       if [ "$address" != - ]; then
-        wait_for "$address" "the config of ${hosts[*]} is erased only after it has joined"
+        wait_for "$address" "the config of ${names[*]} is erased only after it has joined"
       else
         same_cluster || fail 'kubectl is not connected to this cluster, so it cannot check that the workers have joined. Set KVORUM_KUBECTL'
-        for host in "${hosts[@]}"; do wait_for_join "$host"; done
+        for host in "${names[@]}"; do wait_for_join "$host"; done
       fi
-      apply_plan "$id" 1 > /dev/null
-      echo "${hosts[*]}: config erased"
+      apply_plan 1 > /dev/null
+      echo "${names[*]}: config erased"
       ;;
     *) fail "the plan of $id failed" ;;
   esac
@@ -441,81 +975,218 @@ erase_configs() {
   planned=
 }
 
-# apply_stack ID ADDRESS REPLACEABLE_MACHINE HOST...
-apply_stack() {
-  local id=$1 address=$2 replaceable=$3 status=0 found destroyed stopping gate=$2 awaited=$2
-  destroy="$destroy $replaceable"
-  shift 3
+# --- destroying the cluster
+
+# One line for each resource that the user has added to a stack: the stack, and the resource's address.
+user_resources=''
+# The same for the cluster's resources that have prevent_destroy.
+protected_resources='prod-master-0 yandex_compute_disk.master_0_etcd
+prod-master-0 yandex_compute_instance.master_0
+prod-master-1 yandex_compute_disk.master_1_etcd
+prod-master-1 yandex_compute_instance.master_1
+prod-master-2 yandex_compute_disk.master_2_etcd
+prod-master-2 yandex_compute_instance.master_2
+prod-workers yandex_compute_instance.worker_0
+prod-workers yandex_compute_instance.worker_1
+prod-workers yandex_compute_instance.worker_2'
+
+# list_addresses LINES: the addresses among them that belong to the current stack.
+list_addresses() { awk -v id="$id" '$1 == id { print $2 }' <<< "$1"; }
+
+# read_own_resources: sets `own` to the addresses of the cluster's resources in the state of the current stack.
+read_own_resources() {
+  local all
+  own=''
+  resources=$(read_state "$id") || fail "the state of $id cannot be read"
+  [[ $resources = *[![:space:]]* ]] || return 0
+  all=$(in_stack "$id" state list) || fail "the state of $id cannot be read"
+  own=$(awk -v others=" $(list_addresses "$user_resources" | tr '\n' ' ')" '
+    { resource = $0; sub(/\[.*/, "", resource) }
+    !/^(data|module)\./ && !index(others, " " resource " ")' <<< "$all")
+}
+
+list_stack() {
+  local own count
+  read_own_resources
+  list_saved_machines | awk -v own=" ${own//$'\n'/ } " '
+    { name = $2; gsub(/-/, "_", name) }
+    index(own, " yandex_compute_instance." name " ") { print $2 " (" $3 ")\tthe machine, and all data on its disks" }'
+  count=$(grep -v '^yandex_compute_instance\.' <<< "$own" | grep -c .) || true
+  case $count in
+    0) ;;
+    1) printf 'the stack %s\t%s\n' "$id" "$(grep -v '^yandex_compute_instance\.' <<< "$own")" ;;
+    *) printf 'the stack %s\t%s resources\n' "$id" "$count" ;;
+  esac
+  list_addresses "$user_resources" | sed "s/.*/stay  &, which the program adds to the stack $id/"
+}
+
+list_cluster() {
+  refresh_all
+  in_each_stack list_stack "${stacks[@]}"
+}
+
+# lift_protection: an override must name only resources that the stack has.
+lift_protection() {
+  planned=yes
+  list_addresses "$protected_resources" | awk -F . '
+    { printf "%s{\"%s\": {\"%s\": {\"lifecycle\": {\"prevent_destroy\": false}}}}", NR == 1 ? "{\"resource\": [" : ", ", $1, $2 }
+    END { print NR ? "]}" : "{}" }' > "$folder/$id/$override"
+}
+
+# plan_destruction: plans to destroy the cluster's resources in the current stack. Sets `own`, which is empty if there are none.
+plan_destruction() {
+  local has_changes changes resource targets=()
+  read_own_resources
+  [ -n "$own" ] || return 0
+  if [ -n "$(list_addresses "$user_resources")$(in_stack "$id" state list | grep '^module\.')" ]; then
+    while read -r resource; do targets+=("-target=$resource"); done <<< "$own"
+  fi
+  lift_protection
+  plan_stack -destroy ${targets[@]+"${targets[@]}"} > /dev/null
+  read_plan
+  # Terraform also destroys whatever depends on a target.
+  resource=$(grep -E '"change":\{"actions":\["delete"' <<< "$changes" | cut -d '"' -f 1 | grep -v '^data\.' | grep -vxF "$own" | head -n 1) || true
+  [ -z "$resource" ] || fail "$resource is not the cluster's, but depends on its resources in $id. Nothing was destroyed. Remove it from the program, and apply that first"
+}
+
+check_destruction() {
+  local own
+  plan_destruction
+}
+
+destroy_stack() {
+  local own
+  plan_destruction
+  if [ -z "$own" ]; then save_machines && return; fi
   echo "== $id"
-  with_progress "$tf init" init_stack "$id"
+  apply_plan
+}
+
+destroy_cluster() {
+  local row reversed=()
+  in_each_stack prepare_stack "${stacks[@]}"
+  if [ -n "$user_resources" ]; then in_each_stack check_destruction "${stacks[@]}"; fi
+  for row in "${stacks[@]}"; do reversed=("$row" ${reversed[@]+"${reversed[@]}"}); done
+  in_each_stack destroy_stack "${reversed[@]}"
+}
+
+# --- the run
+
+parse_arguments() {
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --plan | --refresh | --check | --open-access | --list-masters | --list-resources) mode=${1#--} ;;
+      --erase-configs) erase=yes ;;
+      --lost) is_lost=yes ;;
+      --only | --replace | --destroy | --is-ready | --destroy-cluster)
+        [ $# -gt 1 ] || fail "$1 needs a name"
+        case $1 in
+          --only) only=$2 ;;
+          --is-ready) mode='is-ready' only=$2 ;;
+          --replace) replace=$2 only=$2 ;;
+          --destroy) destroy="$destroy $2" ;;
+          --destroy-cluster)
+            [ "$2" = "$cluster" ] || fail "this script is for the cluster $cluster, not for $2"
+            mode=destroy-cluster
+            ;;
+        esac
+        shift
+        ;;
+      -h | --help) sed -n '2,/^set /s/^# \{0,1\}//p' "$0" && exit ;;
+      *) fail "there is no option $1. --help lists the options" ;;
+    esac
+    shift
+  done
+  [ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
+  [ -z "$is_lost" ] || [ -n "$replace" ] || fail '--lost needs --replace'
+  case $mode in
+    apply | plan | is-ready | list-masters) ;;
+    *) [ -z "$only$erase$destroy" ] || fail "--$mode is for the whole cluster, and cannot be combined with other options" ;;
+  esac
+}
+
+# select_stacks: sets `selected` to the lines of `stacks` that the arguments name.
+select_stacks() {
+  local row id hosts names
+  selected=()
+  for row in "${stacks[@]}"; do
+    read -r id _ _ _ hosts <<< "$row"
+    names="$id $hosts"
+    # Only a host has a machine.
+    [ -z "$replace" ] || names=$hosts
+    if [[ " $names " = *" ${only:-$id} "* ]]; then selected+=("$row"); fi
+  done
+  [ ${#selected[@]} != 0 ] || fail "there is no stack and no host $only"
+}
+
+# in_each_stack FUNCTION ROW...: calls it with the variables of each stack.
+in_each_stack() {
+  local row id address replaceable name_pattern hosts
+  for row in "${@:2}"; do
+    read -r id address replaceable name_pattern hosts <<< "$row"
+    "$1"
+  done
+}
+
+list_master() { if [ "$address" != - ] && has_machine "$id"; then echo "$hosts"; fi; }
+require_ready() { [ "$address" = - ] || is_ready "$address" || fail "the API server of $only is not ready${silence:+: $silence}"; }
+
+apply_stack() {
+  echo "== $id"
+  destroy="$destroy $replaceable"
   if [ -n "$replace" ]; then
-    replace_machine "$id" "$address"
-    clean_up
+    replace_machine
+  elif [ "$address" != - ]; then
+    apply_master
+  else
+    apply_other_stack
+  fi
+  clean_up
+  planned=
+}
+
+apply_selected() {
+  # All states are checked before the first one is changed.
+  in_each_stack prepare_stack "${selected[@]}"
+  if [ -n "$erase" ]; then
+    in_each_stack erase_configs "${selected[@]}"
     return
   fi
-  make_plan "$id" || status=$?
-  # A machine that waits for hosts/apply.sh has no API server, and creating one does not affect etcd.
-  if [ "$status$mode" = 2apply ] && creates "$id"; then
-    created=yes
-    [ "$joins_at_boot" = yes ] || gate=-
-  fi
-  if [ "$joins_at_boot" = no ]; then
-    [ "$status$mode" = 2apply ] && [ "$gate" != - ] && is_ready "$address" || awaited=-
-  fi
-  case $status in
-    0) [ "$awaited" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
-    2)
-      if [ "$address" != - ] && [ "$replaceable" = - ] && destroys "$id"; then
-        fail "the plan of $id destroys a resource of a master. If that is intended, name the host in \`replacing\` in the program"
-      fi
-      if [ "$mode" = apply ]; then
-        if [ "$address" = - ]; then
-          found=$(machines "$id") || fail "the plan of $id cannot be read"
-          read -ra destroyed <<< "$(sed -n 's/^destroys //p' <<< "$found" | tr '\n' ' ')"
-          confirm_destruction ${destroyed[@]+"${destroyed[@]}"}
-          read -ra stopping <<< "$(sed -n 's/^stops //p' <<< "$found" | tr '\n' ' ')"
-          if [ "${#stopping[@]}" -gt 1 ]; then
-            apply_one_at_a_time "$id" "$*" "${stopping[@]}"
-            make_plan "$id" > /dev/null || [ $? = 2 ] || fail "the plan of $id failed"
-          fi
-        elif [ "$gate" != - ]; then
-          wait_for_others "$id"
-        fi
-        apply_plan "$id"
-        [ "$awaited" = - ] || wait_for "$address" "$id was applied"
-      fi
-      ;;
-    *) fail "the plan of $id failed" ;;
-  esac
-  clean_up
-  planned=
+  if [ "${selected[0]}" = "${stacks[0]}" ]; then require_other_stacks; fi
+  in_each_stack apply_stack "${selected[@]}"
+  # `kvorum apply` and the runbooks go on by themselves.
+  [ -z "${KVORUM_RUN_FOLDER-}$is_lost" ] || return 0
+  if [ "$created/$joins_at_boot" = yes/no ]; then echo "Next, once the machines answer on SSH: $here/hosts/apply.sh"; fi
+  if [ "$created/$setup" = yes/ignition ]; then echo "The metadata of new machines contains cluster keys. Next: $0 --erase-configs"; fi
 }
 
+parse_arguments "$@"
+if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no cluster keys: there is nothing to erase.' && exit; fi
+command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
+[ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
+select_stacks
+read_logins "$here"
+may_refresh_machines=''
+
+# Every exit removes the plans. On a signal, bash first waits for Terraform, so that it never changes a master unattended.
+trap '[ -z "$planned" ] || clean_up' EXIT
+trap 'exit 129' HUP
+trap 'exit 130' INT
+trap 'exit 143' TERM
 lock_stacks
 
-found=
-for row in "${stacks[@]}"; do
-  read -r id address replaceable hosts <<< "$row"
-  names="$id $hosts"
-  # Only a host has a machine.
-  [ -z "$replace" ] || names=$hosts
-  case " $names " in
-    *" ${only:-$id} "*) ;;
-    *) continue ;;
-  esac
-  found=yes
-  if [ "$mode" = masters ]; then
-    if [ "$address" != - ] && has_machine "$id"; then echo "$hosts"; fi
-    continue
-  fi
-  if [ "$mode" = ready ]; then
-    [ "$address" = - ] || is_ready "$address" || fail "the API server of $only is not ready"
-    continue
-  fi
-  read -ra stack_hosts <<< "$hosts"
-  set -- ${stack_hosts[@]+"${stack_hosts[@]}"}
-  if [ -n "$erase" ]; then erase_configs "$id" "$address" "$@"; else apply_stack "$id" "$address" "$replaceable" "$@"; fi
-done
-[ -n "$found" ] || fail "there is no stack and no host $only"
-if [ "$created/$joins_at_boot" = yes/no ]; then echo "Next, once the machines answer on SSH: $here/hosts/apply.sh"; fi
-if [ "$created/$setup" = yes/ignition ]; then echo "The metadata of new machines contains cluster keys. Next: $0 --erase-configs"; fi
+case $mode in
+  apply | plan) apply_selected ;;
+  list-masters) in_each_stack list_master "${selected[@]}" ;;
+  is-ready) in_each_stack require_ready "${selected[@]}" ;;
+  refresh) refresh_all ;;
+  check)
+    refresh_all
+    require_other_stacks
+    mode=plan
+    in_each_stack apply_stack "${stacks[0]}"
+    ;;
+  open-access) in_each_stack open_access "${stacks[0]}" ;;
+  list-resources) list_cluster ;;
+  destroy-cluster) destroy_cluster ;;
+esac

@@ -53,7 +53,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=4383aed7bd24cc57
+plan=f4ea0f3b46eaed38
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -259,7 +259,7 @@ ssh[0]=${ssh[0]:-ssh}
 is_openssh=''
 if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
 if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
-connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+connect_seconds=15 ssh_batch=yes logins='' has_routes='' output_mark='--- kvorum ---'
 # By default, the sshd of a jump host drops connections once more than 10 are logging in.
 # shellcheck disable=SC2034 # not every script works on many hosts
 MAX_PARALLEL=10
@@ -296,9 +296,12 @@ if ! command -v timeout > /dev/null; then
   }
 fi
 
-# read_logins FOLDER: loads the program's `login`, unless KVORUM_SSH replaces it.
+# read_logins FOLDER [CLUSTER_FOLDER]: loads the program's `login` and the routes into a cloud, unless KVORUM_SSH replaces them.
 read_logins() {
-  if [[ ${KVORUM_SSH-} != *[![:space:]]* && -e $1/login.txt ]]; then logins=$(< "$1/login.txt"); fi
+  if [[ ${KVORUM_SSH-} = *[![:space:]]* ]]; then return; fi
+  if [ -e "$1/login.txt" ]; then logins=$(< "$1/login.txt"); fi
+  # shellcheck source=/dev/null # lib/terraform/scripts/routes.sh
+  if [ -e "${2:-$1}/routes.sh" ]; then source "${2:-$1}/routes.sh" && has_routes=yes; fi
 }
 
 # quote_words WORD...: prints them as a shell command line.
@@ -311,13 +314,13 @@ quote_words() {
   printf '%s\n' "${line# }"
 }
 
-# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, login_key, jump_host, and jump_words:
-# the command that logs in there, without its address. A caller sets login_name to the host's name if it knows it.
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, login_key, and the program's jump_host.
+# For any jump host, it sets jump_words and jump_target: the command that logs in there, and its last word.
+# A caller sets login_name to the host's name if it knows it.
 find_login() {
   local name at user port jump key
-  ssh_words=("${ssh[@]}") login_key='' jump_host='' jump_words=(ssh "${@:2}")
-  [ -n "$logins" ] || return 0
-  while read -r name at user port jump key; do
+  ssh_words=("${ssh[@]}") login_key='' jump_host='' jump_target='' jump_words=(ssh "${@:2}")
+  while [ -n "$logins" ] && read -r name at user port jump key; do
     [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
     if [[ $user != - && $1 != *@* ]]; then ssh_words+=(-l "$user"); fi
     if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
@@ -325,22 +328,23 @@ find_login() {
       if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
       ssh_words+=(-i "$key") jump_words+=(-i "$key") login_key=$key
     fi
-    if [ "$jump" = - ]; then return; fi
-    if [ "$jump" != none ]; then jump_host=$jump; fi
+    if [ "$jump" = - ]; then break; fi
+    if [ "$jump" != none ]; then jump_host=$jump jump_target=ssh://$jump; fi
     if [[ $jump = none || ${#jump_words[@]} = 1 ]]; then
       ssh_words+=(-J "$jump")
     else
       # With -J, the login at the jump host would get neither the key nor the time limits.
-      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "ssh://$jump")")
+      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "$jump_target")")
     fi
     return 0
   done <<< "$logins"
+  if [ -n "$has_routes" ]; then add_route "${1#*@}" "${@:2}"; fi
 }
 
 # show_login ADDRESS: the command with which a person logs in there.
 show_login() {
   find_login "$1"
-  if [ -n "$logins" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
+  if [ -n "$logins$has_routes" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
 }
 
 # must_skip_agent DESTINATION SSH_COMMAND...: ssh offers the agent's keys before login_key, and sshd hangs up after six wrong ones, or
@@ -369,12 +373,12 @@ build_ssh() {
   # A jump host's "No route to host" is logged at the level INFO.
   local jump_options=("${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO)
   find_login "$1" "${jump_options[@]}"
-  if [ -n "$jump_host" ] && must_skip_agent "ssh://$jump_host" "${jump_words[@]}"; then
+  if [ -n "$jump_target" ] && must_skip_agent "$jump_target" "${jump_words[@]}"; then
     find_login "$1" "${jump_options[@]}" -o IdentitiesOnly=yes
   fi
   if [ -n "$is_openssh" ]; then
     # The limit includes the login at a jump host.
-    if [[ -n $jump_host || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
+    if [[ -n $jump_target || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
     ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
     if must_skip_agent "$1" "${ssh_words[@]}"; then ssh_words+=(-o IdentitiesOnly=yes); fi
   fi
@@ -383,7 +387,7 @@ build_ssh() {
 
 # run_ssh ADDRESS COMMAND [OPTION...]: prints the command's output, without anything that the login prints before it.
 run_ssh() {
-  local line command=$2
+  local line command=$2 exit_code=0
   # SSH does not keep the order of output and errors. For a log, the host merges them, so that a failure ends with its cause.
   if [[ -f /dev/fd/1 && /dev/fd/1 -ef /dev/fd/2 ]]; then command="exec 2>&1; $command"; fi
   build_ssh "$1" "${@:3}"
@@ -391,7 +395,9 @@ run_ssh() {
     while IFS= read -r line; do
       if [ "$line" = "$output_mark" ]; then exec cat; fi
     done
-  )
+  ) || exit_code=$?
+  if [[ -n $has_routes && ($exit_code = 124 || $exit_code = 255) ]]; then expire_routes; fi
+  return "$exit_code"
 }
 
 # reachability EXIT_CODE ERRORS ADDRESS: classifies a call of ssh.
@@ -411,6 +417,8 @@ reachability() {
     echo unreachable
   elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
     # The last jump host reports it. Each hop after a dead one adds a line with UNKNOWN.
+    echo unreachable
+  elif [[ -n $has_routes && $errors = *'timed out during banner exchange'* ]] && is_silent_in_network "$3"; then
     echo unreachable
   else
     echo unknown
@@ -446,6 +454,7 @@ ssh_reason() {
   done <<< "${2//$'\r'/}"
   find_old_key "$2"
   if [ "$reason" != 'Host key verification failed.' ]; then
+    if [[ -n $has_routes && $1 = 255 ]]; then reason+=$(explain_route "$3"); fi
     printf '%s\n' "$reason"
   elif [ ${#forget_key[@]} != 0 ]; then
     echo "the SSH host key of ${forget_key[2]} has changed. If you have reinstalled it, run: $(quote_words "${forget_key[@]}")"
@@ -1531,6 +1540,8 @@ list_jump_addresses() {
   local address settings hops hop name
   address=$(address_of "$1") || return 0
   login_name=$1 find_login "$address"
+  # A master that the script has chosen itself is replaced by another one when it fails.
+  if [[ -n $jump_target && -z $jump_host ]]; then return; fi
   # With -G, ssh prints its configuration and does not connect.
   settings=$("${ssh_words[@]}" -T -G "$address" 2> /dev/null) || true
   if [[ -z $jump_host && ! $settings =~ proxy(jump|command)\  ]]; then return; fi

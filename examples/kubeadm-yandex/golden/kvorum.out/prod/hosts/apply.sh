@@ -10,6 +10,7 @@
 #
 #   HOST...              only these hosts
 #   --create-cluster     create the cluster, if every master answers and has no etcd data; or finish creating it
+#   --set-data-aside     move the data that a new master finds on its etcd disk to /var/lib/etcd-old
 #   --check              only check, and list what would change
 #   --list-changes       only list what differs on the hosts that have joined, for programs: the fields are separated by tabs
 #   --check-hosts        only check each host, whatever the state of the cluster
@@ -149,7 +150,7 @@ ssh[0]=${ssh[0]:-ssh}
 is_openssh=''
 if [ "${ssh[0]##*/}" = ssh ]; then is_openssh=yes; fi
 if [[ ${ssh[*]} = */ssh && -f ${ssh[*]} ]] && read -rn 2 magic < "${ssh[*]}" && [ "$magic" = '#!' ]; then is_openssh=''; fi
-connect_seconds=15 ssh_batch=yes logins='' output_mark='--- kvorum ---'
+connect_seconds=15 ssh_batch=yes logins='' has_routes='' output_mark='--- kvorum ---'
 # By default, the sshd of a jump host drops connections once more than 10 are logging in.
 # shellcheck disable=SC2034 # not every script works on many hosts
 MAX_PARALLEL=10
@@ -186,9 +187,12 @@ if ! command -v timeout > /dev/null; then
   }
 fi
 
-# read_logins FOLDER: loads the program's `login`, unless KVORUM_SSH replaces it.
+# read_logins FOLDER [CLUSTER_FOLDER]: loads the program's `login` and the routes into a cloud, unless KVORUM_SSH replaces them.
 read_logins() {
-  if [[ ${KVORUM_SSH-} != *[![:space:]]* && -e $1/login.txt ]]; then logins=$(< "$1/login.txt"); fi
+  if [[ ${KVORUM_SSH-} = *[![:space:]]* ]]; then return; fi
+  if [ -e "$1/login.txt" ]; then logins=$(< "$1/login.txt"); fi
+  # shellcheck source=/dev/null # lib/terraform/scripts/routes.sh
+  if [ -e "${2:-$1}/routes.sh" ]; then source "${2:-$1}/routes.sh" && has_routes=yes; fi
 }
 
 # quote_words WORD...: prints them as a shell command line.
@@ -201,13 +205,13 @@ quote_words() {
   printf '%s\n' "${line# }"
 }
 
-# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, login_key, jump_host, and jump_words:
-# the command that logs in there, without its address. A caller sets login_name to the host's name if it knows it.
+# find_login ADDRESS [JUMP_HOST_OPTION...]: sets ssh_words to the command with the host's login, login_key, and the program's jump_host.
+# For any jump host, it sets jump_words and jump_target: the command that logs in there, and its last word.
+# A caller sets login_name to the host's name if it knows it.
 find_login() {
   local name at user port jump key
-  ssh_words=("${ssh[@]}") login_key='' jump_host='' jump_words=(ssh "${@:2}")
-  [ -n "$logins" ] || return 0
-  while read -r name at user port jump key; do
+  ssh_words=("${ssh[@]}") login_key='' jump_host='' jump_target='' jump_words=(ssh "${@:2}")
+  while [ -n "$logins" ] && read -r name at user port jump key; do
     [[ $name = '*' || $name = "${login_name-}" || $at = "${1#*@}" ]] || continue
     if [[ $user != - && $1 != *@* ]]; then ssh_words+=(-l "$user"); fi
     if [ "$port" != - ]; then ssh_words+=(-p "$port"); fi
@@ -215,22 +219,23 @@ find_login() {
       if [[ $key != /* ]]; then key=$HOME/${key#*/}; fi
       ssh_words+=(-i "$key") jump_words+=(-i "$key") login_key=$key
     fi
-    if [ "$jump" = - ]; then return; fi
-    if [ "$jump" != none ]; then jump_host=$jump; fi
+    if [ "$jump" = - ]; then break; fi
+    if [ "$jump" != none ]; then jump_host=$jump jump_target=ssh://$jump; fi
     if [[ $jump = none || ${#jump_words[@]} = 1 ]]; then
       ssh_words+=(-J "$jump")
     else
       # With -J, the login at the jump host would get neither the key nor the time limits.
-      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "ssh://$jump")")
+      ssh_words+=(-o "ProxyCommand=$(quote_words "${jump_words[@]}" -W '[%h]:%p' "$jump_target")")
     fi
     return 0
   done <<< "$logins"
+  if [ -n "$has_routes" ]; then add_route "${1#*@}" "${@:2}"; fi
 }
 
 # show_login ADDRESS: the command with which a person logs in there.
 show_login() {
   find_login "$1"
-  if [ -n "$logins" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
+  if [ -n "$logins$has_routes" ]; then quote_words "${ssh_words[@]}" "$1"; else echo "${ssh[*]} $1"; fi
 }
 
 # must_skip_agent DESTINATION SSH_COMMAND...: ssh offers the agent's keys before login_key, and sshd hangs up after six wrong ones, or
@@ -259,12 +264,12 @@ build_ssh() {
   # A jump host's "No route to host" is logged at the level INFO.
   local jump_options=("${shared_options[@]}" -o "ConnectTimeout=$seconds" -o LogLevel=INFO)
   find_login "$1" "${jump_options[@]}"
-  if [ -n "$jump_host" ] && must_skip_agent "ssh://$jump_host" "${jump_words[@]}"; then
+  if [ -n "$jump_target" ] && must_skip_agent "$jump_target" "${jump_words[@]}"; then
     find_login "$1" "${jump_options[@]}" -o IdentitiesOnly=yes
   fi
   if [ -n "$is_openssh" ]; then
     # The limit includes the login at a jump host.
-    if [[ -n $jump_host || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
+    if [[ -n $jump_target || ${ssh[*]} =~ \ -J|Proxy ]]; then seconds=$((seconds * 2)); fi
     ssh_words+=("${@:2}" "${shared_options[@]}" -o "ConnectTimeout=$seconds")
     if must_skip_agent "$1" "${ssh_words[@]}"; then ssh_words+=(-o IdentitiesOnly=yes); fi
   fi
@@ -273,7 +278,7 @@ build_ssh() {
 
 # run_ssh ADDRESS COMMAND [OPTION...]: prints the command's output, without anything that the login prints before it.
 run_ssh() {
-  local line command=$2
+  local line command=$2 exit_code=0
   # SSH does not keep the order of output and errors. For a log, the host merges them, so that a failure ends with its cause.
   if [[ -f /dev/fd/1 && /dev/fd/1 -ef /dev/fd/2 ]]; then command="exec 2>&1; $command"; fi
   build_ssh "$1" "${@:3}"
@@ -281,7 +286,9 @@ run_ssh() {
     while IFS= read -r line; do
       if [ "$line" = "$output_mark" ]; then exec cat; fi
     done
-  )
+  ) || exit_code=$?
+  if [[ -n $has_routes && ($exit_code = 124 || $exit_code = 255) ]]; then expire_routes; fi
+  return "$exit_code"
 }
 
 # reachability EXIT_CODE ERRORS ADDRESS: classifies a call of ssh.
@@ -301,6 +308,8 @@ reachability() {
     echo unreachable
   elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
     # The last jump host reports it. Each hop after a dead one adds a line with UNKNOWN.
+    echo unreachable
+  elif [[ -n $has_routes && $errors = *'timed out during banner exchange'* ]] && is_silent_in_network "$3"; then
     echo unreachable
   else
     echo unknown
@@ -336,6 +345,7 @@ ssh_reason() {
   done <<< "${2//$'\r'/}"
   find_old_key "$2"
   if [ "$reason" != 'Host key verification failed.' ]; then
+    if [[ -n $has_routes && $1 = 255 ]]; then reason+=$(explain_route "$3"); fi
     printf '%s\n' "$reason"
   elif [ ${#forget_key[@]} != 0 ]; then
     echo "the SSH host key of ${forget_key[2]} has changed. If you have reinstalled it, run: $(quote_words "${forget_key[@]}")"
@@ -358,7 +368,8 @@ on() {
 }
 
 # call HOST FUNCTION ARGUMENT...: runs a function of this script on a host. The arguments travel on standard input, too.
-call() { printf '%s\n' "$(declare -f "$2")" "set -euo pipefail; export PATH=$host_path LC_ALL=C" "$(printf '%q ' "${@:2}")< /dev/null" | on "$1"; }
+# A caller names the other functions that it needs in `helpers`.
+call() { printf '%s\n' "$(declare -f "$2" ${helpers[@]+"${helpers[@]}"})" "set -euo pipefail; export PATH=$host_path LC_ALL=C" "$(printf '%q ' "${@:2}")< /dev/null" | on "$1"; }
 
 run_kubectl() { kubectl --kubeconfig=/etc/kubernetes/admin.conf "$@"; }
 # kube ARGUMENT...: runs kubectl on a master that is a member.
@@ -468,12 +479,16 @@ wait_for_boot() {
 
 # verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
 verify_host_keys() {
-  local host answer unknown=()
+  local host answer unknown=() behind=()
   with_progress 'the hosts to answer over SSH' wait_for_boot "$@"
   for host; do
     if succeeded connect "$host"; then continue; fi
     if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then problems+=("$host: $(last_line connect "$host")"); fi
-    if grep -qE 'No [^ ]+ host key is known' "$work/$host.connect"; then unknown+=("$host"); fi
+    if grep -qE 'No [^ ]+ host key is known' "$work/$host.connect"; then
+      unknown+=("$host")
+    elif grep -q 'Host key verification failed' "$work/$host.connect"; then
+      behind+=("$host")
+    fi
   done
   stop_on_problems
   [ ${#unknown[@]} != 0 ] || return 0
@@ -489,7 +504,24 @@ verify_host_keys() {
     [ "$answer" = "$(fingerprint < "$work/$host.connect")" ] ||
       fail "$host: it now offers a different key from the one shown. Run: $(quote_words ssh-keygen -R "$(sed -n 's/.* host key is known for \([^ ]*\) .*/\1/p' "$work/$host.connect")")"
   done
+  # In a cloud, their jump host is one of the masters that were unknown.
+  if [[ -n $has_routes && ${#behind[@]} != 0 ]]; then verify_host_keys "${behind[@]}"; fi
 }
+
+# on_etcd_disk SCRIPT: runs it in the root folder of the disk. A mount in a namespace of its own ends with the script.
+# It is not read-only, because a mount by the installer at the same moment would then be read-only too.
+on_etcd_disk() {
+  if mountpoint -q /var/lib/etcd; then (cd /var/lib/etcd && eval "$1") && return 0 || return 1; fi
+  unshare --mount sh -c 'mount -o noatime "$1" /mnt && cd /mnt && eval "$2"' sh "$(find_etcd_partition)" "$1"
+}
+find_etcd_partition() { lsblk --list --noheadings --paths --output NAME /dev/disk/by-id/virtio-etcd | sed -n 2p; }
+# has_kept_data: whether the disk has the etcd data of an earlier machine. A filesystem that cannot be mounted may have some.
+has_kept_data() {
+  [[ -b /dev/disk/by-id/virtio-etcd && ! -e /etc/kubernetes/admin.conf && ! -e /etc/kubernetes/manifests/etcd.yaml ]] || return 1
+  [ -n "$(blkid --probe --output value --match-tag TYPE "$(find_etcd_partition)" 2> /dev/null)" ] || return 1
+  ! on_etcd_disk '[ ! -e member ]'
+}
+ETCD_DISK_FUNCTIONS=(on_etcd_disk find_etcd_partition has_kept_data)
 
 # inspect_host HAS_INSTALLER SECONDS VIRTUAL_IP_UNIT...: runs on a host as root, and changes nothing. Each line is a fact and its value:
 # `state`, versions, and any number of `problem` and `warning`. The state is one of:
@@ -544,7 +576,9 @@ inspect_host() {
     if kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s get --raw /readyz &> /dev/null; then echo 'api ready'; fi
     return 0
   fi
-  found=$(find /var/lib/etcd/member /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml -maxdepth 0 2> /dev/null || true)
+  local remains=(/var/lib/etcd/member /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml)
+  if has_kept_data; then echo 'kept-data yes' && remains=("${remains[@]:1}"); fi
+  found=$(find "${remains[@]}" -maxdepth 0 2> /dev/null || true)
   if [ -n "$found" ]; then
     echo 'state foreign'
     echo "problem it has the remains of a cluster: ${found//$'\n'/, }. If nothing needs them, run \`kubeadm reset\` there"
@@ -601,7 +635,7 @@ stop_on_problems() {
 inspect() {
   local seconds
   seconds=$(answer_limit 180)
-  local in_time=(timeout $((seconds + 30)))
+  local in_time=(timeout $((seconds + 30))) helpers=("${ETCD_DISK_FUNCTIONS[@]}")
   call "$1" inspect_host "$has_installer" "$seconds" "${virtual_ip_units[@]}" > "$work/$1.facts"
 }
 
@@ -643,6 +677,9 @@ check_state() {
   local line
   check_reachable "$1" || return 0
   while read -r line; do problems+=("$1: $line"); done < <(fact "$1" problem)
+  if [ -n "$(fact "$1" kept-data)" ] && ! $sets_data_aside; then
+    problems+=("$1: its etcd disk has the data of an earlier machine, which may be newer than any backup. \`kvorum restore --from-disk\` recovers from it, and --set-data-aside moves it to /var/lib/etcd-old")
+  fi
   fact "$1" warning | add_warnings "$1"
 }
 
@@ -698,7 +735,7 @@ check_creation() {
   fi
   for host in "${masters[@]:1}"; do
     case ${state[$host]} in
-      empty) ;;
+      empty) is_selected "$host" || [ -z "$(fact "$host" kept-data)" ] || problems+=("$first would create a second cluster, because the etcd disk of $host has data") ;;
       member | joining)
         problems+=("$first would create a second cluster, because $host already has one")
         [ "$phase" = none ] || problems[-1]+=". Set phase: 'steady'"
@@ -1773,10 +1810,28 @@ install_hosts() {
   validate_installed_hosts "$@"
 }
 
+# set_data_aside: runs on a master.
+set_data_aside() {
+  if has_kept_data; then
+    mkdir -p /var/lib/etcd-old
+    # The boot disk is another filesystem, so the data is deleted only once its copy is complete.
+    on_etcd_disk 'copy=/var/lib/etcd-old/$(date +%s) && cp -a member "$copy" && sync && rm -rf member'
+  fi
+  sync
+}
+
+move_data() {
+  local helpers=("${ETCD_DISK_FUNCTIONS[@]}")
+  call "$1" set_data_aside
+}
+
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
 join_hosts() {
   local host token new_workers=() scope=own
   clean_reset_hosts "$@"
+  for host; do
+    if [ -n "$(fact "$host" kept-data)" ]; then run_step move_data 'the earlier etcd data is in /var/lib/etcd-old' "$host"; fi
+  done
   if $has_installer; then install_hosts "$@"; fi
   if [ -z "$control" ]; then
     create_cluster "$@"
@@ -2392,13 +2447,14 @@ step_kubelet() { upgrade_binaries kubelet kubectl; }
 # --- the run
 
 parse_arguments() {
-  selected=() names_hosts=true only_check=false may_create=false action=apply runbook_step=
+  selected=() names_hosts=true only_check=false may_create=false sets_data_aside=false action=apply runbook_step=
   while [ $# != 0 ]; do
     case $1 in
       --create-cluster)
         [ "$phase" != steady ] || reject "the program has phase: 'steady', so its cluster exists. For a new cluster, remove \`phase\`"
         may_create=true
         ;;
+      --set-data-aside) sets_data_aside=true ;;
       --check) only_check=true ;;
       --list-changes)
         $has_installer || reject '--list-changes is only for hosts with an installer'
@@ -2527,6 +2583,8 @@ change_hosts() {
 parse_arguments "$@"
 cd "$(dirname "$0")/$cluster_directory"
 read_logins .
+# Otherwise each of the logins that run in parallel would look for the routes.
+if [[ -n $has_routes && $action != print_cleanup ]]; then find_login "${address[${masters[0]}]}"; fi
 grep -q 'BEGIN CERTIFICATE' ca.crt || fail 'This output is a preview, with placeholders for secrets. Run the real synth.'
 ca=$(tr -d '[:space:]' < ca.crt | { sha256sum 2> /dev/null || shasum -a 256; } | cut -d ' ' -f 1) # GNU only, with a fallback
 # Programs read the output of these actions.
