@@ -23,6 +23,13 @@ mount -t cgroup2 cgroup2 sys/fs/cgroup/unified
 # Only harmless devices: none of the machine's disks.
 mount -t tmpfs -o mode=755 tmpfs dev
 for device in null zero full random urandom tty kmsg; do cp -a "/dev/$device" dev/; done
+# Its own data disks are loop devices.
+for disk in "$folder"/devices/*; do
+  [ -L "$disk" ] || continue
+  mkdir -p dev/disk/by-id
+  cp -a "$(readlink "$disk")" dev/
+  cp -P "$disk" dev/disk/by-id/
+done
 mkdir dev/pts dev/shm
 mount -t devpts -o newinstance,ptmxmode=0666,mode=620,gid=5 devpts dev/pts
 ln -s pts/ptmx dev/ptmx
@@ -43,6 +50,7 @@ done
 pivot_root . mnt
 cd /
 umount -l /mnt
+[ ! -d /dev/disk ] || /usr/local/sbin/udevadm settle
 # Since version 256, systemd runs on cgroup v1 only if it is forced to. In a container, its arguments are the kernel's command line.
 exec env -i container=kvorum-lab /lib/systemd/systemd \
   SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 systemd.unified_cgroup_hierarchy=0 systemd.log_target=journal

@@ -4,11 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
+import { FAKE_CLOUD_JUDGES } from '../judges/fake-cloud/account';
 import { CI_RELEASE } from '../judges/kubernetes/releases';
+import type { Judge } from '../judges/shared';
 import { missingOf } from '../judges/shared';
+import { CloudLab, openLab } from './cloud/lab';
+import { applyChange } from './cloud/machines';
 import type { DebianRelease } from './debian';
 import { SUITES } from './debian';
-import { Lab } from './lab';
 import { inNamespace } from './network';
 import type { LabRelease } from './releases';
 import { BINARIES, labJudges } from './releases';
@@ -20,17 +23,38 @@ const USAGE = `usage: test/lab/lab.sh COMMAND. KVORUM_LAB names the lab; the def
     --kubernetes VERSION  serve this release; can be repeated: ${Object.keys(BINARIES).join(', ')} (default ${CI_RELEASE})
     --debian RELEASE      ${Object.keys(SUITES).join(' or ')} (default 13)
     --user-data FILE      must create the user ops; @SSH_KEY@ becomes the lab's public key
-  run COMMAND...          run a command on the lab's network, where ssh reaches the hosts
+  cloud                   start a new lab as an empty fake Yandex Cloud, in which Terraform creates the hosts
+  resume                  boot a halted lab again, such as that of a failed journey
+  run COMMAND...          run a command as the operator, with the lab's ssh and kubectl
+  instances               list the machines of a cloud lab, with their addresses
   exec HOST COMMAND       run a shell command as root on a host's console
   traffic KUBECONFIG      check that Pods reach each other, a Service and DNS
   off HOST, on HOST       cut or restore a host's power
   destroy HOST            remove a host with its disk
   down                    remove the lab`;
 
-const lab = new Lab(process.env.KVORUM_LAB || 'lab');
+const lab = openLab(process.env.KVORUM_LAB || 'lab');
 
 const runAttached = (command: string, args: readonly string[], env = process.env): number =>
   spawnSync(command, args, { stdio: 'inherit', env }).status ?? 1;
+
+function installMissing(judges: readonly Judge[]): void {
+  const missing = judges.filter((name) => missingOf({ judges: [name] }) !== undefined);
+  if (missing.length > 0 && runAttached(join(__dirname, '../../scripts/judges.sh'), missing) !== 0) {
+    throw new Error(`cannot install ${missing.join(', ')}`);
+  }
+}
+
+function requireCloud(): CloudLab {
+  if (!(lab instanceof CloudLab)) throw new Error(`the lab "${lab.name}" is not a cloud lab`);
+  return lab;
+}
+
+/** A cloud's operator gets none of the user's own variables, which may have real credentials. */
+function operatorEnvironment(): NodeJS.ProcessEnv {
+  if (!(lab instanceof CloudLab)) return { ...process.env, PATH: lab.path };
+  return { ...lab.environment, TERM: process.env.TERM, HOME: lab.home, KUBECONFIG: join(lab.home, '.kvorum/prod.conf') };
+}
 
 async function up(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -49,8 +73,7 @@ async function up(args: string[]): Promise<number> {
   if (!isValid) throw new Error(USAGE);
 
   const releases = values.kubernetes as LabRelease[];
-  const judges = labJudges(releases).filter((name) => missingOf({ judges: [name] }) !== undefined);
-  if (judges.length > 0 && runAttached(join(__dirname, '../../scripts/judges.sh'), judges) !== 0) return 1;
+  installMissing(labJudges(releases));
   if (lab.network.exists) for (const release of releases) await lab.servers.publish(release);
   else await lab.up(releases);
 
@@ -85,8 +108,22 @@ async function main([command, ...args]: string[]): Promise<number> {
   switch (command) {
     case 'up':
       return up(args);
+    case 'cloud':
+      installMissing([...labJudges(), ...FAKE_CLOUD_JUDGES]);
+      await new CloudLab(lab.name).up();
+      return 0;
+    case 'resume':
+      await lab.resume();
+      return 0;
     case 'run':
-      return runAttached('ip', inNamespace(lab.network.namespace, ...args), { ...process.env, PATH: lab.path });
+      return runAttached('ip', inNamespace(lab.network.operatorNamespace, ...args), operatorEnvironment());
+    case 'instances':
+      console.table(requireCloud().cloud.world.instances, ['hostname', 'id', 'status', 'privateAddress', 'publicAddress']);
+      return 0;
+    // The fake cloud runs this after each change.
+    case 'cloud-changed':
+      await applyChange(requireCloud(), { verb: first, kind: rest[0]!, id: rest[1]! });
+      return 0;
     case 'exec':
       return runAttached('sh', findHost().consoleArguments(rest.join(' ')));
     case 'traffic':

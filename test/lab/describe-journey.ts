@@ -23,14 +23,25 @@ export interface Step extends Declare {
   readonly attached: Declare;
 }
 
+export interface JourneyOptions {
+  readonly releases?: readonly LabRelease[];
+  /** The programs that it needs in addition to the lab's. */
+  readonly judges?: readonly Judge[];
+}
+
+export function describeJourney(name: string, options: JourneyOptions, define: (journey: Journey, step: Step) => void): void {
+  describeSteps(name, () => new Journey(name), options, define);
+}
+
 /** With KVORUM_CONTINUE=1, the journey boots any disks that a failed run has saved, and leaves out the steps before them. */
-export function describeJourney(
+export function describeSteps<Kind extends Journey>(
   name: string,
-  { releases = [CI_RELEASE], judges = [] }: { releases?: readonly LabRelease[]; judges?: readonly Judge[] },
-  define: (journey: Journey, step: Step) => void,
+  createJourney: () => Kind,
+  { releases = [CI_RELEASE], judges = [] }: JourneyOptions,
+  define: (journey: Kind, step: Step) => void,
 ): void {
   describeConformance(`the journey "${name}"`, { judges: [...labJudges(releases), 'rsync', ...judges] }, () => {
-    const journey = new Journey(name);
+    const journey = createJourney();
     const disks = new SavedDisks(journey.lab);
     const first = process.env.KVORUM_CONTINUE === '1' ? disks.step : undefined;
     const inOrder = inSequence();

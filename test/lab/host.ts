@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { must, run, until } from '../judges/run';
 import { createCgroups, inCgroups, killInCgroups, removeCgroups } from './cgroups';
 import { startDaemon } from './daemon';
+import { DataDisks } from './data-disks';
 import { write } from './files';
 import { inNamespace } from './network';
 import type { Network } from './network';
@@ -15,6 +16,9 @@ const ENVIRONMENT = [
   'KUBECONFIG=/etc/kubernetes/admin.conf',
 ];
 
+/** A host that has not shut down after this many ms loses its power. */
+const SHUTDOWN_LIMIT = 30_000;
+
 /** What a host is created with. */
 interface Hardware {
   readonly address: string;
@@ -22,6 +26,8 @@ interface Hardware {
   readonly assignsAddress: boolean;
   /** The names of its network cards. The first one is on the lab's network. The default is eth0. */
   readonly cards?: readonly string[];
+  /** What cloud-init knows it by. The default is the name of its namespace. */
+  readonly instanceId?: string;
 }
 
 export class Host {
@@ -29,6 +35,7 @@ export class Host {
   public readonly disk: string;
   /** What differs between its /usr and the image's. Write there only while it is off. */
   public readonly usr: string;
+  public readonly dataDisks: DataDisks;
 
   /** @param namespace The name of its network namespace and of its cgroups. */
   public constructor(
@@ -39,10 +46,15 @@ export class Host {
   ) {
     this.disk = join(folder, 'root');
     this.usr = join(folder, 'usr');
+    this.dataDisks = new DataDisks(this);
   }
 
   public get address(): string {
     return this.read('address');
+  }
+
+  public get instanceId(): string {
+    return this.read('instance-id') || this.namespace;
   }
 
   /** The process ID of its systemd; undefined if it is off. */
@@ -55,9 +67,10 @@ export class Host {
       : undefined;
   }
 
-  public create({ address, assignsAddress, cards }: Hardware): void {
+  public create({ address, assignsAddress, cards, instanceId }: Hardware): void {
     if (existsSync(this.folder)) throw new Error(`the host ${this.name} already exists`);
     write(join(this.folder, 'address'), address);
+    if (instanceId !== undefined) write(join(this.folder, 'instance-id'), instanceId);
     if (cards !== undefined) write(join(this.folder, 'cards'), cards.join(' '));
     if (assignsAddress) write(join(this.folder, 'assigns-address'), '');
   }
@@ -72,6 +85,7 @@ export class Host {
     if (other !== undefined) await this.network.addUnusedCard(this.namespace, this.address, other);
     if (existsSync(join(this.folder, 'assigns-address')))
       await this.network.assignAddress(this.namespace, this.address);
+    await this.dataDisks.attach();
     write(join(this.folder, 'cgroups'), createCgroups(this.namespace).join('\n'));
 
     const unshare = ['unshare', '--mount', '--uts', '--ipc', '--pid', '--cgroup', '--fork', '--kill-child=KILL'];
@@ -101,7 +115,18 @@ export class Host {
       await killInCgroups(this.cgroups);
     }
     await removeCgroups(this.cgroups);
+    await this.dataDisks.detach();
     for (const name of ['pid', 'firmware', 'cgroups']) rmSync(join(this.folder, name), { force: true });
+  }
+
+  /** Presses its power button, and cuts its power once it has shut down. */
+  public async shutDown(): Promise<void> {
+    const { pid } = this;
+    const end = Date.now() + SHUTDOWN_LIMIT;
+    // For systemd, this signal means `systemctl poweroff`.
+    if (pid !== undefined) await must('bash', ['-c', `kill -RTMIN+4 ${pid}`]);
+    await until(`${this.name} shuts down`, () => this.pid === undefined || Date.now() > end);
+    await this.powerOff();
   }
 
   public async cyclePower(): Promise<void> {

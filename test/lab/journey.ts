@@ -10,7 +10,7 @@ import { checkout } from '../package/built';
 import { EmptyRepo } from '../package/empty-repo';
 import { tell } from '../support/stderr';
 import type { TimeLimits } from '../support/time-limits';
-import { write } from './files';
+import { link, write } from './files';
 import { Lab } from './lab';
 import { underProbe } from './probe';
 import type { Requests } from './probe';
@@ -45,16 +45,17 @@ const PRINT_LEFTOVERS = `pgrep -a '^(kube|etcd|haproxy|keepalived|flanneld|pause
   grep -rls 'PRIVATE KEY' /etc/kubernetes /etc/kvorum /var/lib/kvorum /var/lib/kubelet; true`;
 
 export class Journey {
-  public readonly lab: Lab;
   public readonly kubeconfig: string;
   public reader!: Reader;
   private repo: EmptyRepo | undefined;
   private reactions: readonly Reaction[] = [];
   private limits: Partial<TimeLimits> = {};
 
-  public constructor(name: string) {
-    // The lab takes the subnet of the program's example addresses, so not even those have to change.
-    this.lab = Lab.forSuite(name, '10.0.0');
+  /** @param lab By default it has the subnet of the program's example addresses, so not even those have to change. */
+  public constructor(
+    name: string,
+    public readonly lab = Lab.forSuite(name, '10.0.0'),
+  ) {
     this.kubeconfig = join(this.lab.home, '.kvorum/prod.conf');
   }
 
@@ -94,6 +95,11 @@ export class Journey {
   public async stop({ keepsDisks = false } = {}): Promise<void> {
     await (keepsDisks ? this.lab.halt() : this.lab.down());
     this.repo?.remove();
+    // The packed package is gone, so a developer who resumes the lab gets the checkout's.
+    const modules = join(this.lab.home, 'my-cluster/node_modules');
+    if (!existsSync(modules)) return;
+    link(join(modules, 'kvorum'), checkout);
+    link(join(modules, '.bin/kvorum'), join(checkout, 'build/cli/main.js'));
   }
 
   /** Boots hosts with unmodified Debian. */
@@ -314,10 +320,15 @@ export class Journey {
     return (await this.kubectl(`get nodes -o 'jsonpath={.items[*].${field}}'`)).split(' ');
   }
 
+  /** The packages that are installed next to kvorum. */
+  protected get packages(): readonly string[] {
+    const { dependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+    return ['cdk8s', 'constructs', ...Object.keys(dependencies)];
+  }
+
   private openTerminal(library?: string): void {
     if (this.repo === undefined) {
-      const { dependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
-      this.repo = new EmptyRepo(['cdk8s', 'constructs', ...Object.keys(dependencies)]);
+      this.repo = new EmptyRepo(this.packages);
       this.repo.recordOrigin();
     }
     const type = (script: string) => runOnTerminal(this.lab, script, [CONSENT, ...this.reactions], this.limits);

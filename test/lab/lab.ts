@@ -24,31 +24,32 @@ const HOST_DISKS_GIB = 7;
 /** All hosts share the cores and the disk of one machine, so their etcd is slower than status.sh accepts by default. */
 const THRESHOLDS = { KVORUM_SLOW_ETCD_MS: '5000' };
 
+/** A name that no other suite or checkout has, so that a run removes only what its killed predecessor has left. */
+export const nameForSuite = (suite: string): string => `${suite}-${sha256(__dirname).slice(0, 6)}`;
+export const folderOfLab = (name: string): string => join(LABS, checkedName(name));
+
 export class Lab {
-  /** A lab whose name no other suite or checkout has, so that a run removes only what its killed predecessor has left. */
   public static forSuite(suite: string, prefix?: string): Lab {
-    return new Lab(`${suite}-${sha256(__dirname).slice(0, 6)}`, prefix);
+    return new Lab(nameForSuite(suite), prefix === undefined ? undefined : (name) => new Network(name, prefix));
   }
 
   public readonly folder: string;
   /** A home folder for the operator. */
   public readonly home: string;
+  /** The folder with the files of the hosts' data disks. */
+  public readonly dataDisks: string;
   public readonly network: Network;
   public readonly servers: Servers;
   public readonly ssh: Ssh;
 
-  /** @param prefix The first three numbers of its addresses, which labs can share. By default those of the running lab, or 10.77.0. */
   public constructor(
     public readonly name: string,
-    prefix?: string,
+    createNetwork: (namespace: string, folder: string) => Network = createDefaultNetwork,
   ) {
-    this.folder = join(LABS, checkedName(name));
+    this.folder = folderOfLab(name);
     this.home = join(this.folder, 'home');
-    const saved = join(this.folder, 'prefix');
-    this.network = new Network(
-      `kvorum.${name}`,
-      prefix ?? (existsSync(saved) ? readFileSync(saved, 'utf8') : '10.77.0'),
-    );
+    this.dataDisks = join(this.folder, 'data-disks');
+    this.network = createNetwork(`kvorum.${name}`, this.folder);
     this.servers = new Servers(join(this.folder, 'servers'), this.network);
     this.ssh = new Ssh(join(this.folder, 'ssh'), join(this.folder, 'bin/ssh'), this.network);
   }
@@ -68,6 +69,11 @@ export class Lab {
     return { PATH: this.path, HOME: this.folder, ...THRESHOLDS };
   }
 
+  /** What `up` does not create, relative to the lab's folder and without the data disks. */
+  public get savedPaths(): readonly string[] {
+    return ['hosts', 'home', 'ssh', 'servers/files'];
+  }
+
   public host(name: string): Host {
     const folder = join(this.folder, 'hosts', checkedName(name));
     return new Host(name, folder, `${this.network.namespace}.${name}`, this.network);
@@ -78,12 +84,24 @@ export class Lab {
     await this.down();
     write(join(this.folder, 'prefix'), this.network.prefix);
     requireFreeSpace(this.folder);
-    mkdirSync(this.home);
-    await this.network.create();
+    for (const folder of [this.home, this.dataDisks]) mkdirSync(folder);
     await this.ssh.setUp();
     link(join(this.folder, 'bin/kubectl'), judge('kubectl'));
-    await this.servers.start();
+    await this.startServices();
     for (const release of releases) await this.servers.publish(release);
+  }
+
+  /** Starts a halted lab again. To its hosts it looks like a power cut. */
+  public async resume(): Promise<void> {
+    if (!existsSync(this.home)) throw new Error(`there is no lab in ${this.folder}`);
+    await this.halt();
+    await this.startServices();
+    await this.bootHosts();
+  }
+
+  /** Boots the hosts whose disks are in the lab's folder. */
+  public async bootHosts(): Promise<void> {
+    for (const host of this.hosts) await host.powerOn();
   }
 
   /**
@@ -117,7 +135,7 @@ export class Lab {
   /** Runs a shell command on the lab's network, as on an operator's machine. */
   public run(command: string, options: Parameters<typeof run>[2] = {}): Promise<Outcome> {
     const env = { ...this.environment, ...options.env };
-    const args = inNamespace(this.network.namespace, 'bash', '-c', command);
+    const args = inNamespace(this.network.operatorNamespace, 'bash', '-c', command);
     return run('ip', args, { limit: HALF_AN_HOUR, ...options, env });
   }
 
@@ -137,6 +155,17 @@ export class Lab {
     await this.halt();
     await must('rm', ['-rf', '--one-file-system', this.folder]);
   }
+
+  protected async startServices(): Promise<void> {
+    await this.network.create();
+    await this.servers.start();
+  }
+}
+
+/** The network of the existing lab, or 10.77.0.0/24. Labs can have the same addresses. */
+function createDefaultNetwork(namespace: string, folder: string): Network {
+  const saved = join(folder, 'prefix');
+  return new Network(namespace, existsSync(saved) ? readFileSync(saved, 'utf8') : '10.77.0');
 }
 
 /** Names become parts of paths that are removed. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 
 import { must, run } from '../judges/run';
 
-const ip = (words: string): Promise<string> => must('ip', words.split(' '));
+export const ip = (words: string): Promise<string> => must('ip', words.split(' '));
 
 export const namespaceFile = (name: string): string => `/run/netns/${name}`;
 
@@ -12,6 +12,14 @@ export const inNamespace = (name: string, ...command: readonly string[]): readon
   ...['netns', 'exec', name],
   ...command,
 ];
+
+/** Kills the processes in a network namespace, and removes it, if it exists. */
+export async function removeNamespace(name: string): Promise<void> {
+  if (!existsSync(namespaceFile(name))) return;
+  const pids = (await ip(`netns pids ${name}`)).split('\n').filter(Boolean);
+  if (pids.length > 0) await run('kill', ['-KILL', ...pids]);
+  await ip(`netns delete ${name}`);
+}
 
 export class Network {
   /** The address of the lab's servers, and of commands that run on this network. It forwards nothing. */
@@ -23,6 +31,11 @@ export class Network {
     public readonly prefix: string,
   ) {
     this.gateway = `${prefix}.1`;
+  }
+
+  /** The namespace in which the operator's commands run. */
+  public get operatorNamespace(): string {
+    return this.namespace;
   }
 
   public get exists(): boolean {
@@ -41,7 +54,8 @@ export class Network {
   public async connect(namespace: string, address: string, card = 'eth0'): Promise<void> {
     await ip(`netns add ${namespace}`);
     const peer = `peer name ${card} address ${macOf(address)} netns ${namespace}`;
-    await ip(`-n ${this.namespace} link add ${portOf(address)} master br0 up type veth ${peer}`);
+    await ip(`-n ${this.namespace} link add ${this.portOf(address)} up type veth ${peer}`);
+    await this.plugIn(address);
     // A new namespace may inherit these from the machine. A new host has them off.
     await ip(`netns exec ${namespace} sysctl -qw net.ipv4.ip_forward=0 net.bridge.bridge-nf-call-iptables=0`);
   }
@@ -62,7 +76,7 @@ export class Network {
 
   /** Plugs a host's cable in, or pulls it. */
   public async setLink(address: string, state: 'up' | 'down'): Promise<void> {
-    await ip(`-n ${this.namespace} link set ${portOf(address)} ${state}`);
+    await ip(`-n ${this.namespace} link set ${this.portOf(address)} ${state}`);
   }
 
   /** Makes packets from the gateway to an address vanish while no host has it, instead of failing with "No route to host". */
@@ -73,21 +87,26 @@ export class Network {
   /** Removes a host's cable and namespace, if it has them. */
   public async disconnect(namespace: string, address: string): Promise<void> {
     if (!existsSync(namespaceFile(namespace))) return;
-    for (const port of [portOf(address), `unused${lastNumber(address)}`]) {
+    for (const port of [this.portOf(address), `unused${lastNumber(address)}`]) {
       await run('ip', ['-n', this.namespace, 'link', 'delete', port]);
     }
     await ip(`netns delete ${namespace}`);
   }
 
   /** Kills the servers and commands that run on this network, and removes it. */
-  public async remove(): Promise<void> {
-    if (!this.exists) return;
-    const pids = (await ip(`netns pids ${this.namespace}`)).split('\n').filter(Boolean);
-    if (pids.length > 0) await run('kill', ['-KILL', ...pids]);
-    await ip(`netns delete ${this.namespace}`);
+  public remove(): Promise<void> {
+    return removeNamespace(this.namespace);
+  }
+
+  /** The name of this network's end of a host's cable. */
+  protected portOf(address: string): string {
+    return `port${lastNumber(address)}`;
+  }
+
+  protected async plugIn(address: string): Promise<void> {
+    await ip(`-n ${this.namespace} link set ${this.portOf(address)} master br0`);
   }
 }
 
 const lastNumber = (address: string): number => Number(address.split('.').at(-1));
-const portOf = (address: string): string => `port${lastNumber(address)}`;
 export const macOf = (address: string): string => `52:54:00:77:00:${lastNumber(address).toString(16).padStart(2, '0')}`;

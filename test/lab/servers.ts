@@ -42,7 +42,7 @@ export class Servers {
     const config = join(this.folder, 'registry.yaml');
     const storage = { filesystem: { rootdirectory: this.folder } };
     write(config, JSON.stringify({ version: '0.1', http: { addr: `${gateway}:5000` }, storage }));
-    mkdirSync(this.files);
+    mkdirSync(this.files, { recursive: true });
     const commands = {
       registry: [judge('docker-registry'), 'serve', config],
       files: [judge('busybox'), 'httpd', '-f', '-vv', '-p', `${gateway}:80`, '-h', this.files],

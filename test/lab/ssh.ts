@@ -52,7 +52,7 @@ export class Ssh {
 
   /** Logs in once, and confirms the key of a new host. */
   public async trustKey({ address }: Host): Promise<void> {
-    await must('ip', inNamespace(this.network.namespace, this.command, ...FIRST_LOGIN, address, 'true'));
+    await must('ip', inNamespace(this.network.operatorNamespace, this.command, ...FIRST_LOGIN, address, 'true'));
   }
 
   public async waitForLogin({ name }: Host): Promise<void> {
@@ -67,7 +67,7 @@ export class Ssh {
       'true',
     ];
     await until(`${name} accepts a login`, async () => {
-      const { code } = await run('ip', inNamespace(this.network.namespace, ...login));
+      const { code } = await run('ip', inNamespace(this.network.operatorNamespace, ...login));
       // Each attempt takes CPU time from the booting hosts.
       if (code !== 0) await new Promise((resolve) => setTimeout(resolve, 500));
       return code === 0;

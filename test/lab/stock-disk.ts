@@ -25,6 +25,8 @@ const MIRROR = [
   ...['conntrack', 'ethtool', 'needrestart'],
   // For a used host.
   ...['chrony', 'ca-certificates', 'openssl'],
+  // For data disks.
+  ...['fdisk', 'xfsprogs', 'e2fsprogs', 'cloud-guest-utils'],
 ];
 
 /** How a stock host differs from the default. */
@@ -35,24 +37,35 @@ export interface StockOptions {
   readonly userData?: string;
   /** Whether it is a host that somebody has set up by hand: see used-host.ts. */
   readonly isUsed?: boolean;
+  /** The subnet of a host in a cloud. The default is the lab's network. */
+  readonly subnet?: { readonly gateway: string; readonly prefixLength: number };
 }
 
-export async function createStockDisk(lab: Lab, host: Host, options: StockOptions): Promise<void> {
-  const { debian = '13', userData = defaultUserData(lab) } = options;
+/** Serves the packages that stock hosts can install. Returns their image, and the path of the repository. */
+export async function publishStockPackages(
+  lab: Lab,
+  debian: DebianRelease = '13',
+): Promise<{ image: string; repository: string }> {
   const image = await bootstrapDebian(debian, IMAGE);
   const repository = `debian/${SUITES[debian]}`;
   link(join(lab.servers.files, repository), await mirrorPackages(image, MIRROR));
+  return { image, repository };
+}
+
+export async function createStockDisk(lab: Lab, host: Host, options: StockOptions): Promise<void> {
+  const { userData = defaultUserData(lab), subnet } = options;
+  const { image, repository } = await publishStockPackages(lab, options.debian);
   await createDisk(host, image);
 
   const { gateway } = lab.network;
   const eth0 = {
-    addresses: [`${host.address}/24`],
-    routes: [{ to: '0.0.0.0/0', via: gateway }],
+    addresses: [`${host.address}/${subnet?.prefixLength ?? 24}`],
+    routes: [{ to: '0.0.0.0/0', via: subnet?.gateway ?? gateway }],
     nameservers: { addresses: [gateway] },
   };
   const ethernets = options.isUsed === true ? usedEthernets(host.address, gateway) : { eth0 };
   const seed = join(host.disk, 'var/lib/cloud/seed/nocloud');
-  write(join(seed, 'meta-data'), JSON.stringify({ 'instance-id': host.namespace, 'local-hostname': host.name }));
+  write(join(seed, 'meta-data'), JSON.stringify({ 'instance-id': host.instanceId, 'local-hostname': host.name }));
   write(join(seed, 'network-config'), JSON.stringify({ version: 2, ethernets }));
   write(join(seed, 'user-data'), userData, 0o600);
   // cloud-init must not look for a metadata service, or resize the disk, which is the machine's.
@@ -61,6 +74,8 @@ export async function createStockDisk(lab: Lab, host: Host, options: StockOption
     growpart: { mode: 'off' },
     resize_rootfs: false,
     apt: { preserve_sources_list: true },
+    // Debian's cloud images have this setting. Other hosts get it from their user data.
+    ...(subnet !== undefined && { manage_etc_hosts: true }),
   };
   const lines = Object.entries(settings).map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`);
   write(join(host.disk, 'etc/cloud/cloud.cfg.d/99-lab.cfg'), lines.join(''));

@@ -31,7 +31,7 @@ export async function runOnTerminal(
   limits: Partial<TimeLimits> = {},
 ): Promise<string> {
   const command = ['script', '--quiet', '--return', '--command', 'stty cols 80; bash -c "$SCRIPT"', '/dev/null'];
-  const child = spawn('ip', inNamespace(lab.network.namespace, ...command), {
+  const child = spawn('ip', inNamespace(lab.network.operatorNamespace, ...command), {
     env: { ...lab.environment, SHELL: '/bin/bash', SCRIPT: script },
     stdio: ['pipe', 'pipe', 'inherit'],
   });
