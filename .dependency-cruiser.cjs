@@ -22,7 +22,7 @@ const MODULES = {
   deckhouse: ['audit', 'etcd', 'runbooks', 'changes', 'roles', 'yandex/facts'],
   kubeadm: ['yaml', 'audit', 'etcd', 'systemd', 'machine', 'runbooks', 'changes', 'roles', 'balancer'],
   // What every infrastructure has in common that is made by Terraform.
-  terraform: ['machine', 'changes', 'roles'],
+  terraform: ['machine', 'runbooks', 'changes', 'roles'],
   yandex: ['machine', 'changes', 'roles', 'balancer', 'terraform'],
   libvirt: ['systemd', 'machine', 'runbooks', 'changes', 'roles', 'balancer'],
   'libvirt/runbooks': ['runbooks'],
