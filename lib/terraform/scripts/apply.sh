@@ -57,7 +57,9 @@ words=$*
 # --- the run
 
 parse_arguments() {
+  local modes=''
   while [ $# -gt 0 ]; do
+    case $1 in --plan | --refresh | --check | --open-access | --list-* | --is-ready | --destroy-cluster) modes+=" $1" ;; esac
     case $1 in
       --plan | --refresh | --check | --open-access | --list-masters | --list-resources) mode=${1#--} ;;
       --erase-configs) erase=yes ;;
@@ -83,10 +85,10 @@ parse_arguments() {
   done
   [ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
   [ -z "$is_lost" ] || [ -n "$replace" ] || fail '--lost needs --replace'
-  case $mode in
-    apply | plan | is-ready | list-masters) ;;
-    *) [ -z "$only$erase$destroy" ] || fail "--$mode is for the whole cluster, and cannot be combined with other options" ;;
-  esac
+  # Otherwise --plan --destroy-cluster would destroy it.
+  if [[ $modes =~ --(refresh|check|open-access|list-resources|destroy-cluster) && "$modes$only$erase$destroy" != " ${BASH_REMATCH[0]}" ]]; then
+    fail "${BASH_REMATCH[0]} is for the whole cluster, and cannot be combined with other options"
+  fi
 }
 
 # select_stacks: sets `selected` to the lines of `stacks` that the arguments name.
@@ -136,7 +138,7 @@ apply_selected() {
     in_each_stack erase_configs "${selected[@]}"
     return
   fi
-  if [ "${selected[0]}" = "${stacks[0]}" ]; then require_other_stacks; fi
+  if [ "${selected[0]}" = "${stacks[0]}" ]; then require_other_stacks independent; fi
   in_each_stack apply_stack "${selected[@]}"
   # `kvorum apply` and the runbooks go on by themselves.
   [ -z "${KVORUM_RUN_FOLDER-}$is_lost" ] || return 0
@@ -166,7 +168,7 @@ case $mode in
   refresh) refresh_all ;;
   check)
     refresh_all
-    require_other_stacks
+    require_other_stacks independent
     mode=plan
     in_each_stack apply_stack "${stacks[0]}"
     ;;

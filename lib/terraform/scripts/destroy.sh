@@ -1,12 +1,7 @@
 # --- destroying the cluster
 
-# One line for each resource that the user has added to a stack: the stack, and the resource's address.
-user_resources=@user_resources@
-# The same for the cluster's resources that have prevent_destroy.
+# Like user_resources, for the cluster's resources that have prevent_destroy.
 protected_resources=@protected_resources@
-
-# list_addresses LINES: the addresses among them that belong to the current stack.
-list_addresses() { awk -v id="$id" '$1 == id { print $2 }' <<< "$1"; }
 
 # read_own_resources: sets `own` to the addresses of the cluster's resources in the state of the current stack.
 read_own_resources() {
@@ -60,7 +55,7 @@ plan_destruction() {
   plan_stack -destroy ${targets[@]+"${targets[@]}"} > /dev/null
   read_plan
   # Terraform also destroys whatever depends on a target.
-  resource=$(grep -E '"change":\{"actions":\["delete"' <<< "$changes" | cut -d '"' -f 1 | grep -v '^data\.' | grep -vxF "$own" | head -n 1) || true
+  resource=$(list_changes "$DELETION" | cut -d '"' -f 1 | grep -v '^data\.' | grep -vxF "$own" | head -n 1) || true
   [ -z "$resource" ] || fail "$resource is not the cluster's, but depends on its resources in $id. Nothing was destroyed. Remove it from the program, and apply that first"
 }
 

@@ -27,7 +27,10 @@ ask_api_server() {
     silence=$(ssh_reason "$status" "$errors" "$1")
     # The login may fail where the API port is open.
   fi
-  ${reach[@]+"${reach[@]}"} "${request[@]}" < "$ca"
+  ${reach[@]+"${reach[@]}"} "${request[@]}" < "$ca" && return
+  # No master may have answered only because it was booting, so the next check looks for a gateway again.
+  if [[ ${#reach[@]} = 0 && -n $has_routes ]]; then expire_routes; fi
+  return 1
 }
 
 # needs_ssh ADDRESS: whether the login shows that this machine is outside the masters' network.
@@ -94,14 +97,17 @@ apply_master() {
   wait_for_others
   apply_plan
   [ -z "$was_ready" ] || wait_for "$address" "$id was applied"
-  if plans '"update"\]' @disk@; then grow_etcd_disk 30; elif [ -z "$is_new" ]; then grow_etcd_disk 0; fi
+  if resizes_etcd_disk; then grow_etcd_disk 30; elif [ -z "$is_new" ]; then grow_etcd_disk 0; fi
 }
+
+# resizes_etcd_disk: whether `changes` has two sizes for it.
+resizes_etcd_disk() { (($(list_changes '"update"\]' @disk@ | grep "^@disk@\.${hosts//-/_}_etcd\"" | grep -o '"size":[0-9]*' | sort -u | wc -l) > 1)); }
 
 # grow_etcd_disk SECONDS: gives the filesystem the whole disk. With 0 seconds the disk has not changed in this run, but an interrupted
 # run or the console may have enlarged it. A master that cannot be reached is then skipped.
 grow_etcd_disk() {
   local output status=0 at=${address%%,*}
-  if [[ $1 = 0 && ${#reach[@]} != 0 ]]; then return; fi
+  if [[ $1 = 0 && (${#reach[@]} != 0 || -z $(command -v "${ssh[0]}")) ]]; then return; fi
   output=$(run_ssh "$at" "if [ \"\$(id -u)\" = 0 ]; then exec bash -s $1; else exec sudo -n bash -s $1; fi" 2>&1 9>&- << 'HOST'
 # @grow@
 HOST
@@ -109,7 +115,7 @@ HOST
   if [ "$status" = 0 ]; then
     [ -z "$output" ] || echo "$hosts: $output"
   elif [[ $1 != 0 || ($status != 255 && $status != 124 && $output != *sudo:*) ]]; then
-    fail "the filesystem on the etcd disk of $hosts cannot be grown: $(ssh_reason "$status" "$output" "$at"). Fix the cause, and run this again"
+    fail "the filesystem on the etcd disk of $hosts cannot be grown: $(ssh_reason "$status" "$output" "$at"). Fix the cause, and run this again${reach[0]:+ without KVORUM_REACH}"
   fi
 }
 

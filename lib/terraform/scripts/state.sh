@@ -1,15 +1,22 @@
 # --- the state
 
-# split_resources: turns a state, or that in a plan, into a line for each resource: its type, its name, and its attributes.
-# Labels are removed, because their keys could pass for attributes.
+# One line for each resource that the user has added to a stack: the stack, and the resource's address.
+user_resources=@user_resources@
+
+# list_addresses LINES [ID]: the addresses among them that belong to a stack, by default the current one.
+list_addresses() { awk -v id="${2:-$id}" '$1 == id { print $2 }' <<< "$1"; }
+
+# split_resources ID: turns a state, or that in a plan, into a line for each resource: its type, its name, and its attributes.
+# It skips the user's resources and modules. Labels are removed, because their keys could pass for attributes.
 split_resources() {
-  tr -d ' \n' | sed -e 's/"labels":{[^}]*}//g' -e 's/"mode":"\([a-z]*\)","type":"\([^"]*\)","name":"\([^"]*\)"/\
-\1 \2 \3 /g' | sed -n 's/^managed //p'
-  echo
+  tr -d ' \n' | sed -e 's/"labels":{[^}]*}//g' -e 's/"module\.[^,]*","mode":"managed"/"mode":"module"/g' \
+    -e 's/"mode":"\([a-z]*\)","type":"\([^"]*\)","name":"\([^"]*\)"/\
+\1 \2 \3 /g' | awk -v others=" $(list_addresses "$user_resources" "$1" | tr '\n' ' ')" '
+    $1 == "managed" && !index(others, " " $2 "." $3 " ") { print $2, $3, $4 }'
 }
 
 # read_state ID: prints its resources as they were at the last apply.
-read_state() { in_stack "$1" state pull | split_resources; }
+read_state() { in_stack "$1" state pull | split_resources "$1"; }
 
 # has_machine ID: whether the stack's state has a machine. Exits if the state cannot be read.
 has_machine() {
@@ -30,11 +37,12 @@ prepare_stack() {
 }
 
 # require_own_state: two projects may have the same key in one bucket. Terraform would then make the other cluster's resources match
-# this program. The user may add resources of any name to a stack, so one of the cluster's is proof enough.
+# this program. An earlier program may have added resources of any name to a stack, so one of the cluster's is proof enough.
 require_own_state() {
   local named example
   named=$(grep -E '^(@named_types@) ' <<< "$resources") || return 0
-  if grep -E "\"name\":\"($name_pattern)\"" <<< "$named" | grep -qF "\"folder_id\":\"$cloud_folder${cloud_folder:+\"}"; then return; fi
+  # With -q, the second grep would break the pipe of a large state.
+  if grep -E "\"name\":\"($name_pattern)\"" <<< "$named" | grep -F "\"folder_id\":\"$cloud_folder${cloud_folder:+\"}" > /dev/null; then return; fi
   example=$(sed -n '1s/^\([^ ]*\) \([^ ]*\) .*"folder_id":"\([^"]*\)".*/\1.\2 in the folder \3/p' <<< "$named")
   fail "the state of $id belongs to another folder or cluster: it has $example, but the program has the cluster" \
     "$cluster${cloud_folder:+ in the folder $cloud_folder}. Nothing was changed. Give this program its own keys in \`backend\`, or correct its folder"
@@ -54,7 +62,7 @@ refresh_stack() {
 
 # read_prior_state PLAN: prints the resources of the current stack as the plan has found them.
 read_prior_state() {
-  in_stack "$id" show -json "$1" | sed -n -e 's/"configuration":{"provider_config".*//' -e 's/.*"prior_state"://p' | split_resources
+  in_stack "$id" show -json "$1" | sed -n -e 's/"configuration":{"provider_config".*//' -e 's/.*"prior_state"://p' | split_resources "$id"
 }
 
 # save_planned_machines: every plan has refreshed the state.

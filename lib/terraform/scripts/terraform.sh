@@ -68,7 +68,10 @@ make_plan() {
 plan_stack() {
   local status=0
   make_plan "$id" "$@" || status=$?
-  [[ $status = [02] ]] || fail "the plan of $id failed"
+  if [[ $status != [02] ]]; then
+    require_other_stacks all
+    fail "the plan of $id failed"
+  fi
   has_changes=''
   if [ "$status" = 2 ]; then has_changes=yes; fi
 }
@@ -106,8 +109,9 @@ read_plan() {
   changes=$(resource_changes) || fail "the plan of $id cannot be read"
 }
 
-# plans ACTIONS [TYPE]: whether `changes` has a resource with actions that match the pattern.
-plans() { grep -Eq "^${2:+$2\\.}.*\"change\":\\{\"actions\":\\[($1)" <<< "$changes"; }
+# list_changes ACTIONS [TYPE]: prints the resources in `changes` with actions that match the pattern. Fails if there are none.
+list_changes() { grep -E "^${2:+$2\\.}.*\"change\":\\{\"actions\":\\[($1)" <<< "$changes"; }
+plans() { list_changes "$@" > /dev/null; }
 DELETION='"delete"|"create","delete"'
 
 # list_machines stops|destroys: prints the hosts whose machines `changes` stops, or destroys.
@@ -142,10 +146,12 @@ poll() {
   done
 }
 
-# require_other_stacks: Terraform would only say that it cannot find a remote state.
+# require_other_stacks all|independent: Terraform would only say that it cannot find a remote state.
 require_other_stacks() {
   local other state missing=''
   for other in ${required_stacks[@]+"${required_stacks[@]}"}; do
+    # A stack that reads one of the cluster's cannot be applied before it, and neither can those after it.
+    if [ "$1" = independent ] && grep -qsF "\"cross-stack-reference-input-${stacks[0]%% *}\"" "$folder/$other/cdk.tf.json"; then break; fi
     # Its backend may need credentials that only its own pipeline has.
     state=$(in_stack "$other" state pull 2> /dev/null) ||
       state=$(in_stack "$other" init -input=false -no-color &> /dev/null && in_stack "$other" state pull 2> /dev/null) || continue
@@ -162,7 +168,7 @@ open_access() {
   prepare_stack
   plan_stack > /dev/null
   read_plan
-  read -ra targets <<< "$(grep -v '"change":{"actions":\["no-op"\]' <<< "$changes" | sed -n 's/^\(@rule@\.[^"]*\)".*/-target=\1/p' | tr '\n' ' ')"
+  read -ra targets <<< "$(list_changes '"(create|update|delete)"' @rule@ | sed 's/^\([^"]*\)".*/-target=\1/' | tr '\n' ' ')"
   if [ ${#targets[@]} = 0 ]; then echo 'The security rules match the program.' && return; fi
   plan_stack "${targets[@]}"
   apply_plan

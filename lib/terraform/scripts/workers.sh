@@ -29,7 +29,7 @@ apply_other_stack() {
     plan_stack > /dev/null
   fi
   if [ -n "$has_changes" ]; then apply_plan; fi
-  if grep -q '^@type@ ' <<< "$resources" && same_cluster 2> /dev/null; then finish_earlier_stops; fi
+  if grep -q '^@type@ ' <<< "$resources" && same_cluster 2> /dev/null; then finish_earlier_stops "$hosts"; fi
 }
 
 # confirm_destruction HOSTS: prompts, unless --destroy or the program has named them.
@@ -61,9 +61,13 @@ can_drain() {
 
 # stop_one_at_a_time HOSTS
 stop_one_at_a_time() {
-  local host has_node
+  local host has_node others
   for host in $1; do
-    wait_for_other_workers "$host"
+    others=" $hosts "
+    others=${others/ $host / }
+    wait_for_workers "$others"
+    # The Pods of this host need the other nodes.
+    finish_earlier_stops "$others"
     has_node=$(kube get node "$host" --ignore-not-found -o name) || fail "kubectl does not answer, so $host cannot be drained"
     # Pods on a stopped machine would never finish their eviction.
     if [[ -n $has_node && -z $(describe_stopped "$host") ]]; then drain "$host"; fi
@@ -92,13 +96,12 @@ are_nodes_ready() {
   [ -z "$missing" ]
 }
 
-# wait_for_other_workers HOST
-wait_for_other_workers() {
-  local missing others=" $hosts " names
-  others=${others/ $1 / }
-  read -ra names <<< "$others"
+# wait_for_workers HOSTS
+wait_for_workers() {
+  local missing names
+  read -ra names <<< "$1"
   are_nodes_ready ${names[@]+"${names[@]}"} && return
-  reject_stopped "$others" 'workers change one at a time, while all others are Ready'
+  reject_stopped "$1" 'workers change one at a time, while all others are Ready'
   echo "waiting for $missing: workers change one at a time, while all others are Ready"
   with_progress 'all workers to be Ready' poll are_nodes_ready ${names[@]+"${names[@]}"} ||
     fail "timed out after $limit s waiting for $missing. Check it, and run this again"
@@ -143,12 +146,12 @@ put_back() {
   uncordon "$1" || fail "$1 cannot be uncordoned. Run this again"
 }
 
-# finish_earlier_stops: a run that has failed or was killed may have left a node cordoned.
+# finish_earlier_stops HOSTS: a run that has failed or was killed may have left a node cordoned.
 finish_earlier_stops() {
   local host marked
   marked=$(list_marked_nodes 2> /dev/null) || return 0
   for host in $marked; do
-    [[ " $hosts " = *" $host "* ]] || continue
+    [[ " $1 " = *" $host "* ]] || continue
     reject_stopped "$host" "an earlier run has drained $host"
     put_back "$host"
   done
