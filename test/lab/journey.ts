@@ -11,6 +11,7 @@ import { EmptyRepo } from '../package/empty-repo';
 import { tell } from '../support/stderr';
 import type { TimeLimits } from '../support/time-limits';
 import { link, write } from './files';
+import type { Host } from './host';
 import { Lab } from './lab';
 import { underProbe } from './probe';
 import type { Requests } from './probe';
@@ -77,7 +78,7 @@ export class Journey {
     await this.useLibrary();
     if (existsSync(this.reader.project)) await this.reader.type('npm run synth');
     const nodes = this.lab.hosts.filter(({ disk }) => existsSync(join(disk, 'etc/kubernetes/kubelet.conf')));
-    await this.waitForTraffic(nodes.map(({ name }) => name));
+    await this.waitForTraffic(nodes.map((host) => this.nodeOf(host)));
     await this.waitForControlPlane();
     await this.waitForDnsPods();
   }
@@ -288,7 +289,7 @@ export class Journey {
     expect(await this.ofNodes('metadata.name')).toEqual(nodes);
     await this.waitForTraffic(nodes);
     expect(await this.reader.type('npx kvorum plan')).toContain('nothing changes');
-    expect(await this.reader.type('kvorum.out/prod/apply.sh --check')).toContain('All hosts are up to date.');
+    expect(await this.reader.type(`${this.installer} --check`)).toContain('All hosts are up to date.');
     expect(await this.reader.type('npx kvorum status')).toContain('No problems found');
   }
 
@@ -318,6 +319,16 @@ export class Journey {
   /** A field of each Node. */
   public async ofNodes(field: string): Promise<readonly string[]> {
     return (await this.kubectl(`get nodes -o 'jsonpath={.items[*].${field}}'`)).split(' ');
+  }
+
+  /** The name of a host's Node. */
+  protected nodeOf({ name }: Host): string {
+    return name;
+  }
+
+  /** The script that installs the hosts. */
+  protected get installer(): string {
+    return 'kvorum.out/prod/apply.sh';
   }
 
   /** The packages that are installed next to kvorum. */

@@ -7,7 +7,26 @@ const { BalancerPrograms, NodeLocalEndpoint } = require('kvorum/balancer');
 const k = require('kvorum/kubeadm');
 const { MachineOs } = require('kvorum/machine');
 
-const { version = '1.34.3', phase } = require(`${process.cwd()}/wish.json`);
+const { version = '1.34.3', phase, isInCloud } = require(`${process.cwd()}/wish.json`);
+
+const os = MachineOs.debian({ release: '13' });
+const existingHosts = () =>
+  new ExistingHosts({
+    os,
+    masters: [1, 2, 3].map((i) => ({ name: `m${i}`, address: `192.0.2.${i}` })),
+    workers: [{ name: 'w1', address: '192.0.2.9' }],
+  });
+const cloud = () =>
+  new (require('kvorum/yandex').YandexCloud)({
+    os,
+    folderId: 'b1g4c2a3g6vkffp3qacq',
+    imageFamily: 'debian-13',
+    network: { cidr: '10.0.0.0/16' },
+    zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
+    masters: { cores: 4, memory: 8 },
+    sshClients: ['10.1.0.0/16'],
+    apiClients: ['10.1.0.0/16'],
+  });
 
 const app = new ClusterApp();
 new MultiMasterCluster(app, 'toy', {
@@ -20,11 +39,7 @@ new MultiMasterCluster(app, 'toy', {
     runtime: k.ContainerRuntime.containerdPackage(),
     network: k.ClusterNetwork.flannel(),
   }),
-  infrastructure: new ExistingHosts({
-    os: MachineOs.debian({ release: '13' }),
-    masters: [1, 2, 3].map((i) => ({ name: `m${i}`, address: `192.0.2.${i}` })),
-    workers: [{ name: 'w1', address: '192.0.2.9' }],
-  }),
+  infrastructure: isInCloud ? cloud() : existingHosts(),
   endpoint: new NodeLocalEndpoint({
     name: 'api.toy.internal',
     port: 8443,
@@ -34,7 +49,13 @@ new MultiMasterCluster(app, 'toy', {
 });
 app.synth();
 
-for (const path of ['apply', 'runbooks/restore-cluster', 'runbooks/status', 'runbooks/back-up']) {
+if (isInCloud) writeFileSync('kvorum.out/toy/apply.sh', '#!/bin/sh\nexec ./cloud "$@"\n');
+for (const path of [
+  isInCloud ? 'hosts/apply' : 'apply',
+  'runbooks/restore-cluster',
+  'runbooks/status',
+  'runbooks/back-up',
+]) {
   const name = basename(path);
   const script = `#!/bin/sh\ncase $* in *--check*) exit ;; esac\necho "$* $KVORUM_CONFIRMED" > given-${name}\nexec ./step ${name}\n`;
   writeFileSync(`kvorum.out/toy/${path}.sh`, script);

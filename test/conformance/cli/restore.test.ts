@@ -6,9 +6,9 @@ import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { readSnapshot } from '../../../lib/tools/restore/read-snapshot';
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
-import { must } from '../../judges/run';
-import { describeConformance, judge } from '../../judges/shared';
+import { describeConformance } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
+import { saveSnapshot } from './save-snapshot';
 import { ToyProject } from './toy-project';
 
 const INSTALL = 'for i in 1 2 3; do mkdir -p "$MASTERS/192.0.2.$i/var/lib/etcd/member"; done';
@@ -22,19 +22,6 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
   let toy: ToyProject;
   const restore = (line = 'own', typed = 'toy\n') => toy.kvorum(`restore ${at(line)}`, env, typed);
 
-  async function saveSnapshot(name: string, address: string, ca: string, key: number): Promise<void> {
-    const [etcdctl, peer] = [judge('etcdctl-3.6'), `https://${address}:2380`];
-    const lines = [
-      'set -e; ip link set lo up',
-      `${judge('etcd')} --data-dir ${name}.etcd --initial-advertise-peer-urls ${peer} --initial-cluster default=${peer} &`,
-      `until ${etcdctl} put ca < ${ca}; do kill -0 $!; done`,
-      `${etcdctl} put secret k8s:enc:secretbox:v1:key${key}:${name}`,
-      `${etcdctl} put namespace < namespace`,
-      `${etcdctl} snapshot save ${name}`,
-    ];
-    await must('unshare', ['--net', '--pid', '--kill-child', 'bash', '-c', lines.join('\n')], { cwd: folder });
-  }
-
   async function expectRejected(outcome: ReturnType<typeof restore>, ...reasons: readonly string[]): Promise<void> {
     const { code, err } = await outcome;
     for (const reason of reasons) expect(err).toContain(reason);
@@ -46,10 +33,10 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
     server = await ApiServer.start();
     writeFileSync(at('namespace'), await server.stored('/registry/namespaces/kube-system'));
     await Promise.all([
-      saveSnapshot('own', '192.0.2.1', 'secrets/pki/ca.crt', 1),
-      saveSnapshot('rotated', '192.0.2.1', 'secrets/pki/ca.crt', 2),
-      saveSnapshot('moved', '192.0.2.77', 'secrets/pki/ca.crt', 1),
-      saveSnapshot('other', '192.0.2.77', 'secrets/pki/etcd/ca.crt', 2),
+      saveSnapshot(folder, 'own', '192.0.2.1', 'secrets/pki/ca.crt', 1),
+      saveSnapshot(folder, 'rotated', '192.0.2.1', 'secrets/pki/ca.crt', 2),
+      saveSnapshot(folder, 'moved', '192.0.2.77', 'secrets/pki/ca.crt', 1),
+      saveSnapshot(folder, 'other', '192.0.2.77', 'secrets/pki/etcd/ca.crt', 2),
     ]);
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'm1' } };
     await kubectl(server.kubeconfig, ['create', '-f', '-'], JSON.stringify(node));

@@ -7,6 +7,7 @@ import { FAKE_CLOUD_JUDGES, FOLDER_ID } from '../../judges/fake-cloud/account';
 import type { JourneyOptions, Step } from '../describe-journey';
 import { describeSteps } from '../describe-journey';
 import { write } from '../files';
+import type { Host } from '../host';
 import { Journey } from '../journey';
 import { nameForSuite } from '../lab';
 import type { LabRelease } from '../releases';
@@ -54,7 +55,12 @@ export class CloudJourney extends Journey {
   /** Creates the program and the keys as the tutorial does, and enters the user's values. It has three workers, too many for a lab. */
   public override async init(options = ''): Promise<void> {
     await this.reader.follow(CLOUD_TUTORIAL, 'Create the program', (text) => text.replace('--yes', `--yes ${options}`));
-    this.edit([/operators = .*/, `operators = ['${OPERATORS}'];`], [/folderId: .*/, `folderId: '${FOLDER_ID}',`]);
+    this.edit([/operators = .*/, `operators = ['${OPERATORS}'];`], [/folderId = .*/, `folderId = '${FOLDER_ID}';`]);
+  }
+
+  /** The lab's host for a host of the program. */
+  public hostOf(name: string): Host {
+    return this.lab.host(this.cloud.world.instance(`prod-${name}`).hostname);
   }
 
   /** Starts the Pods for the traffic check. They also run on masters. */
@@ -65,6 +71,14 @@ export class CloudJourney extends Journey {
   /** Machines die at the same moment, and lose their boot disks. The cloud still lists them as running, and keeps their etcd disks. */
   public loseMachines(...names: readonly string[]): Promise<void> {
     return this.lab.loseHosts(names.map((name) => this.cloud.world.instance(name).hostname));
+  }
+
+  protected override nodeOf({ instanceId }: Host): string {
+    return this.cloud.world.instance(instanceId).name.replace(/^prod-/, '');
+  }
+
+  protected override get installer(): string {
+    return 'kvorum.out/prod/hosts/apply.sh';
   }
 
   protected override get packages(): readonly string[] {
