@@ -4,6 +4,7 @@ import { waitForMasters } from '../apply/access/wait-for-masters';
 import type { ApplyRun } from '../apply/apply-run';
 import { stopOnProblems } from '../apply/preflight';
 import { runCloudCommand } from '../apply/tasks/cloud-commands';
+import type { Task } from '../apply/tasks/tasks';
 import { API_SERVER_PORT } from '../kubeconfig/api-addresses';
 import { readKnownMachines } from '../project/known-machines';
 import { CommandError } from '../system/errors';
@@ -26,7 +27,7 @@ export interface DeletionConsent {
  *
  * @throws CommandError if the cluster still runs, the operator declines, or the cloud fails.
  */
-export async function replaceLostMachines(run: ApplyRun, consent: DeletionConsent): Promise<void> {
+export async function replaceLostMachines(run: ApplyRun, install: Task, consent: DeletionConsent): Promise<void> {
   if (findLostMasters(run, await run.holdMasters()).size === 0) return;
   // A master that has restarted has another public address.
   await runCloudCommand(run, 'refresh');
@@ -49,7 +50,7 @@ export async function replaceLostMachines(run: ApplyRun, consent: DeletionConsen
     );
   }
   for (const host of lost.keys()) await runCloudCommand(run, 'replaceLost', host);
-  await waitForMasters(run, 'restored');
+  await waitForMasters(run, install, 'restored');
 }
 
 /** Why each master does not answer, by name. Empty if another one has a control plane. */

@@ -1,12 +1,12 @@
 import { safeClusterName } from '../../topology/cluster-name';
 import type { MasterStates } from '../apply/access/master-locks';
 import { describeUnreachable } from '../apply/access/master-locks';
+import { confirmHostKeys } from '../apply/access/wait-for-masters';
 import type { ApplyRun } from '../apply/apply-run';
 import type { ClusterOutput } from '../apply/cluster-output';
 import { failedChecks, missingPrograms, stopOnProblems } from '../apply/preflight';
 import { isInCloud } from '../apply/tasks/cloud-commands';
 import type { CommandLine } from '../apply/tasks/command-line';
-import { runCommand } from '../apply/tasks/run-command';
 import { formatTasks, runTasks } from '../apply/tasks/run-tasks';
 import type { Task } from '../apply/tasks/tasks';
 import { runbookTask, tasksOf } from '../apply/tasks/tasks';
@@ -109,9 +109,9 @@ async function restoreSnapshot(run: ApplyRun, file: string, options: RestoreOpti
 }
 
 async function reachMasters(run: ApplyRun, install: Task, consent: DeletionConsent): Promise<MasterStates> {
-  if (isInCloud(run.cluster)) await replaceLostMachines(run, consent);
-  // One question for all new keys, since status.sh needs the workers too. Only a master's key can stop the restore.
-  await runCommand({ words: [install.commands[0]!.words[0]!, '--check-host-keys'] }, { echo: run.log, asks: true });
+  if (isInCloud(run.cluster)) await replaceLostMachines(run, install, consent);
+  // status.sh needs the workers' keys too. Only a master's key can stop the restore.
+  await confirmHostKeys(run, install);
   return run.holdMasters();
 }
 

@@ -127,6 +127,7 @@ export function isSilent(state: MasterState): boolean {
   );
 }
 
-function hasUnknownKey(state: MasterState): boolean {
+/** Whether a master answers, but with a host key that the operator has not confirmed yet. */
+export function hasUnknownKey(state: MasterState): boolean {
   return state.type === 'unreachable' && state.hostKey === 'new';
 }

@@ -1,22 +1,30 @@
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
-import { pause } from '../tasks/run-command';
+import { isInCloud } from '../tasks/cloud-commands';
+import { pause, runCommand } from '../tasks/run-command';
+import type { Task } from '../tasks/tasks';
 import type { MasterStates } from './master-locks';
-import { describeUnreachable } from './master-locks';
+import { describeUnreachable, hasUnknownKey } from './master-locks';
 
 /** How long a machine that has just been created may take to start its sshd. */
 const BOOT_SECONDS = 300;
 
+/** Asks about all unknown host keys at once, with the script of a task that installs kubeadm. A failure shows at the next login. */
+export async function confirmHostKeys({ log }: ApplyRun, install: Task): Promise<void> {
+  await runCommand({ words: [install.commands[0]!.words[0]!, '--check-host-keys'] }, { echo: log, asks: true });
+}
+
 /**
  * Waits for new machines. A master that does not answer may have the data of a cluster.
  *
+ * @param install The task that installs them.
  * @param action What happens to the cluster only if all answer, such as `created`.
  * @throws CommandError when the time is up.
  */
-export async function waitForMasters(run: ApplyRun, action: string): Promise<MasterStates> {
+export async function waitForMasters(run: ApplyRun, install: Task, action: string): Promise<MasterStates> {
   const deadline = Date.now() + run.waitLimit(BOOT_SECONDS) * 1000;
   for (let attempt = 0; ; attempt++) {
-    const states = await run.holdMasters(true);
+    const states = isInCloud(run.cluster) ? await holdNewMachines(run, install) : await run.holdMasters(true);
     const problems = describeUnreachable(states);
     if (problems.length === 0) return states;
     if (Date.now() > deadline) {
@@ -25,4 +33,13 @@ export async function waitForMasters(run: ApplyRun, action: string): Promise<Mas
     if (attempt === 0) run.log.write(`Waiting until every master answers. So far: ${problems[0]}\n`);
     await run.log.during('waiting until every master answers', [], () => pause(attempt));
   }
+}
+
+/** Asks about the host keys only when all masters have booted, so that there is one question. */
+async function holdNewMachines(run: ApplyRun, install: Task): Promise<MasterStates> {
+  const states = await run.holdMasters();
+  const missing = [...states.values()].filter(({ type }) => type === 'unreachable');
+  if (missing.length === 0 || !missing.every(hasUnknownKey)) return states;
+  await confirmHostKeys(run, install);
+  return run.holdMasters(true);
 }

@@ -106,11 +106,11 @@ async function create(run: ApplyRun, platform: PlatformChecks, tasks: readonly T
 
   let origins: ObjectOrigins = {};
   await runTasks(run, tasks, {
-    before: async ({ creates, isManual }) => {
+    before: async (task) => {
       // Hosts that form the cluster when they boot cannot be asked before.
-      if (creates !== true || isManual) return;
+      if (task.creates !== true || task.isManual) return;
       run.api.disconnect();
-      const now = await waitForMasters(run, 'created');
+      const now = await waitForMasters(run, task, 'created');
       if (!isResumed(run, now)) rejectData(now);
       // A master that was silent before may have data.
       await creation.load(now);
