@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { TerraformResource } from 'cdktf';
 import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import type { Replicas } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
@@ -17,6 +18,7 @@ import { mostDown, Terraform, terraformJudges } from '../../judges/terraform';
 import { ENDPOINT, kubeadm } from '../../kubeadm/clusters';
 import { cloudCluster, IN_YANDEX_CLOUD } from '../../machine/cloud-clusters';
 import { newFolder, removeFolder } from '../../support/folders';
+import { KUBECTL } from '../../terraform/stubs';
 
 const MACHINE = 'yandex_compute_instance';
 
@@ -31,16 +33,8 @@ echo "$address" >> "$(dirname "$0")/asked"
 [ ! -e "$(dirname "$0")/down-$address" ]
 `;
 
-// Says that the nodes in a file are Ready, and knows the cluster by its CA.
-const KUBECTL = `#!/bin/sh
-here=$(dirname "$0")
-case "$*" in
-  *'config view'*) base64 -w 0 < "$here/kvorum.out/prod/ca.crt" ;;
-  *' get nodes -o '*) for node in $(cat "$here/nodes"); do printf '%s=True ' "$node"; done ;;
-  *' get nodes '*) grep -qw -- "$4" "$here/nodes" && printf True ;;
-  *) echo "kubectl: the stub does not know this command: $*" >&2; exit 127 ;;
-esac
-`;
+// These machines have no system that could answer.
+const SSH = '#!/bin/sh\necho "ssh: Connection refused" >&2\nexit 255\n';
 
 /** The outcome of a run of `apply.sh`. */
 export interface Applied {
@@ -60,7 +54,7 @@ export class AppliedCluster {
 
   public constructor() {
     initSecrets(this.at('secrets'), 'ECDSA-P256');
-    for (const [name, text] of Object.entries({ gate: GATE, kubectl: KUBECTL })) {
+    for (const [name, text] of Object.entries({ gate: GATE, kubectl: KUBECTL, ssh: SSH })) {
       writeFileSync(this.at(name), text, { mode: 0o755 });
     }
     writeFileSync(this.at('nodes'), '');
@@ -75,7 +69,7 @@ export class AppliedCluster {
     return {
       ...this.terraform.env,
       ...{ TF: judge(terraformJudges[0]!), KVORUM_REACH: this.at('gate'), KVORUM_LIMIT: '1' },
-      KVORUM_KUBECTL: this.at('kubectl'),
+      ...{ KVORUM_KUBECTL: this.at('kubectl'), KVORUM_SSH: this.at('ssh') },
     };
   }
 
@@ -95,7 +89,7 @@ export class AppliedCluster {
     const distribution = kubeadm({ phase: 'steady', secrets: ClusterSecrets.fromDirectory(this.at('secrets')) });
     new MultiMasterCluster(app, 'prod', { replicas, distribution, infrastructure, endpoint });
     Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');
-    app.synth();
+    this.write(app, change.folderId ?? 'b1g');
   }
 
   /** Writes a program for Debian, with other props. */
@@ -103,7 +97,7 @@ export class AppliedCluster {
     const app = this.newApp();
     const secrets = ClusterSecrets.fromDirectory(this.at('secrets'));
     cloudCluster(app, new YandexCloud({ ...IN_YANDEX_CLOUD, ...change }), { secrets }, {}, 'prod');
-    app.synth();
+    this.write(app, change.folderId ?? IN_YANDEX_CLOUD.folderId);
   }
 
   /** Runs the script. At most one machine is down at any moment. */
@@ -149,6 +143,16 @@ export class AppliedCluster {
   public end(): void {
     this.terraform.stop();
     removeFolder(this.folder);
+  }
+
+  /** The real provider gives resources its own folder. That of the tests would invent one, and the script would reject the state. */
+  private write(app: ClusterApp, folderId: string): void {
+    for (const one of app.node.findAll().filter((child) => TerraformResource.isTerraformResource(child))) {
+      if (/_(instance|disk|network|security_group)$/.test(one.terraformResourceType))
+        one.addOverride('folder_id', folderId);
+    }
+    app.synth();
+    writeFileSync(this.at('context'), readFileSync(this.at('kvorum.out/prod/ca.crt'), 'base64'));
   }
 
   private newApp(): ClusterApp {

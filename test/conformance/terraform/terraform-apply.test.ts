@@ -87,7 +87,8 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     setState('down', MASTERS[2], true);
     const gone = { ...fakeClock(), KVORUM_TERRAFORM_GONE: 'prod-master-1', KVORUM_LIMIT: '1000000000' };
     const running = cluster.apply(['--only', 'master-1'], gone);
-    await until('it asks the last master', () => cluster.asked.includes(MASTERS[2]));
+    // After the first check, the script refreshes the state of that master, with a plan of its own.
+    await until('it waits for the last master', () => cluster.asked.split(MASTERS[2]).length > 2);
     expect(cluster.leftovers).toHaveLength(1);
     expect(statSync(at(`cdktf.out/${cluster.leftovers[0]}`)).mode & 0o777).toBe(0o600);
     const { code, stderr } = await run(at('kvorum.out/prod/apply.sh'), ['--only', 'master-0'], { env: cluster.env });
@@ -140,10 +141,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
       const { stderr, code } = await run(at('kvorum.out/prod/apply.sh'), words, { env: { ...cluster.env, ...more } });
       return [code, stderr.trim()];
     };
-    expect(await said(['--all'], {})).toEqual([
-      1,
-      'apply.sh: there is no option --all; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --is-ready NAME, --erase-configs, --list-masters',
-    ]);
+    expect(await said(['--all'], {})).toEqual([1, 'apply.sh: there is no option --all. --help lists the options']);
     expect(await said(['--only', 'master-7'], {})).toEqual([1, 'apply.sh: there is no stack and no host master-7']);
     expect(await said([], { TF: 'no-terraform' })).toEqual([1, expect.stringContaining('no-terraform is missing')]);
     expect(await said([], { KVORUM_STACKS: at('nowhere') })).toEqual([

@@ -1,9 +1,10 @@
 /** Workers in Yandex Cloud, as `apply.sh` changes and destroys them. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 
 import { ProcessWrites } from '../../../lib/app/writer/process-writes';
 import { describeConformance } from '../../judges/shared';
 import { terraformNeeds } from '../../judges/terraform';
+import { stubShellEnv } from '../../runbooks/stub-shell';
 import { silentStderr } from '../../support/stderr';
 import { AppliedCluster } from '../cli/applied-cluster';
 
@@ -30,10 +31,13 @@ describeConformance('workers', terraformNeeds, () => {
     synth(3, 8);
     expect(await cluster.apply([], { KVORUM_KUBECTL: 'none' })).toMatchObject({
       ...{ code: 1, done: [] },
-      said: [expect.stringContaining('none is missing. It is needed to check that a worker is Ready')],
+      said: [expect.stringContaining('workers are drained, and stop one at a time, but none is missing')],
     });
     const done = ['update prod-worker-0', 'update prod-worker-1', 'update prod-worker-2'];
-    expect(await cluster.apply()).toMatchObject({ code: 0, done, said: [] });
+    expect(await cluster.apply([], stubShellEnv(cluster.at('')))).toMatchObject({ code: 0, done, said: [] });
+    expect(readFileSync(cluster.at('journal'), 'utf8')).toBe(
+      [0, 1, 2].map((i) => `drain worker-${i}\nuncordon worker-${i}\n`).join(''),
+    );
     expect(await cluster.apply()).toMatchObject({ code: 0, done: [] });
   });
 
