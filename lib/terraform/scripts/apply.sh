@@ -73,7 +73,7 @@ parse_arguments() {
           --destroy) destroy="$destroy $2" ;;
           --destroy-cluster)
             [ "$2" = "$cluster" ] || fail "this script is for the cluster $cluster, not for $2"
-            mode=destroy-cluster
+            mode='destroy-cluster'
             ;;
         esac
         shift
@@ -152,6 +152,7 @@ command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name anothe
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 select_stacks
 read_logins "$here"
+# shellcheck disable=SC2034 # routes.sh reads it
 may_refresh_machines=''
 
 # Every exit removes the plans. On a signal, bash first waits for Terraform, so that it never changes a master unattended.

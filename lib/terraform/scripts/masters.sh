@@ -36,7 +36,7 @@ ask_api_server() {
 # needs_ssh ADDRESS: whether the login shows that this machine is outside the masters' network.
 needs_ssh() {
   find_login "$1"
-  [[ -n $jump_target${gateways-} || ${KVORUM_SSH-} = *[![:space:]]* ]]
+  [[ -n $jump_host$jump_target${gateways-} || ${KVORUM_SSH-} = *[![:space:]]* ]]
 }
 
 # wait_for ADDRESS WHY: sets `waited` if it was not ready at once.

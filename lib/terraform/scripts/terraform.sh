@@ -78,6 +78,7 @@ plan_stack() {
 
 # apply_plan [PARALLELISM]: applies the plan of the current stack. The provider stops a machine before it asks for the change, and
 # leaves it stopped if the cloud rejects that.
+# shellcheck disable=SC2120 # callers in other files pass it
 apply_plan() {
   local status=0 before
   before=$(list_public_addresses)

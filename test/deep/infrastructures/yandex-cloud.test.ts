@@ -55,7 +55,9 @@ describeConformance('kvorum apply in Yandex Cloud', terraformNeeds, () => {
     async (system) => {
       writeKubeadmProgram(project, system, 'YandexCloud', { ...IN_YANDEX_CLOUD, os: undefined, parts: undefined });
       edit(project.path('main.cjs'), ['app.synth();', `${SET_FOLDER}\napp.synth();`]);
-      expect(await apply('no-terraform')).toMatch(/nothing was changed, because:[^]*no-terraform is missing/);
+      expect(await apply('no-terraform')).toMatch(
+        /no-terraform is missing[^]*nothing was changed, because:\n- the check of the step apply-lab-network has failed/,
+      );
 
       const created = ['master-0', 'master-1', 'master-2', 'worker-0'].map((host) => `create lab-${host}`);
       for (let attempt = 0; attempt < 2; attempt++) {
