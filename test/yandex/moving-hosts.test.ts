@@ -70,6 +70,6 @@ it('their move is still pending after the ordinary part of the change is accepte
 it('apply.sh checks a master at its old address, then at its new one', () => {
   const rowOf = (letters: string): string | undefined =>
     /'prod-master-1 .*'/.exec(outputOf(changed(program(letters), lock).app, 'prod/apply.sh'))?.[0];
-  expect(rowOf('ade')).toBe("'prod-master-1 10.10.64.11,10.10.192.11 - master-1'");
-  expect(rowOf('abd')).toBe("'prod-master-1 10.10.64.11 - master-1'");
+  expect(rowOf('ade')).toBe("'prod-master-1 10.10.64.11,10.10.192.11 - prod-master-1(-etcd)? master-1'");
+  expect(rowOf('abd')).toBe("'prod-master-1 10.10.64.11 - prod-master-1(-etcd)? master-1'");
 });

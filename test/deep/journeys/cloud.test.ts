@@ -53,11 +53,11 @@ describeCloudJourney('cloud', {}, (journey, step) => {
   });
 
   step('touches no further master after the cloud has refused a resize', async () => {
-    await cloud.setQuotas({ cores: 19 });
-    journey.edit(['masters: { cores: 4', 'masters: { etcdDiskSize: 40, cores: 6']);
+    await cloud.setQuotas({ cores: 21 });
+    journey.edit(['masters: { cores: 4', 'masters: { etcdDiskSize: 40, cores: 8']);
     const shown = await type('! npx kvorum apply');
     expect(instances(MASTERS).map(({ status, cores }) => `${status} ${cores}`)).toEqual([
-      'RUNNING 6',
+      'RUNNING 8',
       'STOPPED 4',
       'RUNNING 4',
     ]);
@@ -68,7 +68,7 @@ describeCloudJourney('cloud', {}, (journey, step) => {
     await cloud.setQuotas({ cores: undefined });
     journey.edit(['count: 1, cores: 4', 'count: 1, cores: 2']);
     let shown = '';
-    const changes = await changesDuring(async () => (shown = await type(APPLY)));
+    const changes = await changesDuring(async () => (shown = await type(`env -u KUBECONFIG ${APPLY}`)));
     expect(changes.filter((change) => /^(Stop|Start) /.test(change))).toEqual(
       NODES.slice(1).flatMap((name) => [`Stop Instance prod-${name}`, `Start Instance prod-${name}`]),
     );
