@@ -40,7 +40,8 @@ grow() {
   has_room() { (($(blockdev --getsize64 @device@) - $(blockdev --getsize64 "$partition") > 64 * 2 ** 20)); }
   until has_room || ((SECONDS >= $1)); do sleep 1; done
   if has_room; then
-    sfdisk --quiet --no-reread --no-tell-kernel --relocate gpt-bak-std @device@
+    # It warns about the very mismatch that it corrects.
+    errors=$(sfdisk --quiet --no-reread --no-tell-kernel --relocate gpt-bak-std @device@ 2>&1) || { echo "$errors" && exit 1; }
     echo ', +' | sfdisk --quiet --no-reread --no-tell-kernel --wipe never --wipe-partitions never -N 1 @device@
     partx --update --nr 1 @device@
   fi

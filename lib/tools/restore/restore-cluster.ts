@@ -15,7 +15,7 @@ import { confirmByTyping } from '../system/question';
 import { section } from '../system/section';
 import { describeSnapshot } from './describe-snapshot';
 import type { KeptData } from './kept-data';
-import { describeKeptData, findKeptData, saveKeptData } from './kept-data';
+import { chooseNewest, describeKeptData, findKeptData, saveKeptData } from './kept-data';
 import type { DeletionConsent } from './lost-machines';
 import { replaceLostMachines } from './lost-machines';
 import { readSnapshot } from './read-snapshot';
@@ -121,8 +121,7 @@ function rejectKeptData({ options }: ApplyRun, kept: readonly KeptData[], { from
     [
       'nothing was restored, because the etcd disks of the lost masters have data that may be newer than the snapshot:',
       ...describeKeptData(kept).map((line) => `  ${line}`),
-      'To recover from the newest of them, run:',
-      `  ${fromDiskCommand}`,
+      ...(chooseNewest(kept) === undefined ? [] : ['To recover from the newest of them, run:', `  ${fromDiskCommand}`]),
       'To restore the snapshot anyway, and move that data to /var/lib/etcd-old, run:',
       `  ${options.invocation.command} --set-data-aside`,
     ].join('\n'),

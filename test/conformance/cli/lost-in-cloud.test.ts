@@ -77,7 +77,10 @@ describeConformance(
       toy.write('cloud', CLOUD);
       toy.write(
         'ssh',
-        toy.read('ssh').replace('sed -u -E', () => `sed -u -E ${USE_FOLDER_AS_DISK} -e`),
+        toy
+          .read('ssh')
+          .replace('a banner', '$&\n--- kvorum ---')
+          .replace('sed -u -E', () => `sed -u -E ${USE_FOLDER_AS_DISK} -e`),
       );
       toy.write(
         'machines.txt',
@@ -128,7 +131,10 @@ describeConformance(
       keepDisk(0, 'older', 1_000_000_000);
       keepDisk(1, 'newer', 2_000_000_000);
       toy.on('apply', `rm -rf "$MASTERS/${ADDRESSES[1]}/disk"; exit 1`);
-      await expectStopped(restore('--from-disk --replace-machines', 'toy\n'), '', [...REPLACEMENTS, 'apply']);
+      await expectStopped(restore('--from-disk --replace-machines', 'toy\n'), 'install-masters', [
+        ...REPLACEMENTS,
+        'apply',
+      ]);
       toy.on('apply', INSTALL);
       expect([(await restore('--from-disk', 'toy\n')).code, toy.ran()]).toEqual([0, RESTORE]);
       const [, file] = toy.read('given-restore-cluster').split(' ');

@@ -5,10 +5,11 @@ const { basename } = require('node:path');
 const { ClusterApp, ExistingHosts, MultiMasterCluster } = require('kvorum');
 const { BalancerPrograms, NodeLocalEndpoint } = require('kvorum/balancer');
 const k = require('kvorum/kubeadm');
-const { MachineOs } = require('kvorum/machine');
+const { LoginUser, MachineOs } = require('kvorum/machine');
 
 const { version = '1.34.3', phase, isInCloud } = require(`${process.cwd()}/wish.json`);
 
+const SSH_KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f';
 const os = MachineOs.debian({ release: '13' });
 const existingHosts = () =>
   new ExistingHosts({
@@ -24,6 +25,7 @@ const cloud = () =>
     network: { cidr: '10.0.0.0/16' },
     zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
     masters: { cores: 4, memory: 8 },
+    parts: [new LoginUser({ name: 'root', sshAuthorizedKeys: [SSH_KEY] })],
     sshClients: ['10.1.0.0/16'],
     apiClients: ['10.1.0.0/16'],
   });
