@@ -42,9 +42,10 @@ const PARTS = listSuites({
   faults: { tests: ['deep/journeys/faults'], judges: INIT_KUBERNETES },
   adopt: { tests: ['deep/journeys/adopt'], judges: BEFORE_UPGRADE },
   ignition: { tests: ['deep/journeys/(ignition|self-forming)'] },
-  cloud: { tests: ['deep/(fake-cloud|journeys/cloud)'], judges: FAKE_CLOUD },
+  cloud: { tests: ['deep/journeys/cloud'], judges: FAKE_CLOUD },
   deckhouse: { tests: ['deep/journeys/deckhouse'], env: INIT_DECKHOUSE },
   'deckhouse-runbooks': { tests: ['deep/deckhouse'], env: INIT_DECKHOUSE, workers: 2 },
+  'fake-cloud': { tests: ['deep/fake-cloud'], judges: FAKE_CLOUD, workers: 2 },
   law: { tests: ['(conformance/)?kubeadm/law'], workers: 2 },
   etcd: {
     tests: ['conformance/(etcd|runbooks)', 'deep/(etcd-.*|runbooks-killed)', 'runbooks/(?!scripts/walk).*'],

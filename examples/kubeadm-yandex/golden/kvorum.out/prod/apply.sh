@@ -409,13 +409,17 @@ make_plan() {
 plan_stack() {
   local status=0
   make_plan "$id" "$@" || status=$?
-  [[ $status = [02] ]] || fail "the plan of $id failed"
+  if [[ $status != [02] ]]; then
+    require_other_stacks all
+    fail "the plan of $id failed"
+  fi
   has_changes=''
   if [ "$status" = 2 ]; then has_changes=yes; fi
 }
 
 # apply_plan [PARALLELISM]: applies the plan of the current stack. The provider stops a machine before it asks for the change, and
 # leaves it stopped if the cloud rejects that.
+# shellcheck disable=SC2120 # callers in other files pass it
 apply_plan() {
   local status=0 before
   before=$(list_public_addresses)
@@ -447,8 +451,9 @@ read_plan() {
   changes=$(resource_changes) || fail "the plan of $id cannot be read"
 }
 
-# plans ACTIONS [TYPE]: whether `changes` has a resource with actions that match the pattern.
-plans() { grep -Eq "^${2:+$2\\.}.*\"change\":\\{\"actions\":\\[($1)" <<< "$changes"; }
+# list_changes ACTIONS [TYPE]: prints the resources in `changes` with actions that match the pattern. Fails if there are none.
+list_changes() { grep -E "^${2:+$2\\.}.*\"change\":\\{\"actions\":\\[($1)" <<< "$changes"; }
+plans() { list_changes "$@" > /dev/null; }
 DELETION='"delete"|"create","delete"'
 
 # list_machines stops|destroys: prints the hosts whose machines `changes` stops, or destroys.
@@ -483,10 +488,12 @@ poll() {
   done
 }
 
-# require_other_stacks: Terraform would only say that it cannot find a remote state.
+# require_other_stacks all|independent: Terraform would only say that it cannot find a remote state.
 require_other_stacks() {
   local other state missing=''
   for other in ${required_stacks[@]+"${required_stacks[@]}"}; do
+    # A stack that reads one of the cluster's cannot be applied before it, and neither can those after it.
+    if [ "$1" = independent ] && grep -qsF "\"cross-stack-reference-input-${stacks[0]%% *}\"" "$folder/$other/cdk.tf.json"; then break; fi
     # Its backend may need credentials that only its own pipeline has.
     state=$(in_stack "$other" state pull 2> /dev/null) ||
       state=$(in_stack "$other" init -input=false -no-color &> /dev/null && in_stack "$other" state pull 2> /dev/null) || continue
@@ -503,7 +510,7 @@ open_access() {
   prepare_stack
   plan_stack > /dev/null
   read_plan
-  read -ra targets <<< "$(grep -v '"change":{"actions":\["no-op"\]' <<< "$changes" | sed -n 's/^\(yandex_vpc_security_group_rule\.[^"]*\)".*/-target=\1/p' | tr '\n' ' ')"
+  read -ra targets <<< "$(list_changes '"(create|update|delete)"' yandex_vpc_security_group_rule | sed 's/^\([^"]*\)".*/-target=\1/' | tr '\n' ' ')"
   if [ ${#targets[@]} = 0 ]; then echo 'The security rules match the program.' && return; fi
   plan_stack "${targets[@]}"
   apply_plan
@@ -511,16 +518,23 @@ open_access() {
 
 # --- the state
 
-# split_resources: turns a state, or that in a plan, into a line for each resource: its type, its name, and its attributes.
-# Labels are removed, because their keys could pass for attributes.
+# One line for each resource that the user has added to a stack: the stack, and the resource's address.
+user_resources=''
+
+# list_addresses LINES [ID]: the addresses among them that belong to a stack, by default the current one.
+list_addresses() { awk -v id="${2:-$id}" '$1 == id { print $2 }' <<< "$1"; }
+
+# split_resources ID: turns a state, or that in a plan, into a line for each resource: its type, its name, and its attributes.
+# It skips the user's resources and modules. Labels are removed, because their keys could pass for attributes.
 split_resources() {
-  tr -d ' \n' | sed -e 's/"labels":{[^}]*}//g' -e 's/"mode":"\([a-z]*\)","type":"\([^"]*\)","name":"\([^"]*\)"/\
-\1 \2 \3 /g' | sed -n 's/^managed //p'
-  echo
+  tr -d ' \n' | sed -e 's/"labels":{[^}]*}//g' -e 's/"module\.[^,]*","mode":"managed"/"mode":"module"/g' \
+    -e 's/"mode":"\([a-z]*\)","type":"\([^"]*\)","name":"\([^"]*\)"/\
+\1 \2 \3 /g' | awk -v others=" $(list_addresses "$user_resources" "$1" | tr '\n' ' ')" '
+    $1 == "managed" && !index(others, " " $2 "." $3 " ") { print $2, $3, $4 }'
 }
 
 # read_state ID: prints its resources as they were at the last apply.
-read_state() { in_stack "$1" state pull | split_resources; }
+read_state() { in_stack "$1" state pull | split_resources "$1"; }
 
 # has_machine ID: whether the stack's state has a machine. Exits if the state cannot be read.
 has_machine() {
@@ -541,11 +555,12 @@ prepare_stack() {
 }
 
 # require_own_state: two projects may have the same key in one bucket. Terraform would then make the other cluster's resources match
-# this program. The user may add resources of any name to a stack, so one of the cluster's is proof enough.
+# this program. An earlier program may have added resources of any name to a stack, so one of the cluster's is proof enough.
 require_own_state() {
   local named example
   named=$(grep -E '^(yandex_compute_instance|yandex_compute_disk|yandex_vpc_network|yandex_vpc_security_group) ' <<< "$resources") || return 0
-  if grep -E "\"name\":\"($name_pattern)\"" <<< "$named" | grep -qF "\"folder_id\":\"$cloud_folder${cloud_folder:+\"}"; then return; fi
+  # With -q, the second grep would break the pipe of a large state.
+  if grep -E "\"name\":\"($name_pattern)\"" <<< "$named" | grep -F "\"folder_id\":\"$cloud_folder${cloud_folder:+\"}" > /dev/null; then return; fi
   example=$(sed -n '1s/^\([^ ]*\) \([^ ]*\) .*"folder_id":"\([^"]*\)".*/\1.\2 in the folder \3/p' <<< "$named")
   fail "the state of $id belongs to another folder or cluster: it has $example, but the program has the cluster" \
     "$cluster${cloud_folder:+ in the folder $cloud_folder}. Nothing was changed. Give this program its own keys in \`backend\`, or correct its folder"
@@ -565,7 +580,7 @@ refresh_stack() {
 
 # read_prior_state PLAN: prints the resources of the current stack as the plan has found them.
 read_prior_state() {
-  in_stack "$id" show -json "$1" | sed -n -e 's/"configuration":{"provider_config".*//' -e 's/.*"prior_state"://p' | split_resources
+  in_stack "$id" show -json "$1" | sed -n -e 's/"configuration":{"provider_config".*//' -e 's/.*"prior_state"://p' | split_resources "$id"
 }
 
 # save_planned_machines: every plan has refreshed the state.
@@ -647,13 +662,16 @@ ask_api_server() {
     silence=$(ssh_reason "$status" "$errors" "$1")
     # The login may fail where the API port is open.
   fi
-  ${reach[@]+"${reach[@]}"} "${request[@]}" < "$ca"
+  ${reach[@]+"${reach[@]}"} "${request[@]}" < "$ca" && return
+  # No master may have answered only because it was booting, so the next check looks for a gateway again.
+  if [[ ${#reach[@]} = 0 && -n $has_routes ]]; then expire_routes; fi
+  return 1
 }
 
 # needs_ssh ADDRESS: whether the login shows that this machine is outside the masters' network.
 needs_ssh() {
   find_login "$1"
-  [[ -n $jump_target${gateways-} || ${KVORUM_SSH-} = *[![:space:]]* ]]
+  [[ -n $jump_host$jump_target${gateways-} || ${KVORUM_SSH-} = *[![:space:]]* ]]
 }
 
 # wait_for ADDRESS WHY: sets `waited` if it was not ready at once.
@@ -714,14 +732,17 @@ apply_master() {
   wait_for_others
   apply_plan
   [ -z "$was_ready" ] || wait_for "$address" "$id was applied"
-  if plans '"update"\]' yandex_compute_disk; then grow_etcd_disk 30; elif [ -z "$is_new" ]; then grow_etcd_disk 0; fi
+  if resizes_etcd_disk; then grow_etcd_disk 30; elif [ -z "$is_new" ]; then grow_etcd_disk 0; fi
 }
+
+# resizes_etcd_disk: whether `changes` has two sizes for it.
+resizes_etcd_disk() { (($(list_changes '"update"\]' yandex_compute_disk | grep "^yandex_compute_disk\.${hosts//-/_}_etcd\"" | grep -o '"size":[0-9]*' | sort -u | wc -l) > 1)); }
 
 # grow_etcd_disk SECONDS: gives the filesystem the whole disk. With 0 seconds the disk has not changed in this run, but an interrupted
 # run or the console may have enlarged it. A master that cannot be reached is then skipped.
 grow_etcd_disk() {
   local output status=0 at=${address%%,*}
-  if [[ $1 = 0 && ${#reach[@]} != 0 ]]; then return; fi
+  if [[ $1 = 0 && (${#reach[@]} != 0 || -z $(command -v "${ssh[0]}")) ]]; then return; fi
   output=$(run_ssh "$at" "if [ \"\$(id -u)\" = 0 ]; then exec bash -s $1; else exec sudo -n bash -s $1; fi" 2>&1 9>&- << 'HOST'
 set -euo pipefail
 partition=$(findmnt --noheadings --output SOURCE --mountpoint /var/lib/etcd | tail -n 1) || exit 0
@@ -729,7 +750,8 @@ partition=$(findmnt --noheadings --output SOURCE --mountpoint /var/lib/etcd | ta
 has_room() { (($(blockdev --getsize64 /dev/disk/by-id/virtio-etcd) - $(blockdev --getsize64 "$partition") > 64 * 2 ** 20)); }
 until has_room || ((SECONDS >= $1)); do sleep 1; done
 if has_room; then
-  sfdisk --quiet --no-reread --no-tell-kernel --relocate gpt-bak-std /dev/disk/by-id/virtio-etcd
+  # It warns about the very mismatch that it corrects.
+  errors=$(sfdisk --quiet --no-reread --no-tell-kernel --relocate gpt-bak-std /dev/disk/by-id/virtio-etcd 2>&1) || { echo "$errors" && exit 1; }
   echo ', +' | sfdisk --quiet --no-reread --no-tell-kernel --wipe never --wipe-partitions never -N 1 /dev/disk/by-id/virtio-etcd
   partx --update --nr 1 /dev/disk/by-id/virtio-etcd
 fi
@@ -743,7 +765,7 @@ HOST
   if [ "$status" = 0 ]; then
     [ -z "$output" ] || echo "$hosts: $output"
   elif [[ $1 != 0 || ($status != 255 && $status != 124 && $output != *sudo:*) ]]; then
-    fail "the filesystem on the etcd disk of $hosts cannot be grown: $(ssh_reason "$status" "$output" "$at"). Fix the cause, and run this again"
+    fail "the filesystem on the etcd disk of $hosts cannot be grown: $(ssh_reason "$status" "$output" "$at"). Fix the cause, and run this again${reach[0]:+ without KVORUM_REACH}"
   fi
 }
 
@@ -806,7 +828,7 @@ apply_other_stack() {
     plan_stack > /dev/null
   fi
   if [ -n "$has_changes" ]; then apply_plan; fi
-  if grep -q '^yandex_compute_instance ' <<< "$resources" && same_cluster 2> /dev/null; then finish_earlier_stops; fi
+  if grep -q '^yandex_compute_instance ' <<< "$resources" && same_cluster 2> /dev/null; then finish_earlier_stops "$hosts"; fi
 }
 
 # confirm_destruction HOSTS: prompts, unless --destroy or the program has named them.
@@ -838,9 +860,13 @@ can_drain() {
 
 # stop_one_at_a_time HOSTS
 stop_one_at_a_time() {
-  local host has_node
+  local host has_node others
   for host in $1; do
-    wait_for_other_workers "$host"
+    others=" $hosts "
+    others=${others/ $host / }
+    wait_for_workers "$others"
+    # The Pods of this host need the other nodes.
+    finish_earlier_stops "$others"
     has_node=$(kube get node "$host" --ignore-not-found -o name) || fail "kubectl does not answer, so $host cannot be drained"
     # Pods on a stopped machine would never finish their eviction.
     if [[ -n $has_node && -z $(describe_stopped "$host") ]]; then drain "$host"; fi
@@ -869,13 +895,12 @@ are_nodes_ready() {
   [ -z "$missing" ]
 }
 
-# wait_for_other_workers HOST
-wait_for_other_workers() {
-  local missing others=" $hosts " names
-  others=${others/ $1 / }
-  read -ra names <<< "$others"
+# wait_for_workers HOSTS
+wait_for_workers() {
+  local missing names
+  read -ra names <<< "$1"
   are_nodes_ready ${names[@]+"${names[@]}"} && return
-  reject_stopped "$others" 'workers change one at a time, while all others are Ready'
+  reject_stopped "$1" 'workers change one at a time, while all others are Ready'
   echo "waiting for $missing: workers change one at a time, while all others are Ready"
   with_progress 'all workers to be Ready' poll are_nodes_ready ${names[@]+"${names[@]}"} ||
     fail "timed out after $limit s waiting for $missing. Check it, and run this again"
@@ -920,12 +945,12 @@ put_back() {
   uncordon "$1" || fail "$1 cannot be uncordoned. Run this again"
 }
 
-# finish_earlier_stops: a run that has failed or was killed may have left a node cordoned.
+# finish_earlier_stops HOSTS: a run that has failed or was killed may have left a node cordoned.
 finish_earlier_stops() {
   local host marked
   marked=$(list_marked_nodes 2> /dev/null) || return 0
   for host in $marked; do
-    [[ " $hosts " = *" $host "* ]] || continue
+    [[ " $1 " = *" $host "* ]] || continue
     reject_stopped "$host" "an earlier run has drained $host"
     put_back "$host"
   done
@@ -977,9 +1002,7 @@ erase_configs() {
 
 # --- destroying the cluster
 
-# One line for each resource that the user has added to a stack: the stack, and the resource's address.
-user_resources=''
-# The same for the cluster's resources that have prevent_destroy.
+# Like user_resources, for the cluster's resources that have prevent_destroy.
 protected_resources='prod-master-0 yandex_compute_disk.master_0_etcd
 prod-master-0 yandex_compute_instance.master_0
 prod-master-1 yandex_compute_disk.master_1_etcd
@@ -989,9 +1012,6 @@ prod-master-2 yandex_compute_instance.master_2
 prod-workers yandex_compute_instance.worker_0
 prod-workers yandex_compute_instance.worker_1
 prod-workers yandex_compute_instance.worker_2'
-
-# list_addresses LINES: the addresses among them that belong to the current stack.
-list_addresses() { awk -v id="$id" '$1 == id { print $2 }' <<< "$1"; }
 
 # read_own_resources: sets `own` to the addresses of the cluster's resources in the state of the current stack.
 read_own_resources() {
@@ -1045,7 +1065,7 @@ plan_destruction() {
   plan_stack -destroy ${targets[@]+"${targets[@]}"} > /dev/null
   read_plan
   # Terraform also destroys whatever depends on a target.
-  resource=$(grep -E '"change":\{"actions":\["delete"' <<< "$changes" | cut -d '"' -f 1 | grep -v '^data\.' | grep -vxF "$own" | head -n 1) || true
+  resource=$(list_changes "$DELETION" | cut -d '"' -f 1 | grep -v '^data\.' | grep -vxF "$own" | head -n 1) || true
   [ -z "$resource" ] || fail "$resource is not the cluster's, but depends on its resources in $id. Nothing was destroyed. Remove it from the program, and apply that first"
 }
 
@@ -1073,7 +1093,9 @@ destroy_cluster() {
 # --- the run
 
 parse_arguments() {
+  local modes=''
   while [ $# -gt 0 ]; do
+    case $1 in --plan | --refresh | --check | --open-access | --list-* | --is-ready | --destroy-cluster) modes+=" $1" ;; esac
     case $1 in
       --plan | --refresh | --check | --open-access | --list-masters | --list-resources) mode=${1#--} ;;
       --erase-configs) erase=yes ;;
@@ -1087,7 +1109,7 @@ parse_arguments() {
           --destroy) destroy="$destroy $2" ;;
           --destroy-cluster)
             [ "$2" = "$cluster" ] || fail "this script is for the cluster $cluster, not for $2"
-            mode=destroy-cluster
+            mode='destroy-cluster'
             ;;
         esac
         shift
@@ -1099,10 +1121,10 @@ parse_arguments() {
   done
   [ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
   [ -z "$is_lost" ] || [ -n "$replace" ] || fail '--lost needs --replace'
-  case $mode in
-    apply | plan | is-ready | list-masters) ;;
-    *) [ -z "$only$erase$destroy" ] || fail "--$mode is for the whole cluster, and cannot be combined with other options" ;;
-  esac
+  # Otherwise --plan --destroy-cluster would destroy it.
+  if [[ $modes =~ --(refresh|check|open-access|list-resources|destroy-cluster) && "$modes$only$erase$destroy" != " ${BASH_REMATCH[0]}" ]]; then
+    fail "${BASH_REMATCH[0]} is for the whole cluster, and cannot be combined with other options"
+  fi
 }
 
 # select_stacks: sets `selected` to the lines of `stacks` that the arguments name.
@@ -1152,7 +1174,7 @@ apply_selected() {
     in_each_stack erase_configs "${selected[@]}"
     return
   fi
-  if [ "${selected[0]}" = "${stacks[0]}" ]; then require_other_stacks; fi
+  if [ "${selected[0]}" = "${stacks[0]}" ]; then require_other_stacks independent; fi
   in_each_stack apply_stack "${selected[@]}"
   # `kvorum apply` and the runbooks go on by themselves.
   [ -z "${KVORUM_RUN_FOLDER-}$is_lost" ] || return 0
@@ -1166,6 +1188,7 @@ command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name anothe
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 select_stacks
 read_logins "$here"
+# shellcheck disable=SC2034 # routes.sh reads it
 may_refresh_machines=''
 
 # Every exit removes the plans. On a signal, bash first waits for Terraform, so that it never changes a master unattended.
@@ -1182,7 +1205,7 @@ case $mode in
   refresh) refresh_all ;;
   check)
     refresh_all
-    require_other_stacks
+    require_other_stacks independent
     mode=plan
     in_each_stack apply_stack "${stacks[0]}"
     ;;
