@@ -21,6 +21,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'Runbooks, the picture, and the record for the lock, came later. Nothing applies them by itself.',
   },
   {
+    difference: /\/routes\.sh: new$/,
+    why: 'Scripts find a way into the cloud through any master. A jump host in the program takes precedence.',
+  },
+  {
     difference: /\/dhctl\/(bootstrap\.sh 755|registry-login 600): new$/,
     why: '`kvorum apply` runs dhctl in its container with this script, which logs in to the registry.',
   },

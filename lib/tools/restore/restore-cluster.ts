@@ -59,7 +59,7 @@ export async function restoreCluster(run: ApplyRun, options: RestoreOptions): Pr
 async function restoreSnapshot(run: ApplyRun, file: string, options: RestoreOptions): Promise<void> {
   const { cluster } = run;
   const restore = restoreTask(cluster, file, options);
-  const install = installTask(cluster, isInCloud(cluster) ? ['--set-data-aside'] : []);
+  const install = installTask(cluster, isInCloud(cluster) || options.setsDataAside ? ['--set-data-aside'] : []);
   run.log.write(`${await describeSnapshot(file, Date.now())}\n`);
   if (install === undefined) {
     rejectEmptyCluster(cluster, await run.holdMasters(true));
