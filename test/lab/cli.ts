@@ -53,7 +53,12 @@ function requireCloud(): CloudLab {
 /** A cloud's operator gets none of the user's own variables, which may have real credentials. */
 function operatorEnvironment(): NodeJS.ProcessEnv {
   if (!(lab instanceof CloudLab)) return { ...process.env, PATH: lab.path };
-  return { ...lab.environment, TERM: process.env.TERM, HOME: lab.home, KUBECONFIG: join(lab.home, '.kvorum/prod.conf') };
+  return {
+    ...lab.environment,
+    TERM: process.env.TERM,
+    HOME: lab.home,
+    KUBECONFIG: join(lab.home, '.kvorum/prod.conf'),
+  };
 }
 
 async function up(args: string[]): Promise<number> {
@@ -118,7 +123,13 @@ async function main([command, ...args]: string[]): Promise<number> {
     case 'run':
       return runAttached('ip', inNamespace(lab.network.operatorNamespace, ...args), operatorEnvironment());
     case 'instances':
-      console.table(requireCloud().cloud.world.instances, ['hostname', 'id', 'status', 'privateAddress', 'publicAddress']);
+      console.table(requireCloud().cloud.world.instances, [
+        'hostname',
+        'id',
+        'status',
+        'privateAddress',
+        'publicAddress',
+      ]);
       return 0;
     // The fake cloud runs this after each change.
     case 'cloud-changed':

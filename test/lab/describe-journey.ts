@@ -29,7 +29,11 @@ export interface JourneyOptions {
   readonly judges?: readonly Judge[];
 }
 
-export function describeJourney(name: string, options: JourneyOptions, define: (journey: Journey, step: Step) => void): void {
+export function describeJourney(
+  name: string,
+  options: JourneyOptions,
+  define: (journey: Journey, step: Step) => void,
+): void {
   describeSteps(name, () => new Journey(name), options, define);
 }
 

@@ -48,6 +48,8 @@ const PRINT_LEFTOVERS = `pgrep -a '^(kube|etcd|haproxy|keepalived|flanneld|pause
 export class Journey {
   public readonly kubeconfig: string;
   public reader!: Reader;
+  /** The script that installs the hosts. */
+  protected readonly installer: string = 'kvorum.out/prod/apply.sh';
   private repo: EmptyRepo | undefined;
   private reactions: readonly Reaction[] = [];
   private limits: Partial<TimeLimits> = {};
@@ -324,11 +326,6 @@ export class Journey {
   /** The name of a host's Node. */
   protected nodeOf({ name }: Host): string {
     return name;
-  }
-
-  /** The script that installs the hosts. */
-  protected get installer(): string {
-    return 'kvorum.out/prod/apply.sh';
   }
 
   /** The packages that are installed next to kvorum. */

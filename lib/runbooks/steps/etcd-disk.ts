@@ -14,4 +14,4 @@ export const SET_KEPT_DATA_ASIDE: string = BASH.lines('set_aside');
 export const DESCRIBE_KEPT_DATA: string = BASH.lines('describe_kept_data');
 
 /** A script for a running master that grows the partition and the filesystem to the size of the etcd disk. */
-export const GROW_ETCD_DISK: string = `set -euo pipefail\n${BASH.lines('grow', VALUES)}`;
+export const GROW_ETCD_DISK = `set -euo pipefail\n${BASH.lines('grow', VALUES)}`;

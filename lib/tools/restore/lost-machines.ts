@@ -3,7 +3,7 @@ import { isSilent } from '../apply/access/master-locks';
 import { waitForMasters } from '../apply/access/wait-for-masters';
 import type { ApplyRun } from '../apply/apply-run';
 import { stopOnProblems } from '../apply/preflight';
-import { runCloudCommand } from '../apply/tasks/cloud-commands';
+import { runCloudCommand } from '../apply/tasks/run-cloud-command';
 import type { Task } from '../apply/tasks/tasks';
 import { API_SERVER_PORT } from '../kubeconfig/api-addresses';
 import { readKnownMachines } from '../project/known-machines';

@@ -74,14 +74,17 @@ describeConformance('the cloud lab', { judges: [...labJudges(), ...FAKE_CLOUD_JU
     await lab.execOn(['front', 'near', 'far'], 'cloud-init status --wait; systemctl is-active ssh');
   });
 
-  step('lets the operator reach only public addresses, from the networks and on the ports that are allowed', async () => {
-    expect(await lab.connect('10.0.0.10', 22)).toBe('no answer');
-    expect(await lab.connect(publicAddress(), 23)).toBe('no answer');
-    await lab.network.moveOperator('192.0.2.200');
-    expect(await lab.connect(publicAddress(), 22)).toBe('no answer');
-    await lab.network.moveOperator(OPERATOR_ADDRESS);
-    expect(await lab.connect(publicAddress(), 22)).toBe('open');
-  });
+  step(
+    'lets the operator reach only public addresses, from the networks and on the ports that are allowed',
+    async () => {
+      expect(await lab.connect('10.0.0.10', 22)).toBe('no answer');
+      expect(await lab.connect(publicAddress(), 23)).toBe('no answer');
+      await lab.network.moveOperator('192.0.2.200');
+      expect(await lab.connect(publicAddress(), 22)).toBe('no answer');
+      await lab.network.moveOperator(OPERATOR_ADDRESS);
+      expect(await lab.connect(publicAddress(), 22)).toBe('open');
+    },
+  );
 
   step('applies the security groups between machines, within a subnet and across subnets', async () => {
     const reach = () => Promise.all(['10.0.0.11', '10.0.128.10'].map((address) => canConnect('front', address, 22)));

@@ -88,7 +88,9 @@ function renderIngress(world: World, instance: Instance): readonly string[] {
       ...(protocol === 'any' ? [] : [`meta l4proto ${protocol}`]),
       ...(rule.ports === undefined || protocol === 'icmp' ? [] : [`th dport ${portsOf(rule).join('-')}`]),
     ];
-    return sources.map((source) => [`ip daddr ${instance.privateAddress} ip saddr ${source}`, ...service, 'accept'].join(' '));
+    return sources.map((source) =>
+      [`ip daddr ${instance.privateAddress} ip saddr ${source}`, ...service, 'accept'].join(' '),
+    );
   });
 }
 

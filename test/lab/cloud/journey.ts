@@ -31,6 +31,7 @@ export function describeCloudJourney(
 
 export class CloudJourney extends Journey {
   declare public readonly lab: CloudLab;
+  protected override readonly installer = 'kvorum.out/prod/hosts/apply.sh';
 
   public constructor(name: string) {
     super(name, new CloudLab(nameForSuite(name)));
@@ -75,10 +76,6 @@ export class CloudJourney extends Journey {
 
   protected override nodeOf({ instanceId }: Host): string {
     return this.cloud.world.instance(instanceId).name.replace(/^prod-/, '');
-  }
-
-  protected override get installer(): string {
-    return 'kvorum.out/prod/hosts/apply.sh';
   }
 
   protected override get packages(): readonly string[] {

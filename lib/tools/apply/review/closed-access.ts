@@ -1,7 +1,8 @@
 import { SECURITY_RULES } from '../../../changes/lock/tracked-fields';
 import { isSilent } from '../access/master-locks';
 import type { ApplyRun } from '../apply-run';
-import { isInCloud, OPEN_ACCESS, runCloudCommand } from '../tasks/cloud-commands';
+import { isInCloud, OPEN_ACCESS } from '../tasks/cloud-commands';
+import { runCloudCommand } from '../tasks/run-cloud-command';
 import { pause } from '../tasks/run-command';
 import { describePlan } from '../tasks/schedule';
 
