@@ -60,6 +60,8 @@ it('the library loads no module that opens connections or starts processes', () 
     ...['node:events', 'node:stream', 'node:url', 'node:util', 'node:worker_threads', 'node:zlib'],
   ];
   const TUNNEL = 'tools/apply/access/api-tunnel.ts';
+  // SECURITY.md names the ports that these files open or try.
+  const usePorts = [TUNNEL, 'tools/system/listening.ts'];
   // SECURITY.md names the processes that these files start.
   const startProcesses = [
     'core/secrets/named-command.ts',
@@ -85,6 +87,9 @@ it('the library loads no module that opens connections or starts processes', () 
         .map((name) => `${path}: ${name}`),
     );
   expect([...new Set(others)].sort()).toEqual(
-    [...startProcesses.map((path) => `${path}: node:child_process`), `${TUNNEL}: node:net`].sort(),
+    [
+      ...startProcesses.map((path) => `${path}: node:child_process`),
+      ...usePorts.map((path) => `${path}: node:net`),
+    ].sort(),
   );
 });
