@@ -43,7 +43,7 @@ export class CloudProject {
       addMock(name, `#!/bin/sh\nexec '${NODE}' '${join(__dirname, 'machines.cjs')}' ${name} "$@"\n`);
     }
     writeFileSync(project.path('cdk8s.yaml'), 'app: node main.js\n');
-    await project.synth([/folderId: .*/, `folderId: '${FOLDER_ID}',`], ...edits);
+    await project.synth([/folderId = .*/, `folderId = '${FOLDER_ID}';`], ...edits);
     writeFileSync(project.mock('context'), Buffer.from(project.read('kvorum.out/prod/ca.crt')).toString('base64'));
     return project;
   }
