@@ -40,11 +40,11 @@ export function renderFirewall(world: World, servers: string): string {
       ...instances.flatMap((instance) => renderIngress(world, instance)),
       'drop',
     ]),
-    renderChain(
-      'internet',
-      'filter hook input priority filter',
-      offline.map(({ privateAddress }) => `ip saddr ${privateAddress} ip daddr ${servers} drop`),
-    ),
+    renderChain('internet', 'filter hook input priority filter', [
+      // Health checks come from the servers' address, too.
+      'ct direction reply accept',
+      ...offline.map(({ privateAddress }) => `ip saddr ${privateAddress} ip daddr ${servers} drop`),
+    ]),
   ];
   return `table ip cloud\ndelete table ip cloud\ntable ip cloud {\n${chains.join('')}}\n`;
 }
