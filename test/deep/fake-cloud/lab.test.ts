@@ -15,6 +15,8 @@ jest.setTimeout(900_000);
 
 const DISK = '/dev/disk/by-id/virtio-data';
 const PARTITION = '/dev/disk/by-partlabel/data';
+// In a container, systemd ignores the devices in /etc/fstab.
+const MOUNT_UNIT = `[Mount]\nWhat=${PARTITION}\nWhere=/srv\n[Install]\nWantedBy=local-fs.target\n`;
 const GIGABYTE = 2 ** 30;
 const LIMIT = 60_000;
 
@@ -141,7 +143,7 @@ describeConformance('the cloud lab', { judges: [...labJudges(), ...FAKE_CLOUD_JU
     expect(await front.exec('find /dev -type b')).toBe(await front.exec(`realpath ${DISK}`));
     await front.exec(`set -e; apt-get update; apt-get install --yes xfsprogs cloud-guest-utils
       printf 'label: gpt\\nname=data\\n' | sfdisk ${DISK}; udevadm settle; mkfs.xfs ${PARTITION}
-      echo '${PARTITION} /srv xfs defaults 0 0' >> /etc/fstab; mount /srv; echo precious > /srv/file`);
+      printf '${MOUNT_UNIT}' > /etc/systemd/system/srv.mount; systemctl enable --now srv.mount; echo precious > /srv/file`);
     await cloud.resizeDisk('data', 3);
     await front.exec(`growpart $(realpath ${DISK}) 1 && xfs_growfs /srv`);
     expect(Number(await front.exec('df --block-size=1 --output=size /srv | tail -1'))).toBeGreaterThan(2 * GIGABYTE);
