@@ -95,10 +95,10 @@ answers_directly() {
 
 # refresh_machines: an emergency must not depend on Terraform or on the cloud's API, so a failure is only a warning.
 refresh_machines() {
-  local output
+  local output in_time=(timeout 120)
   # Other processes then do not try it too.
   touch "$routes_folder/machines.txt" 2> /dev/null || return 0
-  output=$(timeout 120 "$routes_folder/apply.sh" --refresh < /dev/null 2>&1 9>&-) ||
+  output=$("${in_time[@]}" "$routes_folder/apply.sh" --refresh < /dev/null 2>&1 9>&-) ||
     echo "warning: the addresses of the machines could not be refreshed: ${output##*$'\n'}" >&2
 }
 

@@ -63,7 +63,7 @@ test.each([
   'deckhouse/dhctl',
   'runbooks/scheduled-backup',
 ])('the scripts in %s need no GNU tool', (folder) => {
-  const forHosts = /inspect-host|etcd-disk|on-host\/|destroy\/|grow-disks|prepare-hypervisor/;
+  const forHosts = /inspect-host|on-host\/|destroy\/|grow-disks|prepare-hypervisor/;
   const files = pathsBelow(join(LIB, folder)).filter((name) => name.endsWith('.sh') && !forHosts.test(name));
   const source = files.map((name) => readFileSync(join(LIB, folder, name), 'utf8')).join('\n');
   expect(files).not.toEqual([]);
