@@ -464,7 +464,7 @@ blank() {
 # A new machine in a cloud, which has not mounted the etcd disk of the lost one.
 kept_data() {
   # @functions@
-  if has_kept_data; then printf '%s yes\n' blank kept-data; fi
+  if has_kept_data; then echo 'blank yes' && echo 'kept-data yes'; fi
 }
 
 # A member that lists only itself, and may create a cluster.

@@ -1,5 +1,5 @@
 /** What status.sh says about scheduled backups, and about restoring one. A conformance test covers the questions. */
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 
 import { kubeadmShape } from '../../shapes';
 import { StoredHosts } from './stored-hosts';
@@ -53,4 +53,19 @@ test.each([
   rmSync(world.path(`disks/${AT}/etc/kubernetes`), { recursive: true });
   world.stop(AT, 'etcd', 'kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler');
   await world.expectVerdict(4, [['no master that answers has etcd data', `permanently: ${advice}`]]);
+});
+
+test.each([
+  ['has data', 'true', 'the masters that answer are new machines', 'npx kvorum restore --from-disk'],
+  ['is empty', 'false', 'no master that answers has etcd data', `${LOCAL} && ./status.sh`],
+])('a new machine in a cloud whose etcd disk %s gets the matching restore', async (_, hasData, finding, advice) => {
+  world = new StoredHosts(kubeadmShape(1, { installer: 'hosts/apply.sh', _machineScript: 'apply.sh' }));
+  world.isLive = true;
+  // A stub host has no block devices.
+  const ssh = readFileSync(world.path('programs/ssh'), 'utf8');
+  world.remove('programs/ssh');
+  world.keep('programs/ssh', ssh.replace('sed -u', `$& -e 's/has_kept_data() {/& ${hasData}; return/'`), 0o755);
+  rmSync(world.path(`disks/${AT}/etc/kubernetes`), { recursive: true });
+  world.stop(AT, 'etcd', 'kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler');
+  await world.expectVerdict(4, [[finding, advice]]);
 });

@@ -6,7 +6,8 @@ import { repeatedFunctions } from '../../host-blocks';
 import { kubeadmShape } from '../../shapes';
 import { keysProduced, keysRead } from './answer-keys';
 
-const SCRIPTS = [...Object.values(SHAPES), kubeadmShape(3, { virtualIp: '10.0.0.100' })].map((shape) =>
+const IN_CLOUD = kubeadmShape(3, { _machineScript: 'apply.sh' });
+const SCRIPTS = [...Object.values(SHAPES), kubeadmShape(3, { virtualIp: '10.0.0.100' }), IN_CLOUD].map((shape) =>
   runbooksOf(shape)
     .find(({ name }) => name === 'status.sh')!
     .text(),
