@@ -35,11 +35,14 @@ export async function waitForMasters(run: ApplyRun, install: Task, action: strin
   }
 }
 
-/** Asks about the host keys only when all masters have booted, so that there is one question. */
+/**
+ * Asks about the host keys together, once no master is silent. One that is still booting behind an unknown gateway looks
+ * unknown too, and gets its question in a later call.
+ */
 async function holdNewMachines(run: ApplyRun, install: Task): Promise<MasterStates> {
   const states = await run.holdMasters();
   const missing = [...states.values()].filter(({ type }) => type === 'unreachable');
   if (missing.length === 0 || !missing.every(hasUnknownKey)) return states;
   await confirmHostKeys(run, install);
-  return run.holdMasters(true);
+  return run.holdMasters();
 }
