@@ -98,6 +98,17 @@ describeConformance(
       ]);
     });
 
+    test('asks only once about the host keys of new machines that the operator does not trust', async () => {
+      const refuse = `[ ! -d "$host" ] || { echo 'Host key verification failed.' >&2; exit 255; }`;
+      toy.write(
+        'ssh',
+        toy.read('ssh').replace(/^host=.*/m, (line) => `${line}\n${refuse}`),
+      );
+      toy.write('on-host-keys', 'echo asked >> questions; exit 1');
+      await expectStopped(restore('SNAPSHOT --replace-machines', 'toy\n'), 'were not confirmed', REPLACEMENTS);
+      expect(toy.read('questions')).toBe('asked\n');
+    });
+
     test('keeps its machines while one master has a control plane', async () => {
       toy.write(`masters/${ADDRESSES[1]}/var/lib/etcd/member/wal`, '');
       toy.write(`masters/${ADDRESSES[1]}/run/.keep`, '');

@@ -59,6 +59,13 @@ for (const path of [
   'runbooks/back-up',
 ]) {
   const name = basename(path);
-  const script = `#!/bin/sh\ncase $* in *--check*) exit ;; esac\necho "$* $KVORUM_CONFIRMED" > given-${name}\nexec ./step ${name}\n`;
+  const script = `#!/bin/sh
+case $* in
+  --check-host-keys) [ ! -e on-host-keys ] || . ./on-host-keys; exit ;;
+  *--check*) exit ;;
+esac
+echo "$* $KVORUM_CONFIRMED" > given-${name}
+exec ./step ${name}
+`;
   writeFileSync(`kvorum.out/toy/${path}.sh`, script);
 }

@@ -9,9 +9,14 @@ import { describeUnreachable, hasUnknownKey } from './master-locks';
 /** How long a machine that has just been created may take to start its sshd. */
 const BOOT_SECONDS = 300;
 
-/** Asks about all unknown host keys at once, with the script of a task that installs kubeadm. A failure shows at the next login. */
-export async function confirmHostKeys({ log }: ApplyRun, install: Task): Promise<void> {
-  await runCommand({ words: [install.commands[0]!.words[0]!, '--check-host-keys'] }, { echo: log, asks: true });
+/**
+ * Asks about all unknown host keys at once, with the script of a task that installs kubeadm.
+ *
+ * @returns False if the operator declines, or a key has changed.
+ */
+export async function confirmHostKeys({ log }: ApplyRun, install: Task): Promise<boolean> {
+  const words = [install.commands[0]!.words[0]!, '--check-host-keys'];
+  return (await runCommand({ words }, { echo: log, asks: true })).status === 0;
 }
 
 /**
@@ -19,7 +24,7 @@ export async function confirmHostKeys({ log }: ApplyRun, install: Task): Promise
  *
  * @param install The task that installs them.
  * @param action What happens to the cluster only if all answer, such as `created`.
- * @throws CommandError when the time is up.
+ * @throws CommandError when the time is up, or the host keys are not confirmed.
  */
 export async function waitForMasters(run: ApplyRun, install: Task, action: string): Promise<MasterStates> {
   const deadline = Date.now() + run.waitLimit(BOOT_SECONDS) * 1000;
@@ -43,6 +48,10 @@ async function holdNewMachines(run: ApplyRun, install: Task): Promise<MasterStat
   const states = await run.holdMasters();
   const missing = [...states.values()].filter(({ type }) => type === 'unreachable');
   if (missing.length === 0 || !missing.every(hasUnknownKey)) return states;
-  await confirmHostKeys(run, install);
-  return run.holdMasters();
+  const isConfirmed = await confirmHostKeys(run, install);
+  const after = await run.holdMasters();
+  if (!isConfirmed && [...after.values()].some(hasUnknownKey)) {
+    throw new CommandError('the host keys of the new machines were not confirmed. Run the same command to continue');
+  }
+  return after;
 }
