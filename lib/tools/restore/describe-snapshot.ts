@@ -23,11 +23,13 @@ const LEASE_TIME = /\x12\x05Lease\x12[^]{0,1024}?"[\x08-\x0c]\x08([\x80-\xff]{4}
 export async function describeSnapshot(file: string, now: number): Promise<string> {
   const { versions, lastRenewal } = await scan(file);
   // The file's own time is that of its last copy or download.
-  const time = findRecordedTime(file) ?? lastRenewal;
+  const recorded = findRecordedTime(file);
+  const time = recorded ?? lastRenewal;
+  const verb = recorded === undefined ? 'has data up to' : 'was taken at';
   const age =
     time === undefined
       ? `The age of ${file} is unknown.`
-      : `${file} was taken at ${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC, ${formatAge(now - time)}.`;
+      : `${file} ${verb} ${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC, ${formatAge(now - time)}.`;
   return versions.length === 0 ? age : `${age} It is from ${versions.join(' and ')}.`;
 }
 
