@@ -90,9 +90,9 @@ apply_plan() {
   fi
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   save_machines
-  # Terraform has computed its outputs before the machine got another address.
   if [[ -n $before && $(list_public_addresses) != "$before" && $address != - && -z $replace$erase && $mode = apply ]]; then
     in_stack "$id" apply -input=false -no-color -refresh-only -auto-approve > /dev/null || true
+    echo 'The outputs above are from before the restart.'
     list_public_addresses | sed 's/ / now has the public address /'
   fi
 }
