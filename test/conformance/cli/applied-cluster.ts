@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { TerraformResource } from 'cdktf';
 import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import type { Replicas } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
@@ -89,7 +88,7 @@ export class AppliedCluster {
     const distribution = kubeadm({ phase: 'steady', secrets: ClusterSecrets.fromDirectory(this.at('secrets')) });
     new MultiMasterCluster(app, 'prod', { replicas, distribution, infrastructure, endpoint });
     Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');
-    this.write(app, change.folderId ?? 'b1g');
+    this.write(app);
   }
 
   /** Writes a program for Debian, with other props. */
@@ -97,7 +96,7 @@ export class AppliedCluster {
     const app = this.newApp();
     const secrets = ClusterSecrets.fromDirectory(this.at('secrets'));
     cloudCluster(app, new YandexCloud({ ...IN_YANDEX_CLOUD, ...change }), { secrets }, {}, 'prod');
-    this.write(app, change.folderId ?? IN_YANDEX_CLOUD.folderId);
+    this.write(app);
   }
 
   /** Runs the script. At most one machine is down at any moment. */
@@ -145,12 +144,7 @@ export class AppliedCluster {
     removeFolder(this.folder);
   }
 
-  /** The real provider gives resources its own folder. That of the tests would invent one, and the script would reject the state. */
-  private write(app: ClusterApp, folderId: string): void {
-    for (const one of app.node.findAll().filter((child) => TerraformResource.isTerraformResource(child))) {
-      if (/_(instance|disk|network|security_group)$/.test(one.terraformResourceType))
-        one.addOverride('folder_id', folderId);
-    }
+  private write(app: ClusterApp): void {
     app.synth();
     writeFileSync(this.at('context'), readFileSync(this.at('kvorum.out/prod/ca.crt'), 'base64'));
   }

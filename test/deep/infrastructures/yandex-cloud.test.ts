@@ -1,7 +1,6 @@
 /** `kvorum apply` with Terraform and the provider of the tests, as far as applied stacks. Nothing contacts a cloud or a machine. */
 import { existsSync, writeFileSync } from 'node:fs';
 
-import { edit } from '../../docs/tutorial';
 import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { Terraform, terraformJudges, terraformNeeds } from '../../judges/terraform';
@@ -11,10 +10,6 @@ import { NO_ANSWER, writeKubeadmProgram } from './kubeadm-program';
 import { KVORUM, Project } from './project';
 
 const [NODE, MAIN] = KVORUM;
-// The real provider gives resources its own folder. That of the tests would invent one, and the script would reject the state.
-const SET_FOLDER = `for (const one of app.node.findAll()) {
-  if (/_(instance|disk|network|security_group)$/.test(one.terraformResourceType)) one.addOverride('folder_id', '${IN_YANDEX_CLOUD.folderId}');
-}`;
 
 describeConformance('kvorum apply in Yandex Cloud', terraformNeeds, () => {
   const folder = freshFolder();
@@ -54,7 +49,6 @@ describeConformance('kvorum apply in Yandex Cloud', terraformNeeds, () => {
     '%s: all stacks are applied before the cluster exists, once',
     async (system) => {
       writeKubeadmProgram(project, system, 'YandexCloud', { ...IN_YANDEX_CLOUD, os: undefined, parts: undefined });
-      edit(project.path('main.cjs'), ['app.synth();', `${SET_FOLDER}\napp.synth();`]);
       expect(await apply('no-terraform')).toMatch(
         /no-terraform is missing[^]*nothing was changed, because:\n- the check of the step apply-lab-network has failed/,
       );

@@ -42,6 +42,7 @@ func main() {
 	}
 	for name, schemas := range schemas.Providers {
 		served.configuration = schemas.Provider
+		served.configuration.valueType = schemas.Provider.protocol().ValueType()
 		served.resources, served.dataSources = typed(schemas.Resources), typed(schemas.DataSources)
 		must(tf6server.Serve(name, func() tfprotov6.ProviderServer { return served }))
 	}

@@ -20,6 +20,8 @@ type provider struct {
 	journal                string
 	// What somebody has deleted outside of Terraform.
 	gone string
+	// The provider's folder, which a resource gets unless it names its own.
+	folder string
 }
 
 func (p *provider) GetProviderSchema(context.Context, *tfprotov6.GetProviderSchemaRequest) (*tfprotov6.GetProviderSchemaResponse, error) {
@@ -47,7 +49,8 @@ func (p *provider) ValidateProviderConfig(_ context.Context, request *tfprotov6.
 	return &tfprotov6.ValidateProviderConfigResponse{PreparedConfig: request.Config}, nil
 }
 
-func (p *provider) ConfigureProvider(context.Context, *tfprotov6.ConfigureProviderRequest) (*tfprotov6.ConfigureProviderResponse, error) {
+func (p *provider) ConfigureProvider(_ context.Context, request *tfprotov6.ConfigureProviderRequest) (*tfprotov6.ConfigureProviderResponse, error) {
+	p.folder = text(unpack(p.configuration, request.Config), "folder_id")
 	return &tfprotov6.ConfigureProviderResponse{}, nil
 }
 
@@ -104,7 +107,7 @@ func (p *provider) ReadResource(_ context.Context, request *tfprotov6.ReadResour
 func (p *provider) ReadDataSource(_ context.Context, request *tfprotov6.ReadDataSourceRequest) (*tfprotov6.ReadDataSourceResponse, error) {
 	s := p.dataSources[request.TypeName]
 	config := unpack(s, request.Config)
-	state := known(s, unknown(s, config), request.TypeName+config.String())
+	state := p.known(s, unknown(s, config), request.TypeName+config.String())
 	return &tfprotov6.ReadDataSourceResponse{State: pack(s, state)}, nil
 }
 
@@ -148,7 +151,7 @@ func (p *provider) ApplyResourceChange(_ context.Context, request *tfprotov6.App
 		change.Down = path != nil
 	}
 	p.record(change)
-	return &tfprotov6.ApplyResourceChangeResponse{NewState: pack(s, known(s, planned, seed))}, nil
+	return &tfprotov6.ApplyResourceChangeResponse{NewState: pack(s, p.known(s, planned, seed))}, nil
 }
 
 // unknown leaves open what the cloud will decide.
@@ -162,10 +165,13 @@ func unknown(s schema, value tftypes.Value) tftypes.Value {
 }
 
 // known decides it: the same for the same seed.
-func known(s schema, value tftypes.Value, seed string) tftypes.Value {
+func (p *provider) known(s schema, value tftypes.Value, seed string) tftypes.Value {
 	return s.Block.rebuild("", value, func(path string, _ *attribute, value tftypes.Value) tftypes.Value {
 		if value.IsKnown() {
 			return value
+		}
+		if path == ".folder_id" && p.folder != "" {
+			return tftypes.NewValue(tftypes.String, p.folder)
 		}
 		return decided(value.Type(), seed+path)
 	})
