@@ -1,24 +1,21 @@
 /** The command's checks and order, with real snapshots. The journey "disaster" runs it with the real scripts. */
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 
-import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { readSnapshot } from '../../../lib/tools/restore/read-snapshot';
-import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
-import { kubectl } from '../../judges/kubernetes/kubectl';
 import { describeConformance } from '../../judges/shared';
-import { newFolder, removeFolder } from '../../support/folders';
-import { saveSnapshot } from './save-snapshot';
-import { ToyProject } from './toy-project';
+import { restoreNeeds, useSnapshots } from './restore-setup';
+import type { ToyProject } from './toy-project';
 
 const INSTALL = 'for i in 1 2 3; do mkdir -p "$MASTERS/192.0.2.$i/var/lib/etcd/member"; done';
 const WHOLE_RUN = ['apply', 'restore-cluster', 'status', 'back-up'];
 
-describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.6', 'sops'] }, () => {
-  const folder = newFolder();
-  const at = (name: string): string => join(folder, name);
-  const env = { SECRETS: at('secrets') };
-  let server: ApiServer;
+describeConformance('kvorum restore', restoreNeeds, () => {
+  const { at, env, newProject } = useSnapshots('m1', {
+    own: { address: '192.0.2.1' },
+    rotated: { address: '192.0.2.1', key: 2 },
+    moved: { address: '192.0.2.77' },
+    other: { address: '192.0.2.77', ca: 'pki/etcd/ca.crt', key: 2 },
+  });
   let toy: ToyProject;
   const restore = (line = 'own', typed = 'toy\n') => toy.kvorum(`restore ${at(line)}`, env, typed);
 
@@ -28,26 +25,8 @@ describeConformance('kvorum restore', { judges: [...apiServerJudges, 'etcdctl-3.
     expect([code, toy.ran()]).toEqual([1, []]);
   }
 
-  beforeAll(async () => {
-    initSecrets(at('secrets'), 'ECDSA-P256');
-    server = await ApiServer.start();
-    writeFileSync(at('namespace'), await server.stored('/registry/namespaces/kube-system'));
-    await Promise.all([
-      saveSnapshot(folder, 'own', '192.0.2.1', 'secrets/pki/ca.crt', 1),
-      saveSnapshot(folder, 'rotated', '192.0.2.1', 'secrets/pki/ca.crt', 2),
-      saveSnapshot(folder, 'moved', '192.0.2.77', 'secrets/pki/ca.crt', 1),
-      saveSnapshot(folder, 'other', '192.0.2.77', 'secrets/pki/etcd/ca.crt', 2),
-    ]);
-    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'm1' } };
-    await kubectl(server.kubeconfig, ['create', '-f', '-'], JSON.stringify(node));
-  });
-  afterAll(async () => {
-    await server.stop();
-    removeFolder(folder);
-  });
   beforeEach(() => {
-    toy = new ToyProject(server.kubeconfig);
-    copyFileSync(join(__dirname, 'restore-program.cjs'), toy.at('main.cjs'));
+    toy = newProject();
     toy.boot(2, 3);
     toy.on('apply', INSTALL);
   });
