@@ -12,7 +12,7 @@ const settings = (version: string) =>
 const UNKNOWN = /^The age of \S+ is unknown\.$/;
 
 it.each<[string, Readonly<Record<string, string | Buffer>>, string | RegExp]>([
-  ["a runbook's backup", { '20260301T090000Z/etcd.db': '' }, 'at 2026-03-01 09:00 UTC, 3 hours ago.'],
+  ["a runbook's backup", { '20260301T090000Z/etcd.db': '' }, 'was taken at 2026-03-01 09:00 UTC, 3 hours ago.'],
   ['a scheduled backup', { 'snapshot.db': '', 'manifest.json': '{"time":"20260301T115900Z"}' }, ', 1 minute ago.'],
   ['a time in the future', { '20260302T090000Z/etcd.db': '' }, "ahead of this machine's clock"],
   ['an impossible time', { '20269901T090000Z/etcd.db': '' }, UNKNOWN],

@@ -146,7 +146,7 @@ describeConformance('encryption keys', { judges: [...apiServerJudges, 'etcdctl-3
   test('a snapshot itself tells its age and versions', async () => {
     const inThreeDays = Date.now() + 3 * 86_400_000;
     expect(await describeSnapshot(snapshots.plain, inThreeDays)).toMatch(
-      /3 days ago\. It is from Kubernetes 1\.34\.3 and etcd 3\.6\.$/,
+      /has data up to .* UTC, 3 days ago\. It is from Kubernetes 1\.34\.3 and etcd 3\.6\.$/,
     );
   });
 
