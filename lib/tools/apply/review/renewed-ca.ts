@@ -37,7 +37,8 @@ function caDelivery(cluster: ClusterOutput): Preparation | undefined {
   const task = deliveryTask(cluster);
   const reason =
     `${cluster.name}: a CA has a renewed certificate in the program.\n` +
-    'The control planes restart one at a time, and then the kubelets, kube-proxy, CoreDNS and flannel.';
+    'The control planes restart one at a time, or all at once if a CA has expired.\n' +
+    'Then the kubelets, kube-proxy, CoreDNS and flannel restart.';
   return task && { task, reason, record: recordCertificates };
 }
 
