@@ -39,10 +39,10 @@ export type {
 } from './keepalived/vrrp-instance';
 
 // Parts of machines.
-export { HaproxyService } from './haproxy-service';
-export type { HaproxyServiceProps } from './haproxy-service';
-export { KeepalivedService } from './keepalived-service';
-export type { KeepalivedServiceProps } from './keepalived-service';
+export { HaproxyService } from './services/haproxy-service';
+export type { HaproxyServiceProps } from './services/haproxy-service';
+export { KeepalivedService } from './services/keepalived-service';
+export type { KeepalivedServiceProps } from './services/keepalived-service';
 export { BalancerPrograms } from './programs';
 export type { BalancerExtensions, BalancerImages } from './programs';
 

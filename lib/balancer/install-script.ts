@@ -12,7 +12,7 @@ import {
   haproxyService,
   KEEPALIVED_FILE,
   keepalivedService,
-} from './service-units';
+} from './services/service-units';
 
 /** Props of `installScript`. */
 export interface InstallScriptProps {

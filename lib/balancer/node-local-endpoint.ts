@@ -14,7 +14,7 @@ import { BALANCER } from './codes';
 import { defaultPrograms, fillEndpoint } from './endpoint-defaults';
 import type { BalancerEndpointProps } from './endpoint-props';
 import { BALANCER_ENDPOINT, givenOptions, validateName } from './endpoint-props';
-import { HaproxyService } from './haproxy-service';
+import { HaproxyService } from './services/haproxy-service';
 import type { VirtualIpOptions } from './keepalived-endpoint';
 import { KeepalivedEndpoint, VIRTUAL_IP_FIELDS } from './keepalived-endpoint';
 import type { BalancerPrograms } from './programs';

@@ -1,10 +1,10 @@
 import { dirname } from 'node:path/posix';
 
-import { fullImageName } from '../core/values/image-name';
-import type { IMachine } from '../machine/config/machine';
-import { FileText } from '../machine/entries/file-text';
-import { SystemdCommand } from '../systemd/command';
-import type { SystemdSections } from '../systemd/unit-props';
+import { fullImageName } from '../../core/values/image-name';
+import type { IMachine } from '../../machine/config/machine';
+import { FileText } from '../../machine/entries/file-text';
+import { SystemdCommand } from '../../systemd/command';
+import type { SystemdSections } from '../../systemd/unit-props';
 import { containerSpec } from './container-spec';
 import prepareContainer from './prepare-container.sh';
 

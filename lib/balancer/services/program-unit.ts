@@ -1,15 +1,15 @@
-import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem } from '../core/errors/diagnostic';
-import type { IMachine } from '../machine/config/machine';
-import { addBakeryExtension, disableDropIn } from '../machine/downloads/bakery';
-import type { ReleaseDownload } from '../machine/downloads/release';
-import { requestPackages } from '../machine/installer/requests';
-import { SystemdCommand } from '../systemd/command';
-import { SystemdDropIn, SystemdUnit } from '../systemd/unit';
-import type { SystemdSections } from '../systemd/unit-props';
-import { BALANCER } from './codes';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import type { IMachine } from '../../machine/config/machine';
+import { addBakeryExtension, disableDropIn } from '../../machine/downloads/bakery';
+import type { ReleaseDownload } from '../../machine/downloads/release';
+import { requestPackages } from '../../machine/installer/requests';
+import { SystemdCommand } from '../../systemd/command';
+import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
+import type { SystemdSections } from '../../systemd/unit-props';
+import { BALANCER } from '../codes';
 import { addContainer } from './container-unit';
-import type { BalancerProgram, BalancerPrograms } from './programs';
+import type { BalancerProgram, BalancerPrograms } from '../programs';
 
 /** The systemd unit of haproxy or keepalived on a machine. */
 export interface ProgramUnit {

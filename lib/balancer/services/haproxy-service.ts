@@ -1,13 +1,13 @@
-import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
-import { checkProps } from '../core/schema/props';
-import { instance, list, object, optional, required, text } from '../core/schema/schema';
-import type { IMachine, IMachinePart } from '../machine/config/machine';
-import { claimListener } from '../machine/config/virtual-addresses';
-import type { PartDescription } from '../roles/service-parts';
-import { Haproxy } from './haproxy/haproxy';
+import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkProps } from '../../core/schema/props';
+import { instance, list, object, optional, required, text } from '../../core/schema/schema';
+import type { IMachine, IMachinePart } from '../../machine/config/machine';
+import { claimListener } from '../../machine/config/virtual-addresses';
+import type { PartDescription } from '../../roles/service-parts';
+import { Haproxy } from '../haproxy/haproxy';
 import { addProgramUnit, validateImage } from './program-unit';
-import type { BalancerPrograms } from './programs';
-import { PROGRAMS } from './programs';
+import type { BalancerPrograms } from '../programs';
+import { PROGRAMS } from '../programs';
 import { HAPROXY_FILE, haproxyService } from './service-units';
 
 /** Props of `HaproxyService`. */

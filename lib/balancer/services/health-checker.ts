@@ -1,7 +1,7 @@
-import { withValues } from '../core/output/bash-source';
-import type { IMachine } from '../machine/config/machine';
-import { SystemdCommand } from '../systemd/command';
-import { SystemdUnit } from '../systemd/unit';
+import { withValues } from '../../core/output/bash-source';
+import type { IMachine } from '../../machine/config/machine';
+import { SystemdCommand } from '../../systemd/command';
+import { SystemdUnit } from '../../systemd/unit';
 import checkHealth from './check-health.sh';
 import { RESTART } from './service-units';
 

@@ -1,5 +1,5 @@
-import { SystemdCommand } from '../systemd/command';
-import type { SystemdSections } from '../systemd/unit-props';
+import { SystemdCommand } from '../../systemd/command';
+import type { SystemdSections } from '../../systemd/unit-props';
 
 // Settings of the balancer units, whether the binary comes from the machine image, a container or a server's package.
 

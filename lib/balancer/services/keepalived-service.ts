@@ -1,18 +1,18 @@
-import { LABEL_PATTERN } from '../core/schema/patterns';
-import { checkProps } from '../core/schema/props';
-import { instance, object, optional, required, text } from '../core/schema/schema';
-import type { IMachine, IMachinePart } from '../machine/config/machine';
-import { claimVirtualAddress } from '../machine/config/virtual-addresses';
-import type { PartDescription } from '../roles/service-parts';
-import { SystemdDropIn } from '../systemd/unit';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkProps } from '../../core/schema/props';
+import { instance, object, optional, required, text } from '../../core/schema/schema';
+import type { IMachine, IMachinePart } from '../../machine/config/machine';
+import { claimVirtualAddress } from '../../machine/config/virtual-addresses';
+import type { PartDescription } from '../../roles/service-parts';
+import { SystemdDropIn } from '../../systemd/unit';
 import { containerFiles } from './container-unit';
 import { addHealthChecker, CHECKER_FILES, HEALTH_FILE, HEALTH_UNIT } from './health-checker';
 import { addInterfaceFinder, FINDER_FILES } from './interface-finder';
-import { FOUND_ON_HOST } from './keepalived/found-interface';
-import { Keepalived } from './keepalived/keepalived';
+import { FOUND_ON_HOST } from '../keepalived/found-interface';
+import { Keepalived } from '../keepalived/keepalived';
 import { addProgramUnit, validateImage } from './program-unit';
-import type { BalancerPrograms } from './programs';
-import { PROGRAMS } from './programs';
+import type { BalancerPrograms } from '../programs';
+import { PROGRAMS } from '../programs';
 import {
   afterFirstChecks,
   CHECKED_AFTER,

@@ -1,8 +1,8 @@
-import type { IMachine } from '../machine/config/machine';
-import { SystemdCommand } from '../systemd/command';
-import { SystemdDropIn } from '../systemd/unit';
+import type { IMachine } from '../../machine/config/machine';
+import { SystemdCommand } from '../../systemd/command';
+import { SystemdDropIn } from '../../systemd/unit';
 import findInterface from './find-interface.sh';
-import { INTERFACE_FILE } from './keepalived/found-interface';
+import { INTERFACE_FILE } from '../keepalived/found-interface';
 
 const SCRIPT = '/etc/kvorum/keepalived/find-interface.sh';
 const UNIT = 'keepalived.service';
