@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { until } from '../../judges/run';
 import { STORE_JUDGES, storedFiles, useBackupStore } from '../../lab/backup-store';
+import { returnContainersToCgroups } from '../../lab/container-cgroups';
 import { describeJourney } from '../../lab/describe-journey';
 import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT } from '../../lab/journey';
 import { buildLastRelease } from '../../lab/last-release';
@@ -50,6 +51,7 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     const state = async () => [await lab.execOn(NODES, PROCESSES), readFileSync(journey.kubeconfig, 'utf8')];
     const before = await state();
     await journey.useLibrary();
+    await returnContainersToCgroups(lab);
     const shown = await journey.reader.type('env -u KUBECONFIG npx kvorum apply');
     // The runtime gets higher limits.
     for (const name of NODES) expect(shown).toMatch(new RegExp(`~ machine .*${name}[^~]*containerd\\.service\\s`));
