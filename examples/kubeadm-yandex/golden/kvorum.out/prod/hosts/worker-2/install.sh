@@ -1124,7 +1124,7 @@ raise_open_files() {
   [[ $soft != infinity && $soft -lt $wanted ]] || return 0
   [[ $hard = infinity || $hard -gt $wanted ]] || hard=$wanted
   mkdir -p "${drop_in%/*}"
-  printf '\''%s\n'\'' '\''[Service]'\'' "LimitNOFILE=$wanted:$hard" > "$drop_in"
+  printf '\''%s\n'\'' '\''[Service]'\'' "LimitNOFILE=1048576:$hard" > "$drop_in"
   systemctl daemon-reload
 }
 
