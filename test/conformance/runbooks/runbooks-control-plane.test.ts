@@ -87,10 +87,11 @@ describeConformance('control plane manifests', { judges: [...apiServerJudges, 'k
     // A component runs while it has a manifest, and etcd has the version of its image.
     world.override(
       'pgrep',
-      `*'-f ^'*kube-*) pod=\${*: -1}; pod=\${pod#*[?]}; test -e "$DISK/${MANIFESTS}/\${pod//[ ^]/}.yaml" && echo 4242 ;;`,
+      `*'-f ^'*kube-*) pod=\${*: -1}; pod=\${pod#*[?]}; test -e "$DISK/${MANIFESTS}/\${pod//[ ^]/}.yaml" && echo 4242 ;;
+      '-f ^([^ ]*/)?etcd '*) if [ -e "$DISK/${MANIFESTS}/etcd.yaml" ]; then echo 4242; else ls "$DISK/${MANIFESTS}" > "$DISK/without-etcd" && false; fi ;;`,
     );
     world.override('ps', "'-o etimes= -p 4242') echo 0 ;;");
-    world.override('curl', '*/readyz | */health*) ;;');
+    world.override('curl', `*/readyz) test -e "$DISK/${MANIFESTS}/kube-apiserver.yaml" ;; */health*) ;;`);
     world.override(
       'etcdctl',
       `'endpoint status -w json') sed -nE 's/.*image: .*:v?(3[0-9.]+).*/[{"Status":{"version":"\\1"}}]/p' "$DISK/${MANIFESTS}/etcd.yaml" ;;`,
@@ -176,6 +177,22 @@ localAPIEndpoint: {advertiseAddress: ${ADDRESS}}\nnodeRegistration: {name: maste
       await Promise.all([succeed(upgrade(/^etcd-/)), finishPull({ phase: 'Succeeded' })]);
       expect(manifest('etcd')).toBe(before.replace(from, to));
       expect(await pods()).toBe('');
+    });
+
+    test('stops the API server while its etcd is down, so that the kubelet does not wait for it', async () => {
+      const before = manifest();
+      await succeed(upgrade(/^etcd-master/));
+      expect(world.read(ADDRESS, 'without-etcd')).toBe('kube-controller-manager.yaml\nkube-scheduler.yaml\n');
+      expect(manifest()).toBe(before);
+    });
+
+    test('starts an API server that a power cut has left stopped, and keeps etcd running', async () => {
+      const before = manifest();
+      setTag('3.5.30-0');
+      world.remove(`disks/${ADDRESS}/${MANIFESTS}/kube-apiserver.yaml`);
+      world.write(ADDRESS, 'etc/kubernetes/stopped/kube-apiserver.yaml', before);
+      await succeed(upgrade(/^etcd-master/));
+      expect([manifest(), world.read(ADDRESS, 'without-etcd')]).toEqual([before, undefined]);
     });
 
     test.each(['3.5.26-0', '3.5.32-0', '3.6.5-0'])('leaves %s alone', async (tag) => {

@@ -67,15 +67,20 @@ HOST
 do_patch_etcd() {
   on "$1" << 'HOST'
 # @find_running@
-if is_recent; then return; fi
-# @find_image@
-if [ "$image" = "$old_image" ]; then return; fi
-# @hand_over@
-mkdir -p /var/lib/kvorum/manifests-before
-cp -p "$file" /var/lib/kvorum/manifests-before/
-# The kubelet would also run a temporary file among the manifests.
-(umask 077 && sed "/^[ -]*image: /s|$old_image|$image|" "$file" > /etc/kubernetes/etcd.new)
-sync /etc/kubernetes/etcd.new
-mv /etc/kubernetes/etcd.new "$file"
+# @restart_functions@
+# @set_manifest@
+if ! is_recent; then
+  # @find_image@
+  # @hand_over@
+  mkdir -p /var/lib/kvorum/manifests-before
+  cp -p "$file" /var/lib/kvorum/manifests-before/
+  (umask 077 && sed "/^[ -]*image: /s|$old_image|$image|" "$file" > /run/kvorum-etcd.yaml)
+  # Before it starts the new etcd, the kubelet calls this API server. Without an etcd, that call would hang for 34 seconds.
+  stop_for_restart kube-apiserver
+  stop_for_restart etcd
+  set_manifest etcd /run/kvorum-etcd.yaml
+  rm /run/kvorum-etcd.yaml
+fi
+start_static_pods etcd kube-apiserver
 HOST
 }

@@ -2,6 +2,7 @@ import type { EtcdVersion } from '../../../etcd/version';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { checkMembers } from '../../../runbooks/steps/members';
+import { restartFunctions, SET_MANIFEST } from '../../../runbooks/steps/static-pods';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import source from './etcd-patch-release.sh';
@@ -21,6 +22,8 @@ export function raiseEtcdPatch(cluster: KubeadmRunbookCluster, next: EtcdVersion
   const values = {
     version,
     hand_over: handOver,
+    restart_functions: restartFunctions(cluster.places),
+    set_manifest: SET_MANIFEST,
     find_running: BASH.lines('find_running', { oldest }),
     find_image: BASH.lines('find_image', { version }),
   };
