@@ -1,28 +1,11 @@
-// A kubeadm cluster with three masters, without runbooks: kubeadm.cjs WORKERS, which writes its files into the current folder.
-// kubeadm.cjs WORKERS installer has Debian hosts, with the options that `kvorum init` writes.
-// kubeadm.cjs configs FOLDER only transpiles the Butane configs of such a folder, and writes both files of each.
+// A kubeadm cluster with three masters, without runbooks: kubeadm.cjs HOSTS, which writes its files into the current folder.
+// kubeadm.cjs HOSTS installer has Debian hosts, with the options that `kvorum init` writes.
 const { execFileSync } = require('node:child_process');
-const { mkdirSync, readdirSync, readFileSync, writeFileSync } = require('node:fs');
 const { join } = require('node:path');
 
-const { Butane } = require('../../build/machine');
 const { cpuOf, print } = require('./program.cjs');
 
-const [what, option] = process.argv.slice(2);
-
-function transpileAll(folder) {
-  const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.bu'));
-  const texts = files.map((name) => readFileSync(join(folder, name), 'utf8'));
-  return cpuOf(() => {
-    texts.forEach((text, i) => {
-      const { json, report } = Butane.transpile(text);
-      if (json === undefined) throw new Error(report.toString());
-      mkdirSync(`hosts/${i}`, { recursive: true });
-      writeFileSync(`hosts/${i}/host.bu`, text, { mode: 0o600 });
-      writeFileSync(`hosts/${i}/host.ign`, json, { mode: 0o600 });
-    });
-  });
-}
+const [hosts, option] = process.argv.slice(2);
 
 function synth(workers, hasInstaller) {
   const { ClusterApp, ExistingHosts, MultiMasterCluster } = require('../../build');
@@ -60,4 +43,4 @@ function synth(workers, hasInstaller) {
   });
 }
 
-print({ cpu: what === 'configs' ? transpileAll(option) : synth(Number(what), option === 'installer') });
+print({ cpu: synth(Number(hosts) - 3, option === 'installer') });
