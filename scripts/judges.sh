@@ -158,6 +158,12 @@ on_request=(
   "kube-apiserver-1.36 kubernetes_command v1.36.3 kube-apiserver"
   "kube-scheduler-1.36 kubernetes_command v1.36.3 kube-scheduler"
   "kube-controller-manager-1.36 kubernetes_command v1.36.3 kube-controller-manager"
+  "e2e-1.36        kubernetes_tests   v1.36.3"
+  "agnhost-1.36    kubernetes_package v1.36.3 k8s.io/kubernetes/test/images/agnhost"
+  "ginkgo-1.36     kubernetes_package v1.36.3 github.com/onsi/ginkgo/v2/ginkgo"
+  "nginx           debian_file        nginx 1.22 usr/sbin/nginx"
+  "dig             path_or_debian     bind9-dnsutils"
+  "nc.openbsd      path_or_debian     netcat-openbsd"
   "kubelet-1.37    kubernetes_command v1.37.2 kubelet"
   "kube-apiserver-1.37 kubernetes_command v1.37.2 kube-apiserver"
   "kube-scheduler-1.37 kubernetes_command v1.37.2 kube-scheduler"
@@ -196,7 +202,7 @@ keep() {
 
 # --- one function a way of having a program; each prints what it did, in a few words ---
 
-# go_build NAME VERSION PACKAGE LDFLAGS: builds in the throw-away module of the current folder.
+# go_build NAME VERSION PACKAGE LDFLAGS [GO_COMMAND]: builds in the throw-away module of the current folder.
 go_build() {
   local go_json=$PWD/unpacked/usr/share/gocode/src/github.com/coreos/go-json
   if ${use_debian_go_json:-false}; then
@@ -206,8 +212,9 @@ go_build() {
   fi
   mkdir out
   # The linker drops the debug information, so the compiler need not write it.
+  # shellcheck disable=SC2086 # the command can be several words
   CGO_ENABLED=0 GOWORK=off GOFLAGS='-mod=mod -trimpath -buildvcs=false' \
-    go build -gcflags all=-dwarf=false -ldflags "-s -w $4" -o "out/$1" "$3" >&2
+    go ${5:-build} -gcflags all=-dwarf=false -ldflags "-s -w $4" -o "out/$1" "$3" >&2
   keep out "$1-$2"
 }
 
@@ -302,24 +309,35 @@ kubernetes_module() {
 # kubernetes_command NAME VERSION [COMMAND]: a Kubernetes command, by default the one called NAME. It comes from conda-forge if
 # possible, because a build takes minutes.
 kubernetes_command() {
-  local name=$1 version=$2 command=${3:-$1} package minor stamp=k8s.io/component-base/version
+  local name=$1 version=$2 command=${3:-$1} package
   case $command in
     kubectl) package=kubernetes-client ;;
     kubeadm | kubelet | kube-proxy) package=kubernetes-node ;;
     *) package=kubernetes-server ;;
   esac
   try_conda "$name" "$version" "$package" "bin/$command"
+  kubernetes_package "$name" "$version" "k8s.io/kubernetes/cmd/$command"
+}
+
+# kubernetes_package NAME VERSION PACKAGE [GO_COMMAND]: a program of k8s.io/kubernetes, or of a module that it requires.
+kubernetes_package() {
+  local name=$1 version=$2 minor stamp=k8s.io/component-base/version
   if [ ! -x "$cache/programs/$name-$version/$name" ]; then
     need go "Go 1.24 or newer builds $name"
     kubernetes_module "$version"
     minor=${version#v1.}
     minor=${minor%%.*}
-    go_build "$name" "$version" "k8s.io/kubernetes/cmd/$command" \
-      "-X $stamp.gitVersion=$version -X $stamp.gitMajor=1 -X $stamp.gitMinor=$minor"
+    go_build "$name" "$version" "$3" \
+      "-X $stamp.gitVersion=$version -X $stamp.gitMajor=1 -X $stamp.gitMinor=$minor" "${4:-}"
     echo -n 'built '
   fi
   link "$name" "programs/$name-$version/$name"
   echo "$version"
+}
+
+# kubernetes_tests NAME VERSION: e2e.test, which has Kubernetes' conformance tests.
+kubernetes_tests() {
+  kubernetes_package "$1" "$2" k8s.io/kubernetes/test/e2e 'test -c -vet=off'
 }
 
 # kubernetes_source NAME VERSION FOLDER: a program of this repository, built with k8s.io/kubernetes.

@@ -68,6 +68,10 @@ const PARTS = listSuites({
 
 /** These run only when their subject changes. */
 const ON_DEMAND = listSuites({
+  'kubernetes-conformance': {
+    tests: ['deep/on-demand/kubernetes-conformance'],
+    judges: [...INIT_KUBERNETES, 'e2e-1.36', 'agnhost-1.36', 'ginkgo-1.36', 'nginx', 'dig', 'nc.openbsd'],
+  },
   'kubernetes-versions': {
     tests: ['deep/on-demand/(kubernetes-(older|newer)|upgrade-kubernetes)'],
     judges: [...components(31, 32, 33, 36, 37), ...wholeRelease(35), ...etcd('3.6.6')],

@@ -93,6 +93,10 @@ export type Judge =
   | 'ssh'
   | 'sshd'
   | 'tinyproxy'
+  | `${'e2e' | 'agnhost' | 'ginkgo'}-1.36`
+  | 'nginx'
+  | 'dig'
+  | 'nc.openbsd'
   | 'fish'
   | 'zsh'
   | 'butane'
@@ -155,6 +159,8 @@ const alsoInPath: readonly Judge[] = [
     'apt-ftparchive',
     'conntrack',
     'nft',
+    'dig',
+    'nc.openbsd',
     'ssh',
   ] as const),
 ];

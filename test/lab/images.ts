@@ -15,6 +15,7 @@ export interface Image {
   readonly tag: string;
   readonly layers: readonly Layer[];
   readonly entrypoint?: readonly string[];
+  readonly command?: readonly string[];
   readonly user?: string;
 }
 

@@ -66,7 +66,7 @@ export class Servers {
   }
 
   /** Serves an image. It writes into the registry's storage, so that layers can be links into the cache instead of uploaded copies. */
-  public addImage({ name, tag, layers, entrypoint, user }: Image): void {
+  public addImage({ name, tag, layers, entrypoint, command, user }: Image): void {
     const storage = join(this.storage, 'docker/registry/v2');
     const repository = join(storage, 'repositories', name);
     const blobFile = (hash: string): string => join(storage, 'blobs/sha256', hash.slice(0, 2), hash, 'data');
@@ -83,7 +83,7 @@ export class Servers {
     const config = JSON.stringify({
       architecture: 'amd64',
       os: 'linux',
-      config: { Env: ['PATH=/usr/local/bin:/bin'], Entrypoint: entrypoint, User: user },
+      config: { Env: ['PATH=/usr/local/bin:/bin'], Entrypoint: entrypoint, Cmd: command, User: user },
       rootfs: { type: 'layers', diff_ids: parts.map(({ digest }) => digest) },
     });
     const manifest = JSON.stringify({
