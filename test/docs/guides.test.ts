@@ -18,6 +18,14 @@ it('every guide is in the menu', () => {
   expect(GUIDES.filter((page) => !textOf('README.md').includes(`](${page})\n`))).toEqual([]);
 });
 
+it('the commands of a numbered step are read without their indentation', () => {
+  const page = '1. Edit:\n\n   ```diff\n   -  one\n\n   +  two\n   ```\n\n```sh\n  three\n```\n';
+  expect(blocksOf(page)).toEqual([
+    { language: 'diff', text: '-  one\n\n+  two\n', line: 4 },
+    { language: 'sh', text: '  three\n', line: 10 },
+  ]);
+});
+
 const constructs = readdirSync(join(__dirname, '../../docs/constructs')).map((name) => `constructs/${name}`);
 const elsewhere = ['../README.md', 'existing-clusters.md', 'installation.md', 'butane.md', ...constructs]
   .flatMap((page) => blocksOf(textOf(page)))

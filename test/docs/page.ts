@@ -20,11 +20,12 @@ export interface Program extends Block {
 const SHOWN = ['yaml', 'json', 'text'];
 const UNCHECKED = ['sh', 'yml', 'diff'];
 
-/** The fenced blocks of a page. */
+/** The fenced blocks of a page. A block in a list loses the indentation of its fence. */
 export function blocksOf(markdown: string): readonly Block[] {
-  return [...markdown.matchAll(/^```(\w*)\n(.*?)^```$/gms)].map(({ index, 1: language = '', 2: text = '' }) => ({
+  const blocks = [...markdown.matchAll(/^( *)```(\w*)\n(.*?)^\1```$/gms)];
+  return blocks.map(({ index, 1: indent = '', 2: language = '', 3: text = '' }) => ({
     language,
-    text,
+    text: text.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
     line: markdown.slice(0, index).split('\n').length + 1,
   }));
 }
