@@ -16,7 +16,7 @@ const block = (language: string, word: string): string => {
   if (found === undefined) throw new Error(`the pages have no such block: ${word}`);
   return found.text;
 };
-const program = block('ts', 'new MultiMasterCluster');
+const program = block('ts', 'new ExistingHosts');
 const PROGRAMS = {
   main: program,
   single: `import { App } from 'cdk8s';\nconst app = new App();\n${block('ts', 'declare const chart')}app.synth();\n`
