@@ -49,7 +49,7 @@ const OPTIONS = {
 /** Whoever asks in words wants a guide, then a construct, and a generated page last. */
 const WEIGHTS = [
   [/^(broken|how-to|start|concepts|existing-clusters|installation)\b/, 4],
-  [/^(constructs|support|commands|butane)\b/, 2.8],
+  [/^(constructs|support|commands|butane|variables)\b/, 2.8],
   [/^codes\//, 0.25],
   [/^/, 0.4],
 ];
