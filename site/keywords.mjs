@@ -6,7 +6,9 @@ export const KEYWORDS = {
   installation:
     'node cli npm npx package prerequisites nodejs version macos windows · утилита пакет версия зависимости',
   'existing-clusters':
-    'adopt running migrate brownfield legacy takeover kubespray lint validate · перенести миграция подключить взять под управление линтер валидация действующий живой уже есть',
+    'adopt running migrate brownfield legacy takeover kubespray · перенести миграция подключить взять под управление действующий живой уже есть',
+  'start/check': 'lint validate · линтер валидация',
+  variables: 'env envvar · переменные среды',
   support:
     'supported versions compatibility matrix ipv6 dual stack arm production ready · поддерживаемые версии совместимость ограничения матрица',
   'start/kubeadm':
@@ -21,21 +23,25 @@ export const KEYWORDS = {
   'how-to/plan':
     'preview dry review pending dangerous destructive recreate blocked outdated stale · предпросмотр посмотреть изменится опасное пересоздать заблокировано устарел',
   'how-to/apply':
-    'deploy rollout retry resume stuck hangs halfway locked concurrent unattended noninteractive prompt verbose debug · раскатка выкатить накатить деплой завис повторить параллельно отладка',
+    'deploy rollout retry resume stuck hangs halfway locked concurrent prompt verbose debug · раскатка выкатить накатить деплой завис повторить параллельно отладка',
+  'how-to/team': 'unattended noninteractive colleague stale · коллега без терминала',
+  'how-to/ssh': 'bastion private · джамп белых серых',
   'how-to/access':
-    'login authentication admin credentials developer team user permission denied publickey private tls · логин аутентификация авторизация админ разработчик команда белых серых',
+    'login authentication admin credentials developer team user tls · логин аутентификация авторизация админ разработчик команда',
   'how-to/workers':
-    'scale join expand capacity cordon pool gpu · масштабировать расширить подключить ввести вывести лишнюю джойн',
+    'scale join expand capacity cordon · масштабировать расширить подключить ввести вывести лишнюю джойн',
+  'how-to/worker-groups': 'pool nvidia · пул видеокарта',
   'how-to/masters':
     'how many count number grow shrink ha single five witness · сколько количество пять один три расширить',
   'how-to/replace':
     'restart rolling patch resize cpu ram downtime move migrate ip address shutdown · рестарт патч память ресурсы простой поменять перенести адрес выключить',
   'how-to/revert': 'ctrl-c undo rollback drift manual edit · отменить откатить прервать ручная правка',
-  'how-to/settings':
-    'configure custom extra arguments args feature gates admission sysctl eviction timeout reserved · настроить параметры аргументы лейблы тейнты включить лимит',
+  'how-to/settings': 'configure custom sysctl eviction timeout reserved · настроить параметры включить лимит',
+  'how-to/labels': 'node role · лейблы тейнты',
+  'how-to/control-plane': 'extra arguments args feature gates admission · аргументы',
   'how-to/upgrade': 'version rolling downtime skip newer · версия простоя новая поднять',
-  'how-to/restore':
-    'disaster recovery dr cron automatic retention accidentally offsite minio test · аварийное снять крон случайно хранить откатить',
+  'how-to/restore': 'disaster recovery dr accidentally · аварийное случайно откатить',
+  'how-to/backup': 'cron automatic retention offsite minio test · снять крон хранить',
   'how-to/renew-ca': 'authority root expires expiring · удостоверяющий центр корневой истекает',
   'how-to/rotate-keys': 'leaked compromised ca encryption rest · утёк скомпрометирован ротировать сменить',
   'how-to/hardening': 'security secure compliance cis psa pss privileged · безопасность ужесточить привилегированные',

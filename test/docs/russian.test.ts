@@ -14,9 +14,10 @@ const { lags } = jest.requireActual<{ lags: (russian: string, english: string) =
 );
 
 /** People act on these in a running cluster. Other translations may lag, and the site then says so. */
-const OPERATIONS = /^broken\/|^how-to\/(workers|masters|replace|upgrade|rotate-keys|restore|delete)\./;
+const OPERATIONS =
+  /^broken\/|^how-to\/(workers|deckhouse-nodes|masters|replace|upgrade|upgrade-deckhouse|rotate-keys|backup|restore|delete)\./;
 
-describe.each(['README.md', 'concepts.md', 'installation.md', 'existing-clusters.md', ...GUIDES])(
+describe.each(['README.md', 'concepts.md', 'installation.md', 'existing-clusters.md', 'variables.md', ...GUIDES])(
   'the translation of %s',
   (page) => {
     const [english, russian] = [textOf(page), textOf(`ru/${page}`)];
