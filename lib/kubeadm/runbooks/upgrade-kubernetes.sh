@@ -63,7 +63,12 @@ unless_upgraded() {
 # The kubelet on the host runs {version}
 is_restart_kubelet() {
   state=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}')
-  if [ "$state" = 'v@version@ True' ]; then echo yes; else echo "no: the version and Ready status of the node are $state"; fi
+  if [ "$state" != 'v@version@ True' ]; then echo "no: the version and Ready status of the node are $state" && return; fi
+  on "$1" << 'HOST'
+# A new kubelet may recreate the static Pods, some seconds after its first report. The old ones must not pass the next health check.
+running=$(ps -o etimes= -C kubelet | head -n 1 || true)
+if ((${running:-0} >= 10)); then echo yes; else echo 'no: the kubelet may still restart the control plane'; fi
+HOST
 }
 do_restart_kubelet() {
   on "$1" << 'HOST'
