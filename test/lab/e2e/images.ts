@@ -1,8 +1,10 @@
 /** The images of Kubernetes' end-to-end tests that the lab can make. They have upstream's names, and Debian's tools. */
+import { must } from '../../judges/run';
 import { judge } from '../../judges/shared';
 import { busybox } from '../images';
 import type { Image } from '../images';
 import { buildLayer } from '../layers';
+import type { Layer } from '../layers';
 
 const NGINX_CONFIG = `daemon off; user root; pid /tmp/nginx.pid; error_log stderr; events {}
 http {
@@ -32,7 +34,8 @@ export async function listTestImages(): Promise<readonly Image[]> {
     binaries: { agnhost: judge('agnhost-1.36') },
     links: { 'agnhost-2': 'agnhost' },
   });
-  const agnhost = { layers: [...base, networkTools, program], entrypoint: ['/agnhost'], command: ['pause'] };
+  const layers = [...base, networkTools, program, await buildCertificate()];
+  const agnhost = { layers, entrypoint: ['/agnhost'], command: ['pause'] };
   const page = await buildLayer({ texts: { 'data.json': '{ "image": "nautilus.jpg" }' } });
   const nginx = await buildLayer({
     binaries: { 'usr/local/bin/nginx': judge('nginx') },
@@ -42,10 +45,19 @@ export async function listTestImages(): Promise<readonly Image[]> {
     { name: 'agnhost', tag: '2.63.0', ...agnhost },
     // The tests of rolling updates need a second tag.
     { name: 'agnhost', tag: '2.55', ...agnhost },
-    { name: 'nautilus', tag: '1.8', ...agnhost, layers: [...agnhost.layers, page], command: ['test-webserver'] },
+    { name: 'nautilus', tag: '1.8', ...agnhost, layers: [...layers, page], command: ['test-webserver'] },
     { name: 'busybox', tag: '1.37.0-1', layers: base, command: ['sh'] },
     { name: 'glibc-dns-testing', tag: '2.0.0', layers: [...base, networkTools] },
     { name: 'nginx', tag: '1.15-4', layers: [...base, nginx], command: ['nginx'] },
   ];
   return images.map((image) => ({ ...image, name: `e2e-test-images/${image.name}` }));
+}
+
+/** agnhost serves TLS with these files. Each has both the key and the certificate. */
+async function buildCertificate(): Promise<Layer> {
+  const pem = await must(
+    judge('openssl'),
+    'req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout -'.split(' '),
+  );
+  return buildLayer({ texts: { 'localhost.crt': pem, 'localhost.key': pem } });
 }
