@@ -13,6 +13,9 @@ import { inNamespace } from './network';
 /** What the operator does when the terminal shows a text: type a line, or something else, such as booting a host. */
 export type Reaction = readonly [shown: RegExp, reaction: string | (() => Promise<void>)];
 
+/** After this many ms, a question without a reaction counts as unexpected. */
+const PATIENCE = 60_000;
+const QUESTION = /[?:\]] $/;
 const COLOR = /\u001b\[[\d;]*m/g; // eslint-disable-line no-control-regex
 
 /** What is left of a line that progress messages have redrawn. */
@@ -22,7 +25,7 @@ const asSeen = (line: string): string => stripVTControlCharacters(line.trimEnd()
  * Runs a bash script, and returns what the terminal has shown, without colors. The terminal has 80 columns.
  *
  * @param limits When the script counts as hung. Default: after half an hour, with or without output.
- * @throws if the script fails or hangs, or a reaction fails.
+ * @throws if the script fails, hangs or asks an unexpected question, or if a reaction fails.
  */
 export async function runOnTerminal(
   lab: Lab,
@@ -40,15 +43,22 @@ export async function runOnTerminal(
 
   let shown = '';
   let unread = '';
+  let questionTimer: NodeJS.Timeout | undefined;
   const actions: Promise<void>[] = [];
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     watchdog.noteOutput();
+    clearTimeout(questionTimer);
     const lines = (shown.slice(shown.lastIndexOf('\n') + 1) + text).split('\n').slice(0, -1);
     for (const line of lines) tell(asSeen(line));
     shown += text;
     unread += text;
     const [, reaction] = reactions.find(([pattern]) => pattern.test(unread)) ?? [];
-    if (reaction === undefined) return;
+    if (reaction === undefined) {
+      if (QUESTION.test(stripVTControlCharacters(unread))) {
+        questionTimer = setTimeout(() => watchdog.expire('an unexpected question'), PATIENCE);
+      }
+      return;
+    }
     unread = '';
     if (typeof reaction === 'string') {
       child.stdin.write(`${reaction}\n`);
@@ -60,6 +70,7 @@ export async function runOnTerminal(
   });
   const [code] = await once(child, 'close');
   watchdog.stop();
+  clearTimeout(questionTimer);
   await Promise.all(actions);
   const lastLines = shown.split('\n').slice(-15).map(asSeen).join('\n');
   // `script` exits with 0 when it is terminated.

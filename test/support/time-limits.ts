@@ -33,7 +33,8 @@ export class Watchdog {
     clearTimeout(this.totalTimer);
   }
 
-  private expire(reason: string): void {
+  /** Kills the command now. */
+  public expire(reason: string): void {
     this.reason = reason;
     this.stop();
     this.kill();
