@@ -37,6 +37,7 @@ const SLOW_TESTS = [
   'tools/sent-objects',
   'cli/adopt',
   'app/writer/killed',
+  'kubeadm/hosts/certificate-renewal',
   // Leaks.
   'app/(leak|secrets)',
   'existing/(secrets/no-leak|kubeadm)',
