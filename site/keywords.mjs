@@ -71,7 +71,8 @@ export const KEYWORDS = {
   'constructs/api-endpoint':
     'own external existing lb f5 nginx dns name configure ha · свой внешний балансировщик настроить dns имя',
   'constructs/audit-policy': 'enable logging who siem · аудит включить журнал политика кто',
-  'constructs/etcd-backup':
+  'constructs/etcd-backup': 'encrypt retention · шифровать хранить backup',
+  'constructs/etcd-backup-storage':
     'bucket object storage encrypt retention offsite · бакет хранилище шифровать хранить выгружать backup s3',
   'constructs/etcd-defragmentation': 'prometheus metrics compaction · мониторинг алерты метрики дефрагментация',
   'constructs/external-etcd': 'separate dedicated stacked · внешний отдельный вынести',
@@ -81,7 +82,9 @@ export const KEYWORDS = {
   'constructs/machine-config':
     'butane ignition cloud-init custom sysctl mount ntp · пользователь диск файл юнит статический',
   'constructs/users-and-rights': 'storage pv nginx rbac · ингресс хранилище тома пользователь права',
-  'constructs/libvirt-hosts': 'vm kvm resize proxmox · виртуалки гипервизор мост память',
-  'constructs/yandex-cloud': 'vm resize security group nlb · квоты зоны виртуалки прерываемые облако',
+  'constructs/libvirt-hosts': 'vm kvm proxmox · виртуалки гипервизор мост',
+  'constructs/libvirt-changes': 'vm resize migrate · виртуалки гипервизор память',
+  'constructs/yandex-cloud': 'vm security group nlb · квоты зоны виртуалки прерываемые облако',
+  'constructs/yandex-cloud-changes': 'vm resize · зоны виртуалки облако',
   'constructs/dhctl-cloud': 'azure gcp vmware provider · облака провайдер',
 };
