@@ -12,6 +12,7 @@ import type {
   StringSchema,
 } from '../lib/core/schema/schema';
 import { OBJECT_EFFECTS } from '../lib/deckhouse/changes/object-effects';
+import { NEWEST_MINOR, OLDEST_MINOR } from '../lib/deckhouse/known-releases';
 import type { FieldDoc, ResourceDoc } from './field-docs';
 import { kinds, resources, tables } from './field-docs';
 
@@ -59,8 +60,7 @@ function index(names: readonly string[]): string {
 }
 
 function page(title: string, about: string, fields: readonly FieldDoc[]): string {
-  const legend =
-    'Bold: required if the object around it is set. Until: the first release without the field. Fields without an entry exist in all releases, 1.66 to 1.78.';
+  const legend = `Bold: required if the object around it is set. Until: the first release without the field. Fields without an entry exist in all releases, 1.${OLDEST_MINOR} to 1.${NEWEST_MINOR}.`;
   const isGuarded = fields.some(({ field }) => field.change !== undefined);
   const source = isGuarded ? [`Effects of changes: ${sourceOf(title)}.`, ''] : [];
   const whole = OBJECT_EFFECTS[title];

@@ -101,7 +101,6 @@ describe('what a release reads', () => {
     ['1.76', 2, 2, 2, '1.31', '1.35', '1.33'],
     ['1.77', 3, 2, 3, '1.32', '1.36', '1.34'],
     ['1.78', 3, 3, 3, '1.33', '1.37', '1.35'],
-    ['1.79', 3, 3, 3, '1.33', '1.37', '1.35'],
   ])('%s', (version, cpm, global, nodeManager, first, last, usual) => {
     const release = DeckhouseRelease.of(version);
     const settings = (['control-plane-manager', 'global', 'node-manager'] as const).map((m) =>
@@ -118,6 +117,14 @@ describe('what a release reads', () => {
     ]);
     expect(known).toHaveLength(5);
     expect(known).toContain(usual);
+  });
+
+  it('a release that is newer than the library reads the same as the newest known one', () => {
+    const [newest, newer] = [VERSIONS.at(-1)!, '1.200'].map((version) => {
+      const release = DeckhouseRelease.of(version);
+      return [release.settingsVersion('global'), release.kubernetesVersions, release.defaultKubernetesVersion];
+    });
+    expect(newer).toEqual(newest);
   });
 });
 

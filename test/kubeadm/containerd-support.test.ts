@@ -7,5 +7,5 @@ it('lists the minimum patch release of each containerd series', () => {
 });
 
 it('is empty for a version that upstream does not list', () => {
-  expect(supportedContainerd(KubernetesVersion.of('1.37.2'))).toEqual([]);
+  expect(supportedContainerd(KubernetesVersion.of('1.99.0'))).toEqual([]);
 });

@@ -16,8 +16,9 @@ const NEWEST = Math.max(...MINORS);
 const MARK = Symbol.for('kvorum/KubernetesVersion');
 
 /**
- * A Kubernetes release for kubeadm clusters: 1.31 to 1.37. It determines the images of the control plane, and what
- * kubeadm and the kubelet accept. A later release is treated like the newest of these, with a warning.
+ * A Kubernetes release for kubeadm clusters: 1.31 or later. It determines the images of the control plane, and what
+ * kubeadm and the kubelet accept. A release that is newer than the library is treated like the newest known one, with a
+ * warning.
  */
 export class KubernetesVersion {
   /**

@@ -3,6 +3,7 @@ import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
 import { Cni, Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 
+import { NEWEST_MINOR } from '../../../lib/deckhouse/known-releases';
 import type { Program } from '../../cluster/changed-programs';
 import { adopted, changed, outputOf } from '../../cluster/changed-programs';
 import { freshFolder } from '../../support/folders';
@@ -46,11 +47,12 @@ it.each([
 });
 
 it('runbooks name the release they were written for, if the cluster is newer', () => {
-  const { runbook } = planOf(program('1.78'), program('1.79'));
+  const [newest, newer] = [`1.${NEWEST_MINOR}`, `1.${NEWEST_MINOR + 1}`];
+  const { runbook } = planOf(program(newest), program(newer));
   for (const name of ['upgrade-deckhouse.sh', 'upgrade-deckhouse.md'])
-    expect(runbook(name)).toContain('Written for Deckhouse 1.78');
+    expect(runbook(name)).toContain(`Written for Deckhouse ${newest}`);
   expect(runbook('status.sh')).not.toContain('Written for');
-  expect(DeckhouseRelease.of('1.79').knownVersion).toBe('1.78');
+  expect(DeckhouseRelease.of(newer).knownVersion).toBe(newest);
 });
 
 it('moving the networks and the version to control-plane-manager disrupts nothing', () => {

@@ -1,3 +1,4 @@
+import { factsOf, NEWEST_MINOR } from '../../../lib/deckhouse/known-releases';
 import { ClusterConfiguration, GlobalSettings, ModuleConfig, NodeGroup } from '../../../lib/deckhouse';
 import type { Program } from './outcome';
 import { outcome } from './outcome';
@@ -78,20 +79,27 @@ describe('other changes of 1.78', () => {
 });
 
 describe('a release that is newer than the library', () => {
+  const [newest, newer] = [`1.${NEWEST_MINOR}`, `1.${NEWEST_MINOR + 1}`];
+  const { settings, kubernetes } = factsOf(NEWEST_MINOR);
+  const kubernetesVersion = `1.${kubernetes[1] + 1}`;
+
   it.each<[string, Program]>([
     ['a field', group({ future: true })],
     ['a value', group({ fencing: { mode: 'Future' } })],
-    ['a setting', moduleConfig('node-manager', 3, { future: true })],
-    ['a settings version', moduleConfig('node-manager', 4, { future: true })],
-    ['a Kubernetes version', moduleConfig('control-plane-manager', 3, { kubernetesVersion: '1.38' })],
-  ])('accepts %s with a warning, although 1.78 rejects it', (_name, program) => {
-    expect(codes(program, '1.79').toSorted()).toEqual(['KV1214', 'KV3731']);
-    expect(codes(program, '1.78')).toEqual([expect.stringMatching(/^KV120[147]$/)]);
+    ['a setting', moduleConfig('node-manager', settings['node-manager'], { future: true })],
+    ['a settings version', moduleConfig('node-manager', settings['node-manager'] + 1, { future: true })],
+    [
+      'a Kubernetes version',
+      moduleConfig('control-plane-manager', settings['control-plane-manager'], { kubernetesVersion }),
+    ],
+  ])('accepts %s with a warning, although the newest known release rejects it', (_name, program) => {
+    expect(codes(program, newer).toSorted()).toEqual(['KV1214', 'KV3731']);
+    expect(codes(program, newest)).toEqual([expect.stringMatching(/^KV120[147]$/)]);
   });
 
   it('still rejects a wrong type, and still runs the rules next to an unknown field', () => {
-    expect(codes(group({ kubelet: { maxPods: 'many' } }), '1.79')).toEqual(['KV1203']);
-    expect(codes(group({ future: true, nodeDrainTimeoutSecond: 1 }), '1.79')).toEqual(['KV3318']);
+    expect(codes(group({ kubelet: { maxPods: 'many' } }), newer)).toEqual(['KV1203']);
+    expect(codes(group({ future: true, nodeDrainTimeoutSecond: 1 }), newer)).toEqual(['KV3318']);
   });
 });
 
