@@ -51,4 +51,13 @@ describe('the contributor guide', () => {
     expect(paths.length).toBeGreaterThan(50);
     expect(paths.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
   });
+
+  it('each constant that it locates is in that file', () => {
+    const places = [...text.matchAll(/`([A-Za-z]*[A-Z_]{4}[A-Z_]*)` in\s+`((?:lib|scripts|test)\/[^`]+\.\w+)`/g)];
+    expect(places.length).toBeGreaterThan(15);
+    const missing = places.filter(
+      ([, name, path]) => !new RegExp(`\\b${name}\\b`).test(readFileSync(join(ROOT, path!), 'utf8')),
+    );
+    expect(missing.map(([place]) => place)).toEqual([]);
+  });
 });

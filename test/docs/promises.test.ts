@@ -4,8 +4,9 @@ import ts from 'typescript';
 
 const root = join(__dirname, '../..');
 
-describe('SECURITY.md', () => {
-  const security = readFileSync(join(root, 'SECURITY.md'), 'utf8');
+describe('the security pages', () => {
+  const pages = ['SECURITY.md', 'docs/contributing/security-guarantees.md'];
+  const security = pages.map((page) => readFileSync(join(root, page), 'utf8')).join('\n');
   const promises = security.split('\n').filter((line) => /^\|.*`test\//.test(line));
 
   it.each(promises.map((line) => [line.split('|')[1]!.trim(), line]))('refers to an existing test: %s', (_, line) => {
