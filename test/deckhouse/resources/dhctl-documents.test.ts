@@ -369,7 +369,7 @@ describe('dhctl documents', () => {
 
   it('support the Kubernetes versions of each release', () => {
     for (const release of DeckhouseRelease.all()) {
-      const taken = Array.from({ length: 12 }, (_, i) => `1.${26 + i}`).filter(
+      const taken = Array.from({ length: 30 }, (_, i) => `1.${26 + i}`).filter(
         (kubernetesVersion) =>
           refusals(() => make('ClusterConfiguration', cluster({ kubernetesVersion }), release.version)).length === 0,
       );
