@@ -18,17 +18,20 @@ const ACCOUNTS = {
 };
 
 export async function listTestImages(): Promise<readonly Image[]> {
-  const base = [await busybox(), await buildLayer({ texts: ACCOUNTS })];
+  // The shell of Debian's BusyBox drops variables with unusual names, and prefers its own nc to that in the PATH.
+  const shell = await buildLayer({
+    binaries: { 'bin/bash': '/bin/bash' },
+    links: { 'bin/sh': 'bash' },
+    texts: ACCOUNTS,
+  });
+  const base = [await busybox(), shell];
   const networkTools = await buildLayer({
     binaries: {
-      'bin/bash': '/bin/bash',
       'usr/local/bin/curl': judge('curl'),
       'usr/local/bin/dig': judge('dig'),
       'usr/local/bin/getent': '/usr/bin/getent',
       'usr/local/bin/nc': judge('nc.openbsd'),
     },
-    // BusyBox's shell would prefer its own nc, which lacks flags that the tests use.
-    links: { 'bin/sh': 'bash' },
   });
   const program = await buildLayer({
     binaries: { agnhost: judge('agnhost-1.36') },
@@ -37,6 +40,8 @@ export async function listTestImages(): Promise<readonly Image[]> {
   const layers = [...base, networkTools, program, await buildCertificate()];
   const agnhost = { layers, entrypoint: ['/agnhost'], command: ['pause'] };
   const page = await buildLayer({ texts: { 'data.json': '{ "image": "nautilus.jpg" }' } });
+  // A test mounts this image as a volume, and looks for these words.
+  const volume = await buildLayer({ texts: { 'data.json': 'kitten.jpg', 'etc/os-release': 'Alpine Linux' } });
   const nginx = await buildLayer({
     binaries: { 'usr/local/bin/nginx': judge('nginx') },
     texts: { 'etc/nginx/nginx.conf': NGINX_CONFIG, 'var/lib/nginx/.keep': '' },
@@ -46,6 +51,7 @@ export async function listTestImages(): Promise<readonly Image[]> {
     // The tests of rolling updates need a second tag.
     { name: 'agnhost', tag: '2.55', ...agnhost },
     { name: 'nautilus', tag: '1.8', ...agnhost, layers: [...layers, page], command: ['test-webserver'] },
+    { name: 'kitten', tag: '1.8', layers: [volume] },
     { name: 'busybox', tag: '1.37.0-1', layers: base, command: ['sh'] },
     { name: 'glibc-dns-testing', tag: '2.0.0', layers: [...base, networkTools] },
     { name: 'nginx', tag: '1.15-4', layers: [...base, nginx], command: ['nginx'] },
