@@ -42,11 +42,7 @@ export class MasterLocks {
   public async hold(addresses: readonly string[], canAsk: boolean): Promise<MasterStates> {
     const [first, ...others] = [...new Set(addresses)].sort();
     if (first === undefined) return new Map();
-    // Of two runs that start together, the first master decides which one goes on.
-    const states = await this.log.during('logging in to the masters', [], async () => [
-      await this.holdOne(first),
-      ...(await Promise.all(others.map((address) => this.holdOne(address)))),
-    ]);
+    const states = await this.log.during('logging in to the masters', [], () => this.holdInOrder(first, others));
     const result = new Map([first, ...others].map((address, i) => [address, states[i]!]));
     for (const [address, state] of result) {
       if (!canAsk || !hasUnknownKey(state)) continue;
@@ -79,7 +75,25 @@ export class MasterLocks {
     this.held.clear();
   }
 
-  private async holdOne(address: string): Promise<MasterState> {
+  /**
+   * Of two runs that start together, the lock on the first master decides which one goes on. The other masters are
+   * connected meanwhile, so that the timeouts of dead ones do not add up.
+   */
+  private async holdInOrder(first: string, others: readonly string[]): Promise<readonly MasterState[]> {
+    const sessions = others.map((address) => (this.held.has(address) ? undefined : this.connect(address)));
+    const state = await this.holdOne(first).catch(async (e: unknown) => {
+      await Promise.all(sessions.flatMap((session) => session?.close() ?? []));
+      throw e;
+    });
+    return [state, ...(await Promise.all(others.map((address, i) => this.holdOne(address, sessions[i]))))];
+  }
+
+  private connect(address: string): MasterSession {
+    return new MasterSession(this.targetAt(address), this.etcdData);
+  }
+
+  /** @param opened A connection for the first attempt. */
+  private async holdOne(address: string, opened?: MasterSession): Promise<MasterState> {
     const known = this.held.get(address);
     const current = await known?.ask('state');
     if (current?.type === 'held') return current;
@@ -87,7 +101,7 @@ export class MasterLocks {
     this.held.delete(address);
     const start = Date.now();
     for (let attempt = 0; ; attempt++) {
-      const session = new MasterSession(this.targetAt(address), this.etcdData);
+      const session = attempt === 0 && opened !== undefined ? opened : this.connect(address);
       const state = await session.ask('state');
       if (state.type === 'held') this.held.set(address, session);
       else await session.close();

@@ -39,10 +39,10 @@ const ANSWER_MS = 60_000;
 const HEARTBEAT_MS = 30_000;
 const CLOSE_MS = 2000;
 
-/** An SSH connection that holds the lock of `kvorum apply` on one master. */
+/** An SSH connection to one master. From the first `ask` on, it holds the lock of `kvorum apply` there. */
 export class MasterSession {
   private readonly child: ChildProcessWithoutNullStreams;
-  private readonly heartbeat = setInterval(() => this.send('alive'), HEARTBEAT_MS).unref();
+  private heartbeat: NodeJS.Timeout | undefined;
   private printed = '';
   private errors = '';
   private hasEnded = false;
@@ -70,7 +70,7 @@ export class MasterSession {
     this.send(hostIdentity(quoteBashWord(etcdData)));
     this.send(prelude('take_lock'));
     this.send(KEPT_DATA);
-    this.send(`${source}\nhold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
+    this.send(source);
   }
 
   /** The stream that keeps the lock while it is open. Undefined if the connection is closed. */
@@ -85,6 +85,10 @@ export class MasterSession {
    */
   public async ask(request: 'state' | MasterMark): Promise<MasterState> {
     this.printed = '';
+    if (this.heartbeat === undefined) {
+      this.send(`hold_master ${quoteBashWord(`${process.pid} ${hostname()}`)}; exit`);
+      this.heartbeat = setInterval(() => this.send('alive'), HEARTBEAT_MS).unref();
+    }
     this.send(request);
     const [, answer = ''] = (await this.waitFor(/kvorum ((?:held|busy) .*)\r?\n/)) ?? [];
     const [type, first, second = '', ca, installingFor = ''] = answer.split(' ');
@@ -128,7 +132,7 @@ export class MasterSession {
   /** Frees the lock, and ends the connection. */
   public async close(): Promise<void> {
     clearInterval(this.heartbeat);
-    this.child.stdin.end('end\n');
+    this.child.stdin.end(this.heartbeat === undefined ? '' : 'end\n');
     await this.waitFor(undefined, CLOSE_MS);
     this.child.kill('SIGKILL');
     for (const stream of [this.child.stdout, this.child.stderr]) stream.destroy();
