@@ -144,7 +144,7 @@ check_restore() {
       # It may name only masters that were replaced since.
       foreign=yes
     elif [[ -n $snapshot_identity && $foreign != yes ]]; then
-      refuse "$(tell 'the snapshot is of another cluster: its identity is %s, but the lock has %s. Use --foreign yes to restore it anyway' "$snapshot_identity" "$cluster_identity")"
+      refuse "$(tell 'the snapshot is of another cluster: its identity is %s, but the lock has %s. Use --foreign to restore it anyway' "$snapshot_identity" "$cluster_identity")"
     fi
     host_identities=$(sed -n 's/^identity \(.\)/\1/p' "$work"/identity-*)
     if [[ -n $host_identities && $host_identities != *"$kubectl_identity"* ]]; then refuse "$(describe_other_kubectl)"; fi

@@ -23,8 +23,9 @@ export interface ScriptOption {
    * - `folder`: an existing folder.
    * - `time`: a time such as `2026-03-01 10:00`, or anything else that GNU date parses, stored as seconds since 1970.
    * - `word`: letters, digits and . _ - only.
+   * - `flag`: a word that may be left out, and is then `yes`.
    */
-  readonly type: 'master' | 'masters' | 'host' | 'names' | 'address' | 'file' | 'folder' | 'time' | 'word';
+  readonly type: 'master' | 'masters' | 'host' | 'names' | 'address' | 'file' | 'folder' | 'time' | 'word' | 'flag';
   /**
    * The names that a `host` or `names` option accepts.
    *
@@ -65,6 +66,14 @@ export function variableOf({ name, variable = name }: ScriptOption): string {
   return variable;
 }
 
+/** The branch of the script's `case` that reads an option. */
+export function branchOf(option: ScriptOption): string {
+  const take = `${variableOf(option)}=$2 && shift`;
+  return option.type === 'flag'
+    ? `--${option.name}) if [[ \${2--} = -* ]]; then ${variableOf(option)}=yes; else ${take}; fi ;;`
+    : `--${option.name}) value "$@" && ${take} ;;`;
+}
+
 /** Code that sets an option's default, and rejects a value of the wrong type. */
 export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): readonly string[] {
   // The arbiter is last in the list, and is not a master.
@@ -79,6 +88,7 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
   const known = (option.hosts ?? []).join(' ');
   const eachOf = (names: string): string =>
     `for one in \${${variable}//,/ }; do case " ${names}  " in *" $one "*) ;; *) refuse "--${name}: $one is not one of ${names}" ;; esac; done`;
+  const word = `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`;
   const checks: Readonly<Record<ScriptOption['type'], string>> = {
     master: `case " ${masters}  " in *" $${variable} "*) ;; *) refuse "--${name}: $${variable} is not one of ${masters}" ;; esac`,
     masters: eachOf(masters),
@@ -90,7 +100,8 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     ].join('\n'),
     folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $(show_path "$${variable}") is not a directory"; fi`,
     time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(parse_time "$${variable}") || refuse "--${name}: not a valid date or time"; fi`,
-    word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`,
+    word,
+    flag: word,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,
   };
   return otherwise === "''" ? [checks[type]] : [missing, checks[type]];

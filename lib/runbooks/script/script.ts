@@ -18,7 +18,7 @@ import kubectl from './kubectl.sh';
 import { formatMessage, languageOf } from './language';
 import { removeUnusedFunctions, SharedFunctions } from './link';
 import type { ScriptOption } from './option';
-import { checkOf, variableOf } from './option';
+import { branchOf, checkOf, variableOf } from './option';
 import optionsPart from './options.sh';
 import planPart from './plan.sh';
 import { quoteExpanding, toComment } from './quote';
@@ -133,7 +133,7 @@ function codeOf({ question, commands, fallback = '', toType = '', interactive = 
 
 function renderHeader({ cluster, operation, purpose, options, notice = cluster.parts.notice }: ScriptInput): string {
   const usage = options.map(({ name, type, otherwise }) => {
-    const word = `--${name} ${type.toUpperCase()}`;
+    const word = type === 'flag' ? `--${name}` : `--${name} ${type.toUpperCase()}`;
     return otherwise === undefined ? word : `[${word}]`;
   });
   const help = [
@@ -250,7 +250,7 @@ function renderPreamble({ cluster, options, opening, steps, usesKubectl }: Scrip
     ),
     unset: lines([...options.map((option) => `${variableOf(option)}=''`), ...(isAsked ? ['given=()'] : [])]),
     take: lines([
-      ...options.map((option) => `    --${option.name}) value "$@" && ${variableOf(option)}=$2 && shift ;;`),
+      ...options.map((option) => `    ${branchOf(option)}`),
       ...(isAsked ? ['    --address) value "$@" && given+=("$2") && shift ;;'] : []),
     ]),
     choose_cluster: cluster.hasKubernetes

@@ -68,7 +68,7 @@ own_snapshot() {
     if grep -aqF "https://$one:@port@" /var/lib/kvorum/snapshot.db; then known=yes; fi
   done
   if [ "$known" != yes ]; then
-    echo 'the snapshot names none of these masters: it comes from another cluster. Use --foreign yes to restore it anyway' && exit 1
+    echo 'the snapshot names none of these masters: it comes from another cluster. Use --foreign to restore it anyway' && exit 1
   fi
 }
 

@@ -24,8 +24,8 @@ export const ROUND: ScriptOption = {
 /** The option that allows a snapshot whose members are other machines. */
 export const FOREIGN: ScriptOption = {
   name: 'foreign',
-  type: 'word',
-  help: text('yes if the snapshot comes from a cluster on other machines (default: no)'),
+  type: 'flag',
+  help: text('accept a snapshot of a cluster on other machines'),
   otherwise: 'no',
 };
 

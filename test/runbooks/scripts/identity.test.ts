@@ -86,7 +86,9 @@ describe.each([
 
   test("needs --foreign for another cluster's snapshot", async () => {
     expect(await restore(OTHER)).toMatchObject({ code: 10, stderr: saying('the snapshot is of another cluster') });
-    expect(await restore(OTHER, ['--foreign', 'yes'])).toMatchObject({ code: 0 });
+    for (const given of ['--foreign', '--foreign --round 2', '--foreign yes'])
+      expect(await restore(OTHER, given.split(' '))).toMatchObject({ code: 0 });
+    expect(await restore(OTHER, ['--foreign', 'no'])).toMatchObject({ code: 10 });
     expect(await restore(`${OTHER} clusterID: ${OWN}`)).toMatchObject({ code: 10 });
     expect(await restore('')).toMatchObject({ code: 0 });
   });

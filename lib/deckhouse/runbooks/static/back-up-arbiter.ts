@@ -43,7 +43,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
     cases: [{ binding: {}, lost: cluster.mastersWithApi }],
     isForLostMajority: true,
     afterwards: text(
-      'Make a new cluster, and restore the snapshot there by running `restore-cluster` with `--foreign yes`.',
+      'Make a new cluster, and restore the snapshot there by running `restore-cluster` with `--foreign`.',
     ),
   };
 }

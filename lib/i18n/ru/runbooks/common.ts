@@ -98,8 +98,7 @@ export const COMMON: RunbookCatalogue = {
   'the name of one object (default: all objects of the kind)': 'имя одного объекта (пусто — все объекты этого вида)',
   'to restore the same snapshot again, pass a new number each time (default: 1)':
     'чтобы восстановить тот же снимок ещё раз, каждый раз указывайте новое число (по умолчанию 1)',
-  'yes if the snapshot comes from a cluster on other machines (default: no)':
-    'yes, если снимок сделан в кластере на других машинах (по умолчанию no)',
+  'accept a snapshot of a cluster on other machines': 'принять снимок кластера на других машинах',
   'the release date of the new image, such as 2026-03-01; masters installed after it are skipped':
     'дата выхода нового образа, например 2026-03-01; master-узлы, установленные позже, пропускаются',
   'the master whose data is kept (default: the one with the newest data)':

@@ -45,8 +45,8 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Пока хотя бы один master-узел ещё можно включить: кластер восстановится сам. Пока etcd принимает записи: `back-up`.',
   'Private storage for a snapshot that contains every Secret. Make sure that nobody else can read it.':
     'Место для снимка, недоступное другим: в снимке все секреты.',
-  'Make a new cluster, and restore the snapshot there by running `restore-cluster` with `--foreign yes`.':
-    'Создайте новый кластер и восстановите в нём снимок: `restore-cluster` с `--foreign yes`.',
+  'Make a new cluster, and restore the snapshot there by running `restore-cluster` with `--foreign`.':
+    'Создайте новый кластер и восстановите в нём снимок: `restore-cluster` с `--foreign`.',
   'The static node group {group} must exist. Pause any GitOps controller that applies the manifests: it would revert these steps.':
     'Группа {group} для статических узлов. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
   'Done. Resume the GitOps controller once the new lock is committed.':
