@@ -60,6 +60,13 @@ it("the record has a program's own login.txt", () => {
   expect(app.render().find(({ path }) => path === 'prod/shape.json')?.text).toContain('file/prod/login.txt');
 });
 
+it("a program's own login.txt is not read as logins", () => {
+  const app = deckhouse();
+  new OutputFile(app.node.findChild('prod'), 'notes', { path: 'prod/login.txt', content: '* Ask the admins first.' });
+  stderrOf(() => app.synth());
+  expect(loginAt('10.77.0.10')).toBe('ssh');
+});
+
 it.each<readonly [ClusterLogin, string]>([
   [{ user: '-oProxyCommand=x' }, 'login.user'],
   [{ port: 0 }, 'login.port'],
