@@ -88,7 +88,8 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     it('gets no machines if its infrastructure has a master that may have data', async () => {
       toy.edit({ listMasters: ['echo', 'm0'] });
       rmSync(toy.at('masters/192.0.2.1'), { recursive: true });
-      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err: saying('with --adopt') });
+      const err = expect.stringMatching(/with --adopt\.\n.*still booting.*jump host.*\n$/);
+      expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 1, err });
       expect(toy.ran()).toEqual(['check']);
       toy.boot(1);
       expect(await toy.kvorum('apply')).toMatchObject({ code: 1, err: saying('add --yes') });

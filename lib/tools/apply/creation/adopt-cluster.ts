@@ -16,9 +16,10 @@ import { tasksOf } from '../tasks/tasks';
  * Adds a running cluster to the lock.
  *
  * @param why What shows that it exists.
+ * @param alternative What to do if it may not exist after all.
  * @throws CommandError if the operator declines, or the cluster has other masters than the program.
  */
-export async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
+export async function adopt(run: ApplyRun, why: string, alternative?: string): Promise<'adopted'> {
   const { cluster, options, log } = run;
   const { name, lockPath, wanted } = cluster;
   log.write(`${name} is not in ${lockPath}, but ${why}. No new cluster is created.\n`);
@@ -27,7 +28,11 @@ export async function adopt(run: ApplyRun, why: string): Promise<'adopted'> {
       'Adopting reads the version, the nodes and the networks, and takes all other settings from the program.\n',
   );
   if (!options.adopts && !run.agrees(`Adopt the running cluster as ${name}?`)) {
-    throw new CommandError(`${name} was not adopted. To adopt it, run the same command with --adopt`);
+    const advice =
+      alternative === undefined
+        ? 'To adopt it, run the same command with --adopt'
+        : `Only if it is a running cluster, adopt it with --adopt.\n${alternative}`;
+    throw new CommandError(`${name} was not adopted. ${advice}`);
   }
   const { context, masters } = await run.api.connect();
   if (masters.length !== wanted.masters) {

@@ -30,7 +30,15 @@ import { validateCaExpiry } from './expired-ca';
 export type Arrival = 'created' | 'edited' | 'adopted';
 
 /** A master has data, so the cluster must not be created. */
-class ClusterExists extends Error {}
+class ClusterExists extends Error {
+  /** @param alternative What to do instead of adopting, if it is not certain that there is a cluster. */
+  public constructor(
+    message: string,
+    public readonly alternative?: string,
+  ) {
+    super(message);
+  }
+}
 
 /** The steps that create a cluster, and its first backups. */
 function creationTasks(cluster: ClusterOutput, skipsManifests: boolean): readonly Task[] {
@@ -75,7 +83,7 @@ export async function createOrAdopt(run: ApplyRun, platform: PlatformChecks): Pr
     );
   } catch (e) {
     if (!(e instanceof ClusterExists)) throw e;
-    return adopt(run, e.message);
+    return adopt(run, e.message, e.alternative);
   }
 }
 
@@ -150,9 +158,15 @@ function isResumed({ cluster, journal }: ApplyRun, states: MasterStates): boolea
 async function rejectMachines(run: ApplyRun, states: MasterStates): Promise<void> {
   const masters = await run.log.during('looking for existing machines', [], () => findUnexplainedMasters(run, states));
   if (masters.length === 0) return;
-  for (const problem of describeUnreachable(states)) run.log.write(`warning: ${problem}\n`);
+  const unreachable = describeUnreachable(states);
+  for (const problem of unreachable) run.log.write(`warning: ${problem}\n`);
   run.log.write('A creation that began elsewhere continues once its masters answer over SSH.\n');
-  throw new ClusterExists(`the state of its infrastructure already has ${masters.join(', ')}`);
+  throw new ClusterExists(
+    `the state of its infrastructure already has ${masters.join(', ')}`,
+    unreachable.length === 0
+      ? undefined
+      : 'If its masters are still booting, wait. Otherwise fix the SSH login or the jump host: see the warnings above. Then run the same command again',
+  );
 }
 
 function rejectData(states: MasterStates): void {
