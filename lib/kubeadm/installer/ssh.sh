@@ -76,15 +76,20 @@ last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${addre
 
 # run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one. The exit code 124 is a timeout.
 run_step() {
-  local host failed=() late=() stops_at_failure=true
+  local host failed=() late=() causes='' stops_at_failure=true
   in_parallel "$1" "${@:3}"
   for host in "${@:3}"; do
     [ -e "$work/$host.$1.code" ] || continue
     if succeeded "$1" "$host"; then echo "$host: $2 ($SECONDS s)" && continue; fi
     sed "s/^/$host: /" "$work/$host.$1" >&2
-    if [ "$(< "$work/$host.$1.code")" = 124 ]; then late+=("$host"); else failed+=("$host"); fi
+    case $(< "$work/$host.$1.code") in
+      124) late+=("$host") ;;
+      # The output ends with whatever the step was doing, and ssh may add nothing to it.
+      255) failed+=("$host") causes+=" The SSH connection to $host has failed: check that the host is running and reachable." ;;
+      *) failed+=("$host") ;;
+    esac
   done
-  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}${late:+, and timed out on ${late[*]}}. Fix the cause, and run the same command again."
+  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}${late:+, and timed out on ${late[*]}}.$causes Fix the cause, and run the same command again."
   [ ${#late[@]} = 0 ] || time_out "The step \"$1\" timed out on ${late[*]}."
 }
 

@@ -608,3 +608,12 @@ it('a login banner is neither a changed file nor a fact about the host', () => {
   writeFileSync(join(hosts(), 'banner'), '/-------\nproblem reports go to the help desk\n');
   expect(apply('steady', MEMBERS, '--check')).toMatchObject({ status: 0, stdout: 'All hosts are up to date.\n' });
 });
+
+it.each([
+  [255, /failed on m1\. The SSH connection to m1 has failed: check that the host is running and reachable\. Fix/],
+  [1, /failed on m1\. Fix/],
+])('a step that ends with exit code %i tells whether the host has stopped answering', (code, message) => {
+  writeFileSync(join(hosts(), 'create.hook'), `exit ${code}\n`);
+  const { status, stderr } = apply('none', ['empty', 'empty', 'empty', 'empty'], '--create-cluster');
+  expect([status, stderr]).toEqual([1, expect.stringMatching(message)]);
+});
