@@ -149,6 +149,25 @@ export function runbooksIn(changes: readonly Change[]): readonly string[] {
   return [...new Set(changes.flatMap(({ effect, runbook }) => (effect === 'needs a runbook' ? (runbook ?? []) : [])))];
 }
 
+/** These runbooks remove hosts that may be down, and other runbooks need every host. */
+const FIRST_RUNBOOKS = ['replace-master', 'remove-nodes'];
+
+/** Tells which edit to apply first. Undefined unless the changes need several runbooks. */
+export function describeRunbookConflict(name: string, changes: readonly Change[]): string | undefined {
+  const runbooks = runbooksIn(changes);
+  if (runbooks.length < 2) return undefined;
+  const first = FIRST_RUNBOOKS.find((runbook) => runbooks.includes(runbook)) ?? runbooks[0];
+  const list = (isFirst: boolean): string =>
+    changes
+      .filter(({ effect, runbook }) => effect === 'needs a runbook' && (runbook === first) === isFirst)
+      .map(describeChange)
+      .join('; ');
+  return (
+    `${name} needs ${runbooks.join(' and ')}: make these changes one at a time. ` +
+    `Apply this first: ${list(true)}. Until that is recorded, revert this in the program: ${list(false)}`
+  );
+}
+
 /** A cluster in a few words: `kubeadm 1.34.3, 3 masters`. */
 export function describeShape({ platform, version = '', masters }: ClusterRecord): string {
   return `${`${platform} ${version}`.trim()}, ${masters} ${masters === 1 ? 'master' : 'masters'}`;

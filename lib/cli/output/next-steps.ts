@@ -1,4 +1,4 @@
-import { describeChange, isForPerson, runbooksIn } from '../../changes/change-report';
+import { describeChange, describeRunbookConflict, isForPerson, runbooksIn } from '../../changes/change-report';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { groupBy } from '../../core/group-by';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
@@ -79,12 +79,10 @@ function manualSteps(changed: readonly PlacedCluster[]): readonly string[] {
 }
 
 function runbookSteps({ name, changes, plan, places }: PlacedCluster): readonly string[] {
-  const [runbook, ...others] = runbooksIn(changes);
+  const [runbook] = runbooksIn(changes);
   if (runbook === undefined) return [];
-  if (others.length > 0) {
-    const all = [runbook, ...others].join(' and ');
-    return [`${name} needs ${all}: make these changes one at a time, each with a merge of its own.`];
-  }
+  const conflict = describeRunbookConflict(name, changes);
+  if (conflict !== undefined) return [`${conflict}. Each change needs its own merge.`];
   const isByHand = plan !== undefined && typeof plan.runbooks[runbook] !== 'string';
   const done = acceptCommand(places, name, ...(isByHand ? ["--by-hand 'REASON'"] : []));
   return [

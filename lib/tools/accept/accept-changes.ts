@@ -2,7 +2,7 @@ import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ChangedCluster } from '../../changes/change-report';
-import { describeChange, runbooksIn } from '../../changes/change-report';
+import { describeChange, describeRunbookConflict, runbooksIn } from '../../changes/change-report';
 import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
 import { isPlain } from '../../core/schema/type-guards';
@@ -140,11 +140,10 @@ function acceptanceOf(
   if (refused !== undefined) {
     throw new CommandError(`${name} refuses the change: ${describeChange(refused)}. Run \`kvorum plan\` for details`);
   }
-  const [runbook, another] = runbooksIn(changes);
+  const [runbook] = runbooksIn(changes);
   if (runbook === undefined) return undefined;
-  if (another !== undefined) {
-    throw new CommandError(`${name} needs ${runbook} and ${another}: make these changes one at a time`);
-  }
+  const conflict = describeRunbookConflict(name, changes);
+  if (conflict !== undefined) throw new CommandError(conflict);
   const plan = readPlan(folder);
   const hash = plan?.runbooks[runbook];
   if (typeof hash !== 'string') {

@@ -37,6 +37,13 @@ it('a kubelet setting is a row for apply.sh', () => {
   expect(kvorum('plan', '--lock', lock, '--output', app.kvorumOutdir).out).toContain('run apply.sh');
 });
 
+it('a removed worker and a new flag are rejected with the edit that comes first', () => {
+  const { app, text } = changed(program({ extraArgs: { apiServer: { v: '4' } } }, { workers: [] }), lock);
+  const advice = /Apply this first: [^.]*w1[^.]*\. Until that is recorded, revert this in the program: .*apiServer/;
+  expect(text).toMatch(advice);
+  expect(kvorum('accept', '--lock', lock, '--output', app.kvorumOutdir).err).toMatch(advice);
+});
+
 it("a worker's new address is a row, which is delivered with its machine config", () => {
   const before = recordOf(program());
   const after = recordOf(program({}, { workers: [{ ...worker, address: '10.77.0.22' }] }));

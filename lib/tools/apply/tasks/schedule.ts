@@ -1,4 +1,4 @@
-import { describeShape, formatChanges, runbooksIn } from '../../../changes/change-report';
+import { describeRunbookConflict, describeShape, formatChanges, runbooksIn } from '../../../changes/change-report';
 import type { TerminalStyle } from '../../../core/terminal/style';
 import { readPlan } from '../../project/deployed-clusters';
 import { CommandError } from '../../system/errors';
@@ -25,11 +25,10 @@ export interface Schedule {
  * @throws CommandError if the change needs several runbooks.
  */
 export function schedule(cluster: ClusterOutput, selection: Selection, defersManifests = false): Schedule {
-  const [name, another] = runbooksIn(cluster.rows);
+  const [name] = runbooksIn(cluster.rows);
   if (name === undefined) return { first: [], runbook: undefined, last: selectTasks(cluster, selection) };
-  if (another !== undefined) {
-    throw new CommandError(`${cluster.name} needs ${name} and ${another}: make these changes one at a time`);
-  }
+  const conflict = describeRunbookConflict(cluster.name, cluster.rows);
+  if (conflict !== undefined) throw new CommandError(conflict);
   const plan = readPlan(cluster.folder)?.runbooks[name];
   const task = runbookTask(
     cluster,
