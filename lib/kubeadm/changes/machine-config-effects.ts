@@ -5,6 +5,10 @@ import { JOIN_FILES, JOIN_UNITS } from '../facts/paths';
 /** A cluster's record has this field if `apply.sh` sets up its hosts. The string is stored in locks. */
 export const INSTALLER_FIELD = 'kubeadm installer';
 
+/** The entries for which the installer's `start_units` restarts containerd or CRI-O. */
+const RESTARTS_RUNTIME =
+  /^(?:(?:containerd|crio)\.service$|\/etc\/containerd\/|\/usr\/local\/share\/ca-certificates\/)/;
+
 /**
  * The effect of a changed machine config on a host that has an installer. Undefined if the cluster has none.
  *
@@ -16,6 +20,10 @@ export function machineConfigEffect({ fields }: ClusterRecord, entries: readonly
   const delivered = entries.filter((entry) => !isForJoin(entry));
   const kept = entries.filter(isForJoin);
   if (delivered.length === 0 && kept.length > 0) return { effect: 'new machines only', note: kept.join(', ') };
-  const note = [delivered.join(', '), ...(kept.length === 0 ? [] : [`not ${kept.join(', ')}`])].join('; ');
+  const note = [
+    ...(delivered.some((entry) => RESTARTS_RUNTIME.test(entry)) ? ['restarts the container runtime'] : []),
+    delivered.join(', '),
+    ...(kept.length === 0 ? [] : [`not ${kept.join(', ')}`]),
+  ].join('; ');
   return { effect: 'needs apply.sh', ...(note === '' ? {} : { note }) };
 }

@@ -3,6 +3,7 @@ import type { IMachinePart } from 'kvorum/machine';
 import type { ClusterRecord } from 'kvorum/operations';
 
 import { entryDigest } from '../../../lib/changes/rows/machine-configs';
+import { machineConfigEffect } from '../../../lib/kubeadm/changes/machine-config-effects';
 import { compareClusters } from '../../../lib/plan/compare-clusters';
 import { takeChanges } from '../../../lib/plan/delivered-changes';
 import { recordOf } from '../../changes/records';
@@ -35,6 +36,14 @@ it('a kubelet setting is a row for apply.sh', () => {
     [expect.stringMatching(/machine w1 +apply.sh delivers it, to one host at a time; \/etc\/kvorum\/patches\/kubelet/)],
   ]);
   expect(kvorum('plan', '--lock', lock, '--output', app.kvorumOutdir).out).toContain('run apply.sh');
+});
+
+it.each([
+  [['/etc/hosts'], '/etc/hosts'],
+  [['/etc/hosts', 'containerd.service'], 'restarts the container runtime; /etc/hosts, containerd.service'],
+  [['/etc/containerd/config.toml'], 'restarts the container runtime; /etc/containerd/config.toml'],
+])('the row for %j has the note: %s', (entries, note) => {
+  expect(machineConfigEffect(recordOf(program()), entries)).toEqual({ effect: 'needs apply.sh', note });
 });
 
 it('a removed worker and a new flag are rejected with the edit that comes first', () => {
