@@ -23,7 +23,7 @@ export function machineConfigEffect({ fields }: ClusterRecord, entries: readonly
   const note = [
     ...(delivered.some((entry) => RESTARTS_RUNTIME.test(entry)) ? ['restarts the container runtime'] : []),
     delivered.join(', '),
-    ...(kept.length === 0 ? [] : [`not ${kept.join(', ')}`]),
+    ...(kept.length === 0 ? [] : [`only for new machines: ${kept.join(', ')}`]),
   ].join('; ');
   return { effect: 'needs apply.sh', ...(note === '' ? {} : { note }) };
 }

@@ -40,6 +40,7 @@ it('a kubelet setting is a row for apply.sh', () => {
 
 it.each([
   [['/etc/hosts'], '/etc/hosts'],
+  [['/etc/hosts', '/etc/kvorum/join.sh'], '/etc/hosts; only for new machines: /etc/kvorum/join.sh'],
   [['/etc/hosts', 'containerd.service'], 'restarts the container runtime; /etc/hosts, containerd.service'],
   [['/etc/containerd/config.toml'], 'restarts the container runtime; /etc/containerd/config.toml'],
 ])('the row for %j has the note: %s', (entries, note) => {
