@@ -118,7 +118,7 @@ export function isForPerson({ delivery, madeBy }: Change): boolean {
 }
 
 /** The summary line, with the number of changes of each kind. */
-export function summaryOf(clusters: readonly ChangedCluster[]): string {
+export function summaryOf(clusters: readonly ChangedCluster[], ifNone = 'The clusters match the program.'): string {
   const changes = clusters.flatMap((cluster) => cluster.changes);
   const count = (effect: ChangeEffect): number => changes.filter((change) => change.effect === effect).length;
   const runbooks = clusters.flatMap((cluster) => runbooksIn(cluster.changes)).length;
@@ -136,7 +136,7 @@ export function summaryOf(clusters: readonly ChangedCluster[]): string {
     ...(ordinary === 0 ? [] : [`${ordinary} ordinary ${ordinary === 1 ? 'change' : 'changes'}`]),
     ...(notCompared === 0 ? [] : [`${notCompared} not compared`]),
   ];
-  return parts.length === 0 ? 'The clusters match the program.' : `${parts.join(', ')}.`;
+  return parts.length === 0 ? ifNone : `${parts.join(', ')}.`;
 }
 
 /** A change in one line: `masters 3 -> 1`. */

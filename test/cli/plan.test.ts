@@ -95,6 +95,7 @@ describe('kvorum plan', () => {
     expect(result.text).toMatch(/Some changes may come from the update kvorum 0\.0\.1 -> \d/);
     const since = (program: Program): string => plan(lock, result, '--since', written(program).app.kvorumOutdir).out;
     expect(since(onHosts())).toMatch(/^This change:\n\n.*\n +~ NodeGroup database/);
+    expect(since(labelled)).not.toContain('The clusters match the program');
     expect(since(labelled)).toMatch(
       /^This change:\n\n.*: nothing changes\n[^]*Merged before, or made by the update kvorum 0\.0\.1 -> /,
     );

@@ -63,9 +63,9 @@ export function planPage(
   { markdown, since }: PageOptions,
   style: TerminalStyle,
 ): string {
-  const tableOf = (clusters: readonly ChangedCluster[]): string => {
-    if (markdown === true) return `${formatChangesMarkdown(clusters)}\n${summaryOf(clusters)}\n`;
-    return `${clusters.length === 0 ? '' : formatChanges(clusters, style)}${summaryOf(clusters)}\n`;
+  const tableOf = (clusters: readonly ChangedCluster[], ifNone?: string): string => {
+    if (markdown === true) return `${formatChangesMarkdown(clusters)}\n${summaryOf(clusters, ifNone)}\n`;
+    return `${clusters.length === 0 ? '' : formatChanges(clusters, style)}${summaryOf(clusters, ifNone)}\n`;
   };
   const titled = (title: string, text: string): string =>
     `${markdown === true ? `## ${title}` : `${title}:`}\n\n${text}`;
@@ -82,8 +82,15 @@ export function planPage(
   const formerly =
     updateBefore === undefined ? 'Merged before' : `Merged before, or made by the update ${updateBefore}`;
   const waiting = parts.map(({ before }) => before).filter(({ changes }) => changes.length > 0);
+  const ifNone = waiting.length === 0 ? undefined : 'No new changes. Earlier ones are listed below.';
   return [
-    titled(title, tableOf(parts.map((part) => part.since))),
+    titled(
+      title,
+      tableOf(
+        parts.map((part) => part.since),
+        ifNone,
+      ),
+    ),
     ...(waiting.length === 0 ? [] : [titled(`${formerly}, and still to be accepted`, tableOf(waiting))]),
     ...next,
   ].join('\n');
