@@ -34,6 +34,11 @@ describe('kvorum plan', () => {
     expect([code, err]).toEqual([1, expect.stringMatching(/run `npx kvorum accept --adopt .*` to create it/)]);
   });
 
+  it('advises a synth first if there is no output to adopt', () => {
+    const { err } = kvorum('plan', '--lock', lockOf(), '--output', join(folder(), 'nothing'));
+    expect(err).toContain('run the program, and then `npx kvorum accept --adopt');
+  });
+
   it('reports that nothing was synthesized', () => {
     const lock = adopted(onHosts(), folder());
     const { code, err } = kvorum('plan', '--lock', lock, '--output', join(folder(), 'nothing'));

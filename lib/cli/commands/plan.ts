@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+
 import { isOutdated } from '../../app/last-synth';
 import type { Change } from '../../changes/change';
 import type { ChangedCluster } from '../../changes/change-report';
@@ -106,7 +108,8 @@ function showNewClusters(apps: readonly PlannedApp[], names: readonly string[], 
 }
 
 function noLock(places: ProgramPlaces): CommandError {
-  const how = acceptCommand(places, '--adopt');
+  // `accept` reads the output of the last synth, which a new checkout does not have.
+  const how = `${existsSync(places.output) ? '' : 'the program, and then '}${acceptCommand(places, '--adopt')}`;
   return new CommandError(
     `there is no ${places.lock} to compare with: \`npx kvorum apply\` writes it with a new cluster; for one that is running, run ${how} to create it`,
   );
