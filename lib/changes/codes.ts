@@ -72,7 +72,7 @@ export const CHANGES = {
     title: 'a cluster without a lock has fewer masters than at the last synth',
     explanation:
       'Applying the output may remove the masters immediately, without checking that the others are healthy. With a lock, they stay until a runbook has removed them one at a time.',
-    fix: 'revert the change, run `kvorum accept --adopt`, and make the change again',
+    fix: 'if the cluster is running, revert the change, run `kvorum accept --adopt`, and make the change again; if it was destroyed or never created, ignore this warning',
     source: 'kvorum',
   }),
   otherKey: defineFinding('operations', {

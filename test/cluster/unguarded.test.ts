@@ -31,6 +31,7 @@ describe('without a lock, the number of masters', () => {
     expect(printed()).not.toContain('KV8515');
     synthesized(onHosts({ masters: 1 }));
     expect(printed()).toContain('warning KV8515 [prod replicas]: 3 masters at the last synth, 1 now');
+    expect(printed()).toMatch(/if the cluster is running, revert[^]*destroyed/);
   });
 
   it.each([
