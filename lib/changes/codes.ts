@@ -90,7 +90,7 @@ export const CHANGES = {
     title: "a CA's certificate differs from the running cluster's",
     explanation:
       'A CA that is renewed with the same key and subject stays the same CA. But all nodes and kubeconfigs need its new certificate before the old one expires.',
-    fix: 'run `kvorum apply`, which delivers it and restarts the control planes one at a time; if you have not renewed the CA, get the current secrets',
+    fix: 'run `kvorum apply`, which delivers it and restarts the control planes one at a time, or all at once if the old one has expired; if you have not renewed the CA, get the current secrets',
     source: 'kvorum',
   }),
 } as const;
