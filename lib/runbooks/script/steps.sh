@@ -64,6 +64,8 @@ confirm() {
 }
 # show_failure OUTPUT SECONDS_LEFT: reports a failed attempt. A failure that repeats is shown with its output, twice a minute.
 show_failure() {
+  # Only a step's fallback, which follows its second failure, knows whether it goes on. After a rollback, it does not.
+  if [ "$failures" = 1 ] && declare -F "fallback_$kind" > /dev/null; then tell '      it failed: %s' "$reason" && return; fi
   # Times and process IDs do not make it another failure.
   if [ "${reason//[0-9]/}" != "${shown//[0-9]/}" ]; then
     tell '      it failed, retrying: %s' "$reason"

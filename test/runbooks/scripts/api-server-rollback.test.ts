@@ -97,7 +97,8 @@ test('each API server gets the files while it is stopped, and a second run resta
 });
 
 test('an API server that does not return is rolled back once, and a corrected file is delivered', async () => {
-  const { code, stderr } = await run('broken');
+  const { code, stdout, stderr } = await run('broken');
+  expect(stdout).not.toContain('retrying');
   expect([code, stderr]).toEqual([
     20,
     expect.stringMatching(/master-1 was not ready 180 seconds.*rolled back, and is ready again/),

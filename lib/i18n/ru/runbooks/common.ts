@@ -27,6 +27,7 @@ export const COMMON: RunbookCatalogue = {
   'Rollback: %s': 'Откат: %s',
   '      This cannot be undone. Type %s to continue:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
   'It was not confirmed.': 'Нет подтверждения.',
+  '      it failed: %s': '      не удалось: %s',
   '      it failed, retrying: %s': '      не удалось, пробуем ещё раз: %s',
   '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:':
     '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:',
