@@ -73,8 +73,5 @@ if [ "$mode" = run ]; then
   if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format @format@' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
-  for host in $masters; do
-    set_progress "$(tell 'waiting for the lock on %s' "$host")"
-    lock_host "$host"
-  done
+  for host in $masters; do lock_host "$host"; done
 fi

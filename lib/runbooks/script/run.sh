@@ -93,6 +93,7 @@ lock_host() {
       refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
     if [ $((SECONDS - begin)) -gt "$(at_least 600)" ]; then refuse "a command from a killed run is still running on $1"; fi
+    set_progress "$(tell 'waiting for the lock on %s' "$1")"
     sleep 0.5
   done
 }

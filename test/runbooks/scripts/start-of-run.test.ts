@@ -45,3 +45,16 @@ test('--since still names another time', async () => {
   await world.run(SCRIPT, ['--since', '2 hours ago']);
   expect(world.changes).toEqual([]);
 });
+
+test('the progress line names a lock only while another run has it', async () => {
+  // The first attempt meets a killed run. No process can have that ID.
+  const ssh = `#!/bin/bash
+if [[ $2 = *take_lock* ]]; then
+  cat "$TMPDIR"/*/progress >> "$LAB/shown"
+  if mkdir "$LAB/was-busy"; then echo '--- kvorum ---' && echo "busy 99999999 $HOSTNAME back-up" && exit; fi
+fi
+exec "$LAB/programs/ssh" "$@"`;
+  world.keep('watching-ssh', ssh, 0o755);
+  await world.run(SCRIPT, ['--since', '2 hours ago'], undefined, { KVORUM_SSH: world.path('watching-ssh') });
+  expect(world.find('shown')).toBe('reading the state of the cluster\nwaiting for the lock on master-1\n');
+});
