@@ -131,7 +131,11 @@ report_kubelet_request() {
   fi
 }
 # saved_path NAME: where the operator saves an object. In the project, the file would count as a source of the program, and git would pick it up.
-saved_path() { printf '%s/.kvorum/%s-%s' '~' "$local_name" "$1"; }
+saved_path() {
+  local name=$local_name-$1 number=1
+  while [ -e "$HOME/.kvorum/$name" ]; do name=$local_name-${1%.*}-$((++number)).${1##*.}; done
+  printf '%s/.kvorum/%s' '~' "$name"
+}
 # save COMMAND NAME: a command that writes the output to a private file, and never overwrites an earlier copy.
 save() { echo "(umask 077; set -C; mkdir -p ~/.kvorum; $1 > $(saved_path "$2"))"; }
 # advise_deletion KIND NAME [NAMESPACE]

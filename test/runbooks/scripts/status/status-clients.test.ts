@@ -69,6 +69,16 @@ describe('requests', () => {
       4,
       [['the ValidatingWebhookConfiguration policies rejects the requests that it covers', DELETE_WEBHOOK]],
     ],
+    [
+      'earlier copies of it are kept',
+      () => {
+        list('webhooks', WEBHOOK);
+        for (const end of ['', '-2'])
+          world.keep(`home/.kvorum/prod-validatingwebhookconfiguration-policies${end}.yaml`, '');
+      },
+      4,
+      [['the ValidatingWebhookConfiguration policies rejects', DELETE_WEBHOOK.replace('.yaml', '-3.yaml')]],
+    ],
     ['but not if it fails open', () => list('webhooks', WEBHOOK.replace('Fail', 'Ignore')), 0, []],
     [
       'a policy that rejects only the test Pod is a note',
