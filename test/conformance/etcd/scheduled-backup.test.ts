@@ -149,6 +149,17 @@ ${backupQuestions(folder())}`;
     expect(await ask(HOUR / 2)).toBeUndefined();
   });
 
+  it('is not reported for runs before its schedule was edited', async () => {
+    const created = await admin('get cronjob etcd-backup -o jsonpath={.metadata.creationTimestamp}');
+    // The API server sets both times, in whole seconds.
+    await until('a second has passed', () => Promise.resolve(Date.now() > Date.parse(created) + 1000));
+    await admin('patch cronjob etcd-backup --field-manager=editor -p {"spec":{"schedule":"@every\\u00205m"}}');
+    const edited = await admin(
+      'get cronjob etcd-backup -o jsonpath={.metadata.managedFields[?(@.manager=="editor")].time}',
+    );
+    expect(await ask(HOUR)).toBe(`missed ${edited}`);
+  });
+
   it('is not reported for the Job and the age of a restored snapshot', async () => {
     await admin('create job restored --from=cronjob/etcd-backup');
     await finish('restored', 'Failed', 24 * HOUR);
