@@ -11,10 +11,8 @@ const BASH = new BashFile(source);
 
 /**
  * Code for a host that sets `copies`: stray files in the manifests folder that the kubelet starts in addition to the
- * real ones.
+ * real ones. It is a function and its call, so that a script with several uses has one copy.
  */
-export const COPIES = BASH.lines('find_copies');
-/** The same as a function and its call, so that a script with several uses has one copy. */
 export const FIND_COPIES = `${BASH.definition('find_copies')}\nfind_copies`;
 /** Code for a host that prevents a stopped component from starting again from a copy of its manifest. */
 export const MOVE_COPIES = BASH.lines('move_copies', { copies: FIND_COPIES });

@@ -5,7 +5,7 @@ import { certificatesOf } from '../../cluster';
 import jobFailure from '../../scheduled-backup/job-failure.sh';
 import { UNUSED_SPACE } from '../../script/unused-space';
 import { KEPT_DATA } from '../../steps/etcd-disk';
-import { COPIES } from '../../steps/processes';
+import { FIND_COPIES } from '../../steps/processes';
 import { FIND_PROXY_FAILURE, READ_FAILING_REQUESTS } from './api-contact';
 import backupSource from './backup.sh';
 import clientQuestions from './client.sh';
@@ -105,7 +105,7 @@ function masterQuestions(cluster: RunbookCluster): string {
     ...(hasEtcd && hasKubernetes ? [HOST.lines('early_hashes')] : []),
     `check_disks ${hasEtcd ? `${dataDir} ` : ''}${hasKubernetes ? KUBERNETES_PLACES : '/var/lib/ /var/log/'}`,
     `in_background check_expiry ${folders.map((folder) => `${folder}/*.crt`).join(' ')}`,
-    ...(hasKubernetes ? [HOST.lines('copies', { copies: COPIES })] : []),
+    ...(hasKubernetes ? [HOST.lines('copies', { copies: FIND_COPIES })] : []),
     ...(hasEtcd ? [HOST.lines('write_speed'), HOST.lines('backups')] : []),
     ...(hasEtcd && hasKubernetes
       ? [HOST.lines('blank', { data_dir: dataDir, ca: places.ca }), HOST.lines('bootstrap_flag')]
