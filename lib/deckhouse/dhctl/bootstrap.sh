@@ -304,7 +304,7 @@ if grep -qs '<[s]ecret:' "$here"/{config,connection}.yml; then problems+=('this 
 find_docker
 # dhctl empties its temporary directory when it gets a signal, so the state has a mount of its own.
 mount "$state/cache" /state
-with_progress 'the host checks' probe_hosts
+with_progress 'the host checks' run_host_checks
 choose_login
 if [ -n "$asks_password" ]; then
   if [ ! -t 0 ]; then problems+=('dhctl before 1.76 asks for the sudo password. Run this on a terminal'); fi

@@ -29,7 +29,7 @@ probe_host() (
   probe "$1" deckhouse
 )
 
-probe_hosts() {
+run_host_checks() {
   local i
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
