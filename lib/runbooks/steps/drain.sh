@@ -103,6 +103,8 @@ draining() {
   # kube_drain NODE OPTION...: `kubectl drain`, which clean_up can stop and revert.
   kube_drain() {
     local status=0 marks=$work/cordoned/${current%%,*}
+    # The last --timeout wins, and the steps give one of 300 seconds.
+    if ((given_seconds > 300)); then set -- "$@" "--timeout=${given_seconds}s"; fi
     mkdir -p "$marks" "$work/drains"
     # The marks are per step, so that a later failure does not uncordon a drained node.
     touch "$marks/$1"

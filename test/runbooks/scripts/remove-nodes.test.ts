@@ -33,6 +33,15 @@ test('a node is drained first, and a second run changes nothing', async () => {
 });
 
 test.each([
+  ['60', '300s'],
+  ['1800', '1800s'],
+])('with --wait %s, a drain may take %s', async (KVORUM_WAIT, timeout) => {
+  world.keep('logging-kubectl', '#!/bin/bash\necho "$*" >> "$LAB/requests"\nexec kubectl "$@"', 0o755);
+  await world.run(script, [], undefined, { KVORUM_WAIT, KVORUM_KUBECTL: world.path('logging-kubectl') });
+  expect(/ drain .*--timeout=(\w+)$/m.exec(world.find('requests')!)?.[1]).toBe(timeout);
+});
+
+test.each([
   ['a member', () => undefined],
   ['an interrupted cleanup', () => rmSync(world.path(`disks/${AT}/etc/kubernetes/kubelet.conf`))],
 ])('the installer cleans a host that it has set up: %s', async (_, prepare) => {
