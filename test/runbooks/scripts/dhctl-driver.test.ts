@@ -263,7 +263,9 @@ describe('a new image', () => {
   test('with a --since before the old machines, the last step does not replace them all at once', async () => {
     start(3);
     for (const { address } of hosts(3)) world.write(address, 'installed', '5000');
-    expectEnd(await operate(rebuild()), 20, 'Pass a later --since');
+    const screen = await operate(rebuild());
+    expectEnd(screen, 20, 'pass a later --since');
+    expect(screen.shown).toMatch(/Otherwise revert what has changed them:\s+\S*master-\d/);
     expect(cloud.changes).toEqual([]);
   });
 

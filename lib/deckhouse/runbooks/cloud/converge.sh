@@ -102,11 +102,11 @@ converge_planned() {
   read -ra names <<< "$planned_machines"
   converge_machines "$2" "${names[@]}"
 }
-# An interrupted run leaves at most one master unfinished. If several differ, --since was too early, and old machines counted as new.
+# An interrupted run leaves at most one master unfinished. If several differ, --since was too early, or something else has changed them.
 converge_last_master() {
   allow_differences "$planned_machines"
   if [[ $differences = *$'\n'* ]]; then
-    stop_change 20 "$(tell 'dhctl would replace several masters at once, without the checks of this runbook. Pass a later --since.')"
+    stop_change 20 "$(tell 'dhctl would replace several masters at once, without the checks of this runbook. If old machines were counted as new, pass a later --since. Otherwise revert what has changed them:')"$'\n'"$differences"
   fi
   # @converge_planned@
 }

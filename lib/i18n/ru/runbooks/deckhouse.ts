@@ -128,8 +128,8 @@ export const DECKHOUSE: RunbookCatalogue = {
   'dhctl is saving the new settings': 'dhctl сохраняет новые настройки',
   '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.':
     '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s. Затем выполните kvorum kubeconfig.',
-  'dhctl would replace several masters at once, without the checks of this runbook. Pass a later --since.':
-    'dhctl заменил бы сразу несколько master-узлов, без проверок этого ранбука. Укажите более позднее --since.',
+  'dhctl would replace several masters at once, without the checks of this runbook. If old machines were counted as new, pass a later --since. Otherwise revert what has changed them:':
+    'dhctl заменил бы сразу несколько master-узлов, без проверок этого ранбука. Если старые машины были приняты за новые, укажите более позднее --since. Иначе отмените то, что их изменило:',
   '      Starting dhctl converge:': '      Запускается dhctl converge:',
   '      dhctl has nothing to do for %s. If the wait below does not end, stop this script, and check the settings of dhctl.':
     '      dhctl не видит изменений для %s. Если ожидание ниже не закончится, остановите скрипт и проверьте настройки dhctl.',
