@@ -250,8 +250,10 @@ describe('a new image', () => {
       fi
       exec known-ssh "$@"`,
     );
+    env.KVORUM_RUN_FOLDER = world.path('tmp');
     const screen = await operate(rebuild());
     expectDone(screen);
+    expect(screen.shown).not.toContain('run kvorum kubeconfig');
     expect(screen.shown.match(/Logging in to \S+|this run uses \S+/g)).toEqual([
       'Logging in to master-3',
       'Logging in to master-2',

@@ -202,7 +202,9 @@ follow_api() {
     server=("--server=https://$ip:6443" --tls-server-name=kubernetes)
     if ! "${kubectl[@]}" "${server[@]}" --request-timeout=15s get --raw /readyz > /dev/null 2>&1; then continue; fi
     kubectl+=("${server[@]}")
-    tell '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.' "$ip"
+    tell '      The API no longer answers at the address in the kubeconfig, so this run uses %s.' "$ip"
+    # `kvorum apply` fetches a new kubeconfig itself.
+    if ! is_under_apply; then tell '      Afterwards, run kvorum kubeconfig.'; fi
     return
   done
 }

@@ -126,8 +126,9 @@ export const DECKHOUSE: RunbookCatalogue = {
   'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
   'dhctl is comparing the cloud with its settings': 'dhctl сравнивает облако со своими настройками',
   'dhctl is saving the new settings': 'dhctl сохраняет новые настройки',
-  '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.':
-    '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s. Затем выполните kvorum kubeconfig.',
+  '      The API no longer answers at the address in the kubeconfig, so this run uses %s.':
+    '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s.',
+  '      Afterwards, run kvorum kubeconfig.': '      Затем выполните kvorum kubeconfig.',
   'dhctl would replace several masters at once, without the checks of this runbook. If old machines were counted as new, pass a later --since. Otherwise revert what has changed them:':
     'dhctl заменил бы сразу несколько master-узлов, без проверок этого ранбука. Если старые машины были приняты за новые, укажите более позднее --since. Иначе отмените то, что их изменило:',
   '      Starting dhctl converge:': '      Запускается dhctl converge:',
