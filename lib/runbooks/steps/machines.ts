@@ -53,5 +53,8 @@ export function offerNewMachine({ parts }: RunbookCluster, step: Step): Step {
 
 /** Adds a hint about the changed SSH host key to the task of providing a machine. */
 export function addHostKeyHint(task: RunbookText): RunbookText {
-  return text('{task} Confirm its new SSH host key when the script asks.', { task });
+  return text(
+    '{task} Then confirm its new SSH host key: the script asks in a terminal, and otherwise prints the command.',
+    { task },
+  );
 }

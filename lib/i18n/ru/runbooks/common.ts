@@ -344,8 +344,8 @@ export const COMMON: RunbookCatalogue = {
     '      Узлу %s нужна новая машина. Старая будет удалена вместе с загрузочным диском.',
   '      The machine stays. Waiting until it is repaired, or until you run: %s':
     '      Машина остаётся. Ожидание, пока вы её не почините или не выполните: %s',
-  '{task} Confirm its new SSH host key when the script asks.':
-    '{task} Подтвердите новый SSH-ключ хоста, когда скрипт попросит.',
+  '{task} Then confirm its new SSH host key: the script asks in a terminal, and otherwise prints the command.':
+    '{task} Затем подтвердите новый SSH-ключ хоста: в терминале скрипт спросит об этом, а без терминала выведет команду.',
   'Install {names} {version} from packages or by your usual method. {hint}':
     'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
   'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}':
